@@ -109,6 +109,7 @@ def write_autograder(folder: Path, course: Course, assignment: Assignment) -> Pa
             "regrade": sorted(assignment.regrade),
             "omitted": sorted({*assignment.dropped, *(question.id for question in assignment.questions)}),
             "dropped_faults": sorted(assignment.dropped_faults),
+            "accept_variant": sorted(assignment.accept_variant),
             "known": sorted(course.exercise_ids),
         }
         (staging / SETTINGS).write_text(json.dumps(settings) + "\n", "utf-8")
@@ -177,6 +178,7 @@ def grade_submission(home: Path) -> dict[str, Any]:
         secret,
         regrade=assignment.regrade,
         dropped_faults=assignment.dropped_faults,
+        accept_variant=frozenset(settings["accept_variant"]),
     )
     entry = _entry(home, source / ROSTER)
     worker = Worker()
@@ -190,15 +192,15 @@ def grade_submission(home: Path) -> dict[str, Any]:
 def _reconciled(record: LearnerGrades, entry: GradingEntry, assignment: Assignment) -> LearnerGrades:
     """Return the grades, with those made pending whose lost points have no reason."""
     hand_ins = find_hand_ins(entry.submission, assignment.name) if entry.submission else []
-    attempts = {grade.exercise: [grade] for grade in record.grades}
-    final = compute_final_grades(entry.learner, attempts, {}, assignment.policy)
+    attempts = {grade.exercise: record.attempts(grade) for grade in record.grades}
+    final = compute_final_grades(entry.learner, attempts, {}, assignment.policy.for_tasks(assignment.exercises))
     final = Reconciliation(assignment, {entry.learner.id: hand_ins}).review(entry.learner, record, final, {})
     grades = []
     for grade, mark in zip(record.grades, final.marks, strict=True):
         if mark.earned is None and grade.earned is not None:
             # Only the instructor sees this output, which may reveal the result of a hidden goal.
             print(printable(f"ATTENTION: {grade.exercise}: {mark.attention}"))
-            grades.append(replace(grade, earned=None, reason=mark.notes[0]))
+            grades.append(replace(grade, earned=None, reason="your instructor has to confirm this result"))
         else:
             grades.append(grade)
     return replace(record, grades=tuple(grades))

@@ -37,7 +37,9 @@ from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.history import current_author
 from k8scourse.grading.lms.detection import FOLDERS, SYSTEMS, UnknownLayoutError
 from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
+from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.lms.nbgrader import check_release
+from k8scourse.grading.lms.timestamps import normalize_timestamp
 from k8scourse.grading.reconciliation import Reconciliation
 from k8scourse.grading.reports.console import (
     attention_lines,
@@ -50,7 +52,7 @@ from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.live_view import FILE as PAGE
 from k8scourse.grading.reports.live_view import POLL_SECONDS, LabProgress, lines, write_live_page
 from k8scourse.grading.reports.losses import fallen_grades, loss_warnings, summarize_losses, write_losses
-from k8scourse.grading.reports.output_folder import ALL_ATTENTION, HAND_INS, LOSSES, STATE, open_output
+from k8scourse.grading.reports.output_folder import ALL_ATTENTION, DOWNLOADS, HAND_INS, LOSSES, STATE, open_output
 from k8scourse.grading.reports.outputs import Outputs, output_names
 from k8scourse.grading.reports.sanity_checks import Attention, grading_warnings, has_secret_mismatch
 from k8scourse.grading.sanitize import printable
@@ -60,7 +62,7 @@ from k8scourse.grading.submissions.receipts import find_hand_ins, save_hand_ins
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.output import OutputConflictError, OutputFolder
 from k8scourse.kube.machinery.text import pluralize
-from k8scourse.scenario.diagnostics import InvalidScenarioFileError
+from k8scourse.scenario.diagnostics import InvalidScenarioFileError, suggest
 
 
 class UsageError(K8sCourseError):
@@ -98,6 +100,13 @@ def add_run_options(parser: argparse.ArgumentParser, *, has_modes: bool = True) 
         add("--dry-run", action="store_true", help="show grade changes without updating the gradebook")
     else:
         parser.set_defaults(watch=False, dry_run=False)
+    add(
+        "--received",
+        action="append",
+        default=[],
+        metavar="[LEARNER=]TIME",
+        help="when the files without a time arrived; the gradebook remembers it for these answers",
+    )
     add("--dask", metavar="ADDRESS", help="grade on the Dask cluster at this address, or `local`")
     add("--author", metavar="NAME", help="author to record in the gradebook history (default: current user)")
     add("--reason", default="graded", metavar="TEXT", help="reason to record in the gradebook history")
@@ -156,6 +165,7 @@ class GradingJob:
                 regrade=assignment.regrade,
                 questions=assignment.questions,
                 dropped_faults=assignment.dropped_faults,
+                accept_variant=assignment.accept_variant,
             ),
             roster=course.learners,
             assignment=assignment,
@@ -172,7 +182,9 @@ class GradingJob:
             if self.sheet is None:
                 yield entries_of(submissions, self.roster)
             else:
-                yield entries_of(self.sheet.add_metadata(submissions), self.roster, self.sheet.accounts)
+                self.sheet.recall(self.out / DOWNLOADS)
+                entries = entries_of(self.sheet.add_metadata(submissions), self.roster, self.sheet.accounts)
+                yield self.sheet.with_standings(entries)
 
 
 def run(args: argparse.Namespace, job: GradingJob, out: TextIO) -> int:
@@ -195,7 +207,32 @@ def _grade(args: argparse.Namespace, job: GradingJob, out: TextIO) -> int:
             submissions = (entry.submission for entry in entries if entry.submission and entry.on_roster)
             check_release(args.exchange, (path for submission in submissions for path in submission.notebooks))
         folder.claim(STATE)
-        return _grade_entries(args, job, entries, folder, out)
+        return _grade_entries(args, job, _with_received_times(entries, args.received, job.rules), folder, out)
+
+
+def _with_received_times(
+    entries: Sequence[GradingEntry], values: Sequence[str], rules: GradingPolicy
+) -> list[GradingEntry]:
+    """Give the times of `--received` to the files that have none."""
+    ids = [entry.learner.id for entry in entries]
+    times = {}
+    for value in values:
+        learner, _, text = value.rpartition("=")
+        times[learner] = normalize_timestamp(text, rules.zone)
+        if not times[learner]:
+            raise UsageError(f'--received: "{text}" is not a time such as 2030-03-02 09:30')
+        if learner and learner not in ids:
+            raise UsageError(f'--received: there is no learner "{learner}"; {suggest(learner, ids)}')
+
+    def time_of(learner: str, arrival: SubmissionTime) -> SubmissionTime:
+        # A time for the whole class does not overrule what the LMS says about a file.
+        for_class = times.get("", "") if arrival.late is None else ""
+        return arrival._replace(at=arrival.at or times.get(learner, for_class))
+
+    return [
+        entry._replace(submission=entry.submission and entry.submission.with_times(partial(time_of, entry.learner.id)))
+        for entry in entries
+    ]
 
 
 def _grade_entries(
@@ -245,7 +282,9 @@ def _grade_entries(
             attention |= fallen_grades(changes)
             outputs.write_run_attention(attention)
             save_hand_ins(job.out / HAND_INS, hand_ins)
-            attention |= grading_warnings(outputs.scores_and_grades(), outputs.people, job.rules)
+            if job.sheet is not None:
+                job.sheet.remember(job.out / DOWNLOADS)
+            attention |= grading_warnings(outputs.scores_and_grades())
             attention |= loss_warnings(outputs.scores_and_grades(), outputs.people, job.assignment, reconciliation)
             _write_outputs(job, outputs, reconciliation, attention, out)
             if any(change.before for change in changes):

@@ -66,9 +66,7 @@ class Reconciliation:
     def __init__(self, assignment: Assignment, hand_ins: Mapping[str, Sequence[HandedIn]]) -> None:
         self._assignment = assignment
         self._hand_ins = hand_ins
-        self._values = {
-            (task.id, entry.learner): entry.values for task in assignment.exercises for entry in task.assigned.values()
-        }
+        self._tasks = {task.id: task for task in assignment.exercises}
         self.losses: dict[tuple[str, str], Reasons] = {}
 
     def removed(self) -> list[str]:
@@ -86,13 +84,14 @@ class Reconciliation:
         """Return a learner's final grades, with those made pending that cannot be explained."""
         grades = {grade.exercise: grade for grade in record.grades}
         ungraded = self._ungraded(learner, final)
+        due = self._latest_deadline(learner, record.standing.extension)
         marks = []
         for mark in final.marks:
             self.losses.pop((learner.id, mark.exercise), None)
             try:
                 if mark.earned is not None:
                     decision = decisions.get(mark.exercise, GradeOverride())
-                    self._account(learner, grades[mark.exercise], mark, decision, ungraded)
+                    self._account(learner, grades[mark.exercise], mark, decision, ungraded, due)
                 marks.append(mark)
             except _UnexplainedError as error:
                 note = "your instructor has to confirm this result"
@@ -107,14 +106,20 @@ class Reconciliation:
         return sorted(expected - self._assignment.dropped - {mark.exercise for mark in final.marks})
 
     def _account(
-        self, learner: Learner, grade: Grade, mark: FinalGrade, decision: GradeOverride, ungraded: Sequence[str]
+        self,
+        learner: Learner,
+        grade: Grade,
+        mark: FinalGrade,
+        decision: GradeOverride,
+        ungraded: Sequence[str],
+        due: datetime | None,
     ) -> None:
         lost = mark.points - (mark.earned or 0)
         grade = replace(grade, at=grade.at or mark.submitted)  # The gradebook remembers a time that the files lack.
         if decision.earned is not None and decision.fingerprint == grade.fingerprint:
             reasons = {DECISION: grade.points - decision.earned + sum(decision.deductions.values())}
             if grade.status == "written":
-                reasons[LATE] = self._late_cost(learner, grade, SubmissionTime(grade.at, grade.late))
+                reasons[LATE] = self._late_cost(grade, grade.at, due)
         elif ungraded:
             remedy = "assign it again, or list it under `drop`"
             raise _UnexplainedError(f"{', '.join(ungraded[:3])} was handed out but is not graded; {remedy}")
@@ -125,7 +130,7 @@ class Reconciliation:
         elif decision.withdrawn and (grade.attempt_id in decision.withdrawn or grade.fingerprint in decision.withdrawn):
             reasons = {DECISION: lost}
         else:
-            reasons = self._reasons(learner, grade, mark, compares_all=not decision.withdrawn)
+            reasons = self._reasons(learner, grade, mark, due, compares_all=not decision.withdrawn)
         if (unexplained := lost - sum(reasons.values())) > _ROUNDING:
             raise _UnexplainedError(
                 f"it would earn {mark.earned:g} of {mark.points}, and {unexplained:g} of the lost points are explained "
@@ -133,7 +138,9 @@ class Reconciliation:
             )
         self.losses[learner.id, mark.exercise] = _allotted(lost, reasons)
 
-    def _reasons(self, learner: Learner, grade: Grade, mark: FinalGrade, *, compares_all: bool) -> Reasons:
+    def _reasons(
+        self, learner: Learner, grade: Grade, mark: FinalGrade, due: datetime | None, *, compares_all: bool
+    ) -> Reasons:
         """Return the most that each reason can have cost."""
         name = grade.exercise
         if name not in self._assignment.graded_ids:
@@ -143,13 +150,13 @@ class Reconciliation:
         hand_ins = self._hand_ins[learner.id]
         if hand_ins and not any(name in receipt.items for receipt, _ in hand_ins):
             raise _UnexplainedError("the learner never received it; send them the present file, or set the points")
-        self._compare_variants(learner, grade, [receipt for receipt, _ in hand_ins if name in receipt.items])
+        self._compare_variants(grade, [receipt for receipt, _ in hand_ins if name in receipt.items])
         claims = [(receipt.claims[name], arrival) for receipt, arrival in hand_ins if name in receipt.claims]
-        late = {LATE: self._late_cost(learner, grade, SubmissionTime(grade.at, grade.late))}
+        late = {LATE: self._late_cost(grade, grade.at, due)}
         if claims and name in self._assignment.regrade and _is_for_other_version(claims[-1][0], grade):
             return {DECISION: grade.points - (grade.earned or 0), **late}
         if compares_all:
-            self._compare_scores(learner, grade, mark, claims)
+            self._compare_scores(grade, mark, due, claims)
         is_started = any(claim.is_started for claim, _ in claims)
         if is_started and grade.status == "missing":
             raise _UnexplainedError("the hand-in lists work on it, but none was found; ask for the file again")
@@ -162,47 +169,50 @@ class Reconciliation:
             return {NOT_COMPARED: grade.points - (grade.earned or 0), **late}
         return _goals_and_rules(grade, graded[-1].check) | late
 
-    def _compare_variants(self, learner: Learner, grade: Grade, receipts: Sequence[Receipt]) -> None:
+    def _compare_variants(self, grade: Grade, receipts: Sequence[Receipt]) -> None:
         if grade.result is None:
             return
         received = {receipt.items[grade.exercise].variant for receipt in receipts} - {""}
-        issued = self._values.get((grade.exercise, learner.id))
+        record = self._tasks[grade.exercise].assigned.get(grade.result["variant"])
+        issued = record.values if record else {}
         is_received = not received or variant_id(grade.result["variant"]) in received
-        is_issued = not issued or all(grade.result["values"].get(key, value) == value for key, value in issued.items())
+        is_issued = all(grade.result["values"].get(key, value) == value for key, value in issued.items())
         if not (is_received and is_issued and grade.result["exercise"] == grade.exercise):
             raise _UnexplainedError(f"it was graded as another task or variant than the learner had; {_REVIEW}")
 
     def _compare_scores(
-        self, learner: Learner, grade: Grade, mark: FinalGrade, claims: Sequence[tuple[Claim, SubmissionTime]]
+        self, grade: Grade, mark: FinalGrade, due: datetime | None, claims: Sequence[tuple[Claim, SubmissionTime]]
     ) -> None:
         """Require at least the score that Check showed, less the late penalty, for each hand-in that can count."""
-        is_exercise = any(task.id == grade.exercise and task.has_notebook for task in self._assignment.exercises)
+        is_exercise = grade.exercise in self._tasks and self._tasks[grade.exercise].has_notebook
         for claim, arrival in claims:
-            if self._assignment.policy.attempts == "last" and arrival.at != claims[-1][1].at:
+            if self._assignment.policy.counts_last(grade.exercise) and arrival.at != claims[-1][1].at:
                 continue
             # For an exercise, the last state counts. For a lesson's task, the best one does.
             shown = max(claim.check.earned if claim.check else 0, 0 if is_exercise else claim.best)
-            late_cost = self._late_cost(learner, grade, arrival)
+            late_cost = self._late_cost(grade, arrival.at or grade.at, due)
             if shown - late_cost - _unseen_penalty(grade, claim.check) > (mark.earned or 0) + _ROUNDING:
                 raise _UnexplainedError(
                     f"it would earn {mark.earned:g} of {mark.points}, but the learner's own Check showed {shown}, "
                     f"and lateness explains {late_cost:g}; {_REVIEW}"
                 )
 
-    def _late_cost(self, learner: Learner, grade: Grade, arrival: SubmissionTime) -> float:
-        """Return the penalty by the latest of the deadlines: the course's, the extended one, and the learner's copy."""
+    def _latest_deadline(self, learner: Learner, lms_extension: str) -> datetime | None:
+        """Return the latest of the course's deadline, the extended ones, and those that the learner really received."""
         policy = self._assignment.policy
-        late, due = policy.general.late, policy.general.due
-        extension = extension_of(learner, self._assignment.name)
-        if late is None:
-            return 0
-        if not (due and (arrival.at or grade.at)):
-            return min(late.per_day, late.at_most) * grade.points / 100 if arrival.late and not extension else 0
-        deadlines = [due, apply_extension(due, extension, policy.zone) if extension else due]
+        if (due := policy.general.due) is None:
+            return None
+        texts = [extension_of(learner, self._assignment.name), lms_extension]
+        issued = {time for owner, time in self._assignment.issued_deadlines if owner in ("", learner.id)}
         for receipt, _ in self._hand_ins.get(learner.id, ()):
-            if (item := receipt.items.get(grade.exercise)) and item.due:
-                deadlines.append(datetime.fromisoformat(item.due))
-        delay = datetime.fromisoformat(arrival.at or grade.at) - max(deadlines)
+            texts += issued.intersection(item.due for item in receipt.items.values())
+        return max([due, *(apply_extension(due, text, policy.zone) for text in texts if text)])
+
+    def _late_cost(self, grade: Grade, at: str, due: datetime | None) -> float:
+        late = self._assignment.policy.general.late
+        if not (late and due and at):
+            return 0
+        delay = datetime.fromisoformat(at) - due
         if delay <= late.grace:
             return 0
         if late.refused_after is not None and delay > late.refused_after:

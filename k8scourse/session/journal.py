@@ -47,8 +47,6 @@ class Journal:
         settings: The latest value of each name. They come from a file, so their types are not guaranteed.
         history: The most recent terminal lines, including those that were undone.
         damaged: The number of lines that could not be read.
-        events: Everything that was done, in order, including Undo and Start over but not the passing of time.
-            Unlike `actions`, it only grows, so it tells which of two copies is the later one.
         edition: Increases whenever `actions` changes other than by `extend`.
         error: Why the latest records are only in memory, or "" if everything is in the file.
     """
@@ -73,11 +71,24 @@ class Journal:
         self.earlier: list[list[Action]] = []
         self.settings: dict[str, Any] = {}
         self.history: list[str] = []
-        self.events: list[Record] = []
+        self._events: list[Record] = []  # Unlike `actions`, this only grows. It omits the passing of time.
         self.damaged = 0
         self._count = 0
         self._size = 0
         self._is_torn = False
+
+    def lineage(self) -> list[str]:
+        """Return a digest for each state through which the journal has gone. The last is that of its present state.
+
+        One journal continues another if it has the other's last digest, also through a merge.
+        """
+        sources = self.settings.get("merged")
+        digests = [source for source in sources if isinstance(source, str)] if isinstance(sources, list) else []
+        digest = hashlib.sha256()
+        for event in (START_OVER, *self._events):
+            digest.update(json.dumps(event).encode())
+            digests.append(digest.hexdigest()[:16])
+        return digests
 
     def refresh(self) -> bool:
         """Read the file again if somebody else has changed it, and return whether they have. Raises OSError."""
@@ -175,9 +186,9 @@ class Journal:
             if action.kind == "line" and action.text.strip():
                 self.history = [*self.history[-MAX_HISTORY + 1 :], action.text]
             if has_work([action]):
-                self.events.append(record)
+                self._events.append(record)
             return
-        self.events.append(record)
+        self._events.append(record)
         self.edition += 1
 
 
@@ -197,33 +208,18 @@ def merge_logs(local: bytes, other: bytes) -> tuple[bytes, bool]:
     if other.startswith(local):
         return other, False
     mine, theirs = Journal.from_bytes(local), Journal.from_bytes(other)
-    if _includes(mine, theirs):
+    my_states, their_states = mine.lineage(), theirs.lineage()
+    if their_states[-1] in my_states:
         return local, False
-    if _includes(theirs, mine):
+    if my_states[-1] in their_states:
         return other, False
     worse, better = sorted([mine, theirs], key=lambda journal: (has_work(journal.actions), _score(journal)))
     records: list[Record] = []
     for log in (*better.earlier, *worse.earlier, worse.actions, better.actions):
         records += [START_OVER, *(action.to_json() for action in log)]
-    sources = [*_merged_digests(mine), *_merged_digests(theirs), _digest(mine.events), _digest(theirs.events)]
-    settings = {**worse.settings, **better.settings, "merged": sources}
+    settings = {**worse.settings, **better.settings, "merged": list(dict.fromkeys(my_states + their_states))}
     records += [setting(name, value) for name, value in settings.items()]
     return b"".join(_encode(number, record) for number, record in enumerate(records)), True
-
-
-def _includes(later: Journal, earlier: Journal) -> bool:
-    """Return whether one journal continues another, or was merged from it."""
-    is_continued = later.events[: len(earlier.events)] == earlier.events
-    return is_continued or _digest(earlier.events) in _merged_digests(later)
-
-
-def _merged_digests(journal: Journal) -> list[str]:
-    digests = journal.settings.get("merged")
-    return digests if isinstance(digests, list) else []
-
-
-def _digest(events: list[Record]) -> str:
-    return hashlib.sha256(json.dumps(events).encode()).hexdigest()[:16]
 
 
 def current_actions(content: bytes) -> list[Action]:

@@ -5,6 +5,7 @@ import json
 import re
 import shutil
 import zipfile
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -21,6 +22,7 @@ from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.execution.dask_pool import _remote_request
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import make_check_request
+from k8scourse.grading.gradebook import history
 from tests.grading.classes import PREDICT, fill_in
 from tests.grading.conftest import HereWorkers
 from tests.grading.downloads import handed_out, opened
@@ -170,7 +172,8 @@ def test_a_hidden_question_is_asked_but_not_marked() -> None:
     assert feedback == {"quiz/node: your instructor checks this answer for 1 point"}
 
 
-def test_terminal_and_export_agree_on_late_work(capsys) -> None:
+def test_terminal_and_export_agree_on_late_work(capsys, monkeypatch) -> None:
+    monkeypatch.setattr(history, "clock", lambda: datetime(2031, 1, 1, tzinfo=UTC))
     edit("roster.csv", "grace@example.org,", "grace@example.org,3d\nbob,,,")
     assert main(["course", "assign", "homework"]) == 0
     assert "2030-03-04T23:59" in (opened("grace", "work") / "assignment.json").read_text()
@@ -181,7 +184,7 @@ def test_terminal_and_export_agree_on_late_work(capsys) -> None:
     capsys.readouterr()
     assert main(["course", "grade", "homework"]) == 0
     printed = capsys.readouterr().out
-    assert re.findall("ATTENTION: late penalty: (.*?);", printed) == [
+    assert re.findall("ATTENTION: late penalty:\n  (.*?);", printed) == [
         "ada: handed in 2030-03-02 09:00, due 2030-03-01 23:59 UTC"
     ]
     marks = csv.DictReader(Path("grades/homework/final-grades.csv").read_text().splitlines())

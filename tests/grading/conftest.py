@@ -1,5 +1,6 @@
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -7,6 +8,7 @@ import pytest
 from k8scourse.cli import grade as command
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
+from k8scourse.grading.gradebook import history
 from tests.grading.classes import make_exercises
 from tests.grading.downloads import Course
 from tests.grading.workshop import run_grade, write_workshop
@@ -32,6 +34,12 @@ def here() -> InProcess:
 def root(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A folder with the two exercises of `classes`."""
     return make_exercises(tmp_path_factory.mktemp("course") / "exercises")
+
+
+@pytest.fixture(autouse=True)
+def end_of_term(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Grade after every deadline of these tests, whenever they run."""
+    monkeypatch.setattr(history, "clock", lambda: datetime(2031, 1, 1, tzinfo=UTC))
 
 
 @pytest.fixture(autouse=True)

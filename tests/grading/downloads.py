@@ -5,6 +5,7 @@ from __future__ import annotations
 import csv
 import io
 import json
+import re
 import shutil
 import tempfile
 import zipfile
@@ -179,5 +180,7 @@ class Course:
     @property
     def attention(self) -> str:
         """The ATTENTION lines of the last command, except those about learners who have submitted nothing."""
-        lines = [line for line in self.printed.splitlines() if line.startswith("ATTENTION")]
+        lines = []
+        for heading, rows in re.findall(r"^(ATTENTION.*)\n((?:  .*\n)*)", self.printed, re.MULTILINE):
+            lines += [f"{heading} {row.strip()}" for row in rows.splitlines()] or [heading]
         return "\n".join(line for line in lines if "0 points, because nothing was submitted" not in line)

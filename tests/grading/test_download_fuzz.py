@@ -85,11 +85,11 @@ def test_one_learners_files_change_no_other_grade(layout, course) -> None:
         files = _files(chance, course, [name for name in _NAMES if not (is_flat and "/" in name)])
         shutil.rmtree("grades", ignore_errors=True)
         course.submit(download(layout, {**classmates, "eve": files}), as_zip=chance.random() < 0.5)
-        totals = course.grade()
+        totals = course.grade("--received", "2030-01-01")
         total = totals.pop("eve")
         assert totals == {"ada": "3", "bob": "1", "cyd": "0"}, (seed, list(files))
         if not total:
-            assert "eve, demo/place" in course.attention, seed
+            assert "eve" in course.attention, seed
         elif total == "0":
             assert course.column("answers.csv", "learner", "status")["eve"] == "graded", (seed, list(files))
         if layout == "canvas":

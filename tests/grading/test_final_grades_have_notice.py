@@ -74,8 +74,8 @@ def test_a_comment_above_the_answer_line_does_not_hide_the_answer(course) -> Non
 
 
 @pytest.mark.parametrize(("older", "newer"), [("place.ipynb", "place (1).ipynb"), ("p_v9.ipynb", "p_v10.ipynb")])
-def test_two_different_answers_are_pending_until_one_is_removed(course, older, newer) -> None:
-    course.settings["attempts"] = "best"
+def test_if_the_last_attempt_counts_two_undated_answers_are_pending_until_one_is_removed(course, older, newer) -> None:
+    course.settings["attempts"] = "last"
     course.submit({f"ada/{older}": course.notebook("ada", 0), f"ada/{newer}": course.notebook("ada", 1)})
     assert course.grade()["ada"] == ""
     assert older in course.attention and newer in course.attention

@@ -70,7 +70,7 @@ def test_each_lost_point_has_one_reason(course: Course) -> None:
         ("cyd", PLACE_ID, "3", reconciliation.NOT_STARTED),
         ("eve", PLACE_ID, "3", reconciliation.NOT_SUBMITTED),
     }
-    assert "nothing was submitted: eve" in course.printed
+    assert "nothing was submitted: eve" in Path("grades/homework/attention.txt").read_text("utf-8")
 
 
 @pytest.mark.parametrize(
@@ -148,6 +148,15 @@ def test_a_deadline_earlier_than_the_learner_was_told_is_pending(course: Course)
     assert course.grade()["ada"] == ""
 
 
+def test_a_deadline_that_was_never_issued_hides_no_lateness(course: Course) -> None:
+    course.assignment |= LATE
+    course.hand_out()
+    answer(course, "ada", 3)
+    manifest = next(Path("ada").rglob("assignment.json"))
+    manifest.write_text(manifest.read_text().replace("2030-03-01T", "2030-03-08T"))
+    assert submit(course, "ada", at="2030-03-06 10:00")["ada"] == "1.5"
+
+
 def test_times_are_read_and_listed_in_the_time_zone_of_the_course(course: Course) -> None:
     course.settings["time_zone"] = "Europe/Berlin"
     course.assignment |= LATE
@@ -159,16 +168,15 @@ def test_times_are_read_and_listed_in_the_time_zone_of_the_course(course: Course
     assert "bob: handed in 2030-03-02 00:30, due 2030-03-01 23:59 CET" in course.attention
 
 
-@pytest.mark.parametrize(("attempts", "total"), [({}, "3"), ({"attempts": "last"}, "1.5")])
-def test_a_late_look_at_solved_work_costs_nothing_or_is_listed(course: Course, attempts: dict, total: str) -> None:
-    course.settings |= attempts
+@pytest.mark.parametrize("attempts", ["best", "last"])
+def test_a_late_look_at_solved_work_costs_nothing(course: Course, attempts: str) -> None:
+    course.settings["attempts"] = attempts
     course.assignment |= LATE
     course.hand_out()
     attempt = answer(course, "ada", 3)
     submit(course, "ada")
     attempt.run("kubectl get pods")
-    assert submit(course, "ada", at="2030-03-06 10:00")["ada"] == total
-    assert ("from 3 of 3 to 1.5 of 3" in course.attention) == bool(attempts)
+    assert submit(course, "ada", at="2030-03-06 10:00")["ada"] == "3"
 
 
 def test_starting_over_after_a_solution_is_shown_to_the_learner_and_the_instructor(course: Course) -> None:

@@ -8,6 +8,7 @@ from contextlib import ExitStack, chdir
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from functools import cache, partial
+from itertools import takewhile
 from pathlib import Path
 
 import pytest
@@ -66,8 +67,8 @@ class Learner:
     first_seen: dict[object, int] = field(default_factory=dict)
     """How late each answer was when a grading run first saw it."""
     upload: int = 0
-    attempts: dict[str, dict[int, float]] = field(default_factory=dict)
-    """For each item, the points of each upload when a run last graded it."""
+    attempts: dict[str, dict[int, tuple[float, float]]] = field(default_factory=dict)
+    """For each item, the score of each upload when a run last graded it, before and after the late penalty."""
     decided: Answers = field(default_factory=dict)
     """The answers for which the instructor has entered 2 points."""
 
@@ -246,10 +247,12 @@ class Term(RuleBasedStateMachine):
         else:
             score = POINTS[item]
         attempts = learner.attempts.setdefault(item, {})
-        attempts[learner.upload] = max(0, score - late_cost)
+        attempts[learner.upload] = score, max(0, score - late_cost)
         if item in learner.decided:
             return 2 if learner.decided[item] == steps else None
-        return max(attempts.values())
+        # The exercise has a hidden goal, so the last upload counts. One that changes no score costs nothing.
+        unchanged = takewhile(lambda attempt: attempt[0] == score, reversed(attempts.values()))
+        return max(points for _, points in unchanged)
 
 
 def compare(cell: str, expected: float | None) -> None:
@@ -312,8 +315,8 @@ def with_another_variant(grader, task, variant, answers, call):
     return EVALUATE(grader, task, other, answers, call)
 
 
-def with_earlier_deadline(policy, learner):
-    deadline = DEADLINE(policy, learner)
+def with_earlier_deadline(*arguments):
+    deadline = DEADLINE(*arguments)
     return replace(deadline, due=deadline.due - timedelta(days=1))
 
 

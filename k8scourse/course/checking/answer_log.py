@@ -12,12 +12,12 @@ from typing import NamedTuple
 from k8scourse.course.checking.answers import (
     MAX_ANSWER_LENGTH,
     AnswerParseError,
+    has_markdown_fence,
     is_empty,
     is_script,
     parse_choices,
     parse_commands,
     parse_documents,
-    without_markdown,
 )
 from k8scourse.course.checking.objects import manifest_objects, object_id
 from k8scourse.course.checking.result import AnswerProblem
@@ -105,9 +105,9 @@ def _add_log(parsed: ParsedAnswer, part: AnswerPart, text: str) -> None:
 def _add_typed_part(parsed: ParsedAnswer, instance: TaskInstance, part: AnswerPart, text: str) -> None:
     if len(text) > MAX_ANSWER_LENGTH:
         raise AnswerParseError(part.name, f"the answer has {len(text)} characters; the limit is {MAX_ANSWER_LENGTH}")
-    text, doubt = without_markdown(part, text)
-    if doubt is not None:
-        parsed.notes.append(doubt)
+    if has_markdown_fence(text):  # It may be right, so it must not lose points unseen.
+        remedy = "remove the lines with ``` and the text around the code"
+        raise AnswerParseError(part.name, "the answer is Markdown", remedy=remedy, kind="not simulated")
     if is_empty(text):
         parsed.notes.append(AnswerProblem("missing", "this part has no answer yet", part.name))
         return

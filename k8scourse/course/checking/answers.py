@@ -71,27 +71,10 @@ def is_script(text: str) -> bool:
     return not _starts_like_manifest(text) and _CLUSTER_COMMAND.search(text) is not None
 
 
-def without_markdown(part: AnswerPart, text: str) -> tuple[str, AnswerProblem | None]:
-    """Return the code in an answer's Markdown fences with its line numbers unchanged, or *text* if it has no fence.
-
-    The problem is set if the answer has further code, so that it is not certain which code was meant.
-    """
+def has_markdown_fence(text: str) -> bool:
+    """Return whether an answer has a Markdown fence, other than in a string or a here-document."""
     fence = _FENCE.search(text)
-    if fence is None or _OPENS_TEXT.search(text, 0, fence.start()):
-        return text, None
-    from markdown_it import MarkdownIt
-
-    tokens = MarkdownIt("commonmark").parse(text)
-    blocks = [(token.map[0], token.content) for token in tokens if token.type == "fence" and token.map]
-    prose = "\n".join(token.content for token in tokens if token.type in ("inline", "code_block"))
-    is_certain = len(blocks) == 1 and not (_OBJECT_KIND.search(prose) or _CLUSTER_COMMAND.search(prose))
-    manifests = [block for block in blocks if _starts_like_manifest(block[1]) and _OBJECT_KIND.search(block[1])]
-    lines: list[str] = []
-    for start, content in manifests or blocks:
-        separator = "---" if manifests and lines else ""
-        lines += [*[""] * (start - len(lines)), separator, *content.splitlines()]
-    doubt = AnswerProblem("not simulated", "the answer has code in several places of a Markdown text", part.name)
-    return "\n".join([*lines, ""]), None if is_certain else doubt
+    return fence is not None and not _OPENS_TEXT.search(text, 0, fence.start())
 
 
 # manifests

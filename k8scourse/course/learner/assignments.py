@@ -11,8 +11,9 @@ from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any, Literal, NamedTuple
+from typing import Any, Literal, NamedTuple, TypeVar
 
+from k8scourse.course.checking.unapplied import unapplied_files
 from k8scourse.course.learner.answer_text import answers_digest
 from k8scourse.course.learner.attempt import Attempt, attempt_path, check_of, work_digest
 from k8scourse.course.learner.exercise_notebook import handout_notebook, page_notebook
@@ -36,6 +37,7 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.session.actions import is_log
 from k8scourse.session.journal import Journal, has_work
 
+T = TypeVar("T")
 Reader = Callable[[str], bytes | None]
 """Returns a file of the working folder, or None if it does not exist."""
 
@@ -215,13 +217,18 @@ def item_claim(assignment: LearnerAssignment, item: Item, read: Reader, progress
 
 
 def _check_again(item: Item, log: bytes) -> Check | None:
+    return _replayed(item, log, lambda attempt: check_of(attempt.check()))
+
+
+def _replayed(item: Item, log: bytes, look: Callable[[Attempt], T]) -> T | None:
+    """Return what *look* finds in a copy of an attempt, or None if that fails."""
     with TemporaryDirectory() as folder:
         copy = Path(folder, log_name(item))
         copy.parent.mkdir(parents=True)
         copy.write_bytes(log)
         try:
             task = parse_handout(item.content) if item.kind == "exercise" else find_task(item.id)
-            return check_of(Attempt(task, task.variant(item.variant or SELF_STUDY), folder).check())
+            return look(Attempt(task, task.variant(item.variant or SELF_STUDY), folder))
         except Exception:  # noqa: BLE001 - whatever the cause, the learner must be able to hand in their work
             return None
 
@@ -232,6 +239,9 @@ def item_status(assignment: LearnerAssignment, item: Item, claim: Claim, read: R
         return ItemStatus(item.title, "empty", "No answer")
     if item.kind == "question":
         return ItemStatus(item.title, "done", pluralize(len((read(assignment.path(item)) or b"").split()), "word"))
+    log = read(log_name(item)) if item.hidden_points else None
+    if log and (paths := _replayed(item, log, lambda attempt: unapplied_files(attempt.session))):
+        return ItemStatus(item.title, "started", f"Not applied yet: {', '.join(paths)}. Open the task to do so")
     visible_points = item.points - item.hidden_points
     if not visible_points:
         return ItemStatus(item.title, "done", "Your instructor checks this")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from dataclasses import asdict, replace
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 
@@ -88,6 +89,23 @@ def read_task_lists(folder: Path) -> dict[str, dict[str, str]]:
         except (ValueError, AttributeError) as error:
             raise InvalidScenarioFileError([ScenarioDiagnostic(str(path), 1, "", "", _DAMAGED)]) from error
     return lists
+
+
+def write_deadlines(folder: Path, assignment: str, deadlines: Mapping[str, datetime | None]) -> None:
+    """Add to the record the deadlines that are handed out, by learner, or by "" for the class. Raises OSError."""
+    added = {(learner, due.isoformat()) for learner, due in deadlines.items() if due}
+    lines = sorted(f"{due} {learner}\n" for learner, due in read_deadlines(folder, assignment) | added)
+    if lines:
+        (folder / RECORDS_FOLDER).mkdir(exist_ok=True)
+        with atomic_write(folder / RECORDS_FOLDER / f"{assignment}.deadlines") as file:
+            file.writelines(lines)
+
+
+def read_deadlines(folder: Path, assignment: str) -> frozenset[tuple[str, str]]:
+    """Return each learner and deadline that `write_deadlines` has recorded. Raises OSError."""
+    path = folder / RECORDS_FOLDER / f"{assignment}.deadlines"
+    lines = path.read_text("utf-8", "replace").splitlines() if path.is_file() else ()
+    return frozenset((learner, due) for due, _, learner in (line.partition(" ") for line in lines))
 
 
 def has_record(task_id: str, folder: Path) -> bool:

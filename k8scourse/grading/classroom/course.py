@@ -21,7 +21,7 @@ from k8scourse.course.loader import (
 )
 from k8scourse.course.outline import Chapter, course_outline
 from k8scourse.course.tasks.model import Task
-from k8scourse.grading.classroom.assigned import has_record, read_task_lists, with_record
+from k8scourse.grading.classroom.assigned import has_record, read_deadlines, read_task_lists, with_record
 from k8scourse.grading.classroom.config_file import ConfigFile, read_config_file
 from k8scourse.grading.classroom.lesson_tasks import PROJECT, select_tasks
 from k8scourse.grading.classroom.policy import (
@@ -60,6 +60,10 @@ class Assignment:
     dropped: frozenset[str] = frozenset()
     """The tasks and questions that count for nobody."""
     dropped_faults: frozenset[str] = frozenset()
+    accept_variant: frozenset[str] = frozenset()
+    """The learners who are graded in the variant that they used, although it is somebody else's."""
+    issued_deadlines: frozenset[tuple[str, str]] = frozenset()
+    """Each deadline that was ever handed out, with the ID of its learner, or "" for the class."""
     unissued: tuple[str, ...] = ()
     """What course.yaml selects although it was not handed out. It is not graded."""
     unlisted: tuple[str, ...] = ()
@@ -151,6 +155,7 @@ def load_course(folder: Path, assigning: str = "") -> Course:
     _check_weights(file, assignments)
     if roster and learners:
         check_extensions(learners, list(assignments), roster)
+        _check_learner_ids(file, assignments, [learner.id for learner in learners])
     gradebook = file.value.get("gradebook", _default_gradebook(folder))
     return Course(
         folder,
@@ -178,6 +183,13 @@ def _check_weights(file: ConfigFile, assignments: Mapping[str, Assignment]) -> N
     if unweighted and any(assignment.weight for assignment in assignments.values()):
         text = "has no weight, but other assignments have one; add a weight, or 0 if it does not count"
         raise file.error(("assignments", unweighted[0]), text)
+
+
+def _check_learner_ids(file: ConfigFile, assignments: Mapping[str, Assignment], ids: Sequence[str]) -> None:
+    for name, assignment in assignments.items():
+        for learner in sorted(assignment.accept_variant.difference(ids)):
+            text = f'the roster has no learner "{learner}"; {suggest(learner, ids)}'
+            raise file.error(("assignments", name, "accept_variant"), text)
 
 
 def _optional_file(file: ConfigFile, key: str, default: str) -> Path | None:
@@ -265,7 +277,7 @@ def _parse_assignment(
     if extra_credit.union(dropped).issuperset(issued):
         text = "includes every exercise, so the maximum is 0; leave at least one out"
         raise file.error((*key, "drop" if dropped else "extra_credit"), text)
-    policy = replace(policy, extra_credit=extra_credit)
+    policy = replace(policy, extra_credit=extra_credit).for_tasks(exercises)
     return Assignment(
         name=name,
         chapters=tuple(
@@ -277,6 +289,8 @@ def _parse_assignment(
         unissued=tuple(one for one in selected if one not in issued and one not in dropped),
         unlisted=tuple(one for one in issued if one not in selected and one not in dropped),
         dropped_faults=frozenset(faults).intersection(dropped),
+        accept_variant=frozenset(value.get("accept_variant", ())),
+        issued_deadlines=read_deadlines(folder, name),
         has_separate_files=value.get("separate_files", bool(faults)),
         policy=replace(policy, general=replace(deadline, late=deadline.late or policy.general.late), assignment=name),
         regrade=frozenset(_select(file, (*key, "regrade"), value.get("regrade", ()), graded_ids)),

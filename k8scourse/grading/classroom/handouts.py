@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -23,7 +24,7 @@ from k8scourse.course.tasks.assignment_file import (
 from k8scourse.course.tasks.handout import parse_handout
 from k8scourse.course.tasks.variants import derive_seed
 from k8scourse.grading.classroom.accounts import Account, match_accounts
-from k8scourse.grading.classroom.assigned import write_record, write_task_list
+from k8scourse.grading.classroom.assigned import write_deadlines, write_record, write_task_list
 from k8scourse.grading.classroom.course import Assignment, Course
 from k8scourse.grading.classroom.csv_tables import format_csv
 from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, variant_for
@@ -65,7 +66,7 @@ def hand_out(course: Course, assignment: Assignment) -> list[Path]:
     is_shared = not (assignment.has_separate_files and course.learners)
     if is_shared:
         issued = _now()
-        parts = [part_of(Learner(learner.id), issued) for learner in learners]  # These have no extensions.
+        parts = [part_of(replace(learner, more={}), issued) for learner in learners]  # These have no extensions.
         files[f"{assignment.name}{SUFFIX}"] = write_assignment_file(parts, course.secret or "")
     issued = _now()  # A personal file is the newer one, so that it replaces the file for the class.
     for learner in learners:
@@ -85,7 +86,10 @@ def hand_out(course: Course, assignment: Assignment) -> list[Path]:
             (staging / name).parent.mkdir(parents=True, exist_ok=True)
             (staging / name).write_bytes(content)
         for task in assignment.exercises:
-            write_record(task, course.folder, {one.id: variant_for(task, one.id, course.secret) for one in learners})
+            owners = [learner.variant_owners(task)[0] for learner in learners]
+            write_record(task, course.folder, {owner: variant_for(task, owner, course.secret) for owner in owners})
+        deadlines = {one.id: assignment.policy.deadline(one).due for one in (Learner(ANYONE), *recipients.values())}
+        write_deadlines(course.folder, assignment.name, deadlines)
         sources = {task.id: task.source_id for task in assignment.exercises}
         write_task_list(course.folder, assignment.name, sources | {one.id: one.id for one in assignment.questions})
     return [target / name for name in names]
@@ -143,7 +147,7 @@ def _item(item: GradedItem, learner: Learner, course: Course, assignment: Assign
         return Item("question", item.id, title, item.points, item.points, due, content=item.question)
     if not item.has_notebook:
         return Item("task", item.id, title, item.points, due=due)
-    content = public_part(item, variant_for(item, learner.id, course.secret))
+    content = public_part(item, variant_for(item, learner.variant_owners(item)[0], course.secret))
     handout = parse_handout(content).raw
     hidden_points = sum(goal.get("points", 1) for goal in handout["goals"] if goal.get("withheld"))
     return Item("exercise", item.id, title, item.points, hidden_points, due, handout["variant"], content)

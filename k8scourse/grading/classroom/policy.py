@@ -5,13 +5,14 @@ from __future__ import annotations
 import hashlib
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta, tzinfo
 from functools import reduce
 from pathlib import Path
 from typing import Literal
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
+from k8scourse.course.tasks.model import Task
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.classroom.config_file import ConfigFile
 from k8scourse.grading.classroom.roster import Learner
@@ -21,6 +22,7 @@ from k8scourse.scenario.diagnostics import suggest
 _UNITS = {"m": timedelta(minutes=1), "h": timedelta(hours=1), "d": timedelta(days=1), "w": timedelta(weeks=1)}
 _DURATION = re.compile(r"\+?\s*(\d{1,4})\s*(m|min|minutes?|h|hours?|d|days?|w|weeks?)", re.IGNORECASE)
 _EXTENSION = "extension"
+_EXCUSED = "excused"
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,17 +61,33 @@ class GradingPolicy:
     """The name of the assignment, which may have its own extension column in the roster."""
     extra_credit: frozenset[str] = frozenset()
     """The exercises whose points count toward the total but not toward its maximum."""
+    hidden: frozenset[str] = frozenset()
+    """The exercises with hidden goals. If their best attempt counted, a learner could hand in every option."""
 
-    def deadline(self, learner: Learner) -> Deadline:
-        """Return the deadline with the learner's extension. Raises InvalidExtensionError."""
+    def for_tasks(self, tasks: Sequence[Task]) -> GradingPolicy:
+        """Return the policy for an assignment with these tasks."""
+        return replace(self, hidden=frozenset(task.id for task in tasks if task.has_hidden_goals))
+
+    def counts_last(self, exercise: str) -> bool:
+        """Return whether the last attempt at an exercise counts, and not the best."""
+        return self.attempts == "last" or exercise in self.hidden
+
+    def deadline(self, learner: Learner, lms_extension: str = "") -> Deadline:
+        """Return the deadline with the extensions of the roster and of the LMS. Raises InvalidExtensionError."""
         due = self.general.due
-        text = extension_of(learner, self.assignment)
-        return Deadline(apply_extension(due, text, self.zone) if text and due else due, self.general.late, bool(text))
+        texts = list(filter(None, (extension_of(learner, self.assignment), lms_extension)))
+        if due and texts:
+            due = max(apply_extension(due, text, self.zone) for text in texts)
+        return Deadline(due, self.general.late, bool(texts))
+
+    def excuses(self, learner: Learner) -> bool:
+        """Return whether the roster excuses the learner from the assignment."""
+        return _roster_entry(learner, self.assignment).casefold() == _EXCUSED
 
     def fingerprint(self, learner: Learner) -> str:
         """Return a digest of the rules that decide the learner's points. Raises InvalidExtensionError."""
-        rules = (self.attempts, self.drop_lowest, sorted(self.extra_credit), self.deadline(learner))
-        return hashlib.sha256(repr(rules).encode()).hexdigest()
+        rules = self.attempts, self.drop_lowest, sorted(self.extra_credit), self.deadline(learner)
+        return hashlib.sha256(repr((*rules, _EXCUSED) if self.excuses(learner) else rules).encode()).hexdigest()
 
 
 class InvalidExtensionError(K8sCourseError, ValueError):
@@ -77,7 +95,13 @@ class InvalidExtensionError(K8sCourseError, ValueError):
 
 
 def extension_of(learner: Learner, assignment: str) -> str:
-    """Return the roster's entry for an assignment, or "". The column needs no name if the course has no other one."""
+    """Return the roster's extension for an assignment, or ""."""
+    text = _roster_entry(learner, assignment)
+    return "" if text.casefold() == _EXCUSED else text
+
+
+def _roster_entry(learner: Learner, assignment: str) -> str:
+    # The column needs no name if the course has no other assignment.
     return learner.more.get(f"{_EXTENSION} {assignment}") or learner.more.get(_EXTENSION, "")
 
 
@@ -90,7 +114,7 @@ def apply_extension(due: datetime, text: str, zone: tzinfo) -> datetime:
         return max(due, parse_time(text, zone, is_deadline=True))
     except ValueError as error:
         raise InvalidExtensionError(
-            f"{text!a} is not a valid extension; expected a value such as 3d, 12h or 2026-11-05 18:00"
+            f"{text!a} is not a valid extension; expected a value such as 3d, 12h, 2026-11-05 18:00 or {_EXCUSED}"
         ) from error
 
 
@@ -105,7 +129,8 @@ def check_extensions(learners: Sequence[Learner], assignments: Sequence[str], ro
                 remedy = f"name the column after one assignment; {suggest(column, columns)}"
                 raise InvalidExtensionError(f"{roster}:1: {column}: {remedy}")
             try:
-                apply_extension(datetime(2000, 1, 1, tzinfo=UTC), text, UTC)
+                if text.casefold() != _EXCUSED:
+                    apply_extension(datetime(2000, 1, 1, tzinfo=UTC), text, UTC)
             except InvalidExtensionError as error:
                 raise InvalidExtensionError(f"{roster}: learner {learner.id}, column {column}: {error}") from error
 

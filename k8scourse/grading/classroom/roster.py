@@ -7,10 +7,12 @@ extensions, groups and LMS IDs, are preserved.
 from __future__ import annotations
 
 import unicodedata
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from k8scourse.course.exam.generator import Exam
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant, derive_seed
 from k8scourse.errors import K8sCourseError
@@ -36,6 +38,12 @@ class Learner:
     email: str = ""
     more: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
     """The non-empty cells of additional roster columns, by lowercase column name."""
+    team: tuple[str, ...] = field(default=(), compare=False, repr=False)
+    """The sorted IDs of all members of the learner's group."""
+
+    def variant_owners(self, task: Task) -> tuple[str, ...]:
+        """Return the IDs whose variant of a task the learner may use. They receive that of the first."""
+        return self.team if self.team and not isinstance(task, Exam) else (self.id,)
 
 
 def read_roster(path: Path) -> list[Learner]:
@@ -71,7 +79,11 @@ def _parse_learners(path: Path, header: Sequence[str], table: CsvTable) -> list[
         found[learner.id] = learner
     if errors:
         raise InvalidRosterError("\n".join(errors))
-    return [found[identity] for identity in sorted(found)]
+    teams: defaultdict[str | None, list[str]] = defaultdict(list)
+    for identity in sorted(found):
+        teams[found[identity].more.get("group")].append(identity)
+    teams[None] = []
+    return [replace(found[name], team=tuple(teams[found[name].more.get("group")])) for name in sorted(found)]
 
 
 def _learner_error(learner: Learner, found: dict[str, Learner]) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Generator, Iterator, Mapping, Sequence
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from contextlib import AbstractContextManager
 from dataclasses import replace
@@ -18,7 +18,7 @@ from k8scourse.grading.execution.journal import GradeJournal
 from k8scourse.grading.execution.workers import RequestExecutor
 from k8scourse.grading.sanitize import label
 from k8scourse.grading.scores.grades import LearnerGrades
-from k8scourse.grading.submissions.discovery import Submission
+from k8scourse.grading.submissions.discovery import Submission, combined
 
 
 class GradingPool(Protocol):
@@ -49,6 +49,10 @@ def entries_of(
         return _with_unique_ids([], [GradingEntry(_unlisted_learner(item), item) for item in submissions])
     by_account = match_accounts([*enrolled, *(item.account for item in submissions if item.account)], roster)
     by_label = {label(learner.id): (learner,) for learner in roster}
+    by_group: defaultdict[str, list[Learner]] = defaultdict(list)
+    for learner in roster:
+        if learner.team:
+            by_group[label(learner.more["group"])].append(learner)
     # Hand in names a file after the ID as the learner typed it.
     by_typed_id = {normalized_id(name): learners for name, learners in by_label.items()}
     matched: defaultdict[str, list[Submission]] = defaultdict(list)
@@ -57,27 +61,29 @@ def entries_of(
         if submission.account:
             learners = by_account.get(submission.account)
         else:
-            learners = by_label.get(submission.learner) or by_typed_id.get(normalized_id(submission.learner))
+            name = submission.learner
+            learners = by_label.get(name) or by_typed_id.get(normalized_id(name)) or by_group.get(name)
         for learner in learners or ():
             matched[learner.id].append(submission)
         if not learners:
             unmatched.append(submission)
-    entries = [_entry(learner, matched[learner.id], unmatched) for learner in roster]
+    entries = [_entry(learner, matched, unmatched) for learner in roster]
     return _with_unique_ids(
         entries, [GradingEntry(_unlisted_learner(item), item, on_roster=False) for item in unmatched]
     )
 
 
-def _entry(learner: Learner, matched: Sequence[Submission], unmatched: Sequence[Submission]) -> GradingEntry:
+def _entry(learner: Learner, matched: Mapping[str, list[Submission]], unmatched: Sequence[Submission]) -> GradingEntry:
     """Return a learner's entry, with the names of the other submissions that may be theirs."""
-    if not matched:
+    if not (own := matched.get(learner.id)):
         possible = [item for item in unmatched if item.account is None or may_belong_to(item.account, learner)]
+        possible += [item for member in learner.team for item in matched.get(member, ())]
         return GradingEntry(learner, None, unmatched=tuple(item.learner for item in possible))
-    graded, *possible = sorted(matched, key=lambda item: (item.account is None, item.learner != learner.id))
-    # A second folder or file, such as "Ada", "ada (1)" or "ada-v2".
-    similar = re.compile(rf"{re.escape(learner.id)}([\W_].*)?", re.IGNORECASE) if unmatched else None
-    possible += [item for item in unmatched if similar and item.account is None and similar.fullmatch(item.learner)]
-    return GradingEntry(learner, graded, unmatched=tuple(item.learner for item in possible))
+    # A second folder or file, such as "ada (1)" or "ada-v2".
+    similar = re.compile(rf"{re.escape(learner.id)}[\W_].*", re.IGNORECASE) if unmatched else None
+    possible = [item for item in unmatched if similar and item.account is None and similar.fullmatch(item.learner)]
+    submission = combined(sorted(own, key=lambda item: item.account is None))
+    return GradingEntry(learner, submission, unmatched=tuple(item.learner for item in possible))
 
 
 def _with_unique_ids(listed: Sequence[GradingEntry], unlisted: Sequence[GradingEntry]) -> list[GradingEntry]:

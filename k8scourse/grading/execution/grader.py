@@ -1,22 +1,20 @@
-"""Grading of one submission: matches answers to exercises and runs the checks.
+"""Grading of one submission. Each attempt is graded alone, so one more upload never changes the score of another.
 
-The variant comes from the roster and the record, never from the files. Only their exercise version is trusted,
-so that an answer is not graded against checks it was not written for.
-
-An answer loses points only if it is certain to be the learner's answer. If there is a different one, or a file that was
-not read may hold one, anything less than full points is pending.
+The variant comes from the roster and the record. A file can only select among those that the learner may use.
+An answer loses points only if it is certain to be the learner's answer; otherwise, less than full points is pending.
 """
 
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import NamedTuple
 
 from k8scourse import __version__
-from k8scourse.course.checking.answers import MAX_ANSWER_LENGTH, is_empty
+from k8scourse.course.checking.answers import MAX_ANSWER_LENGTH
 from k8scourse.course.checking.result import ResultCache
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.tasks.assignment_file import normalized_id
@@ -26,18 +24,8 @@ from k8scourse.grading.classroom.assigned import asks_the_same, received, regrad
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.cache import LruResultCache
-from k8scourse.grading.execution.candidates import (
-    MAX_WARNINGS,
-    Candidate,
-    describe_conflicts,
-    is_unchanged,
-    origin_of,
-    rank_candidates,
-    variant_mismatch_reason,
-    without_final_wait,
-)
-from k8scourse.grading.execution.reader import SubmissionReader
-from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_check_request
+from k8scourse.grading.execution.reader import MAX_WARNINGS, SubmissionReader, SubmittedAttempt, UnreadFile
+from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_apply_request, make_check_request
 from k8scourse.grading.execution.workers import (
     RequestExecutor,
     WorkerClosedError,
@@ -47,17 +35,20 @@ from k8scourse.grading.execution.workers import (
 )
 from k8scourse.grading.sanitize import canonical_json, digest
 from k8scourse.grading.scores.grades import (
+    CLASS_VARIANT_SUBMITTED,
+    SELF_STUDY_VARIANT_SUBMITTED,
     UNCHANGED,
     UNCHANGED_TEMPLATE,
     Grade,
     LearnerGrades,
+    Standing,
     Status,
     first_reason,
     with_waived_goals,
 )
 from k8scourse.grading.submissions.discovery import RejectedFile, Submission, fingerprint
-from k8scourse.grading.submissions.unread import UnreadFile
 from k8scourse.host.build import build_id
+from k8scourse.session.actions import is_log
 
 MAX_ATTEMPTS = 20
 """The maximum number of graded attempts per exercise."""
@@ -74,6 +65,7 @@ class GradingEntry(NamedTuple):
     on_roster: bool = True
     unmatched: tuple[str, ...] = ()
     """The names of other submissions that may be this learner's."""
+    standing: Standing = Standing()
 
 
 @dataclass(frozen=True)
@@ -97,6 +89,8 @@ class Grader:
     """The written questions, whose answers are collected and left pending."""
     dropped_faults: frozenset[str] = frozenset()
     """Unfair faults of exams. The goal that had one earns its points."""
+    accept_variant: frozenset[str] = frozenset()
+    """The learners who may have used any variant that was handed out."""
 
     @property
     def items(self) -> list[GradedItem]:
@@ -106,26 +100,24 @@ class Grader:
     def key(self, entry: GradingEntry) -> str:
         """Return a digest of all inputs that affect the grades of *entry*."""
         submission = entry.submission
-        paths = (*submission.notebooks, *submission.other_files) if submission else ()
-        files = [[submission.display_path(path), fingerprint(path)] for path in paths] if submission else []
-        rejected_files = [[item.file, item.reason] for item in submission.rejected_files] if submission else []
-        times = (
-            [[submission.display_path(path), *arrival] for path, arrival in submission.arrivals.items()]
-            if submission
-            else []
-        )
+        files: list[object] = []
+        if submission:
+            for path in (*submission.notebooks, *submission.other_files):
+                files.append([submission.display_path(path), fingerprint(path), *submission.arrival(path)])
+            files += [[item.file, item.reason] for item in submission.rejected_files]
         graded: list[object] = []
         for task in self.exercises:
-            seed = self.variant(task, entry).seed
-            graded.append([task.id, task.grading_digest, seed, repr(task.assigned.get(seed)), task.id in self.regrade])
+            records = [[one.seed, repr(task.assigned.get(one.seed))] for one in self.variants(task, entry.learner)]
+            graded.append([task.id, task.grading_digest, records, task.id in self.regrade])
         graded += [[question.id, question.version] for question in self.questions]
         graded += sorted(self.dropped_faults)
-        owner = [entry.learner.id, entry.on_roster, entry.unmatched, entry.learner.more.get("group")]
-        return digest([build_id(), self.max_steps, self.known, owner, graded, files, rejected_files, times])
+        owner = [entry.learner.id, entry.on_roster, entry.unmatched, entry.learner.team, entry.standing]
+        return digest([build_id(), self.max_steps, self.known, owner, graded, files])
 
-    def variant(self, task: Task, entry: GradingEntry) -> Variant:
-        """Return the learner's variant of *exercise*."""
-        return variant_for(task, entry.learner.id, self.secret)
+    def variants(self, task: Task, learner: Learner) -> list[Variant]:
+        """Return the learner's variant of a task, followed by the others in which they may have worked."""
+        variants = [variant_for(task, owner, self.secret) for owner in learner.variant_owners(task)]
+        return variants + [task.variant(seed) for seed in task.assigned if learner.id in self.accept_variant]
 
     def evaluate(
         self, task: Task, variant: Variant, answers: Mapping[str, str], call: Callable[[WorkerRequest], Reply]
@@ -165,11 +157,11 @@ class Grader:
                 replace(self.ungraded(item, entry), status="unread", reason=reason, fingerprint=contents)
                 for item in self.items
             ]
-            return LearnerGrades(entry.learner.id, tuple(grades), final=False)
+            return LearnerGrades(entry.learner.id, tuple(grades), final=False, standing=entry.standing)
 
     def ungraded(self, item: GradedItem, entry: GradingEntry) -> Grade:
         """Return a pending grade without a reason."""
-        seed = self.variant(item, entry).seed if isinstance(item, Task) else SELF_STUDY
+        seed = self.variants(item, entry.learner)[0].seed if isinstance(item, Task) else SELF_STUDY
         return Grade(item.id, item.version, seed, item.points, None, "not graded")
 
 
@@ -181,7 +173,7 @@ class _Grading:
         self.entry = entry
         self.performer = performer
         self.files = SubmissionReader(
-            {exercise: grader.variant(exercise, entry) for exercise in grader.exercises},
+            {exercise: grader.variants(exercise, entry.learner) for exercise in grader.exercises},
             grader.questions,
             grader.known,
             self._call,
@@ -190,23 +182,26 @@ class _Grading:
         self.answers: dict[str, Mapping[str, str]] = {}
 
     def grades(self) -> LearnerGrades:
-        notebooks = self.files.read(self.entry.submission, self.entry.unmatched)
-        attempts = [self._grade_attempts(exercise, notebooks) for exercise in self.grader.exercises]
+        self.files.read(self.entry.submission, self.entry.unmatched)
+        attempts = [self._grade_attempts(exercise) for exercise in self.grader.exercises]
         attempts += [[self._collect_written(question)] for question in self.grader.questions]
-        last = tuple(self._with_authors(self._with_time(grades[-1]), notebooks) for grades in attempts)
+        last = tuple(self._with_authors(self._with_time(grades[-1])) for grades in attempts)
         earlier = tuple(grade for grades in attempts for grade in grades[:-1])
         fields = self.entry.learner.id, last, tuple(self.files.rejected_files), self.final, earlier
-        excerpts = self.files.excerpts if any(grade.status in ("unread", "ambiguous") for grade in last) else {}
-        return LearnerGrades(*fields, self.answers, excerpts)
+        is_in_doubt = earlier or any(grade.status in ("unread", "ambiguous") for grade in last)
+        return LearnerGrades(*fields, self.answers, self.files.excerpts if is_in_doubt else {}, self.entry.standing)
 
-    def _with_authors(self, grade: Grade, files: Sequence[Candidate]) -> Grade:
-        """Note the signs of somebody else's work. The members of a group hand in one file."""
+    def _with_authors(self, grade: Grade) -> Grade:
+        """Note the signs of somebody else's work."""
         learner = self.entry.learner
-        others = [name for name in self.files.learner_ids if normalized_id(name) != normalized_id(learner.id)]
-        is_foreign = others and self.grader.secret and "group" not in learner.more
-        origin = next((one.origin for one in files if one.shown == grade.notebook), None)
-        logs = {one.log_digest for one in files if one.log_digest and one.origin == origin}
-        return replace(grade, other_id=others[0] if is_foreign else "", has_unrelated_logs=len(logs) > 1)
+        own = set(map(normalized_id, (learner.id, *learner.team)))
+        others = sorted(name for name in self.files.learner_ids if normalized_id(name) not in own)
+        attempts = self.files.attempts[grade.exercise]
+        logs = {one.log_digest for one in attempts if one.log_digest and one.declared_seed == grade.variant}
+        has_unrelated_logs = len(logs) > 1 and not learner.team
+        return replace(
+            grade, other_id=others[0] if others and self.grader.secret else "", has_unrelated_logs=has_unrelated_logs
+        )
 
     def _with_time(self, grade: Grade) -> Grade:
         """Give unread work the latest submission time, so that whoever grades it by hand sees if it is late."""
@@ -232,22 +227,17 @@ class _Grading:
     def _collect_written(self, question: WrittenQuestion) -> Grade:
         """Return a pending grade for the latest written answer, or the grade for having none."""
         blank = self.grader.ungraded(question, self.entry)
-        submitted = self.files.written.get(question.id, [])
-        edited = [(arrival, file) for arrival, file in submitted if file.text]
-        others = [item.id for item in self.grader.items if item is not question]
+        submitted = self.files.written[question.id]
+        edited = sorted((file for file in submitted if file.text), key=lambda file: (file.arrival.at, file.text))
         if not edited:
-            unread = [file for file in self.files.unread if not submitted or file.may_answer(question.id, others, "")]
+            unread = [file for file in self.files.unread(question) if not submitted or file.kind != "harmless"]
             absent = [] if submitted else self.files.incomplete_downloads(question)
             grade = _without_answer(blank, [*unread, *absent], self.files.rejected_files)
             return replace(grade, reason=UNCHANGED_TEMPLATE) if submitted and grade.status == "missing" else grade
-        edited.sort(key=lambda entry: (entry[0].at, bool(entry[0].late)))
-        files = [file for arrival, file in edited if arrival == edited[-1][0]]
-        # An answer that was handed in again keeps the time at which it was first complete.
-        first_arrivals = {}
-        for arrival, file in edited:
-            if any(file.text == latest.text for latest in files):
-                first_arrivals.setdefault(file.text, arrival)
-        completed = list(first_arrivals.values())[-1]
+        # The instructor reads every text that may be the latest. Each keeps the time at which it first arrived.
+        latest = {file.text for file in edited if file.arrival.at in ("", edited[-1].arrival.at)}
+        files = [next(file for file in edited if file.text == text) for text in sorted(latest)]
+        completed = max((file.arrival for file in files), key=lambda time: (not time.at, time.at, time.late is None))
         texts = [file.text if len(files) == 1 else f"{file.shown}:\n{file.text}" for file in files]
         self.answers[question.id] = {"": "\n\n".join(texts)}
         return replace(
@@ -262,70 +252,84 @@ class _Grading:
 
     # exercises
 
-    def _grade_attempts(self, task: Task, notebooks: Sequence[Candidate]) -> list[Grade]:
-        """Grade the most recent attempts, up to the limit, in chronological order."""
-        times = sorted({notebook.arrival.at for notebook in notebooks if task.id in notebook.answers})
-        if len(times) < 2:
-            return [self._grade(task, notebooks)]
-        return [
-            self._grade(task, [notebook for notebook in notebooks if notebook.arrival.at == at])
-            for at in times[-MAX_ATTEMPTS:]
-        ]
+    def _grade_attempts(self, task: Task) -> list[Grade]:
+        """Return the grade of each attempt, oldest first. If their order is unknown, the best comes last."""
+        attempts = self._real_attempts(task)
+        if not attempts:
+            unread = [*self.files.unread(task), *self.files.incomplete_downloads(task)]
+            return [_without_answer(self.grader.ungraded(task, self.entry), unread, self.files.rejected_files)]
+        graded = []
+        for attempt in attempts:
+            grade, state = self._grade(task, attempt)
+            graded.append((replace(grade, is_continued=any(one.continues(attempt) for one in attempts)), state))
+        graded.sort(key=_rank)
+        best_first = {}
+        for grade, attempt in reversed(graded):  # Two files may differ only in how long the task was open.
+            best_first.setdefault(grade.attempt_id, (grade, attempt))
+        *earlier, (grade, attempt) = reversed(best_first.values())
+        self.answers[task.id] = attempt.answers
+        for _, other in earlier:
+            self.files.keep_excerpt(other.shown, "\n".join(other.answers.values()))
+        # A plain file may be only a part of the answer, or a script may need the files beside it.
+        kinds = (
+            ("damaged", "attachment") if attempt.source == "plain file" or grade.reason == UNCHANGED else ("damaged",)
+        )
+        if unread := [file for file in self.files.unread(task) if file.kind in kinds]:
+            contents = [_content_digest(attempt), *(file.content for file in unread)]
+            grade = _doubted(grade, "unread", "; ".join(map(str, unread[:MAX_WARNINGS])))
+            if grade.status == "unread":
+                grade = replace(grade, fingerprint=_short_digest(contents))
+        return [*(other for other, _ in earlier), grade]
 
-    def _grade(self, task: Task, notebooks: Sequence[Candidate]) -> Grade:
-        variant = self.grader.variant(task, self.entry)
-        blank = self.grader.ungraded(task, self.entry)
-        candidates = rank_candidates(task, variant, notebooks)
-        if not candidates:
-            unread = [*self.files.unread, *self.files.incomplete_downloads(task)]
-            return _without_answer(blank, unread, self.files.rejected_files)
-        chosen = candidates[-1]
-        blank = replace(blank, notebook=chosen.shown, at=chosen.arrival.at, late=chosen.arrival.late)
-        blank = replace(blank, log_digest=chosen.log_digest, log_checksum=chosen.log_checksum)
-        grade, chosen = self._evaluate_best_state(task, variant, chosen, blank)
-        self.answers[task.id] = chosen.answers[task.id]
-        others = [other.id for other in self.grader.items if other is not task]
-        texts = [chosen.answers[task.id].get(part.name, "") for part in task.parts]
-        answer = "" if grade.reason == UNCHANGED or any(map(is_empty, texts)) else "\n".join(texts)
-        unread = [file for file in self.files.unread if file.may_answer(task.id, others, answer)]
-        conflicts = describe_conflicts(task, candidates)
+    def _real_attempts(self, task: Task) -> list[SubmittedAttempt]:
+        """Return the latest attempts. Starter text and practice count only if there is nothing else."""
+        attempts = self.files.attempts[task.id]
+        if len(attempts) > 1:
+            attempts = [one for one in attempts if not one.is_unchanged(task)] or attempts
+            attempts = [one for one in attempts if not _variant_mismatch(task, one)] or attempts
+        attempts = sorted(attempts, key=lambda one: (one.arrival.at, _content_digest(one)))
+        for skipped in attempts[:-MAX_ATTEMPTS]:
+            reason = f"was not graded: the limit is {MAX_ATTEMPTS} attempts"
+            self.files.reject(UnreadFile(skipped.shown, reason, reason, "harmless", (task.id,)))
+        return attempts[-MAX_ATTEMPTS:]
+
+    def _grade(self, task: Task, attempt: SubmittedAttempt) -> tuple[Grade, SubmittedAttempt]:
+        """Grade one attempt, and return it in the state that was graded."""
+        grade = self._evaluate(task, attempt)
+        if attempt.later is not None and grade.earned != grade.points:
+            later = replace(attempt, answers=attempt.later)
+            other = self._evaluate(task, later)
+            if other.earned is None or other.earned > (other.points - 1 if grade.earned is None else grade.earned):
+                grade, attempt = other, later
         # With hidden goals, the workbench cannot test every rule.
         unseen_penalty = grade.result["penalty"] if grade.result and task.has_hidden_goals else 0
-        if grade.earned is not None and grade.earned + unseen_penalty < chosen.recorded:
-            conflicts.append(f"the workbench recorded {chosen.recorded}")
-        for other in candidates[:-1]:
-            self.files.keep_excerpt(other.shown, "\n".join(other.answers[task.id].values()))
-        contents = [
-            digest([without_final_wait(one.answers[task.id]), one.skipped_cells.get(task.id) or None])
-            for one in candidates
-        ]
-        grade = replace(grade, fingerprint=_short_digest([*contents, *(file.content for file in unread)]))
-        doubts = "; ".join([*conflicts, *map(str, unread[:MAX_WARNINGS])])
-        if not doubts:
+        if grade.earned is not None and grade.earned + unseen_penalty < attempt.recorded:
+            grade = _doubted(grade, "ambiguous", f"the workbench recorded {attempt.recorded}")
+        if attempt.doubt:
+            grade = _doubted(grade, "ambiguous", attempt.doubt)
+        if task.has_hidden_goals and grade.earned not in (None, grade.points):
+            grade = self._with_saved_files(task, attempt, grade)
+        return grade, attempt
+
+    def _with_saved_files(self, task: Task, attempt: SubmittedAttempt, grade: Grade) -> Grade:
+        """Make a grade pending if the files that the learner has saved but not applied would earn more."""
+        if not any(map(is_log, attempt.answers.values())):
             return grade
-        if grade.earned is None or grade.earned == grade.points:
-            return replace(grade, remark="; ".join(filter(None, [grade.remark, doubts])))
-        reason = f"{chosen.shown} earns {grade.earned} of {grade.points} points, but {doubts}"
-        return replace(grade, earned=None, status="ambiguous" if conflicts else "unread", reason=reason)
+        reply = self._call(make_apply_request(task, attempt.variant.seed, attempt.answers))
+        if "error" in reply:
+            return _doubted(grade, "not graded", f"applying its saved files {reply['error']}")
+        for paths, answers in reply["trials"]:
+            earned = self._check(task, replace(attempt, answers=answers)).earned
+            if earned is None or earned > (grade.earned or 0):
+                outcome = "could not be graded" if earned is None else f"would earn {earned}"
+                return _doubted(grade, "not applied", f"{', '.join(paths)} was saved and not applied, and {outcome}")
+        return grade
 
-    def _evaluate_best_state(
-        self, task: Task, variant: Variant, chosen: Candidate, blank: Grade
-    ) -> tuple[Grade, Candidate]:
-        """Evaluate an answer, and the later state of a lesson's task if that can be better."""
-        grade = self._evaluate(task, variant, chosen, blank)
-        if chosen.later is None or grade.earned == grade.points:
-            return grade, chosen
-        later = replace(chosen, answers={task.id: chosen.later})
-        other = self._evaluate(task, variant, later, blank)
-        if other.earned is None or other.earned > (other.points - 1 if grade.earned is None else grade.earned):
-            return other, later
-        return grade, chosen
-
-    def _evaluate(self, task: Task, variant: Variant, chosen: Candidate, blank: Grade) -> Grade:
-        origin = origin_of(task, variant, chosen)
+    def _evaluate(self, task: Task, attempt: SubmittedAttempt) -> Grade:
+        variant = attempt.variant
         # A plain file names no version, so it may answer the first one that was handed out.
-        version = origin["version"] if origin else next(iter(received(task, variant.seed)), task).version
-        grade = self._check(task, variant, chosen, blank)
+        version = attempt.version or next(iter(received(task, variant.seed)), task).version
+        grade = self._check(task, attempt)
         if grade.earned in (None, grade.points):
             return grade
         status: Status = "other version"
@@ -341,18 +345,24 @@ class _Grading:
         reason = f"earns {grade.earned} of {grade.points} points, but {doubt}"
         return replace(grade, earned=None, status=status, reason=reason)
 
-    def _check(self, task: Task, variant: Variant, chosen: Candidate, blank: Grade) -> Grade:
-        if origin := origin_of(task, variant, chosen):
-            if reason := variant_mismatch_reason(task, origin["variant"], variant):
-                return replace(blank, status="other variant", reason=reason)
-            if task.has_notebook:  # Everyone has the same variant of it, with any secret.
-                blank = replace(blank, own_variant=origin["variant"] == variant.seed)
-            if blank.own_variant is False:
-                blank = replace(
-                    blank, remark="the notebook was made for another variant; grading uses the assigned one"
-                )
-        given = chosen.answers[task.id]
-        answers = {part.name: given[part.name] for part in task.parts if part.name in given}
+    def _check(self, task: Task, attempt: SubmittedAttempt) -> Grade:
+        variant = attempt.variant
+        blank = Grade(
+            *(task.id, task.version, variant.seed, task.points, None, "not graded"),
+            notebook=attempt.shown,
+            at=attempt.arrival.at,
+            late=attempt.arrival.late,
+            fingerprint=_short_digest([_content_digest(attempt)]),
+            log_digest=attempt.log_digest,
+            log_checksum=attempt.log_checksum,
+        )
+        if reason := _variant_mismatch(task, attempt):
+            return replace(blank, status="other variant", reason=reason)
+        if attempt.declared_seed and task.has_notebook:  # Everyone has the same variant of a lesson's task.
+            blank = replace(blank, own_variant=attempt.declared_seed == variant.seed)
+        if blank.own_variant is False:
+            blank = replace(blank, remark="the notebook was made for another variant; grading uses the assigned one")
+        answers = {part.name: attempt.answers[part.name] for part in task.parts if part.name in attempt.answers}
         reply = self.grader.evaluate(task, variant, answers, self._call)
         if "error" in reply:
             return replace(blank, reason=reply["error"])
@@ -366,19 +376,58 @@ class _Grading:
             blank,
             earned=None if is_pending else result["earned"],
             status="not graded" if is_pending else "graded",
-            reason=UNCHANGED if is_unchanged(task, variant, chosen) else first_reason(result),
+            reason=UNCHANGED if attempt.is_unchanged(task) else first_reason(result),
             result=result,
             misconceptions=tuple(reply["misconceptions"]),
         )
 
 
+def _rank(graded: tuple[Grade, SubmittedAttempt]) -> tuple[object, ...]:
+    """Order attempts by time, journal and score. The rest makes the order independent of file names."""
+    grade, attempt = graded
+    score = grade.points - 0.5 if grade.earned is None else grade.earned
+    return grade.at, not grade.is_continued, score, attempt.source == "log", grade.fingerprint, grade.log_checksum
+
+
+def _doubted(grade: Grade, status: Status, doubt: str) -> Grade:
+    """Make a grade pending if it loses points, and otherwise only note the doubt."""
+    if grade.earned in (None, grade.points):
+        return replace(grade, remark="; ".join(filter(None, [grade.remark, doubt])))
+    reason = f"{grade.notebook} earns {grade.earned} of {grade.points} points, but {doubt}"
+    return replace(grade, earned=None, status=status, reason=reason)
+
+
+def _variant_mismatch(task: Task, attempt: SubmittedAttempt) -> str:
+    """Return a message if self-study work is graded as a class variant or vice versa, otherwise "".
+
+    Unlike using a classmate's variant, this is a setup error that would make correct answers fail.
+    """
+    declared, graded = attempt.declared_seed, attempt.variant
+    if not declared or (declared == SELF_STUDY) == (graded.seed == SELF_STUDY):
+        return ""
+    if task.variant(declared).values == graded.values:
+        return ""
+    return SELF_STUDY_VARIANT_SUBMITTED if declared == SELF_STUDY else CLASS_VARIANT_SUBMITTED
+
+
+def _content_digest(attempt: SubmittedAttempt) -> str:
+    """Identify an answer, apart from the time at the end of its log, which grows whenever the task is open."""
+    answers = dict(attempt.answers)
+    for part, text in answers.items():
+        if is_log(text):
+            lines = text.splitlines()
+            while re.fullmatch(r"wait \d+s|", lines[-1]):
+                lines.pop()
+            answers[part] = "\n".join(lines)
+    return digest([answers, None])  # Overrides from earlier releases name an answer by a digest of this form.
+
+
 def _without_answer(blank: Grade, unread: Sequence[UnreadFile], rejected_files: Sequence[RejectedFile]) -> Grade:
     """Return the grade of an exercise for which no answer was found. It is 0 only if every file was read."""
-    unread = [file for file in unread if file.only in ("", blank.exercise)]
     if not unread:
         explanations = [rejected.reason for rejected in rejected_files if not rejected.file]
         return replace(blank, earned=0, status="missing", reason="; ".join(["no answer", *explanations]))
-    likeliest = min(unread, key=lambda file: (not file.is_named_after(blank.exercise), file.kind == "harmless"))
+    likeliest = min(unread, key=lambda file: (file.kind == "harmless", file.kind == "attachment"))
     return replace(
         blank,
         status="unread",

@@ -1,63 +1,125 @@
-"""Reads one learner's notebooks, logs and plain files, and accounts for those that cannot be read."""
+"""The one door into grading: a hand-in, a notebook or an exactly named file becomes an attempt with a trusted time.
+
+Nothing is searched for, merged or ranked here. Every other file is named to the instructor.
+"""
 
 from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from k8scourse.course.checking.answers import is_empty
 from k8scourse.course.content import content_dir
+from k8scourse.course.learner.answer_text import answers_digest
+from k8scourse.course.tasks.answer_cells import starting_answers
+from k8scourse.course.tasks.assignment_file import SUFFIX
+from k8scourse.course.tasks.handout import variant_id
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
-from k8scourse.grading.execution.candidates import MAX_WARNINGS, Candidate, starters
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_read_log_request, make_read_request
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.sanitize import digest
 from k8scourse.grading.submissions.discovery import MAX_NOTEBOOKS, RejectedFile, Submission, fingerprint
 from k8scourse.grading.submissions.notebooks import MAX_BYTES, UnreadableNotebookError
-from k8scourse.grading.submissions.plain_files import answered_part, answered_question, project_path, read_text
-from k8scourse.grading.submissions.unread import UnreadFile
+from k8scourse.grading.submissions.plain_files import answered_part, answered_question, read_text
 from k8scourse.grading.submissions.work_folders import WorkFolders, saved_attempt
-from k8scourse.scenario.diagnostics import suggest
+from k8scourse.scenario.diagnostics import one_of, suggest
+from k8scourse.session.actions import is_log
 
+MAX_WARNINGS = 10
+"""The number of warnings that are kept for one notebook or grade."""
 MAX_EXCERPTS = 10
 MAX_EXCERPT_LENGTH = 10_000
 
-_UNKNOWN_FILE = "is not a notebook, and its name and type match no exercise"
+
+@dataclass(frozen=True, slots=True)
+class SubmittedAttempt:
+    """One upload's answer to one task."""
+
+    shown: str
+    arrival: SubmissionTime
+    source: Literal["log", "notebook", "plain file"]
+    answers: Mapping[str, str]
+    variant: Variant
+    """The variant in which it is graded."""
+    declared_seed: str = ""
+    """The variant for which the file says that it was made, or ""."""
+    version: str = ""
+    doubt: str = ""
+    """Why it may not be what the learner meant. It then cannot lose points without the instructor."""
+    later: Mapping[str, str] | None = None
+    """The final state of a lesson's task, if the learner went on after their best result."""
+    recorded: int = 0
+    """The score that a log claims."""
+    log_digest: str = ""
+    log_checksum: str = ""
+    lineage: Sequence[str] = ()
+    """The `Journal.lineage` of a log."""
+
+    def continues(self, other: SubmittedAttempt) -> bool:
+        """Return whether this is a later copy of the same journal, which is only ever appended to."""
+        return bool(other.lineage) and other.lineage[-1] in self.lineage[:-1]
+
+    def starters(self, task: Task) -> dict[str, str]:
+        """Return the stripped text that each answer cell had when it was handed out."""
+        variant = task.variant(self.declared_seed) if self.declared_seed else self.variant
+        return {part: text.strip() for part, text in starting_answers(task, task.instance(variant)).items()}
+
+    def is_unchanged(self, task: Task) -> bool:
+        """Return whether it still has the starter text."""
+        return all(self.answers.get(part, "").strip() == text for part, text in self.starters(task).items())
+
+
+class UnreadFile(NamedTuple):
+    """A file that was not graded. It leaves every task pending for which no answer was found."""
+
+    file: str
+    reason: str
+    content: str
+    """A digest or another text that changes when the file does."""
+    kind: Literal["damaged", "attachment", "harmless"] = "damaged"
+    """A damaged file may be an attempt. An attachment is of another name or type. A harmless file holds no answer."""
+    only: tuple[str, ...] | None = None
+    """The tasks that the file can answer, if that is known."""
+
+    def __str__(self) -> str:
+        return f"{self.file} {self.reason}".strip()
 
 
 class PlainFile(NamedTuple):
-    """A file that answers one part of an exercise, or that has the path `part` in a project."""
+    """A file that answers a written question, or one part of an exercise."""
 
     shown: str
-    part: str
+    arrival: SubmissionTime
     text: str
+    part: str = ""
 
 
 class SubmissionReader:
-    """Finds the answers in one submission.
+    """Reads one learner's files.
 
     Args:
-        variants: The learner's variant of each exercise of the assignment.
+        variants: For each exercise, the learner's variant, followed by the others in which they may have worked.
         questions: The assignment's written questions.
         known: The IDs of all exercises of the course.
         call: Runs a request in a worker.
 
     Attributes:
-        rejected_files: The problems to show to the learner.
-        unread: The files that may hold an answer that was not found.
+        attempts: The attempts at each exercise, by its ID.
         written: The answers to each written question.
+        rejected_files: What was not graded, for the learner and the instructor.
         learner_ids: The IDs with which the assignment was opened.
         excerpts: The start of the text of files that were not graded, by name.
     """
 
     def __init__(
         self,
-        variants: Mapping[Task, Variant],
+        variants: Mapping[Task, Sequence[Variant]],
         questions: Sequence[WrittenQuestion],
         known: Sequence[str],
         call: Callable[[WorkerRequest], Reply],
@@ -69,47 +131,52 @@ class SubmissionReader:
         self._call = call
         self._text_length = 0
         self._downloads: list[str] = []
-        self._has_answers = False
-        self.rejected_files: list[RejectedFile] = []
-        self.unread: list[UnreadFile] = []
-        self.written: defaultdict[str, list[tuple[SubmissionTime, PlainFile]]] = defaultdict(list)
-        self.learner_ids: list[str] = []
+        self._unread: list[UnreadFile] = []
         self._other_assignments: set[Path] = set()
+        self._logged_cells: dict[tuple[Path | None, str, str], list[str]] = {}
+        self.attempts: defaultdict[str, list[SubmittedAttempt]] = defaultdict(list)
+        self.written: defaultdict[str, list[PlainFile]] = defaultdict(list)
+        self.rejected_files: list[RejectedFile] = []
+        self.learner_ids: list[str] = []
         self.excerpts: dict[str, str] = {}
 
-    def read(self, submission: Submission | None, unmatched: Sequence[str]) -> list[Candidate]:
-        """Return the answers to exercises. *unmatched* names other submissions that may be this learner's."""
+    def read(self, submission: Submission | None, unmatched: Sequence[str]) -> None:
+        """Read a submission. *unmatched* names other submissions that may be this learner's."""
         for name in unmatched[:MAX_WARNINGS]:
             # The name is left out of the reason, which the learner reads, because it may be a classmate's.
-            self.unread.append(UnreadFile("", "a submission under another name may be this learner's", name))
+            self._unread.append(UnreadFile("", "a submission under another name may be this learner's", name))
         if submission is None:
-            if not self.unread:
+            if not self._unread:
                 self.rejected_files.append(RejectedFile("", "nothing was submitted"))
-            return []
+            return
         for rejected in submission.rejected_files:
-            self._reject(UnreadFile(rejected.file, rejected.reason, rejected.reason))
+            self.reject(UnreadFile(rejected.file, rejected.reason, rejected.reason))
         work = WorkFolders(submission)
         self._downloads = sorted(map(submission.display_path, work.roots))
-        for path in filter(work.is_manifest, submission.other_files):
-            self._read_manifest(path)
-        parsed = [self._read_notebook(path, submission, is_coursework=path in work) for path in submission.notebooks]
-        parsed += [self._read_log(path, submission) for path in submission.other_files if path in work]
-        parsed += self._read_plain_files(submission, work)
-        if not (parsed or self.written or self.unread):
+        for path in submission.other_files:
+            if work.is_manifest(path):
+                self._read_manifest(path)
+            elif root := work.root_of(path):
+                self._read_log(path, submission, root)
+        for path in submission.notebooks:
+            self._read_notebook(path, submission, work.root_of(path))
+        self._read_plain_files(submission, work)
+        if not (submission.notebooks or submission.other_files or self._unread):
             self.rejected_files.append(RejectedFile("", "the folder contains no notebook"))
-        candidates = [candidate for candidate in parsed if candidate is not None]
-        self._has_answers = bool(candidates or self.written)
-        return candidates
+
+    def unread(self, item: GradedItem) -> list[UnreadFile]:
+        """Return the files that were not graded and may be about *item*."""
+        return [file for file in self._unread if file.only is None or item.id in file.only]
 
     def incomplete_downloads(self, item: GradedItem) -> list[UnreadFile]:
         """Return the working folders that have no trace of *item* although the learner may have done it.
 
         A download omits the built-in tasks that were never started, but it includes every file of a handout.
         """
-        is_built_in = isinstance(item, Task) and item.folder.is_relative_to(content_dir("exercises"))
-        if is_built_in and self._has_answers:
+        has_answers = any(self.attempts.values()) or any(self.written.values())
+        if has_answers and isinstance(item, Task) and item.folder.is_relative_to(content_dir("exercises")):
             return []
-        reason = "lacks this part of the handout" if self._has_answers else "has no work on this assignment"
+        reason = "lacks this part of the handout" if has_answers else "has no work on this assignment"
         return [UnreadFile(name, reason, reason, "harmless") for name in self._downloads]
 
     def keep_excerpt(self, shown: str, text: str) -> None:
@@ -117,15 +184,23 @@ class SubmissionReader:
         if len(self.excerpts) < MAX_EXCERPTS and text.strip():
             self.excerpts[shown] = text[:MAX_EXCERPT_LENGTH]
 
-    def _reject(self, unread: UnreadFile, path: Path | None = None) -> None:
-        self.unread.append(unread)
-        if unread.kind == "harmless":
-            return
+    def reject(self, unread: UnreadFile, path: Path | None = None) -> None:
+        """Account for a file that is not graded."""
+        self._unread.append(unread)
         if len(self.rejected_files) < MAX_NOTEBOOKS:
             self.rejected_files.append(RejectedFile(unread.file, unread.reason))
         if path is not None and len(self.excerpts) < MAX_EXCERPTS:
             with suppress(UnreadableNotebookError):
                 self.keep_excerpt(unread.file, read_text(path))
+
+    def _variant(self, task: Task, declared: str) -> tuple[Variant, str]:
+        """Return the variant in which to grade a file, and the seed that it declares. A handout has only an ID."""
+        for variant in self._variants[task]:
+            if declared in (variant.seed, variant_id(variant.seed)):
+                return variant, variant.seed
+        return self._variants[task][0], declared
+
+    # Hand-ins
 
     def _read_manifest(self, path: Path) -> None:
         reply = self._call({**make_read_request(path), "manifest": True})
@@ -134,110 +209,118 @@ class SubmissionReader:
         elif "error" not in reply:
             self._other_assignments.add(path.parent)
 
+    def _read_log(self, path: Path, submission: Submission, root: Path) -> None:
+        saved = saved_attempt(path)
+        if saved is None or (task := self._exercises.get(saved.exercise)) is None:
+            return
+        shown = submission.display_path(path)
+        variant, declared = self._variant(task, saved.variant)
+        reply = self._call(make_read_log_request(path, task, SELF_STUDY if declared == SELF_STUDY else variant.seed))
+        if "error" in reply:
+            self.reject(UnreadFile(shown, reply["error"], fingerprint(path), only=(task.id,)))
+        elif reply["answers"]:
+            first, *later = reply["answers"]
+            self._logged_cells[root, task.id, declared] = [*reply["cells"], answers_digest(first)]
+            attempt = SubmittedAttempt(
+                *(shown, submission.arrival(path), "log", first, variant, declared),
+                version=reply["version"] or task.version,
+                doubt="it has damaged lines" if reply["damaged"] else "",
+                later=next(iter(later), None),
+                recorded=reply["recorded"],
+                log_digest=digest(reply["id"] or fingerprint(path))[:16],
+                log_checksum=reply["checksum"],
+                lineage=reply["lineage"],
+            )
+            self.attempts[task.id].append(attempt)
+
     # Notebooks
 
-    def _read_notebook(self, path: Path, submission: Submission, *, is_coursework: bool) -> Candidate | None:
+    def _read_notebook(self, path: Path, submission: Submission, root: Path | None) -> None:
         shown = submission.display_path(path)
         reply = self._call(make_read_request(path))
         if "error" in reply:
-            self._reject(UnreadFile(shown, reply["error"], fingerprint(path)), path)
-            return None
-        # A working folder also holds practice exams, and the handouts of other courses.
-        unknown = [
-            name for name in reply["answers"] if name not in self._known and not (is_coursework and reply["origin"])
-        ]
+            self.reject(UnreadFile(shown, reply["error"], fingerprint(path)), path)
+            return
+        # A working folder also holds lessons, practice exams, and the handouts of other courses.
+        unknown = [name for name in reply["answers"] if name not in self._known and not (root and reply["origin"])]
         warnings = [
             f'answers unknown exercise "{name}"; {suggest(name, self._known)}' for name in unknown[:MAX_WARNINGS]
         ]
         warnings += reply["warnings"][:MAX_WARNINGS]
+        tasks = [task for task in self._variants if task.id in reply["answers"]]
         if unknown or reply["has_unread_answer"]:
-            self.unread.append(UnreadFile(shown, "; ".join(warnings), fingerprint(path)))
-        elif self._exercises.keys().isdisjoint(reply["answers"]):
-            if not is_coursework:  # Handouts include chapters, but this may also be the wrong notebook.
-                self.unread.append(UnreadFile(shown, "has no answer to this assignment", fingerprint(path), "harmless"))
-            return None
-        self.rejected_files += [RejectedFile(shown, warning) for warning in warnings]
-        notebook = Candidate(shown, reply["answers"], reply["origin"], submission.arrival(path))
-        for exercise, variant in self._variants.items():
-            for part, texts in reply["copies"].get(exercise.id, {}).items():
-                starter = starters(exercise, variant, notebook).get(part)
-                edited = [text for text in texts if text.strip() != starter and not is_empty(text)]
-                reply["answers"][exercise.id][part] = (edited or texts)[-1]
-                if len(edited) > 1:
-                    notebook.skipped_cells.setdefault(exercise.id, []).extend(edited[:-1])
-        return notebook
+            self.reject(UnreadFile(shown, "; ".join(warnings), fingerprint(path)))
+        elif tasks:
+            self.rejected_files += [RejectedFile(shown, warning) for warning in warnings]
+        elif not root:
+            self.reject(UnreadFile(shown, "has no answer to this assignment", fingerprint(path), "harmless"))
+        for task in tasks:
+            attempt = self._notebook_attempt(task, reply, shown, submission.arrival(path))
+            # The workbench copies its log into the cells, so they count only if the learner has typed into them.
+            cells = self._logged_cells.get((root, task.id, attempt.declared_seed))
+            is_copy = any(map(is_log, attempt.answers.values())) or answers_digest(attempt.answers) in (cells or ())
+            if cells is None or attempt.doubt or not is_copy:
+                self.attempts[task.id].append(attempt)
 
-    # Logs
-
-    def _read_log(self, path: Path, submission: Submission) -> Candidate | None:
-        saved = saved_attempt(path)
-        if saved is None or (exercise := self._exercises.get(saved.exercise)) is None:
-            return None
-        shown = submission.display_path(path)
-        seed = SELF_STUDY if saved.variant == SELF_STUDY else self._variants[exercise].seed
-        reply = self._call(make_read_log_request(path, exercise, seed))
-        if "error" in reply:
-            self._reject(UnreadFile(shown, reply["error"], fingerprint(path), only=exercise.id))
-            return None
-        if not reply["answers"]:
-            return None
-        first, *later = reply["answers"]
-        return Candidate(
-            shown,
-            {exercise.id: first},
-            {"exercise": exercise.id, "version": reply["version"] or exercise.version, "variant": saved.variant},
-            submission.arrival(path),
-            doubt=f"{shown} has damaged lines" if reply["damaged"] else "",
-            included_cells=reply["cells"],
-            recorded=reply["recorded"],
-            later=next(iter(later), None),
-            log_digest=digest(reply["id"] or fingerprint(path))[:16],
-            log_checksum=reply["checksum"],
-        )
+    def _notebook_attempt(self, task: Task, reply: Reply, shown: str, arrival: SubmissionTime) -> SubmittedAttempt:
+        origin = reply["origin"] if reply["origin"] and reply["origin"]["exercise"] == task.id else {}
+        answers = reply["answers"][task.id]
+        variant, declared = self._variant(task, origin.get("variant", ""))
+        attempt = SubmittedAttempt(shown, arrival, "notebook", answers, variant, declared, origin.get("version", ""))
+        doubt = ""
+        for part, texts in reply["copies"].get(task.id, {}).items():
+            starter = attempt.starters(task).get(part)
+            edited = [text for text in texts if text.strip() != starter and not is_empty(text)]
+            answers[part] = (edited or texts)[-1]
+            if len(edited) > 1:
+                doubt = "there are several edited answer cells, of which only the last was graded"
+        names = [part.name for part in task.parts]
+        if unknown := sorted(answers.keys() - names):
+            expected = one_of([f"part {name}" if name else "an answer without a part" for name in names])
+            doubt = f"there is an answer to {f'part {unknown[0]}' if unknown[0] else 'no part'}; expected {expected}"
+        return replace(attempt, doubt=doubt)
 
     # Plain files
 
-    def _read_plain_files(self, submission: Submission, work: WorkFolders) -> list[Candidate]:
-        """Return one item for each exercise and submission time that has answers in plain files."""
-        groups: defaultdict[tuple[Task, SubmissionTime], list[PlainFile]] = defaultdict(list)
-        milestones = [exercise for exercise in self._variants if exercise.is_milestone]
-        others = [exercise for exercise in self._variants if not exercise.is_milestone]
+    def _read_plain_files(self, submission: Submission, work: WorkFolders) -> None:
+        uploads: defaultdict[tuple[Task, Path, SubmissionTime], list[PlainFile]] = defaultdict(list)
+        # A file shows neither the earlier states of the shop, nor whether it is a reference file.
+        exercises = [exercise for exercise in self._variants if not exercise.is_milestone]
         for path in submission.other_files:
             if work.is_written_by_course(path) or path.parent in self._other_assignments:
                 continue
             shown, arrival = submission.display_path(path), submission.arrival(path)
-            in_project = project_path(shown, milestones[0]) if milestones else None
-            match = answered_part(shown, others)
-            question = answered_question(shown, self._questions)
-            if in_project:
-                # A folder shows neither the earlier states of the shop, nor which of its files are reference files.
-                reason = "is a file of the project, whose milestones are graded from the learner's saved work"
-                self._reject(UnreadFile(shown, reason, fingerprint(path), "attachment"), path)
-            elif not (match or question):
-                if not (path in work and path.suffix == ".md"):  # These belong to other assignments.
-                    kind = "harmless" if path.name == "README.md" else "attachment"  # A repository has one.
-                    self._reject(UnreadFile(shown, _UNKNOWN_FILE, fingerprint(path), kind), path)
+            match = answered_part(path.name, exercises)
+            question = answered_question(path.name, self._questions)
+            if not (match or question):
+                self.reject(self._unknown_file(path, shown, is_in_hand_in=bool(work.root_of(path))), path)
             elif (text := self._read_text(path, shown)) is None:
                 continue
             elif match:
-                groups[match[0], arrival].append(PlainFile(shown, match[1], text))
+                task, part = match
+                # The parts of one answer lie side by side.
+                upload = path.parent if len(task.parts) > 1 else path
+                uploads[task, upload, arrival].append(PlainFile(shown, arrival, text, part))
             elif question:
-                answer = text.strip()
-                self.written[question.id].append((arrival, PlainFile(shown, "", answer)))
-                if not answer:
-                    self._note_misnamed_answers(question, {path.parent, *work.roots}, submission)
-        return [_combine(exercise, arrival, files) for (exercise, arrival), files in groups.items()]
+                self.written[question.id].append(PlainFile(shown, arrival, text.strip()))
+        for (task, _, arrival), files in uploads.items():
+            files.sort(key=lambda file: (file.part, file.text))
+            answers = {file.part: file.text for file in files}
+            others = [file.shown for file in files if file.text != answers[file.part]]
+            doubt = f"{others[0]} is another version of a part, and was not graded" if others else ""
+            variant = self._variants[task][0]
+            self.attempts[task.id].append(
+                SubmittedAttempt(files[-1].shown, arrival, "plain file", answers, variant, doubt=doubt)
+            )
 
-    def _note_misnamed_answers(self, question: WrittenQuestion, folders: set[Path], submission: Submission) -> None:
-        """Account for the Markdown files in *folders* that may answer a question whose own file is unchanged."""
-        if any(unread.only == question.id for unread in self.unread):
-            return
-        for path in submission.other_files:
-            is_nearby = path.suffix == ".md" and path.name != "README.md" and path.parent in folders
-            if is_nearby and not answered_question(path.name, self._questions):
-                reason = f"may be meant as {question.slug}.md"
-                shown = submission.display_path(path)
-                self._reject(UnreadFile(shown, reason, fingerprint(path), only=question.id), path)
+    def _unknown_file(self, path: Path, shown: str, *, is_in_hand_in: bool) -> UnreadFile:
+        reason = "is neither a hand-in nor a notebook, and is not named after an exercise"
+        if path.suffix == SUFFIX:
+            reason = "is the handout, and has no work; the file from Hand in is needed"
+        kind = "harmless" if path.name == "README.md" else "attachment"  # A repository has one.
+        is_note = is_in_hand_in and path.suffix == ".md"
+        only = tuple(question.id for question in self._questions) if is_note else None
+        return UnreadFile(shown, reason, fingerprint(path), kind, only)
 
     def _read_text(self, path: Path, shown: str) -> str | None:
         try:
@@ -246,22 +329,6 @@ class SubmissionReader:
             if self._text_length > MAX_BYTES:
                 raise UnreadableNotebookError(f"is beyond the first {MAX_BYTES // 1024**2} MB of answer files")
         except UnreadableNotebookError as error:
-            self._reject(UnreadFile(shown, str(error), fingerprint(path)))
+            self.reject(UnreadFile(shown, str(error), fingerprint(path)))
             return None
         return text
-
-
-def _combine(task: Task, arrival: SubmissionTime, files: Sequence[PlainFile]) -> Candidate:
-    """Combine files into one answer. Several manifests for one part are applied together, like a folder by kubectl."""
-    answers: dict[str, str] = {}
-    doubts: list[str] = []
-    skipped: list[str] = []
-    for part in task.parts:
-        texts = list(dict.fromkeys(file.text for file in files if file.part == part.name))
-        if texts:
-            answers[part.name] = "\n---\n".join(texts) if part.kind == "manifest" else texts[-1]
-        if len(texts) > 1:
-            names = ", ".join([file.shown for file in files if file.part == part.name][:MAX_WARNINGS])
-            doubts.append(f"{names} may be different versions of the answer")
-            skipped += texts[:-1]
-    return Candidate(files[0].shown, {task.id: answers}, None, arrival, {task.id: skipped}, "; ".join(doubts))

@@ -26,7 +26,7 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.sandbox import run_sandboxed
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
-from k8scourse.grading.submissions.attempt_logs import read_attempt
+from k8scourse.grading.submissions.attempt_logs import read_attempt, with_saved_files
 from k8scourse.grading.submissions.discovery import read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
 
@@ -42,7 +42,7 @@ def handle_request(request: WorkerRequest) -> Reply:
             return _read_manifest(request)
         if request["do"] == "read":
             return _read_log(request) if "exercise" in request else _read_notebook(request)
-        return _replay(request) if request["do"] == "replay" else _check(request)
+        return {"replay": _replay, "apply": _apply, "check": _check}[request["do"]](request)
     except UnreadableNotebookError as error:
         return {"error": str(error)}
     except _OutdatedRequestError:
@@ -93,6 +93,11 @@ def _replay(request: WorkerRequest) -> Reply:
 
     task = _requested_task(request)
     return {"steps": run_sandboxed(lambda: replay(task, task.variant(request["seed"]), request["answers"]))}
+
+
+def _apply(request: WorkerRequest) -> Reply:
+    task = _requested_task(request)
+    return {"trials": run_sandboxed(lambda: with_saved_files(task, task.variant(request["seed"]), request["answers"]))}
 
 
 def _check(request: WorkerRequest) -> Reply:

@@ -40,6 +40,11 @@ def make_replay_request(task: Task, seed: str, answers: Mapping[str, str]) -> Wo
     return {"do": "replay", **_name(task, seed), "answers": dict(answers)}
 
 
+def make_apply_request(task: Task, seed: str, answers: Mapping[str, str]) -> WorkerRequest:
+    """Return a request that continues a log by applying its saved files. The reply is {trials} or {error}."""
+    return {**make_replay_request(task, seed, answers), "do": "apply"}
+
+
 def _name(task: Task, seed: str) -> dict[str, Any]:
     """Identify a variant. Lesson tasks have no root, because every installation includes them."""
     root = str(task.folder.parent.parent) if task.has_notebook else ""

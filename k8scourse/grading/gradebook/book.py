@@ -6,15 +6,16 @@ import math
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from datetime import datetime
 from itertools import islice
 from pathlib import Path
 
 from sqlalchemy import Connection, and_, bindparam
 
-from k8scourse.grading.classroom.policy import GradingPolicy
+from k8scourse.grading.classroom.policy import Deadline, GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
-from k8scourse.grading.gradebook import overrides, records, rows
+from k8scourse.grading.gradebook import history, overrides, records, rows
 from k8scourse.grading.gradebook.database import GradebookError, open_database, write_transaction
 from k8scourse.grading.gradebook.history import Author, GradebookChange, HistoryEntry
 from k8scourse.grading.gradebook.overrides_file import Overrides
@@ -195,7 +196,7 @@ class Gradebook:
         changes = []
         for mark in next(self.final_grades([learner])).marks:
             grade = grades.get(mark.exercise)
-            if grade is None or grade["status"] == "written" or mark.earned is not None:
+            if grade is None or grade["status"] == "written" or mark.state != "pending":
                 continue
             decision = decisions.get((learner, mark.exercise), GradeOverride())
             is_current = decision.fingerprint == grade["fingerprint"] and decision.is_valid_for(mark.points)
@@ -326,16 +327,18 @@ def _store_run(
     stored = rows.select(connection, EXERCISES, [exercise.id for exercise in exercises])
     rows.upsert(connection, EXERCISES, [records.exercise_row(exercise) for exercise in exercises], stored)
     changes: list[GradebookChange] = []
+    now = history.clock()
     for batch in _batches(graded):
         _store_results(connection, batch, people)
-        attempts = _update_attempts(connection, batch)
+        deadlines = {one.learner: rules.deadline(people[one.learner], one.standing.extension) for one in batch}
+        attempts = _update_attempts(connection, batch, deadlines, now)
         released = _released_exercises(connection)
         finals = []
         for record in batch:
             learner = people[record.learner]
             own = dict(sorted(attempts[learner.id].items()))
             decided = {name: decisions[learner.id, name] for name in own if (learner.id, name) in decisions}
-            final = compute_final_grades(learner, own, decided, rules, released)
+            final = compute_final_grades(learner, own, decided, rules, released, record.standing, now)
             finals.append(review(learner, record, final, decided) if review else final)
         changes += _store_final_grades(connection, finals)
     return changes
@@ -359,32 +362,58 @@ def _store_results(connection: Connection, batch: Sequence[LearnerGrades], peopl
     rows.insert(connection, GOALS, [row for grade in grades for row in records.goal_rows(grade)])
 
 
-def _update_attempts(connection: Connection, batch: Sequence[LearnerGrades]) -> dict[str, dict[str, list[Grade]]]:
+def _update_attempts(
+    connection: Connection, batch: Sequence[LearnerGrades], deadlines: Mapping[str, Deadline], now: datetime
+) -> dict[str, dict[str, list[Grade]]]:
     """Store new attempts. Return all attempts by learner and exercise, as `compute_final_grades` expects them."""
-    known: defaultdict[tuple[str, str], dict[str, rows.Row]] = defaultdict(dict)
+    known: defaultdict[tuple[str, str], list[rows.Row]] = defaultdict(list)
     there = rows.select(connection, ATTEMPTS, [record.learner for record in batch])
     for row in sorted(there, key=lambda row: row["number"]):
-        known[row["learner"], row["exercise"]][row["answer"]] = dict(row)
+        known[row["learner"], row["exercise"]].append(row)
     changed: list[rows.Row] = []
     attempts: dict[str, dict[str, list[Grade]]] = {record.learner: {} for record in batch}
     for record in batch:
         for current in record.grades:
-            own = known[record.learner, current.exercise]
-            grades = [*(grade for grade in record.earlier if grade.exercise == current.exercise), current]
-            collected: set[str] = set()
-            for grade in filter(_is_attempt, grades):
-                row = records.attempt_row(record, grade, own)
-                own.pop(row["answer"], None)  # a resubmitted answer becomes the latest attempt
-                own[row["answer"]] = row
-                collected.add(row["answer"])
-            changed += [{**row, "number": number} for number, row in enumerate(own.values(), 1)]
-            stored = [records.attempt_from_row(row, is_collected=key in collected) for key, row in own.items()]
-            unstored = [grade for grade in grades if not _is_attempt(grade)]
-            attempts[record.learner][current.exercise] = (
-                [*unstored, *stored] if _is_attempt(current) else [*stored, *unstored]
-            )
+            remembered = known[record.learner, current.exercise]
+            stored = []
+            grades = []
+            for grade in record.attempts(current):
+                grade = _on_time_if_seen_early(grade, deadlines[record.learner], now)
+                if _is_attempt(grade):
+                    row = records.attempt_row(record.learner, grade, remembered)
+                    stored = [other for other in stored if other["answer"] != row["answer"]] + [row]
+                    grade = replace(grade, at=row["at"], late=row["late"])
+                grades.append(grade)
+            absent = _absent_attempts(connection, remembered, stored, record.attempts(current))
+            changed += [{**row, "number": number} for number, row in enumerate([*absent, *stored], 1)]
+            earlier = [records.attempt_from_row(row, is_collected=False) for row in absent]
+            attempts[record.learner][current.exercise] = [*earlier, *grades]
     rows.upsert(connection, ATTEMPTS, changed, there)
     return attempts
+
+
+def _on_time_if_seen_early(grade: Grade, deadline: Deadline, now: datetime) -> Grade:
+    """Note that work without a time is here before its deadline. An LMS's flag does not know of every extension."""
+    is_early = deadline.due is not None and now <= deadline.due and (deadline.is_extended or not grade.late)
+    return replace(grade, late=False) if is_early and not grade.at else grade
+
+
+def _absent_attempts(
+    connection: Connection, remembered: Sequence[rows.Row], stored: Sequence[rows.Row], grades: Sequence[Grade]
+) -> list[rows.Row]:
+    """Return the remembered attempts that the submissions lack. Forget those that the instructor has replaced."""
+    times = {grade.at for grade in grades if grade.at and _is_attempt(grade)}
+    absent = []
+    for row in remembered:
+        if any(other["answer"] == row["answer"] for other in stored):
+            continue
+        if row["at"] in times:
+            connection.execute(
+                ATTEMPTS.delete().where(*(column == row[column.name] for column in ATTEMPTS.primary_key))
+            )
+        else:
+            absent.append(row)
+    return absent
 
 
 def _is_attempt(grade: Grade) -> bool:

@@ -54,13 +54,18 @@ class HistoryEntry:
     change: GradebookChange
 
 
+def clock() -> datetime:
+    """Return the present time. Grading has no other source of it."""
+    return datetime.now(UTC)
+
+
 def _now() -> str:
-    return format_timestamp(datetime.now(UTC))
+    return format_timestamp(clock())
 
 
 @dataclass(frozen=True, slots=True)
 class Author:
-    """The author of a change and the reason for it. This is the gradebook's only source of wall-clock time."""
+    """The author of a change and the reason for it."""
 
     who: str
     why: str

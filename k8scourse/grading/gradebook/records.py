@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from k8scourse.grading.classroom.roster import Learner
@@ -52,24 +52,22 @@ def goal_rows(grade: Row) -> Iterator[Row]:
         yield {"learner": grade["learner"], "exercise": grade["exercise"], **facts}
 
 
-def attempt_row(record: LearnerGrades, grade: Grade, known: Mapping[str, Row]) -> Row:
-    """Return the row for an attempt, reusing the key of a matching *known* attempt.
+def attempt_row(learner: str, grade: Grade, known: Sequence[Row]) -> Row:
+    """Return the row for an attempt, with the key of the *known* row that is the same attempt.
 
-    Attempts are identified by submission time, or by content if the time is unknown. An answer seen both with and
-    without a timestamp is one attempt; otherwise the undated copy would bypass deadlines.
+    An attempt is an answer at a time. An answer that was seen both with and without a time is one attempt; otherwise
+    the undated copy would bypass deadlines.
     """
-    key = next((name for name, row in known.items() if grade.at and row["at"] == grade.at), None)
-    if key is None:
-        # The same content may be submitted twice.
-        by_time = grade.at and known.get(grade.fingerprint, {}).get("at")
-        key = digest(grade.at) if by_time else grade.fingerprint
+    same = [row for row in known if row["fingerprint"] == grade.fingerprint]
+    matches = [row for row in same if row["at"] == grade.at] or [row for row in same if not (row["at"] and grade.at)]
+    before = matches[-1] if matches else {}
     return {
-        "learner": record.learner,
+        "learner": learner,
         "exercise": grade.exercise,
-        "answer": key,
-        "at": grade.at or known.get(key, {}).get("at", ""),
+        "answer": before.get("answer", digest(grade.attempt_id)),
+        "at": grade.at or before.get("at", ""),
         # Canvas gives no time, only this flag. An answer that was once on time stays so.
-        "late": False if known.get(key, {}).get("late") is False else grade.late,
+        "late": False if before.get("late") is False else grade.late,
         "version": grade.version,
         "status": grade.status,
         "earned": grade.earned,
@@ -125,6 +123,7 @@ def final_grade_row(learner: str, mark: FinalGrade) -> Row:
         "extra_credit": mark.extra_credit,
         "submitted": mark.submitted,
         "rules": mark.rules,
+        "absence": mark.absence,
     }
 
 
@@ -143,6 +142,7 @@ def final_grade_from_row(row: Mapping[str, Any]) -> FinalGrade:
         row["extra_credit"],
         row["submitted"],
         row["rules"],
+        row["absence"],
     )
 
 

@@ -104,6 +104,7 @@ MARKS = Table(
     Column("extra_credit", Boolean, nullable=False, server_default=false()),
     Column("submitted", String(_TIME), nullable=False, server_default=""),
     Column("rules", String(64), nullable=False, server_default=""),
+    Column("absence", String(32), nullable=False, server_default=""),
 )
 """Final grades after applying rules and overrides."""
 

@@ -16,6 +16,7 @@ from k8scourse.grading.classroom.csv_tables import CsvRow, CsvTable, UnreadableT
 from k8scourse.grading.lms.grade_entry import GradeEntry, format_number
 from k8scourse.grading.lms.layout import Owner, SubmissionTime, list_visible
 from k8scourse.grading.sanitize import label
+from k8scourse.grading.scores.grades import Standing
 from k8scourse.scenario.diagnostics import suggest
 
 SYSTEM = "canvas"
@@ -109,6 +110,10 @@ class CanvasGradebook:
         number = self.table.column("ID")
         return {row.cell(number): row.cell(self.assignment) for row in self.table.rows if self._is_student(row)}
 
+    def standings(self) -> dict[str, Standing]:
+        """Return who is excused, by Canvas user ID."""
+        return {number: Standing(is_excused=cell.strip().upper() == _EXCUSED) for number, cell in self.grades().items()}
+
     def maximum(self) -> str:
         """Return the assignment's maximum grade as Canvas wrote it, or "" if the gradebook does not have it."""
         return next((row.cell(self.assignment) for row in self.table.rows if "Points Possible" in row.cell(0)), "")
@@ -116,7 +121,7 @@ class CanvasGradebook:
     def text(self, entered: Mapping[str, GradeEntry]) -> str:
         """Return the CSV for Canvas to import: the original identity columns and the updated assignment column.
 
-        Excused learners and learners without a new grade keep their current values.
+        Learners without a new grade keep their current values.
         """
         known = [*range(self.table.column("Section") + 1), self.assignment]
         maximum = self.maximum()
@@ -125,7 +130,9 @@ class CanvasGradebook:
             cells = [row.cell(index) for index in known]
             own = entered.get(row.cell(self.table.column("ID"))) if self._is_student(row) else None
             points = own.scale_to(maximum) if own is not None else None
-            if points is not None and cells[-1].strip().upper() != _EXCUSED:
+            if own is not None and own.is_excused:
+                cells[-1] = _EXCUSED
+            elif points is not None and cells[-1].strip().upper() != _EXCUSED:
                 cells[-1] = format_number(points)
             rows.append(cells)
         return format_csv(rows)

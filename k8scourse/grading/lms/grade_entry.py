@@ -13,6 +13,7 @@ class GradeEntry:
     """None while manual review is pending, so that the grade is not mistaken for a low score."""
     points: float
     comment: str = ""
+    is_excused: bool = False
 
     def scale_to(self, maximum: str) -> float | None:
         """Scale the grade to the maximum from the LMS table. A maximum that is empty, invalid or 0 leaves it unscaled.

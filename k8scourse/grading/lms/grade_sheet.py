@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, tzinfo
 from pathlib import Path
@@ -15,7 +17,8 @@ from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.lms import canvas, moodle
 from k8scourse.grading.lms.grade_entry import GradeEntry, parse_number
 from k8scourse.grading.lms.layout import SubmissionTime
-from k8scourse.grading.submissions.discovery import RejectedFile, Submission
+from k8scourse.grading.submissions.discovery import RejectedFile, Submission, fingerprint
+from k8scourse.host.atomic import atomic_write
 
 
 class InvalidSheetError(K8sCourseError, ValueError):
@@ -23,7 +26,11 @@ class InvalidSheetError(K8sCourseError, ValueError):
 
 
 class GradeSheet:
-    """An LMS grade sheet and the accounts that it lists."""
+    """An LMS grade sheet and the accounts that it lists.
+
+    Attributes:
+        mismatches: How the download differs from the sheet, by the name of the sender.
+    """
 
     def __init__(self, path: Path, assignment: str = "", zone: tzinfo = UTC) -> None:
         """Read the grade sheet at *path*. Raises InvalidSheetError or OSError.
@@ -47,6 +54,21 @@ class GradeSheet:
             worksheet.accounts(zone) if worksheet else gradebook.accounts() if gradebook else {}
         )
         self._table = found
+        self._zone = zone
+        self._standings = worksheet.standings(zone) if worksheet else gradebook.standings() if gradebook else {}
+        self._groups = worksheet.groups() if worksheet else {}
+        self.mismatches: dict[str, str] = {}
+        self._seen: dict[str, list] = {}
+
+    def recall(self, path: Path) -> None:
+        """Read which files had which time in the previous run. A missing or damaged file is ignored."""
+        with suppress(OSError, ValueError, LookupError, TypeError):
+            self._seen = dict(json.loads(path.read_bytes())[str(self._zone)])
+
+    def remember(self, path: Path) -> None:
+        """Save what `recall` reads. Raises OSError."""
+        with atomic_write(path, durable=False) as file:
+            json.dump({str(self._zone): self._seen}, file)
 
     def add_metadata(self, submissions: Sequence[Submission]) -> list[Submission]:
         """Return *submissions* with names, email addresses and timestamps filled in from the sheet.
@@ -58,7 +80,9 @@ class GradeSheet:
         is_from_lms = not submissions or any(account and account.system == self.system for account in downloaded)
         if isinstance(self._table, moodle.Worksheet) and is_from_lms:
             absent = RejectedFile("the work that the worksheet lists as submitted", "is not in the download")
-            accounts = [self.known[number][0] for number in self._table.submitters()]
+            groups = {account.name for account in downloaded if account and account.name}
+            submitters = [number for number in self._table.submitters() if self._groups.get(number) not in groups]
+            accounts = [self.known[number][0] for number in submitters]
             completed += [
                 Submission(account.id, (), Path(), (absent,), account)
                 for account in accounts
@@ -73,20 +97,45 @@ class GradeSheet:
 
     def _add_metadata(self, submission: Submission) -> Submission:
         account = submission.account
-        if account is None or account.system != self.system or account.id not in self.known:
+        if account is None or account.system != self.system:
             return submission
-        named, sent = self.known[account.id]
-        files = (*submission.notebooks, *submission.other_files)
-        times = {path: submission.arrivals.get(path, SubmissionTime()) for path in files}
-        arrivals = {path: SubmissionTime(arrival.at or sent.at, arrival.late) for path, arrival in times.items()}
-        return replace(submission, account=named, arrivals=arrivals)
+        members = [number for number, group in self._groups.items() if group and group == account.name]
+        if members:
+            time = max(self.known[number][1].at for number in members)
+        elif account.id in self.known:
+            account, (time, _) = self.known[account.id]
+        else:
+            return submission
+        if self.system == moodle.SYSTEM:
+            time = self._matching_time(submission, account, time)
+        return replace(submission, account=account).with_times(lambda own: own._replace(at=own.at or time))
+
+    def _matching_time(self, submission: Submission, account: Account, time: str) -> str:
+        """Return the sheet's time for the files, or "" if the sheet is older than they are. Note any mismatch."""
+        files = sorted({fingerprint(path)[:12] for path in (*submission.notebooks, *submission.other_files)})
+        seen_time, seen_files = self._seen.get(account.id, ("", []))
+        has_new_files = not set(files) <= set(seen_files)
+        if seen_time and (time < seen_time or (time == seen_time and has_new_files)):
+            self.mismatches[account.name] = "the files are newer than the worksheet"
+            return ""
+        if seen_time and time > seen_time and files == seen_files:
+            self.mismatches[account.name] = "the submission time has changed, but the files have not"
+        else:
+            self._seen[account.id] = [time, files]
+        return time
+
+    def with_standings(self, entries: Sequence[GradingEntry]) -> list[GradingEntry]:
+        """Return the entries with the extensions and excuses that the sheet has."""
+        standings = {learner.id: self._standings[number] for number, learner in self.learners(entries).items()}
+        return [entry._replace(standing=standings.get(entry.learner.id, entry.standing)) for entry in entries]
 
     def learners(self, entries: Sequence[GradingEntry]) -> dict[str, Learner]:
         """Map LMS IDs to learners, matching first by submission and then by name, email address or login."""
         found: dict[str, Learner] = {}
         for entry in entries:
             account = entry.submission.account if entry.submission else None
-            if account and account.system == self.system and account.id in self.known and entry.on_roster:
+            # A group's folder may have the ID of one member, but not their account.
+            if account and entry.on_roster and account == self.known.get(account.id, (None,))[0]:
                 found[account.id] = entry.learner
         taken = {learner.id for learner in found.values()}
         roster = [entry.learner for entry in entries if entry.on_roster]

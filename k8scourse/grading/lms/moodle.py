@@ -21,6 +21,7 @@ from k8scourse.grading.lms import timestamps
 from k8scourse.grading.lms.grade_entry import GradeEntry, format_number
 from k8scourse.grading.lms.layout import Owner, SubmissionTime, list_visible
 from k8scourse.grading.sanitize import label
+from k8scourse.grading.scores.grades import Standing
 from k8scourse.host.atomic import atomic_write_binary
 
 SYSTEM = "moodle"
@@ -33,6 +34,8 @@ FEEDBACK = "feedback.html"
 
 _ENTRY = re.compile(r"(?P<name>[^_]*)_(?P<id>\d+)_assignsubmission_(?P<plugin>[a-z]+)(_.*)?", re.DOTALL)
 _PARTICIPANT = re.compile(r"(\d+)\s*$")
+_EXTENSION = "Extension granted until:"
+"""The string `userextensiondate`, which the column Status has after " - "."""
 _EPOCH = (1980, 1, 1, 0, 0, 0)
 
 
@@ -88,6 +91,17 @@ class Worksheet:
     def maximum(self) -> str:
         """Return the assignment's maximum grade as Moodle wrote it, or "" if the worksheet does not have it."""
         return next(iter(self._column(MAX_GRADE).values()), "")
+
+    def standings(self, zone: tzinfo) -> dict[str, Standing]:
+        """Return the extensions by participant ID."""
+        times = {
+            number: status.partition(_EXTENSION)[2].split(" - ")[0] for number, status in self._column("Status").items()
+        }
+        return {number: Standing(timestamps.parse_english_timestamp(text, zone)) for number, text in times.items()}
+
+    def groups(self) -> dict[str, str]:
+        """Return the group of each participant in an assignment that is submitted in groups."""
+        return self._column("Group")
 
     def submitters(self) -> list[str]:
         """Return the IDs of the participants who have submitted something."""

@@ -27,6 +27,7 @@ MAX_ROWS = 10
 MAX_LISTED = 16
 """The number of ATTENTION lines that the kinds of problems share. Each kind gets at least one."""
 
+_ROW_WIDTH = 80
 _WIDTH = 120
 """The table width in characters when the output is not a terminal."""
 
@@ -77,15 +78,27 @@ def attention_lines(attention: Attention) -> list[str]:
 
 
 def print_attention(attention: Attention, out: TextIO, details: str) -> None:
-    """Print the first items of each kind. The file *details* has all of them."""
+    """Print each kind of problem once, with its first items below it. The file *details* has all of them."""
+    groups = {problem: _packed(items) for problem, items in attention.items() if items}
     limit = MAX_LISTED
-    while limit > 1 and sum(min(len(items), limit) for items in attention.values()) > MAX_LISTED:
+    while limit > 1 and sum(1 + min(len(rows), limit) for rows in groups.values()) > MAX_LISTED:
         limit -= 1
-    for problem, items in attention.items():
-        lines = attention_lines({problem: items[:limit]})
-        if len(items) > limit:
-            lines[-1] += f" (and {len(items) - limit} more in {details})"
-        out.writelines(f"{line}\n" for line in lines)
+    for problem, rows in groups.items():
+        left_out = sum(map(len, rows[limit:]))
+        lines = [f"ATTENTION: {problem}:", *(f"  {'; '.join(row)}" for row in rows[:limit])]
+        lines[-1] += f" (and {left_out} more in {details})" if left_out else ""
+        out.writelines(f"{_plain(line)}\n" for line in lines)
+
+
+def _packed(items: Sequence[str]) -> list[list[str]]:
+    """Put as many items on each row as fit."""
+    rows: list[list[str]] = []
+    for item in items:
+        if rows and len("; ".join([*rows[-1], item])) <= _ROW_WIDTH:
+            rows[-1].append(item)
+        else:
+            rows.append([item])
+    return rows
 
 
 def _learner_row(record: LearnerGrades, final: FinalGrades, people: People) -> list[Text]:
@@ -93,15 +106,15 @@ def _learner_row(record: LearnerGrades, final: FinalGrades, people: People) -> l
     shown = f"{person.name} ({person.id})" if person.name else person.id
     return [
         _plain(shown),
-        _plain(f"{'?' if final.earned is None else format_number(final.earned)} of {final.points}"),
-        _plain(str(sum(mark.earned is None for mark in final.marks) or "")),
+        _plain(final.state if final.earned is None else f"{format_number(final.earned)} of {final.points}"),
+        _plain(str(sum(mark.state == "pending" for mark in final.marks) or "")),
         _plain(_first_issue(record, final)),
     ]
 
 
 def _first_issue(record: LearnerGrades, final: FinalGrades) -> str:
     """Return the learner's most important issue, starting with pending grades and rejected files."""
-    undecided = {mark.exercise for mark in final.marks if mark.earned is None}
+    undecided = {mark.exercise for mark in final.marks if mark.state == "pending"}
     for grade in record.pending:
         if grade.exercise in undecided:
             return f"{grade.exercise}: {grade.status}: {grade.reason}"

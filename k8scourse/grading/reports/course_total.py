@@ -25,13 +25,15 @@ class _Result:
     percent: float | None
     """None while a grade is pending."""
     weight: float
+    is_excused: bool
 
 
 def write_course_total(path: Path, course: Course, gradebook: Gradebook) -> Attention:
     """Write each learner's percentage for each graded assignment, and the total.
 
     An assignment counts with its weight, or with its points if the course has no weights. The total is empty while a
-    grade that counts is pending, or was computed under other rules or with another deadline.
+    grade that counts is pending or not due, or was computed under other rules or with another deadline. An assignment
+    from which the learner is excused is left out.
 
     Returns:
         The pending grades, and the assignments that are left out because they have not been graded.
@@ -53,7 +55,7 @@ def write_course_total(path: Path, course: Course, gradebook: Gradebook) -> Atte
             f"{learner.id}, {result.assignment}"
             for learner, own in zip(learners, results, strict=True)
             for result in own
-            if result.percent is None
+            if result.percent is None and not result.is_excused
         ],
     }
     return {problem: items for problem, items in attention.items() if items}
@@ -66,12 +68,15 @@ def _result(assignment: Assignment, learner: Learner, grades: FinalGrades) -> _R
     is_outdated = any(mark.attention == NOT_APPLIED or mark.rules != rules for mark in own.marks)
     is_current = len(own.marks) == len(ids) and not is_outdated
     percent = 100 * own.earned / own.points if is_current and own.earned is not None and own.points else None
-    return _Result(assignment.name, percent, own.points if assignment.weight is None else assignment.weight)
+    weight = own.points if assignment.weight is None else assignment.weight
+    return _Result(assignment.name, percent, weight, is_current and own.state == "excused")
 
 
 def _row(learner: Learner, results: Sequence[_Result]) -> Iterator[Cell]:
     yield from (learner.id, learner.name, learner.email)
-    yield from (None if result.percent is None else format_number(result.percent) for result in results)
+    for result in results:
+        yield "excused" if result.is_excused else None if result.percent is None else format_number(result.percent)
+    results = [result for result in results if not result.is_excused]
     weighted = [result.percent * result.weight for result in results if result.percent is not None]
     is_final = results and len(weighted) == len(results)
     yield format_number(sum(weighted) / sum(result.weight for result in results)) if is_final else None

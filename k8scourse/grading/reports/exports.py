@@ -71,8 +71,8 @@ def _class_row(record: LearnerGrades, person: Learner, exercises: Sequence[Grade
 
 
 def write_final_grades(path: Path, marks: Iterable[FinalGrades], people: People, exercises: Sequence[str]) -> None:
-    """Write the final grades as CSV, with one row per learner and one column per exercise. Pending grades are empty."""
-    header = ["learner", "name", "email", *exercises, "earned", "points", "percent", "notes"]
+    """Write the final grades as CSV, with one row per learner and one column per exercise. A cell may be empty."""
+    header = ["learner", "name", "email", *exercises, "earned", "points", "percent", "state", "notes"]
     write_csv(path, header, (_final_grades_row(item, people[item.learner], exercises) for item in marks))
 
 
@@ -81,7 +81,7 @@ def _final_grades_row(item: FinalGrades, person: Learner, exercises: Sequence[st
     own: list[Cell] = [_number(by_name[name].earned) if name in by_name else None for name in exercises]
     percent = None if item.earned is None or not item.points else _number(100 * item.earned / item.points)
     notes = "; ".join(f"{mark.exercise}: {note}" for mark in item.marks for note in mark.notes)
-    return [person.id, person.name, person.email, *own, _number(item.earned), item.points, percent, notes]
+    return [person.id, person.name, person.email, *own, _number(item.earned), item.points, percent, item.state, notes]
 
 
 def _number(value: float | None) -> str | None:

@@ -162,6 +162,8 @@ def _evaluated_goals(grade: Grade) -> Sequence[Mapping[str, Any]]:
 
 
 def _count_score(tally: _Tally, grade: Grade, mark: FinalGrade, attempts: int) -> None:
+    if mark.state in ("not due", "excused"):
+        return
     # An override or an earlier collection can give points for work that is missing from this one.
     if grade.status == "missing" and mark.earned == 0:
         tally.missing += 1

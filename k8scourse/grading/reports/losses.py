@@ -64,7 +64,8 @@ def loss_warnings(
     absent = [learner for (learner, _), reasons in reconciliation.losses.items() if NOT_SUBMITTED in reasons]
     submitters = 0
     for record, final in marked:
-        late += _late_penalties(final, people, assignment.policy)
+        due = assignment.policy.deadline(people[record.learner], record.standing.extension).due
+        late += _late_penalties(final, due, assignment.policy) if due else []
         for problem, item in _doubts(record, final, assignment, reconciliation):
             doubts[problem].append(item)
         if any(grade.status != "missing" for grade in record.grades):
@@ -137,15 +138,12 @@ def _failures(grade: Grade) -> Iterator[str]:
             yield "broke a rule"
 
 
-def _late_penalties(final: FinalGrades, people: People, policy: GradingPolicy) -> list[str]:
+def _late_penalties(final: FinalGrades, due: datetime, policy: GradingPolicy) -> list[str]:
     """Return one line for each of a learner's hand-ins that has a penalty."""
-    due = policy.deadline(people[final.learner]).due
     tasks_by_time = Counter((mark.submitted, mark.notes[0]) for mark in final.marks if mark.is_late)
     lines = []
     for (submitted, note), count in sorted(tasks_by_time.items()):
-        times = "flagged by the LMS"
-        if submitted and due:
-            arrived = datetime.fromisoformat(submitted).astimezone(policy.zone)
-            times = f"handed in {arrived:%Y-%m-%d %H:%M}, due {due.astimezone(policy.zone):%Y-%m-%d %H:%M %Z}"
+        arrived, deadline = (time.astimezone(policy.zone) for time in (datetime.fromisoformat(submitted), due))
+        times = f"handed in {arrived:%Y-%m-%d %H:%M}, due {deadline:%Y-%m-%d %H:%M %Z}"
         lines.append(f"{final.learner}: {times}; {note} ({count} of {len(final.marks)} tasks)")
     return lines

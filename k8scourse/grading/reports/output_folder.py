@@ -17,6 +17,7 @@ RUN_ATTENTION = "attention.json"
 ALL_ATTENTION = "attention.txt"
 LOSSES = "lost-points.csv"
 HAND_INS = "hand-ins.json"
+DOWNLOADS = "downloads.json"
 SUMMARIES = (ANSWERS_FILE, CLASS_FILE, JSONL_FILE, FINAL_GRADES_FILE, RUN_ATTENTION, ALL_ATTENTION, LOSSES, HAND_INS)
 SHEETS = {system: f"{system}-grades.csv" for system in (canvas.SYSTEM, moodle.SYSTEM)}
 FEEDBACK = "moodle-feedback.zip"

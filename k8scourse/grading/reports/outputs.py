@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
@@ -31,7 +32,7 @@ from k8scourse.grading.reports.exports import (
     write_jsonl,
 )
 from k8scourse.grading.reports.item_analysis import ExerciseStatistics, class_statistics
-from k8scourse.grading.reports.output_folder import FEEDBACK, RUN_ATTENTION, SHEETS, SUMMARIES
+from k8scourse.grading.reports.output_folder import DOWNLOADS, FEEDBACK, RUN_ATTENTION, SHEETS, SUMMARIES
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.reports.sanity_checks import SIMILAR, Attention, unmatched_warnings
 from k8scourse.grading.reports.similarity import Evaluator, find_similarities
@@ -109,6 +110,9 @@ class Outputs:
         learners = sheet.learners(self.entries)
         exported = {learner.id for learner in learners.values()}
         return {
+            "the download does not match the worksheet (download both again)": [
+                f"{name}: {text}" for name, text in sheet.mismatches.items()
+            ],
             f"the export lowers a grade that is already in {sheet.system.capitalize()}": [
                 f"{learners[number].id} from {old:g} to {new:g}"
                 for number, old, new in sheet.lowered(self._sheet_entries(sheet))
@@ -205,7 +209,7 @@ def _grade_entry(grades: FinalGrades, sheet: GradeSheet) -> GradeEntry:
     earned = grades.earned if grades.points else None
     if earned is not None and sheet.system == moodle.SYSTEM:
         earned = min(earned, grades.points)
-    return GradeEntry(earned, grades.points, grades.comment)
+    return GradeEntry(earned, grades.points, grades.comment, grades.state == "excused")
 
 
 def output_names(entries: Sequence[GradingEntry], sheet: GradeSheet | None) -> list[str]:
@@ -214,7 +218,7 @@ def output_names(entries: Sequence[GradingEntry], sheet: GradeSheet | None) -> l
     learners = [file_name(entry.learner.id) for entry in entries if entry.on_roster]
     names += (f"{REPORTS}/{learner}.{kind}" for learner in learners for kind in ("html", "json"))
     if sheet is not None:
-        names.append(SHEETS[sheet.system])
+        names += [SHEETS[sheet.system], DOWNLOADS]
     if _moodle_accounts(entries, sheet):
         names.append(FEEDBACK)
     return names
@@ -226,6 +230,9 @@ def _moodle_accounts(entries: Sequence[GradingEntry], sheet: GradeSheet | None) 
         for entry in entries
         if entry.submission and entry.submission.account and entry.submission.account.system == moodle.SYSTEM
     }
+    # A report is personal, so none goes to the folder of a group.
+    members = Counter(found.values())
+    found = {learner: account for learner, account in found.items() if members[account] == 1}
     if sheet is not None and sheet.system == moodle.SYSTEM:
         found |= {learner.id: sheet.known[number][0] for number, learner in sheet.learners(entries).items()}
     return found

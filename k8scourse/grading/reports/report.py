@@ -14,7 +14,7 @@ from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.reports.html import Html, document, element, prose
 from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, task_text
-from k8scourse.grading.scores.final_grades import FinalGrades
+from k8scourse.grading.scores.final_grades import FinalGrades, points_text
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.submissions.discovery import RejectedFile
 
@@ -36,7 +36,9 @@ def report(
     named = person.name or person.id
     total = f"{record.earned} of {record.points} points"
     note = _pending_note(record)
-    if marks and marks.earned is None and not record.pending:
+    if marks and marks.state in ("not due", "excused"):
+        total, note = marks.state.capitalize(), ""
+    elif marks and marks.earned is None and not record.pending:
         note = f"; the latest answers, shown below, score {total}"
         total = "The final grade is pending"
     elif marks and marks.earned is not None:
@@ -83,9 +85,7 @@ def _final_grade_table(marks: FinalGrades, exercises: Mapping[str, GradedItem]) 
         element(
             "tr",
             element("th", _title_of(mark.exercise, exercises), scope="row"),
-            element(
-                "td", f"{'pending' if mark.earned is None else f'{mark.earned:g}'} of {mark.points}", class_="number"
-            ),
+            element("td", f"{points_text(mark)} of {mark.points}", class_="number"),
             element("td", "; ".join(mark.notes), element("pre", mark.comment) if mark.comment else None),
         )
         for mark in adjusted

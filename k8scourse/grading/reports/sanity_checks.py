@@ -5,11 +5,9 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 
-from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.execution.grader import GradingEntry
-from k8scourse.grading.reports.exports import People
 from k8scourse.grading.reports.similarity import IdenticalLogs
-from k8scourse.grading.scores.final_grades import FinalGrades
+from k8scourse.grading.scores.final_grades import UNKNOWN_TIME, FinalGrades
 from k8scourse.grading.scores.grades import (
     CLASS_VARIANT_SUBMITTED,
     SELF_STUDY_VARIANT_SUBMITTED,
@@ -63,15 +61,13 @@ def unmatched_warnings(entries: Sequence[GradingEntry]) -> Attention:
     return {problem: items} if items else {}
 
 
-def grading_warnings(
-    marked: Iterable[tuple[LearnerGrades, FinalGrades]], people: People, rules: GradingPolicy
-) -> Attention:
+def grading_warnings(marked: Iterable[tuple[LearnerGrades, FinalGrades]]) -> Attention:
     """Return the problems with the grades of a class, starting with the pending ones."""
     problems: defaultdict[str, dict[str, None]] = defaultdict(dict, {_PENDING: {}, _COPIES: {}})
     logs = IdenticalLogs()
     for record, marks in marked:
         logs.add(record)
-        for problem, item in (*_grade_warnings(record, marks), *_learner_warnings(record, marks, people, rules)):
+        for problem, item in (*_grade_warnings(record, marks), *_learner_warnings(record, marks)):
             problems[problem][item] = None
     problems[_COPIES] = dict.fromkeys(logs.describe())
     return {problem: list(items) for problem, items in problems.items() if items}
@@ -82,7 +78,16 @@ def _grade_warnings(record: LearnerGrades, marks: FinalGrades) -> Iterator[tuple
     for mark in marks.marks:
         grade = grades[mark.exercise]
         about = f"{record.learner}, {mark.exercise}"
-        if mark.earned is None and grade.reason in _VARIANT_ADVICE:
+        if mark.state in ("not due", "excused"):
+            yield f"{mark.state}, so no number is exported", record.learner
+        elif mark.attention == UNKNOWN_TIME:
+            yield f"pending: {UNKNOWN_TIME} (grade with `--received [LEARNER=]TIME`)", record.learner
+        elif mark.earned is None and grade.status == "other variant" and grade.own_variant is False:
+            yield (
+                "pending: worked in another variant (to grade that one, list the learner under `accept_variant`)",
+                about,
+            )
+        elif mark.earned is None and grade.reason in _VARIANT_ADVICE:
             yield f"pending: {grade.reason}; {_VARIANT_ADVICE[grade.reason]}", about
         elif mark.earned is None and grade.status == "written" and not mark.attention:
             yield "pending: a written answer to grade", about
@@ -95,16 +100,12 @@ def _grade_warnings(record: LearnerGrades, marks: FinalGrades) -> Iterator[tuple
             yield grade.reason, about
         elif grade.remark and grade.own_variant is not False:
             yield "full points, but not everything was graded", f"{about}: {grade.remark}"
-    # A pending grade names the likeliest file itself.
-    if marks.earned is not None:
-        for rejected in record.rejected_files:
-            if rejected.file:
-                yield "not read, although every exercise has a grade", f"{rejected.file} {rejected.reason}"
 
 
-def _learner_warnings(
-    record: LearnerGrades, marks: FinalGrades, people: People, rules: GradingPolicy
-) -> Iterator[tuple[str, str]]:
+def _learner_warnings(record: LearnerGrades, marks: FinalGrades) -> Iterator[tuple[str, str]]:
+    for rejected in record.rejected_files:
+        if rejected.file:
+            yield "not graded", f"{rejected.file} {rejected.reason}"
     for grade in record.grades:
         if grade.other_id:
             yield (
@@ -113,12 +114,6 @@ def _learner_warnings(
             )
         elif grade.own_variant is False:
             yield "created for another variant (another learner's notebook, or a different secret?)", grade.notebook
-        is_timeless = grade.fingerprint and grade.status != "unread" and not grade.at and grade.late is None
-        if is_timeless and rules.deadline(people[record.learner]).late:
-            yield (
-                "no submission time, so the deadline can't be checked (use `worksheet` or timestamp.txt)",
-                record.learner,
-            )
     for mark in marks.marks:
         if not mark.released:
             yield (

@@ -64,7 +64,7 @@ class IdenticalLogs:
 
     def add(self, record: LearnerGrades) -> None:
         """Include the logs of one learner."""
-        for grade in record.grades:
+        for grade in (*record.earlier, *record.grades):
             if grade.log_digest:
                 self._files[grade.exercise, grade.log_digest][record.learner] = grade.notebook
 

@@ -122,7 +122,7 @@ def _bar(site: Site, review: AssignmentReview, answer: Answer, in_queue: bool) -
 def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
     final, grade = answer.final, answer.grade
     if final.earned is None:
-        yield element("p", "Pending", class_="score pending")
+        yield element("p", final.state.capitalize(), class_="score pending")
     else:
         yield element("p", f"{points_text(final)} of {final.points}", class_="score")
     reasons = [
@@ -142,7 +142,7 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
     if final.earned is None and (check := review.own_check(answer.place)):
         hidden = ", without the hidden goals" if None in check.goals else ""
         facts.append(f"the hand-in says that Check showed {pluralize(check.earned, 'point')}{hidden}")
-    due = review.settings.rules.deadline(answer.person).due
+    due = review.settings.rules.deadline(answer.person, answer.record.standing.extension).due
     if grade.at:
         submitted = datetime.fromisoformat(grade.at)
         facts.append(f"submitted {submitted.astimezone(review.settings.rules.zone):%Y-%m-%d %H:%M}")
@@ -164,6 +164,8 @@ def _attempts(review: AssignmentReview, answer: Answer, action: str) -> Html | N
         label = f"Withdraw attempt {number}"
         button = element("button", "Withdraw", name="withdraw", value=grade.attempt_id, aria_label=label)
         entries.append(element("p", text, element("strong", "withdrawn") if is_withdrawn else button))
+        if len(attempts) > 1 and grade.notebook:
+            entries.append(element("p", grade.notebook, class_="facts"))
     has_withdrawn = any(attempt.is_withdrawn for attempt in attempts)
     undo = element("button", "Count all attempts again", name="withdraw", value="") if has_withdrawn else None
     note = element("p", "A withdrawn attempt does not count. Use this for work that was misfiled.", class_="facts")
@@ -181,9 +183,9 @@ def _work(site: Site, answer: Answer) -> Html:
     submission = [element("p", "No answer was found.")]
     if texts:
         submission = [element("p", grade.notebook, class_="facts"), *answer_text(item, texts)]
-    if grade.earned is None and grade.status != "written":
+    if answer.final.state == "pending" and grade.status != "written":
         for name, text in answer.record.excerpts.items():
-            submission += [element("h3", f"Not graded: {name}"), listing(text)]
+            submission += [element("h3", f"Also submitted: {name}"), listing(text)]
     if grade.result:
         submission += result_details(grade.result)
     submission += answer_key(item, grade.variant)

@@ -208,7 +208,14 @@ class AssignmentReview:
         withdrawn = self._overrides.get(place, GradeOverride()).withdrawn
         with closing(self._open_gradebook()) as gradebook:
             attempts = gradebook.attempts(*place)
-        return [Attempt(number, grade, is_withdrawn(grade, withdrawn)) for number, grade in attempts.items()]
+        record = self.record(place.learner)
+        files = {
+            one.fingerprint: one.notebook for one in (*record.earlier, *record.grades) if one.exercise == place.task
+        }
+        return [
+            Attempt(number, replace(grade, notebook=files.get(grade.fingerprint, "")), is_withdrawn(grade, withdrawn))
+            for number, grade in attempts.items()
+        ]
 
     def unreleased(self) -> list[GradedItem]:
         """Return the tasks whose grades the LMS files leave out."""
@@ -224,7 +231,7 @@ class AssignmentReview:
         """Return all or only the pending answers, task by task, so that one rubric is applied to the whole class."""
         marks = {Place(name, mark.exercise): mark for name, final in self.finals.items() for mark in final.marks}
         ordered = (Place(learner, task) for task in self.items for learner in self.people)
-        return [place for place in ordered if place in marks and (not pending or marks[place].earned is None)]
+        return [place for place in ordered if place in marks and (not pending or marks[place].state == "pending")]
 
     def attention(self) -> Attention:
         """Return the ATTENTION items, without those that the entered points have settled."""
@@ -233,7 +240,7 @@ class AssignmentReview:
         new = [learner.id for learner in self.settings.roster or () if learner.id not in self.people]
         new += [task for task in self.items if task not in graded]
         attention = {"added since the latest run, so not graded yet": new} if new else {}
-        attention |= self._run_attention | grading_warnings(marked, self.people, self.settings.rules)
+        attention |= self._run_attention | grading_warnings(marked)
         return attention | loss_warnings(marked, self.people, self.settings.assignment, self._reconciliation)
 
     def losses(self, place: Place) -> Reasons:
@@ -263,7 +270,7 @@ class AssignmentReview:
     def unsettled(self, learner: str) -> list[str]:
         """Return the IDs of a learner's pending grades, except for written answers."""
         marks = zip(self.record(learner).grades, self.finals[learner].marks, strict=True)
-        return [mark.exercise for grade, mark in marks if mark.earned is None and grade.status != "written"]
+        return [mark.exercise for grade, mark in marks if mark.state == "pending" and grade.status != "written"]
 
     def read_grade_file(self, name: str) -> bytes:
         """Return an output file. Raises OutdatedFileError or OSError."""

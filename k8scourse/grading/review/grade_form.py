@@ -116,7 +116,7 @@ def settle_form(answer: Answer, count: int, action: str) -> Html:
 
 
 def _needs_points(answer: Answer) -> bool:
-    return answer.final.earned is None or answer.override.earned is not None
+    return answer.final.state == "pending" or answer.override.earned is not None
 
 
 def grade_form(

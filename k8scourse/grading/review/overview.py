@@ -85,7 +85,7 @@ def _row(site: Site, review: AssignmentReview, person: Learner) -> Html:
     marks = {mark.exercise: mark for mark in final.marks}
     missing = {grade.exercise for grade in review.record(person.id).grades if grade.status == "missing"}
     name = element("a", display_name(person), href=site.url("report", learner=person.id), title="Open the report")
-    total = "?" if final.earned is None else format_number(final.earned)
+    total = format_number(final.earned) if final.earned is not None else "?" if final.state == "pending" else "–"
     cells = [
         _cell(site, review, Place(person.id, task), marks[task], task in missing) if task in marks else element("td")
         for task in review.items
@@ -100,7 +100,9 @@ def _row(site: Site, review: AssignmentReview, person: Learner) -> Html:
 
 def _cell(site: Site, review: AssignmentReview, place: Place, mark: FinalGrade, is_missing: bool) -> Html:
     is_manual = review.has_override(place)
-    if mark.earned is None:
+    if mark.state in ("not due", "excused"):
+        style, text, description = "absent", mark.state, mark.state
+    elif mark.earned is None:
         style, text, description = "waiting", "?", "pending"
     elif is_missing and not is_manual:
         style, text, description = "absent", "–", "no answer"

@@ -7,14 +7,21 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from fractions import Fraction
+from typing import Literal, NamedTuple
 
 from k8scourse.grading.classroom.policy import Deadline, GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
-from k8scourse.grading.scores.grades import Grade
+from k8scourse.grading.scores.grades import Grade, Standing
 
 _DAY = timedelta(days=1)
 _DROPPED = "dropped: among the lowest scores"
 _DEDUCTED = "% of the points deducted"
+
+UNKNOWN_TIME = "it may be late, and its time is unknown"
+"""The `attention` of a grade that is pending for this reason."""
+
+State = Literal["not due", "excused", "missing", "pending", "final"]
+"""Only a missing or a final grade has a number."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +59,7 @@ class FinalGrade:
 
     exercise: str
     earned: float | None
-    """None while the grade is pending."""
+    """None unless the state is missing or final."""
     points: int
     notes: tuple[str, ...] = ()
     """The reasons that the grade differs from the raw score."""
@@ -68,6 +75,15 @@ class FinalGrade:
     """The time in UTC on which the late penalty is based, or "" if there is none or it is unknown."""
     rules: str = field(default="", compare=False)
     """The fingerprint of the rules under which the grade was computed, including the learner's deadline."""
+    absence: Literal["", "not due", "excused", "missing"] = ""
+    """Why there is nothing to grade."""
+
+    @property
+    def state(self) -> State:
+        """The state of the grade."""
+        if self.earned is None and self.absence in ("", "missing"):
+            return "pending"
+        return self.absence or "final"
 
     @property
     def is_late(self) -> bool:
@@ -81,6 +97,16 @@ class FinalGrades:
 
     learner: str
     marks: tuple[FinalGrade, ...]
+
+    @property
+    def state(self) -> State:
+        """The state of the total."""
+        states = {mark.state for mark in self.counting}
+        order: tuple[State, ...] = ("excused", "pending", "not due", "final")
+        for state in order:
+            if state in states:
+                return state
+        return "missing"
 
     @property
     def counting(self) -> tuple[FinalGrade, ...]:
@@ -102,7 +128,7 @@ class FinalGrades:
 
     @property
     def earned(self) -> float | None:
-        """The total points earned, or None while a grade is pending."""
+        """The total points earned, or None unless the state is missing or final."""
         found = [mark.earned for mark in self.counting]
         return None if None in found else round(sum(value or 0 for value in found), 2)
 
@@ -124,17 +150,39 @@ def compute_final_grades(
     decisions: Mapping[str, GradeOverride],
     rules: GradingPolicy,
     released: frozenset[str] = frozenset(),
+    standing: Standing | None = None,
+    now: datetime | None = None,
 ) -> FinalGrades:
-    """Compute the final grades of *learner* from the attempts at each exercise, ordered oldest first.
+    """Compute the final grades of a learner.
 
-    The last item for an exercise describes the current submissions, so it is "missing" if they have no answer.
-    *released* lists the exercises with visible feedback if the policy uses manual release. Raises
-    InvalidExtensionError.
+    Args:
+        learner: The learner.
+        attempts: The graded attempts at each exercise. The last one describes the current submissions, so it is
+            "missing" if they have no answer.
+        decisions: What the instructor has entered, by exercise.
+        rules: The assignment's policy.
+        released: The exercises with visible feedback, if the policy uses manual release.
+        standing: What the LMS says about the learner.
+        now: The time of grading. By default, every deadline has passed.
+
+    Raises:
+        InvalidExtensionError: If the roster's extension is invalid.
     """
-    marks = [
-        _final_grade(attempts[name], decisions.get(name, GradeOverride()), rules.deadline(learner), rules)
-        for name in attempts
-    ]
+    standing = standing or Standing()
+    deadline = rules.deadline(learner, standing.extension)
+    has_work = any(grade.status != "missing" for own in attempts.values() for grade in own)
+    is_open = not has_work and now is not None and deadline.due is not None and now <= deadline.due
+    marks = []
+    for name, own in attempts.items():
+        decision = decisions.get(name, GradeOverride())
+        mark = _final_grade(own, decision, deadline, rules)
+        if standing.is_excused or rules.excuses(learner):
+            mark = FinalGrade(name, None, mark.points, ("excused",), absence="excused")
+        elif is_open and decision.earned is None:
+            mark = replace(mark, earned=None, notes=("not due yet",), absence="not due")
+        elif decision.earned is None and all(grade.status == "missing" for grade in own):
+            mark = replace(mark, absence="missing")
+        marks.append(mark)
     fingerprint = rules.fingerprint(learner)
     marks = [replace(mark, rules=fingerprint) for mark in marks]
     marks = [_as_extra_credit(mark) if mark.exercise in rules.extra_credit else mark for mark in marks]
@@ -189,25 +237,46 @@ def _counted_attempt(
     counted = [grade for grade in attempts if grade.status != "missing" and not is_withdrawn(grade, withdrawn)]
     mark = FinalGrade(current.exercise, 0, current.points)
     if counted:
-        marks = [_apply_late_penalty(_with_earliest_time(grade, attempts, withdrawn), deadline) for grade in counted]
-        mark = marks[-1] if rules.attempts == "last" else _best_attempt(marks)
-        mark = mark if rules.attempts == "last" else _with_better_late_attempt(mark, marks, counted)
-        collected = [own for own, grade in zip(marks, counted, strict=True) if grade.is_collected]
+        scored = [_score(grade, attempts, withdrawn, deadline) for grade in counted]
+        counts_last = rules.counts_last(current.exercise)
+        mark = _last_attempt(scored, deadline).mark if counts_last else _best_attempt(scored)
+        mark = _with_better_late_attempt(mark, scored)
+        collected = [one.mark for one in scored if one.grade.is_collected]
         remedy = "restore the file, or run `k8scourse gradebook withdraw`"
         if not collected:
             reason = f"an attempt that earned {points_text(mark)} is no longer in the submissions; {remedy}"
             return _pending(mark, "an earlier attempt is no longer in the submissions", reason)
-        if all(own.earned != mark.earned for own in collected):
+        if mark.earned is not None and all(own.earned != mark.earned for own in collected):
             reason = "the attempt that counts is no longer in the submissions"
             return replace(mark, attention=f"{reason}; if it was misfiled, run `k8scourse gradebook withdraw`")
         is_outdated = any(not grade.is_collected and grade.version != current.version for grade in counted)
-        if is_outdated and rules.attempts == "best" and mark.earned not in (None, mark.points):
+        if is_outdated and not counts_last and mark.earned not in (None, mark.points):
             reason = "an earlier attempt was graded before the task changed, and is no longer in the submissions"
             return replace(mark, attention=f"{reason}; restore its file to grade it again")
     if current.status != "missing" and is_withdrawn(current, withdrawn):
         attention = "the submitted answer is withdrawn; remove its file, or run `k8scourse gradebook withdraw --clear`"
-        return replace(mark, notes=(*mark.notes, "the latest attempt was withdrawn"), attention=attention)
+        notes = (*mark.notes, "the latest attempt was withdrawn")
+        return replace(mark, notes=notes, attention=mark.attention or attention)
     return mark
+
+
+class _Scored(NamedTuple):
+    """An attempt with its points after the late penalty."""
+
+    grade: Grade
+    mark: FinalGrade
+    first_at: str
+    """When the same answer was first handed in."""
+    is_refused: bool
+    """Whether it is so late that it can earn nothing."""
+
+
+def _score(grade: Grade, attempts: Sequence[Grade], withdrawn: Sequence[str], deadline: Deadline) -> _Scored:
+    first = _with_earliest_time(grade, attempts, withdrawn)
+    mark = FinalGrade(grade.exercise, grade.earned, grade.points)
+    if grade.earned is None and grade.reason and grade is not attempts[-1]:
+        mark = replace(mark, attention=f"the attempt in {grade.notebook} is pending: {grade.reason}")
+    return _Scored(grade, _with_late_penalty(mark, first, deadline), first.at, _penalty(first, deadline)[0] == 100)
 
 
 def _with_earliest_time(grade: Grade, attempts: Sequence[Grade], withdrawn: Sequence[str]) -> Grade:
@@ -229,55 +298,87 @@ def _pending(mark: FinalGrade, note: str, attention: str) -> FinalGrade:
 
 
 def points_text(mark: FinalGrade | Grade) -> str:
-    """Format the points earned, or return "pending" if the grade is pending."""
-    return "pending" if mark.earned is None else f"{mark.earned:g}"
+    """Format the points earned, or return the state of a grade that has no number."""
+    if mark.earned is None:
+        return mark.state if isinstance(mark, FinalGrade) else "pending"
+    return f"{mark.earned:g}"
 
 
-def _best_attempt(found: Sequence[FinalGrade]) -> FinalGrade:
-    """Return the earliest best attempt. A pending attempt takes precedence unless another has full points."""
-    graded = [mark for mark in found if mark.earned is not None]
-    best = max(graded, key=lambda mark: mark.earned or 0, default=found[-1])
-    waiting = next((mark for mark in found if mark.earned is None), None)
-    if waiting is not None and (best.earned or 0) < best.points:
-        return waiting
-    if len(found) > 1:
-        best = replace(best, notes=(*best.notes, f"best attempt: {found.index(best) + 1} of {len(found)}"))
+def _best_attempt(scored: Sequence[_Scored]) -> FinalGrade:
+    """Return the earliest best attempt, or a pending one that may be better."""
+    graded = [one.mark for one in scored if one.mark.earned is not None]
+    best = max(graded, key=lambda mark: mark.earned or 0, default=scored[-1].mark)
+    for grade, mark, *_ in reversed(scored):
+        if mark.earned is None and (grade.points if grade.earned is None else grade.earned) > (best.earned or 0):
+            return mark
+    if len(scored) > 1:
+        number = [one.mark for one in scored].index(best) + 1
+        best = replace(best, notes=(*best.notes, f"best attempt: {number} of {len(scored)}"))
     return best
 
 
-def _with_better_late_attempt(best: FinalGrade, marks: Sequence[FinalGrade], attempts: Sequence[Grade]) -> FinalGrade:
-    """Say so if another attempt would have counted without its late penalty. *marks* are those of the *attempts*."""
-    if best.earned is None or best.is_late:
-        return best
-    late, attempt = max(zip(marks, attempts, strict=True), key=lambda pair: pair[1].earned or 0)
-    if (attempt.earned or 0) <= best.earned:
-        return best
-    note = f"another attempt scored {points_text(attempt)} before its late penalty"
-    return replace(best, notes=(*best.notes, note), attention=f"{note} ({late.notes[0]}); is there an extension?")
+def _latest(scored: Sequence[_Scored]) -> list[_Scored]:
+    """Return the attempts that may be the last one."""
+    # Without times, what an earlier run saw is older than what the submissions have now.
+    undated = [one for one in scored if one.grade.is_collected and not one.grade.at]
+    dated = [one for one in scored if one.grade.at and (one.grade.is_collected or not undated)]
+    latest_time = max((one.grade.at for one in dated), default="")
+    latest = [*undated, *(one for one in dated if one.grade.at == latest_time)] or [scored[-1]]
+    return [one for one in latest if not one.grade.is_continued] or latest
 
 
-def _apply_late_penalty(grade: Grade, deadline: Deadline) -> FinalGrade:
-    return _with_late_penalty(FinalGrade(grade.exercise, grade.earned, grade.points), grade, deadline)
+def _last_attempt(scored: Sequence[_Scored], deadline: Deadline) -> _Scored:
+    """Return the last attempt that is not too late to count. It is pending if that cannot be known."""
+    accepted = [one for one in scored if not one.is_refused] or scored
+    *rivals, last = _latest(accepted)
+    remedy = "withdraw the attempts that should not count, or remove their files"
+    if any(one.mark.earned != last.mark.earned for one in rivals):
+        scores = ", ".join(f"{one.grade.notebook or 'one'} scores {points_text(one.grade)}" for one in (*rivals, last))
+        reason = f"only the last attempt counts, and the order is unknown: {scores}; {remedy}"
+        return last._replace(mark=_pending(last.mark, "it is not known which attempt is the last", reason))
+    earlier = [one for one in accepted if "" < one.grade.at < last.grade.at]
+    if not (earlier and last.grade.earned and _penalty(last.grade, deadline)[0]):
+        return last
+    # The last upload is late. Handing in again, as for another task, must not cost what was already earned.
+    previous = _last_attempt(earlier, deadline)
+    if previous.mark.earned is not None and previous.grade.earned == last.grade.earned:
+        return previous
+    was_replaced = previous.grade.fingerprint != last.grade.fingerprint or previous.mark.earned is None
+    if was_replaced and last.first_at < last.grade.at:
+        reason = f"the learner chose among their answers after the deadline; {remedy}"
+        return last._replace(mark=_pending(last.mark, "it is not known whether the answer is late", reason))
+    if (previous.mark.earned or 0) > (last.mark.earned or 0):
+        return last._replace(mark=replace(last.mark, attention="a late attempt replaces one that earned more"))
+    return last
+
+
+def _with_better_late_attempt(mark: FinalGrade, scored: Sequence[_Scored]) -> FinalGrade:
+    """Say so if another attempt would have earned more without its late penalty."""
+    late = max((one for one in scored if one.mark.is_late), key=lambda one: one.grade.earned or 0, default=None)
+    if late is None or mark.earned is None or mark.is_late or (late.grade.earned or 0) <= mark.earned:
+        return mark
+    note = f"another attempt scored {points_text(late.grade)} before its late penalty"
+    return replace(mark, notes=(*mark.notes, note), attention=f"{note} ({late.mark.notes[0]}); is there an extension?")
 
 
 def _with_late_penalty(mark: FinalGrade, grade: Grade, deadline: Deadline) -> FinalGrade:
     percent, note = _penalty(grade, deadline)
     if not note or not mark.earned:
         return mark
+    if percent is None:
+        return _pending(mark, note, UNKNOWN_TIME)
     left = max(Fraction(0), Fraction(str(mark.earned)) - Fraction(str(percent)) * mark.points / 100)
     return replace(mark, earned=float(round(left, 2)), notes=(note,), submitted=grade.at)
 
 
-def _penalty(grade: Grade, deadline: Deadline) -> tuple[float, str]:
-    """Return the late penalty in percent and its reason. A timestamp takes precedence over the LMS late flag."""
+def _penalty(grade: Grade, deadline: Deadline) -> tuple[float | None, str]:
+    """Return the late penalty in percent, or None if it is unknown, and its reason. A time overrules an LMS's flag."""
     late = deadline.late
     if late is None:
         return 0, ""
     if not (deadline.due and grade.at):
-        if grade.late and deadline.is_extended:
-            return 0, "late by an unknown amount: assumed to be within the extension"
-        once = min(late.per_day, late.at_most)
-        return (once, _note(once, "late by an unknown amount")) if grade.late else (0, "")
+        is_on_time = grade.late is False or (grade.late is None and not deadline.due)
+        return (0, "") if is_on_time else (None, "the submission time is not known")
     delay = datetime.fromisoformat(grade.at) - deadline.due
     if delay <= late.grace:
         return 0, ""

@@ -4,18 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 from k8scourse.course.checking.feedback import format_location
 from k8scourse.grading.submissions.discovery import RejectedFile
 
-Status = Literal["graded", "missing", "other version", "other variant", "not graded", "unread", "ambiguous", "written"]
+Status = Literal[
+    "graded", "missing", "other version", "other variant", "not graded", "not applied", "unread", "ambiguous", "written"
+]
 """The grading status of an answer.
 
 All statuses but the first two are pending. "other version": the notebook was created for another version of the
 exercise. "other variant": the learner worked with other values than the assigned ones. "not graded": the answer
-exceeds a limit or uses something that is not simulated, or grading failed. "unread": the answer may be in a file that
-was not read. "ambiguous": there are several different answers. "written": an instructor grades the answer.
+exceeds a limit or uses something that is not simulated, or grading failed. "not applied": a saved file would earn
+more. "unread": the answer may be in a file that was not read. "ambiguous": the file contradicts itself. "written": an
+instructor grades the answer.
 """
 
 UNCHANGED = "the exercise was handed in without an answer"
@@ -28,6 +31,14 @@ CLASS_VARIANT_SUBMITTED = "the notebook is for a class variant, but the self-stu
 
 FORMAT = 3
 """The version of the format that `to_dict` returns."""
+
+
+class Standing(NamedTuple):
+    """What the LMS says about a learner in one assignment."""
+
+    extension: str = ""
+    """A personal deadline in UTC."""
+    is_excused: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +78,8 @@ class Grade:
     """The ID with which the assignment was opened, if that is not the learner's."""
     has_unrelated_logs: bool = False
     """Whether the task was done twice, independently, as by two people who typed the same ID."""
+    is_continued: bool = False
+    """Whether another upload has a later copy of the same journal."""
     is_collected: bool = True
     """False for an attempt that the gradebook remembers but the current submissions lack."""
 
@@ -90,11 +103,16 @@ class LearnerGrades:
     final: bool = True
     """False if a worker was stopped or crashed, in which case regrading may produce a different result."""
     earlier: tuple[Grade, ...] = ()
-    """The grades of earlier attempts, oldest first."""
+    """The grades of the other attempts, oldest first."""
     answers: Mapping[str, Mapping[str, str]] = field(default_factory=dict, compare=False, repr=False)
     """The graded answer parts by exercise. They are stored in the journal but omitted by `to_dict`."""
     excerpts: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
     """The start of each file that was not graded, if that leaves a grade pending. It is stored like `answers`."""
+    standing: Standing = field(default_factory=Standing)
+
+    def attempts(self, current: Grade) -> list[Grade]:
+        """Return the attempts at the exercise of one of the `grades`, which comes last."""
+        return [*(grade for grade in self.earlier if grade.exercise == current.exercise), current]
 
     @property
     def points(self) -> int:
@@ -122,6 +140,7 @@ class LearnerGrades:
             "grades": [grade.to_dict() for grade in self.grades],
             "problems": [asdict(rejected) for rejected in self.rejected_files],
             "earlier": [grade.to_dict() for grade in self.earlier],
+            "standing": self.standing._asdict(),
         }
 
     @classmethod
@@ -132,6 +151,7 @@ class LearnerGrades:
             tuple(map(_grade, data["grades"])),
             tuple(RejectedFile(**rejected) for rejected in data["problems"]),
             earlier=tuple(map(_grade, data.get("earlier", ()))),
+            standing=Standing(**data.get("standing", {})),
         )
 
 

@@ -8,9 +8,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 
+from k8scourse.course.checking.checker import log_of
+from k8scourse.course.checking.goal_runner import Effort
+from k8scourse.course.checking.replay import Replay
 from k8scourse.course.checking.task_session import TaskSession
+from k8scourse.course.checking.unapplied import applying, unapplied_files
 from k8scourse.course.learner.answer_text import all_answers, file_answers
 from k8scourse.course.learner.project_files import project_files, valid_files
 from k8scourse.course.tasks.model import Task
@@ -18,7 +23,7 @@ from k8scourse.course.tasks.receipt import log_checksum
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
-from k8scourse.session.actions import Action, ActionError, check_limits
+from k8scourse.session.actions import MAX_ACTIONS, Action, ActionError, check_limits
 from k8scourse.session.journal import Journal, has_work
 from k8scourse.simulation.engine import StepLimitError
 
@@ -36,7 +41,7 @@ def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]
     Returns:
         `answers`, the text of each part for the states that can count, which is empty if the learner did nothing;
         the `version` of the task; the `recorded` score; the digests of the answer `cells` that the log includes;
-        its random `id`; the `checksum` of the file; and the number of `damaged` lines.
+        its random `id`; the `checksum` of the file; its `lineage`; and the number of `damaged` lines.
 
     Raises:
         UnreadableNotebookError: If nothing in the file is readable, or the log exceeds a limit.
@@ -60,7 +65,24 @@ def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]
         "id": str(settings.get("id", ""))[:100],
         "checksum": log_checksum(content),
         "damaged": journal.damaged,
+        "lineage": journal.lineage()[-MAX_ACTIONS:],
     }
+
+
+def with_saved_files(
+    task: Task, variant: Variant, answers: Mapping[str, str]
+) -> list[tuple[list[str], dict[str, str]]]:
+    """Return the answer as it would be after applying all files that are only saved, and after applying each one."""
+    replay = Replay(task, variant, log_of(task, variant, answers), Effort())
+    session = replay.session
+    paths = [] if replay.is_too_long else unapplied_files(session)
+    selections = [[path] for path in paths] + ([paths[::-1]] if len(paths) > 1 else [])
+    trials = []
+    for selection in selections:
+        with suppress(ActionError, StepLimitError):
+            log = [*session.actions, *applying(session, selection)]
+            trials.append((selection, all_answers(task, log, answers)))
+    return trials
 
 
 def _carried(task: Task, settings: Mapping[str, Any]) -> list[Action]:

@@ -9,8 +9,8 @@ import errno
 import hashlib
 import os
 import stat
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import UTC, tzinfo
 from pathlib import Path
 
@@ -44,7 +44,7 @@ MAX_ARCHIVE_DEPTH = 3
 _SYSTEM_FILES = frozenset({"Thumbs.db", "desktop.ini", "__MACOSX"})
 
 TIMESTAMP = "timestamp.txt"
-"""The file in which nbgrader records the submission time."""
+"""The file in which nbgrader or the instructor records the submission time."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,7 +70,7 @@ class Submission:
     arrivals: Mapping[Path, SubmissionTime] = field(default_factory=dict)
     """The submission time of each file, if known."""
     extract_dir: Path | None = None
-    """The folder into which learners' archives are extracted, with one subfolder per archive."""
+    """The folder into which learners' archives are extracted, with a numbered subfolder for each sender."""
     other_files: tuple[Path, ...] = ()
     """The files that are not notebooks, sorted by path."""
 
@@ -80,8 +80,28 @@ class Submission:
 
     def display_path(self, path: Path) -> str:
         """Return a notebook's path as submitted, sanitized for display."""
-        top = self.extract_dir if self.extract_dir is not None and path.is_relative_to(self.extract_dir) else self.root
-        return label(path.relative_to(top).as_posix())
+        if self.extract_dir is not None and path.is_relative_to(self.extract_dir):
+            return label("/".join(path.relative_to(self.extract_dir).parts[1:]))
+        return label(path.relative_to(self.root).as_posix())
+
+    def with_times(self, time_of: Callable[[SubmissionTime], SubmissionTime]) -> Submission:
+        """Return the submission with another time for each file."""
+        paths = (*self.notebooks, *self.other_files)
+        return replace(self, arrivals={path: time_of(self.arrival(path)) for path in paths})
+
+
+def combined(submissions: Sequence[Submission]) -> Submission:
+    """Return what one learner has sent by several ways, under the account of the first. Each file keeps its time."""
+    located = next((one for one in submissions if one.extract_dir), submissions[0])
+    return replace(
+        submissions[0],
+        root=located.root,
+        extract_dir=located.extract_dir,
+        notebooks=tuple(path for one in submissions for path in one.notebooks),
+        other_files=tuple(path for one in submissions for path in one.other_files),
+        rejected_files=tuple(file for one in submissions for file in one.rejected_files),
+        arrivals={path: time for one in submissions for path, time in one.arrivals.items()},
+    )
 
 
 def find_submissions(
@@ -131,6 +151,7 @@ class _SubmissionBuilder:
         self.notebooks: dict[Path, SubmissionTime] = {}
         self.other_files: dict[Path, SubmissionTime] = {}
         self.rejected_files: list[RejectedFile] = []
+        self.times: dict[Path, str] = {}
         self.entries = 0
         self.archives = 0
         self.extracted_bytes = 0
@@ -150,18 +171,29 @@ class _SubmissionBuilder:
             self._reject(path, "contains no answer files")
 
     def _add_folder(self, folder: Path, arrival: SubmissionTime, depth: int) -> None:
-        # With any other LMS, a timestamp file is uploaded by the learner and cannot be trusted.
-        has_timestamps = self.account.system in ("", "nbgrader") and not arrival.at
         for path in self._entries(folder):
             self.entries += 1
             if self.entries > MAX_ENTRIES:
                 self._reject(folder, f"contains more than {MAX_ENTRIES} files; the rest were skipped")
                 return
-            if path.name == TIMESTAMP and has_timestamps and not _parse_timestamp(path, self.zone):
-                self._reject(path, "does not contain a time such as 2030-03-02 09:30:00 UTC")
-            elif not _is_by_product(path.name):
-                stamped = _read_timestamp(path, folder, self.zone) if has_timestamps else None
-                self._add_file(path, stamped or arrival, depth)
+            if not _is_by_product(path.name):
+                time = "" if depth or arrival.at else self._time_of(path, folder)
+                self._add_file(path, SubmissionTime(time) if time else arrival, depth)
+
+    def _time_of(self, path: Path, folder: Path) -> str:
+        """Return the time from the instructor or nbgrader. A timestamp file elsewhere is the learner's."""
+        if self.account.system == "nbgrader":
+            folder = folder.joinpath(*path.relative_to(folder).parts[:-1][:1])  # It has one for each assignment.
+        elif self.account.system:
+            return ""
+        if folder not in self.times:
+            content = read_metadata(folder / TIMESTAMP, 100)
+            if TIMESTAMP.encode() in (read_metadata(folder / ".git" / "index", MAX_BYTES) or b""):
+                content = None  # It was committed to the learner's repository.
+            self.times[folder] = normalize_timestamp((content or b"").decode("utf-8-sig", "replace"), self.zone)
+            if content is not None and not self.times[folder]:
+                self._reject(folder / TIMESTAMP, "does not contain a time such as 2030-03-02 09:30:00 UTC")
+        return self.times[folder]
 
     def _entries(self, folder: Path) -> Iterator[Path]:
         """Yield the files and links below *folder*, skipping hidden folders."""
@@ -223,7 +255,9 @@ class _SubmissionBuilder:
             self.rejected_files.append(RejectedFile(self._display_path(path), printable(reason)))
 
     def _display_path(self, path: Path) -> str:
-        return Submission("", (), self.root, extract_dir=self.extract_dir).display_path(path)
+        return Submission("", (), self.root, extract_dir=self.extract_dir and self.extract_dir.parent).display_path(
+            path
+        )
 
     def submission(self) -> Submission:
         """Return the collected files as a submission."""
@@ -235,7 +269,7 @@ class _SubmissionBuilder:
             rejected_files=tuple(self.rejected_files),
             account=self.account if self.account.system else None,
             arrivals={path: arrival for path, arrival in times.items() if arrival != SubmissionTime()},
-            extract_dir=self.extract_dir,
+            extract_dir=self.extract_dir and self.extract_dir.parent,
             other_files=tuple(sorted(self.other_files, key=lambda path: path.parts)),
         )
 
@@ -244,16 +278,6 @@ def _is_by_product(name: str) -> bool:
     """Return whether a file comes from an LMS, an operating system or a tool, so that it cannot be an answer."""
     is_hidden = name.startswith("._") or (name.startswith(".") and not name.endswith(NOTEBOOK_SUFFIX))
     return is_hidden or name in METADATA_FILES or name in _SYSTEM_FILES
-
-
-def _parse_timestamp(path: Path, zone: tzinfo) -> str:
-    return normalize_timestamp((read_metadata(path, 100) or b"").decode("utf-8-sig", "replace"), zone)
-
-
-def _read_timestamp(path: Path, top: Path, zone: tzinfo) -> SubmissionTime | None:
-    """Return the latest timestamp in the folders from `top` down to a file, so that adding one cannot backdate it."""
-    at = max(_parse_timestamp(top / parent / TIMESTAMP, zone) for parent in path.relative_to(top).parents)
-    return SubmissionTime(at) if at else None
 
 
 def read_file(path: Path) -> bytes:

@@ -7,7 +7,6 @@ import re
 from collections.abc import Sequence
 from pathlib import Path, PurePosixPath
 
-from k8scourse.course.learner.project_files import project_of
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.written import WrittenQuestion
 from k8scourse.grading.submissions.discovery import read_file
@@ -15,63 +14,39 @@ from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
 
 _KINDS = {".yaml": "manifest", ".yml": "manifest", ".sh": "shell", ".dockerfile": "dockerfile", ".txt": "choice"}
 
-_COPY_NUMBER = r"(-\d+| \(\d+\)|\.restored\d*)?"
-"""What Canvas, a browser or Restore my work appends to the name of a second copy."""
+_NAME = re.compile(r"(?:.*_assignsubmission_file_|.*_\d+_)?(?P<name>.*?)(?P<copy>-\d+| \(\d+\))?", re.DOTALL)
+"""Canvas and Moodle put the sender before a file's name. Canvas and browsers number a second copy."""
 
 
 def answered_part(file: str, exercises: Sequence[Task]) -> tuple[Task, str] | None:
-    """Return the exercise and the name of the part that a file answers.
+    """Return the exercise and the part that a file named `SLUG.TYPE` or `SLUG-PART.TYPE` answers, or None.
 
-    The names are `SLUG.yaml` or `SLUG/ANYTHING.yaml`, and likewise for the other types. If an exercise has several
-    parts of one type, they are `SLUG-PART.yaml` or `SLUG/PART.yaml`. If the assignment asks for only one
-    Dockerfile, a file named `Dockerfile` can be anywhere.
-
-    Args:
-        file: The path within the download. The name may start with a prefix that an LMS added.
-        exercises: The exercises of the assignment.
-
-    Returns:
-        None unless exactly one part matches.
+    The part may be left out if the exercise has only one of that type. The name must match exactly one part.
     """
     path = PurePosixPath(file.casefold())
-    kind = "dockerfile" if _has_name(path.name, "dockerfile") else _KINDS.get(path.suffix)
-    by_name: list[tuple[Task, str]] = []
-    by_folder: list[tuple[Task, str]] = []
-    for exercise in exercises:
-        slug = exercise.id.partition("/")[2]
-        parts = [part.name for part in exercise.parts if part.kind == kind]
-        for part in parts:
-            if _has_name(path.stem, f"{slug}-{part}" if part else slug) or (
-                len(parts) == 1 and _has_name(path.stem, slug)
-            ):
-                by_name.append((exercise, part))
-            elif path.parent.name == slug and (len(parts) == 1 or _has_name(path.stem, part)):
-                by_folder.append((exercise, part))
-    matches = by_name or by_folder
-    if not matches and _has_name(path.name, "dockerfile"):
-        matches = [(exercise, part.name) for exercise in exercises for part in exercise.parts if part.kind == kind]
-    return matches[0] if len(matches) == 1 else None
-
-
-def project_path(file: str, milestone: Task) -> str | None:
-    """Return the path that a file has in a project, such as `shop/web.yaml`, or None if it is not in its folders."""
-    parts = file.split("/")
-    # The first part names the learner.
-    starts = [index for index, name in enumerate(parts[1:-1], 1) if name in project_of(milestone).folders]
-    return "/".join(parts[starts[-1] :]) if starts else None
+    for name in _names(path.stem):
+        matches: list[tuple[Task, str]] = []
+        for exercise in exercises:
+            slug = exercise.id.partition("/")[2]
+            parts = [part.name for part in exercise.parts if part.kind == _KINDS.get(path.suffix)]
+            is_only_part = len(parts) == 1 and name == slug
+            matches += [(exercise, part) for part in parts if is_only_part or name == f"{slug}-{part}"]
+        if len(matches) == 1:
+            return matches[0]
+    return None
 
 
 def answered_question(file: str, questions: Sequence[WrittenQuestion]) -> WrittenQuestion | None:
     """Return the written question that a file named `SLUG.md` or `SLUG.txt` answers, or None."""
     path = PurePosixPath(file.casefold())
-    return next(
-        (item for item in questions if path.suffix in (".md", ".txt") and _has_name(path.stem, item.slug)), None
-    )
+    by_slug = {question.slug: question for question in questions if path.suffix in (".md", ".txt")}
+    return next((by_slug[name] for name in _names(path.stem) if name in by_slug), None)
 
 
-def _has_name(stem: str, name: str) -> bool:
-    """Return whether *stem* is *name*, apart from an LMS prefix and the number of a copy."""
-    return re.fullmatch(rf"(.*_)?{re.escape(name)}{_COPY_NUMBER}", stem, re.IGNORECASE) is not None
+def _names(stem: str) -> list[str]:
+    """Return the name that the learner gave a file, with and without what may be the number of a copy."""
+    match = _NAME.fullmatch(stem)
+    return [match["name"] + (match["copy"] or ""), match["name"]] if match else []
 
 
 def read_text(path: Path) -> str:

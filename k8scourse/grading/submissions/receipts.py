@@ -26,7 +26,7 @@ def find_hand_ins(submission: Submission, assignment: str) -> list[HandedIn]:
         receipt = read_receipt(read_metadata(path, MAX_BYTES) or b"")
         if receipt is not None and receipt.assignment == assignment:
             hand_ins.append(HandedIn(receipt, submission.arrival(path)))
-    return sorted(hand_ins, key=lambda one: (one.arrival.at, bool(one.arrival.late)))
+    return sorted(hand_ins, key=lambda one: (one.arrival.at, bool(one.arrival.late), repr(one.receipt)))
 
 
 def save_hand_ins(path: Path, hand_ins: Mapping[str, Sequence[HandedIn]]) -> None:

@@ -45,8 +45,9 @@ class WorkFolders:
         }
         self.roots.update(path.parents[2] for path in submission.other_files if self.is_manifest(path))
 
-    def __contains__(self, path: Path) -> bool:
-        return not self.roots.isdisjoint(path.parents)
+    def root_of(self, path: Path) -> Path | None:
+        """Return the innermost working folder that contains a file, or None."""
+        return next((parent for parent in path.parents if parent in self.roots), None)
 
     def is_manifest(self, path: Path) -> bool:
         """Return whether a file describes an assignment that the learner has opened."""

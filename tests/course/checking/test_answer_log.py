@@ -71,20 +71,12 @@ def test_a_script_that_may_lose_points_to_a_missing_program_is_not_graded(
     "name", ["concepts/service-endpoints", "etcd/update-conflict", "distroless-images/image-layers"]
 )
 @pytest.mark.parametrize("layout", ["```\n{}```", "My answer: see below.\n\n~~~yaml\n{}~~~\nIt works.", "```sh\n{}"])
-def test_an_answer_in_a_markdown_fence_is_graded_like_the_code_alone(name: str, layout: str) -> None:
+def test_an_answer_in_a_markdown_fence_loses_no_points_unseen(name: str, layout: str) -> None:
     task = find_task(name)
     variant = task.variant("1")
     solution = as_answers(task, task.correct_answers(variant)[0], variant)[""]
-    assert check_answer(task, variant, {"": layout.format(solution)}).complete
-
-
-def test_a_wrong_answer_in_several_fences_is_pending() -> None:
-    task = find_task("etcd/update-conflict")
-    variant = task.variant("1")
-    block = "```\nkubectl get configmaps\n```\n"
-    assert check_answer(task, variant, {"": block}).problem is None
-    problem = check_answer(task, variant, {"": block * 2}).problem
-    assert problem is not None and problem.kind == "not simulated"
+    problem = check_answer(task, variant, {"": layout.format(solution)}).problem
+    assert (problem and problem.kind) == "not simulated"
 
 
 @pytest.mark.parametrize(

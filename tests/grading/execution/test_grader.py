@@ -151,14 +151,11 @@ def test_a_notebook_of_another_exercise_says_nothing_about_the_version(tmp_path,
     assert grade_of(grader(root).grade(entry, here)).earned == 3
 
 
-def test_of_two_notebooks_the_one_made_for_the_exercise_counts_then_the_last(tmp_path, root, here) -> None:
-    exercise = place(root)
-    good, bad = answer(PLACE_ID, right_pod(exercise, "self-study")), answer(PLACE_ID, "x")
-    submit(tmp_path, good, origin=made_for(exercise, "self-study"), name="a")
-    entry = submit(tmp_path, bad, name="b")
-    assert grade_of(grader(root).grade(entry, here)).notebook == "ada/a.ipynb"
-    entry = submit(tmp_path, bad, origin=made_for(exercise, "self-study"), name="c")
-    assert grade_of(grader(root).grade(entry, here)).notebook == "ada/c.ipynb"
+@pytest.mark.parametrize("names", ["ab", "ba"])
+def test_each_of_two_notebooks_is_graded_alone(names: str, tmp_path, root, here) -> None:
+    submit(tmp_path, answer(PLACE_ID, right_pod(place(root), "self-study")), name=names[0])
+    grades = grader(root).grade(submit(tmp_path, answer(PLACE_ID, "x"), name=names[1]), here)
+    assert [grade.earned for grade in grades.attempts(grade_of(grades))] == [0, 3]
 
 
 @pytest.mark.parametrize("kind", HOSTILE_ANSWERS)

@@ -33,7 +33,8 @@ def test_a_class_goes_from_canvas_to_canvas_by_its_own_numbers(tmp_path, root, g
     )
     (tmp_path / "grades.csv").write_text(GRADEBOOK, "utf-8", newline="")
     late = {"per_day": 10, "at_most": 30}
-    grade(submissions, exercises=["demo/place"], worksheet="grades.csv", canvas_assignment="Pods", late=late)
+    settings = {"worksheet": "grades.csv", "canvas_assignment": "Pods", "late": late, "due": "2030-03-01"}
+    grade(submissions, "--received", "1234=2030-03-02 00:01", exercises=["demo/place"], **settings)
     rows = list(csv.reader(io.StringIO((tmp_path / OUT / "canvas-grades.csv").read_text("utf-8"), newline="")))
     assert rows == [
         ["Student", "ID", "SIS Login ID", "Section", "Pods (9001)"],

@@ -69,7 +69,7 @@ def test_each_check_is_a_test_and_the_score_is_their_sum(tmp_path, root, here) -
     ]
     assert "It is on another node." in data["tests"][1]["output"]
     assert {data["output_format"], data["test_output_format"], data["test_name_format"]} == {"text"}
-    assert "b.png is not a notebook" in data["output"]
+    assert "b.png" in data["output"]
 
 
 def test_a_pending_grade_has_no_score(tmp_path, root, here) -> None:

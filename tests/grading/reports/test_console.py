@@ -4,7 +4,6 @@ import io
 from dataclasses import replace
 
 from k8scourse.course.loader import find_task
-from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.console import MAX_LISTED, MAX_ROWS, print_attention, print_class
 from k8scourse.grading.reports.item_analysis import class_statistics
@@ -26,7 +25,7 @@ def shown(root, *grades: Grade, rejected_files: tuple[RejectedFile, ...] = ()) -
     out = io.StringIO()
     pairs = with_final_grades(records)
     print_class(pairs, people, class_statistics(pairs, people, [find_task(PLACE_ID, root)]), out)
-    print_attention(grading_warnings(pairs, people, GradingPolicy()), out, "attention.txt")
+    print_attention(grading_warnings(pairs), out, "attention.txt")
     return out.getvalue()
 
 
@@ -59,11 +58,11 @@ def test_names_are_neither_markup_nor_commands_of_the_terminal(root) -> None:
 
 
 def test_unread_files_are_listed_up_to_a_limit(root) -> None:
-    broken = tuple(RejectedFile(f"l0/{number}.ipynb", "is not valid JSON") for number in range(MAX_LISTED + 2))
-    lines = [line for line in shown(root, grade(3), rejected_files=broken).splitlines() if "ATTENTION" in line]
-    assert len(lines) == MAX_LISTED
-    assert lines[0].endswith("l0/0.ipynb is not valid JSON")
-    assert "2 more" in lines[-1]
+    broken = tuple(RejectedFile(f"l0/{number}.ipynb", "is not valid JSON") for number in range(100))
+    heading, *rows = shown(root, grade(3), rejected_files=broken).partition("ATTENTION")[2].splitlines()
+    assert "not graded" in heading and len(rows) < MAX_LISTED
+    assert rows[0].startswith("  l0/0.ipynb is not valid JSON")
+    assert f"{100 - ''.join(rows).count('.ipynb')} more" in rows[-1]
 
 
 def test_an_unchanged_answer_is_reported(root) -> None:
@@ -73,7 +72,8 @@ def test_an_unchanged_answer_is_reported(root) -> None:
 def test_answers_to_another_variant_are_listed_with_what_to_do(root) -> None:
     reason = SELF_STUDY_VARIANT_SUBMITTED
     text = shown(root, *(grade(None, "other variant", reason=reason) for _ in range(2)), grade(3))
-    assert text.count(f"ATTENTION: pending: {reason}; ") == 2
+    assert text.count(f"ATTENTION: pending: {reason}; ") == 1
+    assert f"l0, {PLACE_ID}; l1, {PLACE_ID}" in text
     assert "ATTENTION" not in shown(root, grade(3))
 
 

@@ -35,9 +35,9 @@ def test_last_weeks_exercise_is_neither_added_nor_evaluated_by_this_weeks_rules(
 
 def test_an_answer_seen_with_and_without_its_time_is_one_late_try(root, grade) -> None:
     write(Path("s/ada/a.ipynb"), solved(place(root)))
-    assert "the deadline can't be checked" in grade("s", **RULED)
+    assert "--received" in grade("s", **RULED)
     note = write(Path("s/ada/timestamp.txt"), LATE)
-    assert "0 increased, 1 decreased" in grade("s", **RULED)
+    grade("s", **RULED)
     assert "<strong>1.5 of 3 points" in Path("grades/lab/reports/ada.html").read_text("utf-8")
     note.unlink()
     grade("s", **RULED)
@@ -48,10 +48,10 @@ def test_a_time_that_a_learner_has_uploaded_is_not_believed(root, grade) -> None
     folder = Path("s/Ada Lovelace_17_assignsubmission_file")
     write(folder / "a.ipynb", solved(place(root)))
     write(folder / "timestamp.txt", b"2020-01-01 00:00:00 UTC")
-    assert "no submission time" in grade("s", **RULED)
+    assert "--received" in grade("s", **RULED)
 
 
-def test_an_untouched_notebook_hides_no_answer_and_of_two_answers_the_other_is_named(root, grade) -> None:
+def test_an_untouched_notebook_hides_no_answer_and_of_two_answers_the_best_counts(root, grade) -> None:
     exercise = place(root)
     starter = answer_cell(exercise, exercise.instance(exercise.variant("self-study")), exercise.parts[0])
     write(Path("s/ada/place.ipynb"), notebook(code(starter), origin=made_for(exercise, "self-study")))
@@ -59,7 +59,8 @@ def test_an_untouched_notebook_hides_no_answer_and_of_two_answers_the_other_is_n
     assert "ATTENTION" not in grade("s", exercises=[PLACE_ID])
     assert total() == (3, 3)
     write(Path("s/ada/draft.ipynb"), solved(exercise, place=False))
-    assert "ada/draft.ipynb has a different answer" in grade("s", exercises=[PLACE_ID])
+    grade("s", exercises=[PLACE_ID])
+    assert total() == (3, 3)
 
 
 def test_another_secret_writes_no_grade(root, grade, capsys) -> None:

@@ -58,7 +58,7 @@ def mark(grade_: Grade, rules: GradingPolicy, **more: str):
         ("2026-11-02T23:15:00Z", 6),
         ("2026-11-06T23:15:00Z", 3),  # no more than half of the points
         ("2026-11-08T23:15:00Z", 0),
-        ("", 8),
+        ("", None),
     ],
 )
 def test_late_work_costs_a_share_of_the_exercises_points_for_each_day(rules, at: str, earned: float) -> None:
@@ -69,9 +69,9 @@ def test_a_penalty_takes_no_more_than_was_earned(rules) -> None:
     assert mark(grade(1, "2026-11-05T12:00:00Z"), rules).earned == 0
 
 
-def test_where_only_the_system_calls_it_late_it_costs_one_day(rules) -> None:
-    found = mark(grade(8, late=True), rules)
-    assert (found.earned, found.notes) == (7, ("late by an unknown amount: 10% of the points deducted",))
+def test_where_only_the_system_calls_it_late_it_is_pending(rules) -> None:
+    assert mark(grade(8, late=True), rules).state == mark(grade(8, late=True), rules, extension="3d").state == "pending"
+    assert mark(grade(8, late=False), rules).earned == 8
     assert mark(grade(8, "2026-10-01T12:00:00Z", late=True), rules).earned == 8, "our deadline decides"
 
 
@@ -164,11 +164,6 @@ def test_what_is_wrong_with_rules_is_reported_with_its_place(tmp_path, text: str
     with pytest.raises(InvalidScenarioFileError) as caught:
         read_rules(tmp_path, text)
     assert expected in str(caught.value)
-
-
-def test_late_without_a_time_costs_nothing_for_who_has_an_extension(rules) -> None:
-    assert mark(grade(10, late=True), rules).earned == 9
-    assert mark(grade(10, late=True), rules, extension="3d").earned == 10
 
 
 def test_the_lowest_is_dropped_for_learners_once_all_is_released() -> None:

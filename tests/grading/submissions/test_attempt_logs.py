@@ -79,7 +79,7 @@ def test_a_log_replaces_its_older_copy_but_not_an_answer_that_was_typed_later(co
     for learner, points in (("bob", 3), ("cyd", 1)):
         apply(open_handout(learner), course.manifest(learner, 0))
         fill_in(file_of(learner, "demo/place.ipynb"), course.manifest(learner, points))
-    assert hand_in(course) == {"ada": "1", "bob": "3", "cyd": "", "eve": "0"}
+    assert hand_in(course) == {"ada": "1", "bob": "3", "cyd": "1", "eve": "0"}
 
 
 def test_self_study_work_is_never_graded_against_other_values(course) -> None:

@@ -6,7 +6,6 @@ import pytest
 
 from k8scourse.course.tasks.model import AnswerPart
 from k8scourse.grading.submissions.plain_files import answered_part
-from tests.grading.classes import pod
 from tests.grading.downloads import LAYOUTS, download, zipped
 
 EXERCISES = [
@@ -21,18 +20,19 @@ EXERCISES = [
     [
         ("ada/Web.YML", ("a/web", "")),
         ("lovelaceada_1_2_web-1.yaml", ("a/web", "")),
-        ("ada/repo/web/service.yaml", ("a/web", "")),
-        ("ada/Dockerfile", ("a/web-app", "image")),
+        ("ada/repo/web/service.yaml", None),
+        ("ada/old_web.yaml", None),
+        ("ada/Dockerfile", None),
+        ("ada/web-app.Dockerfile", ("a/web-app", "image")),
         ("ada/web-app.sh", ("a/web-app", "run")),
         ("ada/pair-left.yaml", ("a/pair", "left")),
-        ("ada/pair/right.yaml", ("a/pair", "right")),
         ("ada/pair.yaml", None),
         ("ada/web.sh", None),
         ("ada/my-web.yaml", None),
     ],
 )
 def test_name_and_type_select_one_part(file, expected) -> None:
-    match = answered_part(file, EXERCISES)
+    match = answered_part(file.rpartition("/")[2], EXERCISES)
     assert (match and (match[0].id, match[1])) == expected
 
 
@@ -41,23 +41,14 @@ def test_a_manifest_earns_the_points_of_a_notebook_in_every_layout(course, layou
     files = {
         "ada": {"place.yaml": course.manifest("ada").replace("\n", "\r\n").encode("utf-16")},
         "bob": {"place.yml": course.manifest("bob", 1).encode("utf-8-sig")},
-        "cyd": {"repo.zip": zipped({"repo/place/pod.yaml": course.manifest("cyd").encode(), "repo/.git/HEAD": b""})},
+        "cyd": {"repo.zip": zipped({"repo/k8s/place.yaml": course.manifest("cyd").encode(), "repo/.git/HEAD": b""})},
         "eve": {"pod.yaml": course.manifest("eve").encode()},
     }
     course.submit(download(layout, files), as_zip=True)
     assert course.grade() == {"ada": "3", "bob": "1", "cyd": "3", "eve": ""}
 
 
-def test_several_manifests_are_applied_together_and_are_pending_if_they_lose_points(course) -> None:
-    files = {
-        learner: {"place/a.yaml": pod("extra").encode(), "place/b.yaml": course.manifest(learner, points).encode()}
-        for learner, points in (("ada", 3), ("bob", 1))
-    }
-    course.submit(download("folders", files))
-    assert course.grade() == {"ada": "3", "bob": "", "cyd": "0", "eve": "0"}
-
-
-def test_an_answer_that_loses_points_and_names_an_unread_file_is_pending(course) -> None:
+def test_an_answer_that_loses_points_beside_an_unread_file_is_pending(course) -> None:
     text = f"# Apply labels.json first.\n{course.manifest('ada', 1)}"
     course.submit({"ada/place.yaml": text.encode(), "ada/labels.json": b"{}"})
     assert course.grade()["ada"] == ""

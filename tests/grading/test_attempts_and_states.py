@@ -1,0 +1,192 @@
+"""Through the command line: which attempt counts, where its time comes from, and the state of a grade."""
+
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+
+from k8scourse.course.learner.archive import hand_in
+from k8scourse.course.learner.attempt import Attempt
+from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.grading.gradebook import history
+from tests.grading.classes import PLACE_ID, PREDICT_ID
+from tests.grading.downloads import MOODLE_HEADER, NAMES, SECRET, Course, download, open_attempt, opened
+
+LATE = {"due": "2030-03-01 23:59", "late": {"per_day": 10}}
+CANVAS = "Student,ID,SIS Login ID,Section,Homework (9)\nA,201,ada,K,\nB,202,bob,K,EX\nC,203,cyd,K,0\nE,204,eve,K,\n"
+
+
+def hide_a_goal() -> None:
+    source = Path("exercises", PLACE_ID, "exercise.yaml")
+    source.write_text(source.read_text().replace("  points: 2\n", "  points: 2\n  hidden: true\n"))
+
+
+def in_moodle(course: Course, files: dict[str, bytes], day: int, status: str = "Submitted for grading") -> str:
+    course.submit(download("moodle", {"ada": files}))
+    course.use_worksheet(
+        f'{MOODLE_HEADER}Participant 201,Ada,ada@example.org,"{status}",,3,"{day} March 2030, 9:00",\n'
+    )
+    return course.grade()["ada"]
+
+
+def work(course: Course, typed_id: str, values_of: str, points: int = 3) -> bytes:
+    opened(typed_id, "work")
+    open_attempt(Path("work"), PLACE_ID).adopt({"": course.manifest(values_of, points)})
+    return hand_in(Path("work"), "homework").archive
+
+
+def with_other_values(course: Course) -> tuple[str, str]:
+    """Return two learners whose variants differ."""
+    by_app = {variant_for(course.exercise, name, SECRET).values["app"]: name for name in NAMES}
+    first, second, *_ = sorted(by_app.values())
+    return first, second
+
+
+# Attempts
+
+
+def test_with_a_hidden_goal_two_files_of_one_time_are_pending_until_one_is_withdrawn(course) -> None:
+    hide_a_goal()
+    assert in_moodle(course, {"a.ipynb": course.notebook("ada", 1), "b.ipynb": course.notebook("ada")}, 1) == ""
+    assert "a.ipynb" in course.attention and "b.ipynb" in course.attention
+    course.run("gradebook", "withdraw", "ada", PLACE_ID, "--attempt", "2", "--reason", "she says so")
+    assert course.grade()["ada"] == "1"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("first", "second"), [(1, 3), (3, 1)])
+def test_with_a_hidden_goal_the_file_that_continues_the_other_counts(course, first, second) -> None:
+    hide_a_goal()
+    course.hand_out()
+    files = {"b.zip": work(course, "ada", "ada", first), "a.zip": work(course, "ada", "ada", second)}
+    assert in_moodle(course, files, 1) == str(second)
+
+
+def test_choosing_among_earlier_answers_after_the_deadline_is_not_on_time(course) -> None:
+    hide_a_goal()
+    course.assignment |= LATE
+    in_moodle(course, {"a.ipynb": course.notebook("ada", 1), "b.ipynb": course.notebook("ada")}, 1)
+    assert in_moodle(course, {"b.ipynb": course.notebook("ada")}, 5) == ""
+
+
+def test_an_upload_that_is_too_late_to_count_does_not_replace_the_last_one(course) -> None:
+    hide_a_goal()
+    course.assignment |= {**LATE, "late": {"per_day": 100}}
+    in_moodle(course, {"a.ipynb": course.notebook("ada", 1)}, 1)
+    assert in_moodle(course, {"a.ipynb": course.notebook("ada")}, 2) == "1"
+    assert "ada" in course.attention
+
+
+@pytest.mark.slow
+def test_a_lesson_task_gets_the_time_of_the_state_that_is_graded(course) -> None:
+    task = "concepts/first-pod"
+    course.assignment = {"tasks": [task], **LATE}
+    course.hand_out()
+    opened("ada", "work")
+    attempt = Attempt.open(task, "work")
+    attempt.run("course check")
+    in_moodle(course, {"a.zip": hand_in(Path("work"), "homework").archive}, 1)
+    attempt.apply_solution()
+    assert in_moodle(course, {"a.zip": hand_in(Path("work"), "homework").archive}, 20) == "0"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("saved", "total"), [(3, ""), (0, "1")])
+def test_a_file_that_was_only_saved_is_announced_and_is_pending_if_it_would_earn_more(course, saved, total) -> None:
+    hide_a_goal()
+    course.hand_out()
+    work(course, "ada", "ada", 1)
+    assert hand_in(Path("work"), "homework").items[0].state == "done"
+    open_attempt(Path("work"), PLACE_ID).write("answer.yaml", course.manifest("ada", saved))
+    submission = hand_in(Path("work"), "homework")
+    assert submission.items[0].state == "started" and "answer.yaml" in submission.items[0].detail
+    assert in_moodle(course, {"a.zip": submission.archive}, 1) == total
+    assert ("answer.yaml" in course.attention) == (not total)
+
+
+def test_a_file_beside_the_download_is_one_more_attempt(course) -> None:
+    course.submit(download("moodle", {"ada": {"homework.assignment": b"x"}}) | {"ada.ipynb": course.notebook("ada")})
+    assert course.grade()["ada"] == "3"
+    assert "homework.assignment" in course.attention
+
+
+# Times
+
+
+@pytest.mark.parametrize(
+    "files",
+    [{"x/timestamp.txt": b"2030-03-01"}, {"timestamp.txt": b"2030-03-01", ".git/index": b"DIRC timestamp.txt\0"}],
+)
+def test_a_learner_cannot_supply_a_time_but_the_instructor_can(course, files) -> None:
+    course.assignment |= LATE
+    course.submit(download("folders", {"ada": {"x/a.ipynb": course.notebook("ada"), **files}}))
+    assert course.grade()["ada"] == ""
+    assert course.grade("--received", "ada=2030-03-02 10:00")["ada"] == course.grade()["ada"] == "2.7"
+    course.grade("--received", "adda=2030-03-02", code=2)
+
+
+def test_work_that_was_seen_before_the_deadline_is_on_time_and_missing_work_is_not_due(course, monkeypatch) -> None:
+    course.assignment |= LATE
+    course.submit({"ada/a.ipynb": course.notebook("ada")})
+    with monkeypatch.context() as patch:
+        patch.setattr(history, "clock", lambda: datetime(2030, 3, 1, tzinfo=UTC))
+        assert course.grade() == {"ada": "3", "bob": "", "cyd": "", "eve": ""}
+        assert course.column("final-grades.csv", "learner", "state")["bob"] == "not due"
+    assert course.grade() == {"ada": "3", "bob": "0", "cyd": "0", "eve": "0"}
+    assert course.column("final-grades.csv", "learner", "state")["bob"] == "missing"
+
+
+def test_an_extension_in_moodle_counts(course) -> None:
+    course.assignment |= LATE
+    status = "Submitted for grading - Extension granted until: Tuesday, 5 March 2030, 11:59 PM"
+    assert in_moodle(course, {"a.ipynb": course.notebook("ada")}, 6, status) == "2.7"
+    course.run("course", "total")
+    assert "ada@example.org,90,90" in Path("grades/course-total.csv").read_text("utf-8")
+
+
+def test_a_download_that_does_not_match_its_worksheet_is_reported_until_it_does(course) -> None:
+    course.assignment |= LATE
+    old, new = ({"a.ipynb": course.notebook("ada", points)} for points in (1, 3))
+    in_moodle(course, old, 1)
+    for files, day, total in ((old, 2, "1"), (old, 2, "1"), (new, 1, ""), (new, 2, "2.7")):
+        assert in_moodle(course, files, day) == total
+        assert ("does not match" in course.attention) == (total != "2.7")
+
+
+# States and variants
+
+
+def test_an_excused_assignment_leaves_the_total(course) -> None:
+    Path("roster.csv").write_text("learner,extension homework\nada,\nbob,\ncyd,excused\neve,\n")
+    course.other_assignments["quiz"] = {"exercises": [PREDICT_ID], "submissions": "quiz"}
+    Path("quiz/bob").mkdir(parents=True)
+    Path("quiz/bob/predict.txt").write_text("node: n2")
+    course.submit(download("canvas", {"ada": {"a.ipynb": course.notebook("ada")}}))
+    course.use_worksheet(CANVAS)
+    course.grade()
+    assert list(course.column("canvas-grades.csv", "ID", "Homework (9)").values()) == ["3", "EX", "EX", "0"]
+    course.run("course", "grade", "quiz", "--jobs", "1")
+    course.run("course", "total")
+    assert "bob,,,excused,100,100" in Path("grades/course-total.csv").read_text("utf-8")
+
+
+@pytest.mark.parametrize("is_formed_later", [False, True])
+def test_a_group_shares_its_variant(course, is_formed_later) -> None:
+    first, second = with_other_values(course)
+    if is_formed_later:
+        course.hand_out()
+    Path("roster.csv").write_text(f"learner,group\n{first},Team 1\n{second},Team 1\n")
+    if not is_formed_later:
+        course.hand_out()
+    archive = work(course, second, second if is_formed_later else first)
+    course.submit({"Team 1_9_assignsubmission_file/a.zip": archive})
+    assert (course.grade(), course.attention) == ({first: "3", second: "3"}, "")
+
+
+def test_the_instructor_can_accept_the_variant_of_a_mistyped_id(course) -> None:
+    sender, typed = with_other_values(course)
+    course.hand_out()
+    course.submit({f"{sender}/a.zip": work(course, typed, typed, 1)})
+    assert course.grade()[sender] == ""
+    course.assignment["accept_variant"] = [sender]
+    assert course.grade()[sender] == "1"
