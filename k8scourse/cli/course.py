@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import io
 import sys
 from collections.abc import Sequence
 from contextlib import closing
@@ -17,7 +18,7 @@ from k8scourse.cli.subparsers import SubParsers
 from k8scourse.course.authoring.exam_validation import exam_errors
 from k8scourse.course.authoring.validation import blocking_errors
 from k8scourse.course.exam.generator import Exam
-from k8scourse.course.loader import find_task, load_all, load_solution
+from k8scourse.course.loader import exercise_ids, find_task, load_all, load_solution, task_ids
 from k8scourse.course.outline import course_outline
 from k8scourse.grading.classroom.assigned import asks_the_same, read_task_lists
 from k8scourse.grading.classroom.course import (
@@ -65,7 +66,11 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
 
     init = add("init", _init, "create an example course")
     init.add_argument("folder", type=Path, metavar="DIR")
-    init.add_argument("--plan", choices=PLANS, help="start with the assignments for a course of this length")
+    start = init.add_mutually_exclusive_group()
+    start.add_argument("--plan", choices=PLANS, help="start with the assignments for a course of this length")
+    start.add_argument(
+        "--demo", action="store_true", help="add a small class with graded submissions, to try the review"
+    )
     copy = add("copy", _copy, "copy a built-in exercise into the course, to adapt it")
     copy.add_argument("source", metavar="EXERCISE", help="see `k8scourse task list`")
     copy.add_argument("target", metavar="FOLDER/SLUG", help="the name of the copy")
@@ -89,12 +94,16 @@ def main(args: argparse.Namespace) -> int:
         return 2
 
 
-def _load(args: argparse.Namespace) -> Course:
+def _require_course(args: argparse.Namespace) -> None:
     if not (args.course / COURSE_FILE).is_file():
         raise UsageError(
             f"{args.course / COURSE_FILE} does not exist; change to the course's folder, pass it with -C, or create "
             "a course with `k8scourse course init DIR`"
         )
+
+
+def _load(args: argparse.Namespace) -> Course:
+    _require_course(args)
     return load_course(args.course, args.name if args.verb == "assign" else "")
 
 
@@ -107,22 +116,38 @@ def _load_assignment(args: argparse.Namespace) -> tuple[Course, Assignment]:
 
 def _init(args: argparse.Namespace) -> int:
     create_course(args.folder, args.plan)
+    if args.demo:
+        return _add_demo(args.folder)
     files = COURSE_FILE if args.plan == "day" else f"{COURSE_FILE} and roster.csv"
     print(f"Created {args.folder}. Edit {files} there, then run `k8scourse course check`.")
     print("Keep secret.txt private and back it up: grading needs it.")
     return 0
 
 
+def _add_demo(folder: Path) -> int:
+    from k8scourse.cli import demo  # Other commands do not act as a learner.
+
+    demo.add_class(folder)
+    course = load_course(folder)
+    options = argparse.ArgumentParser()
+    grade.add_run_options(options)
+    job = GradingJob.of(course, course.assignments[demo.ASSIGNMENT])
+    grade.run(options.parse_args(["--jobs", "1"]), job, io.StringIO())
+    print(f"Created {folder} with a graded class. To see it, run `k8scourse course review -C {folder}`.")
+    return 0
+
+
 def _copy(args: argparse.Namespace) -> int:
-    course, parts = _load(args), args.target.split("/")
+    _require_course(args)  # It is not loaded, because it may already name the copy.
+    parts = args.target.split("/")
     if len(parts) != 2 or not all(map(NAME.fullmatch, parts)):
         raise UsageError(f'"{args.target}" is not of the form FOLDER/SLUG; {NAME_RULE}')
-    if args.target in course.exercise_ids:
+    if args.target in (*exercise_ids(), *task_ids(), *exercise_ids(args.course / EXERCISES_FOLDER)):
         raise UsageError(f"the exercise {args.target} already exists; choose another name")
     source = find_task(args.source)
     if source.is_milestone:
         raise UsageError(f"{source.id} is a milestone, which needs its project; assign it under `tasks` instead")
-    folder = course.folder / EXERCISES_FOLDER / args.target
+    folder = args.course / EXERCISES_FOLDER / args.target
     copy_exercise(source, folder)
     print(f"Created {folder}. The original's solution is public, so change the task before you use it for credit.")
     return 0

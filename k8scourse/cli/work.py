@@ -9,6 +9,7 @@ from pathlib import Path
 
 from k8scourse.cli.subparsers import SubParsers
 from k8scourse.course.learner.archive import ArchiveError, hand_in, open_assignment, pack_work, restore_work
+from k8scourse.course.learner.lab import sync_work_folder
 from k8scourse.course.learner.progress import working_folder
 from k8scourse.course.learner.work_folder import OUTLINE_FILE
 from k8scourse.course.tasks.assignment_file import AssignmentError
@@ -45,7 +46,11 @@ def main(args: argparse.Namespace) -> int:
     """Run the command, and return the exit code."""
     folder = args.folder or working_folder()
     if not (folder / OUTLINE_FILE).is_file():
-        return _fail(f"{folder} is not a working folder; create one with `k8scourse lab`, or pass --folder")
+        if args.verb not in ("open", "restore"):
+            return _fail(f"{folder} is not a working folder; change to yours, or pass --folder")
+        folder = args.folder or Path("work")
+        sync_work_folder(folder)
+        print(f"Created the working folder {folder}.")
     try:
         args.action(args, folder)
     except (ArchiveError, AssignmentError) as error:

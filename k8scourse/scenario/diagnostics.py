@@ -64,12 +64,17 @@ def closest_match(word: str, known: Iterable[str]) -> str | None:
     return tails[0] if len(tails) == 1 else None
 
 
+_MAX_LISTED = 80
+
+
 def suggest(word: str, known: Iterable[str]) -> str:
-    """Return a hint for an unknown word: the closest known word, or else the full list."""
+    """Return a hint for an unknown word: the closest known word, or else the full list if that is not too long."""
     words = list(known)
     close = closest_match(word, words)
     if close is not None:
         return f"did you mean {close}?"
+    if len(words) > _MAX_LISTED:
+        return f"expected one of {len(words)} names, such as {words[0]}"
     return f"expected {one_of(words)}" if words else "nothing is expected here"
 
 

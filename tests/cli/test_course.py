@@ -265,3 +265,30 @@ def test_an_exercise_that_fails_validation_is_not_handed_out() -> None:
     edit(f"exercises/{OWN}/exercise.yaml", "solution: kubectl scale", "solution: echo kubectl scale")
     assert main(["course", "assign", "homework"]) == 2
     assert not Path("handouts").exists()
+
+
+@pytest.mark.slow
+def test_the_demonstration_class_has_a_grade_in_each_state() -> None:
+    assert main(["course", "init", "demo", "--demo"]) == 0
+    rows = list(csv.DictReader(Path("demo/grades/homework/final-grades.csv").read_text().splitlines()))
+    assert {row["state"] for row in rows} == {"not due", "excused", "missing", "pending", "final"}
+    assert [row[OWN] for row in rows[:4]] == ["10", "6", "8", "0"]
+
+
+def test_an_exercise_can_be_copied_after_it_is_named() -> None:
+    edit("course.yaml", f"[{OWN}]", "[own/copy]")
+    assert main(["course", "copy", "concepts/fix-image-and-port", "own/copy"]) == 0
+
+
+def test_a_chapter_leaves_out_a_task_that_another_assignment_names() -> None:
+    task = "concepts/first-pod"
+    Path("course.yaml").write_text(
+        f"title: T\nassignments: {{homework: {{tasks: [concepts]}}, own: {{tasks: [{task}]}}}}"
+    )
+    assert [task in one.graded_ids for one in load_course(Path()).assignments.values()] == [False, True]
+
+
+def test_opening_an_assignment_creates_the_working_folder() -> None:
+    assert main(["course", "assign", "homework"]) == 0
+    assert main(["work", "open", "handouts/homework/homework.assignment", "--id", "ada"]) == 0
+    assert main(["work", "hand-in", "homework"]) == 0

@@ -62,6 +62,15 @@ def test_with_a_hidden_goal_the_file_that_continues_the_other_counts(course, fir
     assert in_moodle(course, files, 1) == str(second)
 
 
+@pytest.mark.slow
+def test_an_untouched_exercise_in_a_later_hand_in_replaces_no_work(course) -> None:
+    hide_a_goal()
+    course.hand_out()
+    in_moodle(course, {"a.zip": work(course, "ada", "ada")}, 1)
+    opened("ada", "elsewhere")
+    assert in_moodle(course, {"a.zip": hand_in(Path("elsewhere"), "homework").archive}, 2) == "3"
+
+
 def test_choosing_among_earlier_answers_after_the_deadline_is_not_on_time(course) -> None:
     hide_a_goal()
     course.assignment |= LATE

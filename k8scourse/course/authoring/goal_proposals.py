@@ -11,8 +11,9 @@ from typing import Any, NamedTuple
 
 from k8scourse.analysis.access.subjects import is_default
 from k8scourse.api import Cluster
+from k8scourse.course.authoring.settings_in_use import Use, printed_by, requesting, url_of, uses_of
 from k8scourse.course.checking.behavior import pauses
-from k8scourse.course.checking.objects import RBAC_KINDS, WORKLOADS, pod_spec_path, stored_objects
+from k8scourse.course.checking.objects import RBAC_KINDS, WORKLOADS, object_id, pod_spec_path, stored_objects
 from k8scourse.course.exam.requirements import grants, policy_spec, readiness
 from k8scourse.course.wording.fields import plain
 from k8scourse.course.wording.objects import title
@@ -30,6 +31,7 @@ _FREE = re.compile(
     r"apiVersion|kind|metadata\.labels|spec\.selector|.*[tT]emplate\.metadata|.*ontainers\[\d+\]\.(name|ports)"
 )
 """Fields of a new object that a learner may choose, as long as the result works."""
+_MAX_QUOTED_LENGTH = 80
 _WHOLE_LISTS = ("command", "args", "accessModes")
 
 Settings = Sequence[tuple[Path, dict[str, Any]]]
@@ -46,14 +48,20 @@ class GoalProposal(NamedTuple):
 
 
 def propose_goals(changes: Sequence[tuple[Object | None, Object | None]], after: Cluster) -> Iterator[GoalProposal]:
-    """Yield goals for the settings and the behavior of objects, given as (old, new). Some may not hold after all."""
+    """Yield goals for objects, given as (old, new). Some may not hold after all.
+
+    A goal tests behavior, such as a response, a variable or a file. It compares a field only if no such test covers it.
+    """
     after = after.fork()
     after.run("2m")  # Goals describe the state after a rollout, not during it.
+    tested = list(_use_goals(changes, after))
+    for _, goals in tested:
+        yield from goals
     for old, new in changes:
         if new is None and old is not None:
             yield GoalProposal(f"{_name(old)}-deleted", f"{_title(old)} no longer exists.", [{"absent": _address(old)}])
         elif new is not None and new["kind"] not in (*RBAC_KINDS, "NetworkPolicy"):
-            yield from _object_goals(old, new, after)
+            yield from _object_goals(old, new, after, [use for use, _ in tested])
     kinds = {obj["kind"] for change in changes for obj in change if obj}
     if "NetworkPolicy" in kinds:
         specs = [policy_spec(policy) for policy in after.list("networkpolicies", namespace=None)]
@@ -80,13 +88,70 @@ def _address(obj: Object) -> dict[str, str]:
     return {"kind": obj["kind"], "name": obj["metadata"]["name"], **place}
 
 
-def _object_goals(old: Object | None, new: Object, after: Cluster) -> Iterator[GoalProposal]:
-    settings = [(path, rule) for path, rule in _differences(old or {}, new, ()) if _is_chosen(path, old, new, after)]
+def _use_goals(
+    changes: Sequence[tuple[Object | None, Object | None]], after: Cluster
+) -> Iterator[tuple[Use, list[GoalProposal]]]:
+    """Yield each key of a ConfigMap or a Secret that the solution brings to a container, with its goals."""
+    before = {object_id(new): old or {} for old, new in changes if new}
+    namespaces = {new["metadata"].get("namespace") for _, new in changes if new}
+    for workload in stored_objects(after).values():
+        metadata = workload["metadata"]
+        if workload["kind"] not in (*WORKLOADS, "Pod") or "ownerReferences" in metadata:
+            continue
+        for use in uses_of(workload, after) if metadata["namespace"] in namespaces else ():
+            old_values = [value for _, value in all_fields(before.get(object_id(workload), workload))]
+            is_new_use = any(entry not in old_values for entry in use.entries)
+            old_data = before.get(object_id(use.source), use.source).get("data", {})
+            is_new_value = old_data.get(use.key) != use.source["data"][use.key]
+            if (is_new_use or is_new_value) and (goals := _observing_goals(workload, use, after, is_new_use)):
+                # A Pod cannot be restarted with a changed source, so its reference is still compared.
+                yield (use if workload["kind"] in WORKLOADS else use._replace(entries=())), goals
+
+
+def _observing_goals(workload: Object, use: Use, after: Cluster, is_new_use: bool) -> list[GoalProposal]:
+    """Return the goals that a value arrives, and that it follows its source however the manifest refers to that."""
+    what = f"the variable `{use.variable}`" if use.variable else f"the file `{use.file}`"
+    places = [(f"{what} in the {title(_address(workload))}", use.reading(workload))]
+    for service in after.list("services", namespace=workload["metadata"]["namespace"]):
+        if service["spec"].get("selector") and service["spec"].get("ports") and use.file:
+            places.insert(0, (f"the page at `{url_of(service)}`", requesting(service)))
+    for place, steps in places:
+        if printed_by(steps, after) != use.value:
+            continue
+        name = f"{_name(workload)}-{use.variable or use.key}".lower()
+        is_short = len(use.value) <= _MAX_QUOTED_LENGTH and use.value.isprintable()
+        value = f"`{use.value}`" if is_short else f"TODO: Say what the key `{use.key}` must contain"
+        subject = place[0].upper() + place[1:]
+        goals = [GoalProposal(name, f"{subject} has the text {value}.", [{"output": {"stdout": use.value}}], steps)]
+        if is_new_use and workload["kind"] in WORKLOADS:
+            text = f"{subject} comes from the key `{use.key}` of the {title(_address(use.source))}."
+            expect = [{"output": {"stdout": "changed"}}]
+            goals.append(GoalProposal(f"{name}-source", text, expect, [*use.changing(workload), *steps]))
+        return goals
+    return []
+
+
+def _is_tested(obj: Object, path: Path, rule: Mapping[str, Any], uses: Sequence[Use]) -> bool:
+    """Return whether the goals of the *uses* make it unnecessary to compare a setting."""
+    for use in uses:
+        if object_id(use.source) == object_id(obj) and path == ("data", use.key):
+            return True
+        if any(rule.get("includes") == _without_free_keys(path, entry) for entry in use.entries):
+            return True
+    return False
+
+
+def _object_goals(old: Object | None, new: Object, after: Cluster, uses: Sequence[Use]) -> Iterator[GoalProposal]:
+    settings = []
+    for path, rule in _differences(old or {}, new, ()):
+        if _is_chosen(path, old, new, after) and not _is_tested(new, path, rule, uses):
+            settings.append((path, _without_defaults(path, rule, new, after)))
     behaviors = list(_behavior_goals(new, settings, after))
     for _, covered in behaviors:
         settings = [setting for setting in settings if setting not in covered]
     yield from (goal for goal, _ in behaviors)
-    if old is None and not settings and not behaviors:
+    is_used = any(object_id(use.source) == object_id(new) for use in uses)
+    if old is None and not (settings or behaviors or is_used):
         yield GoalProposal(_name(new), f"{_title(new)} exists.", [{"exists": _address(new)}])
     for topic, group in groupby(settings, lambda setting: _topic(new, setting[0])):
         own = list(group)
@@ -96,12 +161,14 @@ def _object_goals(old: Object | None, new: Object, after: Cluster) -> Iterator[G
     if expect := list(readiness([new])):
         state = "is ready" if new["kind"] == "Pod" else "has all its Pods ready"
         yield GoalProposal(f"{_name(new)}-ready", f"{_title(new)} {state}.", expect)
-    if new["kind"] == "Service" and new["spec"].get("ports"):
-        yield _request_goal(new)
 
 
 def _behavior_goals(obj: Object, settings: Settings, after: Cluster) -> Iterator[tuple[GoalProposal, Settings]]:
     """Yield goals that test the effect of settings, each with the settings that then need no comparison."""
+    if obj["kind"] == "Service" and obj["spec"].get("ports") and printed_by(requesting(obj), after) is not None:
+        text = f"{_title(obj)} responds at `{url_of(obj)}`."
+        goal = GoalProposal(f"{_name(obj)}-responds", text, [{"output": {"exit": 0}}], requesting(obj))
+        yield goal, _matching(settings, r"spec\.ports") if len(obj["spec"]["ports"]) == 1 else []
     if obj["kind"] == "PodDisruptionBudget":
         status = after.get(obj["kind"], obj["metadata"]["name"], namespace=obj["metadata"]["namespace"])["status"]
         text = f"{_title(obj)} keeps {status['desiredHealthy']} of {status['expectedPods']} Pods available."
@@ -126,38 +193,10 @@ def _behavior_goals(obj: Object, settings: Settings, after: Cluster) -> Iterator
             period = format_duration(times[0])
             expect = [{"schedule": {**_address(obj), "at_least_every": period, "at_most_every": period}}]
             yield GoalProposal(f"{_name(obj)}-schedule", f"{_title(obj)} runs every {period}.", expect), schedule
-    for path, rule in _matching(settings, r".*\.containers\[0\]\.env(From)?"):
+    for path, rule in _matching(settings, r".*\.containers\[0\]\.env"):
         entry = rule.get("includes", {})
         if "value" in entry and (goal := _variable_goal(obj, entry["name"], after)):
             yield goal, [(path, rule)]
-        for variable, source, key in _sourced_variables(obj, entry, after) if obj["kind"] in WORKLOADS else ():
-            if _variable_goal(obj, variable, after):
-                yield _source_goal(obj, variable, source, key), [(path, rule)]
-
-
-def _sourced_variables(obj: Object, entry: Mapping[str, Any], after: Cluster) -> Iterator[tuple[str, Object, str]]:
-    """Yield each variable that an entry of `env` or `envFrom` sets, with its ConfigMap or Secret and its key."""
-    for kind, prefix in (("ConfigMap", "configMap"), ("Secret", "secret")):
-        reference = entry.get(f"{prefix}Ref") or get_path(entry, ("valueFrom", f"{prefix}KeyRef"))
-        sources = after.list(kind, namespace=obj["metadata"]["namespace"]) if reference else ()
-        for source in (source for source in sources if source["metadata"]["name"] == reference["name"]):
-            for key in [reference["key"]] if "key" in reference else source.get("data", ()):
-                yield entry.get("name", entry.get("prefix", "") + key), source, key
-
-
-def _source_goal(obj: Object, variable: str, source: Object, key: str) -> GoalProposal:
-    """Return the goal that a variable follows its source, however the manifest refers to it."""
-    namespace = obj["metadata"]["namespace"]
-    workload = f"-n {namespace} {obj['kind'].lower()}/{obj['metadata']['name']}"
-    patch = json.dumps({"stringData" if source["kind"] == "Secret" else "data": {key: "changed"}})
-    do = [
-        {"kubectl": f"patch -n {namespace} {source['kind'].lower()}/{source['metadata']['name']} -p '{patch}'"},
-        {"kubectl": f"rollout restart {workload}"},
-        {"run": "2m"},
-        {"kubectl": f"exec {workload} -- printenv {variable}"},
-    ]
-    text = f"{_title(obj)} gets the variable `{variable}` from the key `{key}` of the {title(_address(source))}."
-    return GoalProposal(f"{_name(obj)}-{variable}".lower(), text, [{"output": {"stdout": "changed\n"}}], do)
 
 
 def _matching(settings: Settings, pattern: str) -> Settings:
@@ -184,19 +223,6 @@ def _variable_goal(obj: Object, variable: str, after: Cluster) -> GoalProposal |
     text = f"{_title(obj)} runs with the environment variable `{variable}={output.stdout.strip()}`."
     expect = [{"output": {"stdout": output.stdout}}]
     return GoalProposal(f"{_name(obj)}-{variable}".lower(), text, expect, [{"kubectl": command}])
-
-
-def _request_goal(service: Object) -> GoalProposal:
-    name, namespace = service["metadata"]["name"], service["metadata"]["namespace"]
-    url = f"http://{name}:{service['spec']['ports'][0]['port']}"
-    do = [
-        {"kubectl": f"run grading-client -n {namespace} --image=busybox:1.37 -- sleep 3600"},
-        {"run": "30s"},
-        {"kubectl": f"exec grading-client -n {namespace} -- wget -qO- -T 5 {url}"},
-    ]
-    return GoalProposal(
-        f"{_name(service)}-responds", f"{_title(service)} responds at `{url}`.", [{"output": {"exit": 0}}], do
-    )
 
 
 def _differences(old: Any, new: Any, path: Path) -> Iterator[tuple[Path, dict[str, Any]]]:
@@ -236,15 +262,29 @@ def _is_chosen(path: Path, old: Object | None, new: Object, cluster: Cluster) ->
     is_free = any(_FREE.fullmatch(format_path(path[:length])) for length in range(1, len(path) + 1))
     if is_free and (old is None or path[:2] == ("spec", "selector")):
         return False
-    if get_path(old, path) is not MISSING:
-        return True
+    return get_path(old, path) is not MISSING or not _is_default(path, new, cluster)
+
+
+def _without_defaults(path: Path, rule: dict[str, Any], obj: Object, cluster: Cluster) -> dict[str, Any]:
+    """Return a comparison whose list entry lacks the fields that the API server has filled in."""
+    entry = rule.get("includes")
+    if not isinstance(entry, Mapping):
+        return rule
+    index = [_without_free_keys(path, one) for one in get_path(obj, path)].index(entry)
+    for inner, value in list(all_fields(entry)):
+        if not isinstance(value, Mapping | list) and _is_default((*path, index, *inner), obj, cluster):
+            entry = remove_path(entry, inner)
+    return {"includes": entry}
+
+
+def _is_default(path: Path, new: Object, cluster: Cluster) -> bool:
     trial = set_path(remove_path(new, path), "metadata.name", "trial")
     for generated, _ in list(all_fields(trial)):
         if generated != ("metadata", "name") and generated != ("metadata", "namespace"):
             is_generated = _GENERATED.fullmatch(format_path(generated)) or generated == ("spec", "clusterIP")
             trial = remove_path(trial, generated) if is_generated else trial
     output = cluster.kubectl("create --dry-run=server -o json -f -", stdin=json.dumps(trial))
-    return bool(output.exit_code) or get_path(json.loads(output.stdout), path) != get_path(new, path)
+    return output.ok and get_path(json.loads(output.stdout), path) == get_path(new, path)
 
 
 def _topic(obj: Object, path: Path) -> Path:

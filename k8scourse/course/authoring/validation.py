@@ -17,7 +17,7 @@ from k8scourse.course.authoring.help_validation import (
 )
 from k8scourse.course.authoring.mutants import Mutant, mutants_of
 from k8scourse.course.authoring.rewrites import rewrites_of
-from k8scourse.course.authoring.weaker_designs import equivalent_designs, weaker_designs
+from k8scourse.course.authoring.weaker_designs import decoys, equivalent_designs, weaker_designs
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.phases import PHASES, PollingPhase
 from k8scourse.course.checking.result import TaskResult
@@ -245,7 +245,10 @@ class _Validator:
             self.report.rewrites += 1
             if not (result := check_answer(self.task, variant, answers, phases=PHASES[:1])).complete:
                 self._add_error(f'the equivalent design "{change}" does not earn full points\n{result}')
-        for change, answers in self._mutants(variant, weaker_designs):
+        weaker = list(self._mutants(variant, weaker_designs))
+        if self.is_own and self.is_thorough:  # For a built-in exercise, mutation testing is strict about content.
+            weaker += self._mutants(variant, decoys)
+        for change, answers in weaker:
             self.report.weaker_designs += 1
             result = check_answer(self.task, variant, answers, stops_at_failure=True)
             if not result.complete or _has_failed_command(result):

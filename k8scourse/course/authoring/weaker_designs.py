@@ -13,7 +13,15 @@ from typing import Any
 
 from k8scourse.course.authoring.mutants import Mutant
 from k8scourse.course.authoring.rewrites import manifest_text
-from k8scourse.course.checking.objects import WORKLOADS, is_object, manifest_objects, object_id, pod_spec, pod_spec_path
+from k8scourse.course.checking.objects import (
+    WORKLOADS,
+    is_object,
+    manifest_objects,
+    object_id,
+    pod_spec,
+    pod_spec_path,
+    stored_objects,
+)
 from k8scourse.course.checking.rules.diff import PROBES
 from k8scourse.course.checking.starting_state import starting_state
 from k8scourse.course.tasks.model import AnswerPart, Task
@@ -36,6 +44,7 @@ _WEAKER_COMMANDS = {
     "the role cluster-admin": (r"--(cluster)?role=(?!cluster-admin)\S+", "--clusterrole=cluster-admin"),
     "on Mondays only": (r"""(--schedule=["'](?:\S+ ){4})\*""", r"\g<1>1"),
 }
+_LITERAL = re.compile(r"""(--from-literal[= ]["']?[\w.-]+=["']?)""")
 _IMAGE_FLAG = re.compile(r"(?<=--image=)[\w./:-]+")
 
 
@@ -55,6 +64,41 @@ def weaker_designs(task: Task, variant: Variant, part: AnswerPart, text: str) ->
     for name, (pattern, replacement) in _WEAKER_COMMANDS.items() if part.kind == "shell" else ():
         if (changed := re.sub(pattern, replacement, text)) != text:
             yield Mutant(name, changed)
+
+
+def decoys(task: Task, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
+    """Yield the versions of the solution *text* for *part* whose containers get other content than it provides."""
+    if part.kind == "shell" and (changed := _LITERAL.sub(r"\1other", text)) != text:
+        yield Mutant("other content in each `--from-literal`", changed)
+    cluster = starting_state(task, task.instance(variant)).cluster
+    for start, end in _manifest_spans(part, text):
+        objects = list(filter(is_object, manifest_objects(text[start:end])))
+        for name, changed_objects in _decoy_objects(objects, list(stored_objects(cluster).values())):
+            yield Mutant(name, text[:start] + manifest_text(changed_objects) + text[end:])
+
+
+def _decoy_objects(objects: list[Object], given: list[Object]) -> Iterator[tuple[str, list[Object]]]:
+    given_ids = set(map(object_id, given)) - set(map(object_id, objects))
+    for source in (*objects, *(obj for obj in given if object_id(obj) in given_ids)):
+        keys = [*source.get("data", ()), *source.get("stringData", ())]
+        if source["kind"] not in ("ConfigMap", "Secret") or not keys:
+            continue
+        kind, name = source["kind"], source["metadata"]["name"]
+        place = {key: value for key, value in source["metadata"].items() if key in ("name", "namespace")}
+        content = {"stringData" if kind == "Secret" else "data": dict.fromkeys(keys, "other")}
+        other = {"apiVersion": "v1", "kind": kind, "metadata": place, **content}
+        if source in objects:
+            yield f"{kind} {name}: other content", [other if obj is source else obj for obj in objects]
+        field = ("secret", "secretName") if kind == "Secret" else ("configMap", "name")
+        for obj in objects:
+            volumes = pod_spec(obj).get("volumes", [])
+            for index, volume in enumerate(volumes):
+                if get_path(volume, field) == name:
+                    # The volume with the right source stays, but nothing mounts it.
+                    swapped = [*set_path(volumes, (index, *field), "decoy"), {**volume, "name": "unused"}]
+                    edited = set_path(obj, (*pod_spec_path(obj), "volumes"), swapped)
+                    rest = [edited if one is obj else one for one in objects]
+                    yield f"{kind} {name}: a decoy in its place", [set_path(other, "metadata.name", "decoy"), *rest]
 
 
 def equivalent_designs(task: Task, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
@@ -113,8 +157,7 @@ def _edited(
     """Yield a mutant for each edit of an object that the solution writes."""
     instance = task.instance(variant)
     given = [obj for file in (*instance.files.values(), *instance.starter.values()) for obj in manifest_objects(file)]
-    spans = [(0, len(text))] if part.kind == "manifest" else [match.span(1) for match in _HERE_DOCUMENT.finditer(text)]
-    for start, end in spans:
+    for start, end in _manifest_spans(part, text):
         objects = list(filter(is_object, manifest_objects(text[start:end])))
         for index, obj in enumerate(objects):
             original = next((other for other in given if object_id(other) == object_id(obj)), None)
@@ -126,3 +169,7 @@ def _edited(
                 manifest = manifest_text([*objects[:index], changed, *objects[index + 1 :]])
                 change = f"{obj['kind']} {obj['metadata']['name']}, {format_path(path)}: {name}"
                 yield Mutant(change, text[:start] + manifest + text[end:])
+
+
+def _manifest_spans(part: AnswerPart, text: str) -> list[tuple[int, int]]:
+    return [(0, len(text))] if part.kind == "manifest" else [match.span(1) for match in _HERE_DOCUMENT.finditer(text)]

@@ -228,6 +228,10 @@ def _selection(
         if one not in own and (one == PROJECT or one in task_ids(chapter=one.partition("/")[0])):
             raise file.error((*key, "exercises", index), f"{one} is done in a lesson; list it under `tasks`")
     tasks = _select(file, (*key, "tasks"), value.get("tasks", ()), task_ids(), select_tasks)
+    # A chapter leaves out the tasks that another assignment names, unless they were handed out here.
+    named = {one for other in file.value["assignments"].values() for one in other.get("tasks", ())}
+    named -= {*value.get("tasks", ()), *recorded}
+    tasks = [one for one in tasks if one not in named]
     if value.get("tasks") == [PROJECT]:  # A milestone may already be assigned with its lesson.
         tasks = [one for one in tasks if one not in taken]
     for one in tasks:

@@ -93,11 +93,13 @@ class Worksheet:
         return next(iter(self._column(MAX_GRADE).values()), "")
 
     def standings(self, zone: tzinfo) -> dict[str, Standing]:
-        """Return the extensions by participant ID."""
-        times = {
-            number: status.partition(_EXTENSION)[2].split(" - ")[0] for number, status in self._column("Status").items()
-        }
-        return {number: Standing(timestamps.parse_english_timestamp(text, zone)) for number, text in times.items()}
+        """Return each participant's deadline from an extension, or from the column that an override adds."""
+        overrides = self._column("Due date")
+        standings = {}
+        for number, status in self._column("Status").items():
+            texts = status.partition(_EXTENSION)[2].split(" - ")[0], overrides[number]
+            standings[number] = Standing(max(timestamps.parse_english_timestamp(text, zone) for text in texts))
+        return standings
 
     def groups(self) -> dict[str, str]:
         """Return the group of each participant in an assignment that is submitted in groups."""

@@ -11,7 +11,7 @@ from typing import Literal, NamedTuple
 
 from k8scourse.grading.classroom.policy import Deadline, GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
-from k8scourse.grading.scores.grades import Grade, Standing
+from k8scourse.grading.scores.grades import UNCHANGED, Grade, Standing
 
 _DAY = timedelta(days=1)
 _DROPPED = "dropped: among the lowest scores"
@@ -328,8 +328,8 @@ def _latest(scored: Sequence[_Scored]) -> list[_Scored]:
 
 
 def _last_attempt(scored: Sequence[_Scored], deadline: Deadline) -> _Scored:
-    """Return the last attempt that is not too late to count. It is pending if that cannot be known."""
-    accepted = [one for one in scored if not one.is_refused] or scored
+    """Return the last attempt that is neither untouched nor too late to count. It is pending if that is unknown."""
+    accepted = [one for one in scored if not one.is_refused and one.grade.reason != UNCHANGED] or scored
     *rivals, last = _latest(accepted)
     remedy = "withdraw the attempts that should not count, or remove their files"
     if any(one.mark.earned != last.mark.earned for one in rivals):

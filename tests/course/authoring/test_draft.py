@@ -9,7 +9,8 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli.main import main
-from k8scourse.course.loader import load_task
+from k8scourse.course.authoring.validation import validate_task
+from k8scourse.course.loader import load_solution, load_task
 from tests.course.conftest import grade
 
 TUTORIAL = (Path(__file__).parents[3] / "docs" / "first-exercise.md").read_text("utf-8")
@@ -121,3 +122,38 @@ def test_drafted_goals_accept_other_settings_with_the_same_effect() -> None:
     assert grade(task, solution.replace(":80", ':"http"').replace("min-available=1", "max-unavailable=0")).complete
     for old, new in (("app=web", "app=nothing"), (":80", ":81"), ("live", "test")):
         assert not grade(task, solution.replace(old, new)).complete
+
+
+PAGE = (
+    START.replace('"}]', '", volumeMounts: [{name: html, mountPath: /usr/share/nginx/html}]}]')
+    + """\
+      volumes: [{name: html, configMap: {name: page}}]
+---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: page}, data: {index.html: "Open"}}
+"""
+)
+
+
+@pytest.mark.slow
+def test_drafted_goals_read_the_page_and_validation_notices_if_none_does() -> None:
+    Path("solution.yaml").write_text(PAGE)
+    assert run(DRAFT.replace(".sh", ".yaml")) == 0
+    task = load_task(FOLDER, strict=True)
+    assert grade(
+        task, PAGE.replace('"Open"', '"Open\\n"').replace("/html}", "/html/index.html, subPath: index.html}")
+    ).complete
+    assert not grade(task, PAGE.replace("Open", "Closed")).complete
+    edit("task: .*\n", TASK)
+    edit(r"stdout: \w+", "exit: 0")
+    task = load_task(FOLDER)
+    errors = " ".join(validate_task(task, load_solution(task), variants=1, every=1000, is_own=True).errors)
+    assert "other content" in errors and "a decoy" in errors
+
+
+def test_a_drafted_goal_omits_defaults() -> None:
+    Path("solution.yaml").write_text(MANIFEST.replace("emptyDir: {}", "downwardAPI: {}"))
+    assert run(DRAFT.replace(".sh", ".yaml")) == 0
+    text = (FOLDER / "exercise.yaml").read_text().partition("goals:")[2]
+    assert "downwardAPI" in text and "defaultMode" not in text
