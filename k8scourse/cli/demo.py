@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import UTC, date, datetime, timedelta
+from datetime import date, timedelta
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
@@ -14,6 +14,7 @@ from k8scourse.course.tasks.variants import substitute_variables
 from k8scourse.grading.classroom.course import COURSE_FILE, load_course
 from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.grading.gradebook import history
 
 ASSIGNMENT = "homework"
 
@@ -59,7 +60,7 @@ _CLASS = (
 
 def add_class(folder: Path) -> None:
     """Give a new course a roster, a homework that was due last week, and its submissions. Raises OSError."""
-    due = datetime.now(UTC).date() - timedelta(weeks=1)
+    due = history.clock().date() - timedelta(weeks=1)
     (folder / COURSE_FILE).write_text(_COURSE.format(due=due), "utf-8")
     rows = [f"{member.id},{member.name},{member.extension}\n" for member in _CLASS]
     (folder / "roster.csv").write_text("".join([f"learner,name,extension {ASSIGNMENT}\n", *rows]), "utf-8")

@@ -34,6 +34,11 @@ OWN = "deployments/scale-out"
 
 
 @pytest.fixture(autouse=True)
+def end_of_term(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(history, "clock", lambda: datetime(2031, 1, 1, tzinfo=UTC))
+
+
+@pytest.fixture(autouse=True)
 def course(tmp_path, monkeypatch) -> Path:
     assert main(["course", "init", str(tmp_path / "course")]) == 0
     monkeypatch.chdir(tmp_path / "course")
@@ -172,8 +177,7 @@ def test_a_hidden_question_is_asked_but_not_marked() -> None:
     assert feedback == {"quiz/node: your instructor checks this answer for 1 point"}
 
 
-def test_terminal_and_export_agree_on_late_work(capsys, monkeypatch) -> None:
-    monkeypatch.setattr(history, "clock", lambda: datetime(2031, 1, 1, tzinfo=UTC))
+def test_terminal_and_export_agree_on_late_work(capsys) -> None:
     edit("roster.csv", "grace@example.org,", "grace@example.org,3d\nbob,,,")
     assert main(["course", "assign", "homework"]) == 0
     assert "2030-03-04T23:59" in (opened("grace", "work") / "assignment.json").read_text()
