@@ -27,7 +27,7 @@ import k8scourse
 from k8scourse.course import Attempt
 from k8scourse.course.outline import course_notebooks
 from k8scourse.widgets.bundle import bundle
-from k8scourse.widgets.panels import find_panel
+from k8scourse.widgets.panels import PANELS, find_panels
 
 STILLS = ROOT / "notebooks" / "figures" / "stills"
 _STILL = re.compile(r"!\[(?P<caption>[^\]]+)\]\(([./]*figures/stills/[^)]+)?\)")
@@ -57,7 +57,7 @@ def play(shell: Any, cells: list[Any]) -> Any:
                 continue
             if cell["source"].startswith("%task"):
                 if "cluster" not in shell.user_ns:
-                    picture = find_panel("Cluster")(Attempt.open(cell["source"].split()[1], folder).cluster)
+                    picture = PANELS["Cluster"](Attempt.open(cell["source"].split()[1], folder).cluster)
                 continue
             with capture_output():
                 shell.run_cell(cell["source"]).raise_error()
@@ -65,7 +65,8 @@ def play(shell: Any, cells: list[Any]) -> Any:
             if cluster is not None and (picture is None or picture.cluster is not cluster):
                 lesson = shell.magics_manager.registry["ClusterMagics"]
                 titles = lesson.panels or ["Cluster"]
-                picture = find_panel(titles[0], hides_causes=lesson.hides_causes)(cluster)
+                [panel] = find_panels(titles[:1], hides_causes=lesson.hides_causes).values()
+                picture = panel(cluster)
     return picture
 
 

@@ -45,7 +45,7 @@ def _source_hash() -> str:
 def bundle() -> tuple[bytes, bytes]:
     """Return the bundle's script and stylesheet. Raises FileNotFoundError if they were not built."""
     script, sheet = (_FOLDER.joinpath("static", f"k8scourse.{suffix}").read_bytes() for suffix in ("js", "css"))
-    return script, (style_sheet("tokens") + style_sheet("live") + style_sheet("chapters")).encode() + sheet
+    return script, "".join(map(style_sheet, ("tokens", "live", "chapters", "mechanisms"))).encode() + sheet
 
 
 def read_chunk(name: str) -> list[bytes]:

@@ -2,24 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 import traitlets
 
 from k8scourse.analysis.reasons.words import word
 from k8scourse.course.outline import lesson_notes
+from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.duration import SECOND, human_duration
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import Html, element, fragment
+from k8scourse.views.live.damage import orders_fail
 from k8scourse.views.live.details import details
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
 from k8scourse.views.live.metadata import MetadataStage
 from k8scourse.views.live.preview import Preview, preview_caption
 from k8scourse.views.live.relations import OwnerStage, RoleStage
 from k8scourse.views.live.scene import News, Objects, Scene, Stage
-from k8scourse.views.live.story import Step, before_last_command, steps_since
+from k8scourse.views.live.story import Step, before_last_command, objects_at, steps_since
 from k8scourse.views.live.traffic import traffic_at
 from k8scourse.widgets.base import CourseWidget, Message
 from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
@@ -47,7 +49,9 @@ _SYMPTOMS_ONLY = "The picture hides settings here. Look them up with commands."
 def unstored_state(cluster: Cluster) -> object:
     """Return a value that changes when a picture has news although no object was written."""
     view = cluster.view
-    return view.side_state, view.access_checks, view.api_problem, view.journal.end
+    kubelet = view.find_component(Kubelet)
+    commands = kubelet and (kubelet.tools.processes.execs[-1:], kubelet.tools.processes.last_failure)
+    return view.side_state, view.access_checks, view.api_problem, view.journal.end, commands
 
 
 class LivePicture(CourseWidget):
@@ -57,6 +61,7 @@ class LivePicture(CourseWidget):
         cluster: The cluster to show. If it has `visitors`, the picture also shows their requests and their page.
         has_history: Whether the last command before the picture was opened can be played.
         hides_causes: Show only symptoms, for a task in which the learner is to find their cause.
+        fields: What to draw in addition: `labels`, `ports`, `namespaces`, `node-labels`, `taints` or `capacity`.
 
     Example:
         >>> cluster = Cluster(nodes=2, start_delays=True, visitors={"url": "http://web"})
@@ -78,8 +83,12 @@ class LivePicture(CourseWidget):
     preview = traitlets.Dict().tag(sync=True)
     """The frame and the `caption` for a manifest that is not applied yet, or nothing."""
 
-    def __init__(self, cluster: Cluster, *, has_history: bool = True, hides_causes: bool = False) -> None:
-        self._stage = self._stage_type(hides_causes)
+    def __init__(
+        self, cluster: Cluster, *, has_history: bool = True, hides_causes: bool = False, fields: Collection[str] = ()
+    ) -> None:
+        self._stage = self._stage_type(hides_causes, fields)
+        self._time = cluster.now
+        self._orders_fail = False
         self._store = cluster.view.store
         self._revision = before_last_command(cluster) if has_history else cluster.revision
         self._next_decision = 0 if self._revision < cluster.revision else cluster.view.journal.end
@@ -114,6 +123,7 @@ class LivePicture(CourseWidget):
         self._marks = marks
         self._store = cluster.view.store
         self._revision = cluster.revision
+        self._time = cluster.now
         self._next_decision = cluster.view.journal.end
         objects = self._stage.objects_of(cluster)
         story = self._with_observations(story, objects)
@@ -127,6 +137,10 @@ class LivePicture(CourseWidget):
             self.story = story[-MAX_STORY_LENGTH:]
             self.present = {**present, "heading": self._heading_html, "invitation": self._stage.invitation}
             self.html = self.static_html()
+
+    def note_printed(self, outputs: Sequence[str]) -> None:
+        """Tell a picture that hides causes what the learner's commands have printed. `refresh` then draws it."""
+        self._stage.printed = outputs
 
     def show_marks(self, marks: Marks) -> None:
         """Change the goals that are ticked in the present."""
@@ -223,11 +237,15 @@ class LivePicture(CourseWidget):
         steps = steps_since(cluster, self._revision, self._stage, first_decision=self._next_decision, told=told)
         is_new = not self.story or any(step.is_command for step in steps)
         story = self._new_story() if is_new else list(self.story)
-        return story + self._frames(steps, marks)
+        recoveries = [(steps[0].time - 1, news) for news in self._stage.observe_first(cluster)] if steps else []
+        for time, news in (*recoveries, *self._stage.moments(cluster, self._time)):
+            objects = objects_at(cluster, self._stage, self._revision, time)
+            steps.append(Step(news.caption, list(news.keys), time, objects, False, news.cause, True))
+        return story + self._frames(sorted(steps, key=lambda step: step.time), marks)
 
     def _with_observations(self, story: list[Message], objects: Objects) -> list[Message]:
         """Add the steps that no history holds, such as those of a build."""
-        was_empty = story[-1:] != self.story[-1:] and not self._scene_of(objects, self.cluster.now).cards
+        was_empty = story[-1:] != self.story[-1:] and self._scene_of(objects, self.cluster.now).is_empty
         for news in self._stage.observe(self.cluster):
             if was_empty:
                 # The new steps would play over the note that there is nothing to show.
@@ -285,7 +303,12 @@ class LivePicture(CourseWidget):
         return frames
 
     def _traffic(self, objects: Objects, time: int, *, is_result: bool) -> Message | None:
-        return traffic_at(self.cluster, objects, time, is_result=is_result)
+        traffic = traffic_at(self.cluster, objects, time, is_result=is_result)
+        if time == self.cluster.now and "orders" in self._stage.fields:
+            self._orders_fail = orders_fail(self.cluster)
+        if traffic and self._orders_fail and not traffic["error"]:
+            traffic["share"] = "Every order fails"
+        return traffic
 
     def _news_from_visitors(self, frame: Message) -> list[Message]:
         """Return a step for each new way in which requests fail, or one if they work again. No object shows this."""

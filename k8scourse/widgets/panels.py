@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from pkgutil import resolve_name
 from typing import TYPE_CHECKING
@@ -35,7 +35,7 @@ PANELS_FOR_KIND: Mapping[str, tuple[str, ...]] = {
     **dict.fromkeys(("Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding"), ("Roles", "Permissions")),
     **dict.fromkeys(("PersistentVolume", "PersistentVolumeClaim", "StorageClass"), ("Storage",)),
     "HTTPRoute": ("Traffic",),
-    **dict.fromkeys(SCALERS, ("Scaling",)),
+    **dict.fromkeys(SCALERS, ("Chart", "Scaling")),
 }
 """The titles of the pictures that show what an object of a kind does."""
 
@@ -84,6 +84,7 @@ class PanelTabs:
 
     Attributes:
         draft: The manifest that is being edited. It always gets marks in the editor.
+        terminal_text: What the terminal has printed. A picture that hides causes draws the fields that are in it.
         shows_preview: Whether the picture previews the draft's effect.
     """
 
@@ -96,6 +97,7 @@ class PanelTabs:
         marks: Callable[[], Marks] = Marks,
     ) -> None:
         self._marks = marks
+        self.terminal_text = ""
         self.shows_preview = True
         self._panels = panels
         self._hides_causes = hides_causes
@@ -136,7 +138,7 @@ class PanelTabs:
 
     def is_stale(self, cluster: Cluster) -> bool:
         """Return whether the cluster or the draft has changed since the picture was drawn, or a forecast is due."""
-        is_current = (self._drawn, self._previewed) == (_state(cluster), self._wanted_preview)
+        is_current = (self._drawn, self._previewed) == (self._state(cluster), self._wanted_preview)
         return bool(self._panels) and (self._awaits_forecast or not is_current)
 
     def select(self, title: str, cluster: Cluster) -> None:
@@ -169,7 +171,7 @@ class PanelTabs:
         if title != self._selected and not self._card_title:
             self._selected = title
             self.close()
-        if self._drawn != _state(cluster):
+        if self._drawn != self._state(cluster):
             self._draw(cluster)
         if isinstance(self.widget, LivePicture):
             self.widget.show_preview(None if self._card_title else preview, is_outdated=self.previewer.is_outdated)
@@ -194,17 +196,17 @@ class PanelTabs:
             titles += [title for title in PANELS_FOR_KIND.get(write.key.partition("/")[0], ()) if title in self._panels]
         # A forecast for an example load must not take the place of the picture by itself.
         if self._hides_causes or not (self._load or describes_load(preview.text)):
-            titles = [title for title in titles if title != "Scaling"]
+            titles = [title for title in titles if title != "Chart"]
         return titles[0] if titles and self._selected not in titles else self._selected
 
     def _has_card(self, title: str, preview: Preview) -> bool:
-        if title == "Scaling":
+        if title == "Chart":
             return _scaler_of(preview) is not None and not self._hides_causes
         return title == "Permissions" and bool(preview.edits)
 
     @property
     def _awaits_forecast(self) -> bool:
-        return self._card_title == "Scaling" and self._forecast_for is not self.previewer.preview
+        return self._card_title == "Chart" and self._forecast_for is not self.previewer.preview
 
     def _draw_card(self, cluster: Cluster, preview: Preview) -> None:
         self._card = self._card or _PreviewCard(cluster)
@@ -241,6 +243,7 @@ class PanelTabs:
                 if self.live:
                     self.live.show_marks(self._marks())
             elif self.live:
+                self.live.note_printed(self.terminal_text.split("\n$ "))
                 self.live.refresh(self._marks())
             else:
                 self.widget.refresh()
@@ -248,7 +251,11 @@ class PanelTabs:
             self.close()
             self.widget = Placeholder(cluster, f"The picture cannot be drawn now: {error}")
         self.widget.stop_updates()
-        self._drawn = _state(cluster)
+        self._drawn = self._state(cluster)
+
+    def _state(self, cluster: Cluster) -> object:
+        printed = self._hides_causes and self.terminal_text
+        return cluster, cluster.revision, unstored_state(cluster), cluster.view.visitors and cluster.now, printed
 
     def close(self) -> None:
         """Close the widgets."""
@@ -258,10 +265,6 @@ class PanelTabs:
         self._card = None
         self._forecast_for = None
         self._drawn = None
-
-
-def _state(cluster: Cluster) -> object:
-    return cluster, cluster.revision, unstored_state(cluster), cluster.view.visitors and cluster.now
 
 
 def _scaler_of(preview: Preview) -> Reference | None:
@@ -282,7 +285,7 @@ def _last_autoscaler(cluster: Cluster) -> tuple[str, str] | None:
     return None
 
 
-_SUBJECTS = {"Permissions": _namespace_of_last_binding, "Scaling": _last_autoscaler}
+_SUBJECTS = {"Permissions": _namespace_of_last_binding, "Chart": _last_autoscaler}
 
 
 # The pictures are imported when they are first shown.
@@ -295,10 +298,11 @@ class LivePanel:
     name: str
     has_history: bool = True
     hides_causes: bool = False
+    fields: tuple[str, ...] = ()
 
     def __call__(self, cluster: Cluster) -> CourseWidget:
         picture_type = resolve_name(f"k8scourse.widgets.{self.name}")
-        return picture_type(cluster, has_history=self.has_history, hides_causes=self.hides_causes)
+        return picture_type(cluster, has_history=self.has_history, hides_causes=self.hides_causes, fields=self.fields)
 
 
 def _permissions(cluster: Cluster) -> CourseWidget:
@@ -340,7 +344,10 @@ PANELS: Mapping[str, Panel] = {
     "Roles": LivePanel("RoleGraph"),
     "Permissions": _permissions,
     "Storage": LivePanel("StorageMap"),
-    "Scaling": _scaling,
+    "Scaling": LivePanel("mechanisms.ScalingPicture"),
+    "Chart": _scaling,
+    "Control plane": LivePanel("mechanisms.ControlPlanePicture"),
+    "Pod": LivePanel("mechanisms.PodPicture"),
     "Layers": LivePanel("LayerStack"),
     "Owners": LivePanel("ObjectGraph"),
     "Traffic": LivePanel("TrafficSplit"),
@@ -348,10 +355,34 @@ PANELS: Mapping[str, Panel] = {
 }
 """The pictures by title, as named under `panels` in a task."""
 
+FIELDS = (
+    *("labels", "ports", "namespaces", "node-labels", "taints", "capacity", "system", "orders"),
+    *("files", "settings", "probes"),
+)
+"""What a picture can draw in addition. The last three are for the inside of a Pod."""
 
-def find_panel(title: str, *, hides_causes: bool = False) -> Panel:
-    """Return the picture with a title. One that hides causes also omits the history, in which the fault was planted."""
-    panel = PANELS[title]
-    if hides_causes and isinstance(panel, LivePanel):
-        return replace(panel, has_history=False, hides_causes=True)
-    return panel
+
+def find_panels(names: Iterable[str], *, hides_causes: bool = False, has_history: bool = True) -> dict[str, Panel]:
+    """Return pictures by their titles.
+
+    Args:
+        names: Titles, each with any fields that the picture is to draw, such as `Cluster+labels+ports`.
+        hides_causes: Show only symptoms. That also omits the history, in which the fault was planted.
+        has_history: Whether the last command before a picture is opened can be played.
+
+    Raises:
+        ValueError: If there is no such picture or field.
+    """
+    panels = {}
+    for name in names:
+        title, *fields = name.split("+")
+        if title not in PANELS:
+            raise ValueError(f"panels must be a list of {', '.join(PANELS)}, got {title!r}")
+        if not set(fields) <= set(FIELDS):
+            raise ValueError(f"the fields of a picture are {', '.join(FIELDS)}, got {name!r}")
+        panel = PANELS[title]
+        if isinstance(panel, LivePanel):
+            plays_history = panel.has_history and has_history and not hides_causes
+            panel = replace(panel, has_history=plays_history, hides_causes=hides_causes, fields=tuple(fields))
+        panels[title] = panel
+    return panels

@@ -9,7 +9,7 @@ from k8scourse.course.learner import added_files
 from k8scourse.course.learner.sandbox import add_files
 from k8scourse.session.recording import Recording
 from k8scourse.widgets.base import Message
-from k8scourse.widgets.panels import PANELS, find_panel
+from k8scourse.widgets.panels import PANELS, find_panels
 from k8scourse.widgets.workbench import BaseWorkbench, Handler
 
 _PANEL_TITLES = tuple(title for title in PANELS if title not in ("Raft", "Shop"))
@@ -27,7 +27,7 @@ class SandboxWorkbench(BaseWorkbench):
     """An editor, a terminal and pictures for saved work that has no goals."""
 
     def __init__(self, recording: Recording) -> None:
-        super().__init__(recording, {title: find_panel(title) for title in _PANEL_TITLES}, "sandbox")
+        super().__init__(recording, find_panels(_PANEL_TITLES), "sandbox")
 
     def __repr__(self) -> str:
         return "<Workbench sandbox>"

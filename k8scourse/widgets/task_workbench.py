@@ -7,7 +7,7 @@ import shlex
 import time
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from typing import TYPE_CHECKING
 
 from k8scourse.course.checking.checker import Steps
@@ -28,7 +28,7 @@ from k8scourse.session.session import FileUse, note
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.widgets.base import Message
 from k8scourse.widgets.frames import Marks
-from k8scourse.widgets.panels import PANELS, PANELS_FOR_KIND, LivePanel
+from k8scourse.widgets.panels import PANELS, PANELS_FOR_KIND, find_panels
 from k8scourse.widgets.task_story import TaskStory
 from k8scourse.widgets.workbench import BaseWorkbench, Handler
 
@@ -93,13 +93,13 @@ class TaskWorkbench(BaseWorkbench):
             self._judge()
             if self._is_complete:
                 self._story.resume_solved()
-        known = {**PANELS, _INCIDENTS: self._finale} if self._finale else PANELS
-        panels = {title: known[title] for title in self._panel_titles() if title in known}
         hides_causes = attempt.instance.is_diagnosis or attempt.task.is_timed
-        for title, panel in panels.items():
-            if isinstance(panel, LivePanel):
-                # The commands that set the task up are not the learner's, and may plant its fault.
-                panels[title] = replace(panel, has_history=False, hides_causes=hides_causes)
+        # An assignment from another version of the course may name other pictures.
+        names = [name for name in self._panel_titles() if name.partition("+")[0] in PANELS]
+        # The commands that set the task up are not the learner's.
+        panels = find_panels(names, hides_causes=hides_causes, has_history=False)
+        if self._finale:
+            panels = {_INCIDENTS: self._finale, **panels}
         self._load = _load_of(attempt.instance)
         super().__init__(attempt, panels, attempt.key, hides_causes=hides_causes)
 
@@ -198,7 +198,7 @@ class TaskWorkbench(BaseWorkbench):
         ]
         titles = [*dict.fromkeys(title for kind in kinds for title in PANELS_FOR_KIND[kind]), "Cluster"]
         # The chart is empty until the autoscaler has decided something.
-        titles.sort(key=lambda title: title == "Scaling")
+        titles.sort(key=lambda title: title == "Chart")
         if task.id.startswith("annotations/") and not self.attempt.instance.is_diagnosis:
             titles.insert(0, "Metadata")
         # The picture of roles would show where a chain is broken.

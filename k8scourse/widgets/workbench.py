@@ -21,7 +21,7 @@ from k8scourse.views.drawing.markup import element
 from k8scourse.widgets.base import CourseWidget, Message
 from k8scourse.widgets.drafts import Draft
 from k8scourse.widgets.frames import Marks
-from k8scourse.widgets.panels import PANELS, Panel, PanelTabs, find_panel
+from k8scourse.widgets.panels import Panel, PanelTabs, find_panels
 
 MAX_LISTED_FILES = 250
 """Keeps the editor usable after a loop that writes thousands of files. `vi` opens any file."""
@@ -94,6 +94,7 @@ class BaseWorkbench(CourseWidget):
         terminal = session.terminal
         files = self._files()
         self.panels.draft = self._draft()
+        self.panels.terminal_text = session.scrollback
         is_stale = self.panels.is_stale(session.cluster)
         editor = terminal.editor
         edit = editor and {
@@ -307,9 +308,7 @@ class Workbench(BaseWorkbench):
     ) -> None:
         self._paths = files
         self._task = dedent(task).strip()
-        if not PANELS.keys() >= set(panels):
-            raise ValueError(f"panels must be a list of {', '.join(PANELS)}, got {panels!r}")
-        pictures = {title: find_panel(title, hides_causes=hides_causes) for title in panels or self._panel_titles}
+        pictures = find_panels(panels or self._panel_titles, hides_causes=hides_causes)
         super().__init__(Sandbox(cluster, files), pictures, _version((files, task)), hides_causes=hides_causes)
 
     def __repr__(self) -> str:

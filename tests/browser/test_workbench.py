@@ -68,12 +68,16 @@ def test_completion_history_and_line_editing(bench: WorkbenchPage) -> None:
     expect(bench.input).not_to_be_focused()
 
 
-def test_a_narrow_terminal_wraps_a_table_between_its_columns_and_hides_nothing(bench: WorkbenchPage) -> None:
+def test_a_narrow_terminal_keeps_a_row_on_one_line_and_scrolls_to_its_end(bench: WorkbenchPage) -> None:
     bench.root.evaluate("root => { root.style.width = '358px' }")
     bench.run("kubectl run a-pod-with-a-long-name --image=nginx; kubectl get pods", "RESTARTS")
-    expect(bench.root.locator(".xterm-rows > div", has_text=re.compile(r"^\s+RESTARTS\s+AGE"))).to_have_count(1)
+    header = bench.root.locator(".xterm-rows > div", has_text=re.compile(r"^NAME.*RESTARTS\s+AGE"))
+    expect(header).to_have_count(1)
     screen = bench.root.locator(".k8s-wb-screen")
-    assert screen.evaluate("screen => screen.scrollWidth <= screen.clientWidth")
+    screen.evaluate("screen => { screen.scrollLeft = screen.scrollWidth }")
+    row, visible = header.bounding_box(), screen.bounding_box()
+    assert row["x"] < visible["x"]
+    assert row["x"] + row["width"] <= visible["x"] + visible["width"] + 1
 
 
 def test_ctrl_c_stops_a_watch(bench: WorkbenchPage) -> None:

@@ -1,2 +1,3 @@
 stage: front-page
 cluster: {nodes: 2}
+panels: [Cluster+namespaces]

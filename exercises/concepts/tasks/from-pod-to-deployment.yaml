@@ -7,7 +7,7 @@ task: >-
   Visitors must get the same page as now, so first find out how that Pod was set up.
 stage: address
 cluster: {nodes: 2}
-panels: [Cluster, Owners]
+panels: [Cluster+labels, Owners]
 changes:
   services.yaml: {"    app: web\n": "    app: storefront\n"}
 prepare:

@@ -29,6 +29,7 @@ setup: [{shell: $(fault.plant)}, {run: 30s}]
 opening: ["kubectl get pods,services"]
 rules:
   allow: [{kind: Service, name: web}, {kind: Pod}]
+panels: [Cluster+labels+ports]
 goals:
 - goal: Visitors see the gallery, also after the Pods are replaced.
   feedback: >-

@@ -22,6 +22,7 @@ files:
 opening: [kubectl get pods]
 rules:
   allow: [{kind: Deployment, name: web}, {kind: Pod}]
+panels: [Cluster, Pod+probes]
 goals:
 - goal: Visitors see the gallery, and the containers are not restarted.
   feedback: A liveness probe also counts its failures while the program is still starting. `kubectl events --types=Warning` shows them.

@@ -15,6 +15,7 @@ files:
 opening: [kubectl get pods]
 rules:
   allow: [{kind: Deployment, name: web}, {kind: Pod}]
+panels: [Cluster+capacity]
 goals:
 - goal: Visitors see the gallery.
   feedback: A CPU request without a unit counts whole cores, and `1000m` is one core. A Pod is scheduled only if its request fits on a node.

@@ -16,4 +16,4 @@ prepare:
 - kubectl set env deployment/albums PICTURES_DIR=/tmp
 - sleep 40
 cluster: {nodes: 1}
-panels: [Cluster, Storage]
+panels: [Pod+files, Cluster, Storage]

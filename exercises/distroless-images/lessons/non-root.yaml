@@ -1,3 +1,3 @@
 stage: built-front-page
 cluster: {nodes: 1}
-panels: [Cluster, Layers]
+panels: [Pod+files, Cluster, Layers]

@@ -6,7 +6,7 @@ task: >-
   pictures in an `emptyDir`, and the photographer, who has the only other copies, is away.
 stage: distroless-gallery
 cluster: {nodes: 1}
-panels: [Cluster, Storage]
+panels: [Pod+files, Cluster, Storage]
 changes:
   albums.yaml: {"persistentVolumeClaim:\n            claimName: pictures": "emptyDir: {}"}
 setup:

@@ -6,7 +6,7 @@ task: >-
   The label must stay. You may change the manifest, the image (**Build** tags it `my-shop:1.1`), or both.
 stage: built-front-page
 cluster: {nodes: 1, images: {my-shop: {pull: fails}}}
-panels: [Cluster, Layers]
+panels: [Pod+files, Cluster, Layers]
 image_tag: my-shop:1.1
 setup:
 - shell: |

@@ -1,1 +1,2 @@
 stage: front-page-on-kubeadm
+panels: [Control plane, Cluster]

@@ -1,4 +1,4 @@
 stage: front-page
 about: The Deployment `web` runs two Pods of the shop. The cluster's etcd has three members.
 cluster: {nodes: 2, etcd: 3}
-panels: [Raft, Cluster]
+panels: [Control plane, Raft, Cluster]

@@ -4,3 +4,4 @@ prepare:
 - kubectl create secret generic passwords --from-literal=staff=sesame
 - kubectl rollout status deployment/web
 addons: [kubeadm]
+panels: [Control plane, Cluster]

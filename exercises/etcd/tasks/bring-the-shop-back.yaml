@@ -32,6 +32,7 @@ setup:
     mv /tmp/*.yaml /etc/kubernetes/manifests/
     sleep 60
 opening: [kubectl get namespaces]
+panels: [Control plane, Cluster]
 goals:
 - goal: Visitors see the gallery, which the original Deployment serves, and the whole control plane runs.
   feedback: >-

@@ -25,6 +25,7 @@ opening:
 - kubectl get secrets
 rules:
   apis: [kubernetes, etcd]
+panels: [Control plane, Cluster]
 goals:
 - goal: The password in `password.txt` lets the auditor into the staff page.
   feedback: >-

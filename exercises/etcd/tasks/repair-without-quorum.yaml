@@ -9,7 +9,7 @@ task: >-
   start with `etcd start NUMBER` takes a technician an hour, and the visitors are waiting.
 stage: front-page
 cluster: {nodes: 2, etcd: {members: $(group.size)}}
-panels: [Cluster, Raft]
+panels: [Control plane, Raft, Cluster]
 rules:
   apis: [kubernetes, etcd]
   allow: [{kind: Deployment, name: web}, {kind: Pod}, {rule: containers}]

@@ -1,2 +1,2 @@
 stage: measured-front-page
-panels: [Cluster, Scaling]
+panels: [Scaling, Chart, Cluster]

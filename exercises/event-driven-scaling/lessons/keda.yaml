@@ -24,4 +24,4 @@ changes:
             target:
               type: Utilization
               averageUtilization: 50
-panels: [Shop, Scaling, Cluster]
+panels: [Scaling, Chart, Shop]

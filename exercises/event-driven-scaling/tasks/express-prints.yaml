@@ -7,7 +7,7 @@ task: >-
 stage: prints
 addons: [keda]
 cluster: {nodes: 1}
-panels: [Shop, Scaling, Cluster]
+panels: [Scaling, Chart, Shop]
 changes:
   worker.yaml: {"  replicas: 1\n": ""}
 files:

@@ -11,7 +11,7 @@ task: >-
 stage: prints
 addons: [keda]
 cluster: {nodes: 1}
-panels: [Shop, Scaling, Cluster]
+panels: [Scaling, Chart, Shop]
 changes:
   services.yaml: {"name: redis": "name: $(fault.service)"}
   web.yaml:

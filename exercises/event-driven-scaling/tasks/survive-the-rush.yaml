@@ -5,7 +5,7 @@ task: >-
   Another article has appeared, and its readers, the Deployment `crowd`, need about `285m` of CPU. A test has shown that a Pod of `web` responds
   quickly up to `$(plan.cpu)m`. Write an HPA in `hpa.yaml`. Also read `web.yaml`, which Mira has simplified, and which every release applies.
 stage: measured-front-page
-panels: [Cluster, Scaling]
+panels: [Scaling, Chart, Cluster]
 changes:
   web.yaml: {"              cpu: 100m\n": ""}
 setup:

@@ -4,7 +4,7 @@ task: |
   Add a ScaledObject named `worker` to `shop/worker.yaml`. The orders are in the Redis list `orders`, and KEDA runs in the namespace `keda`. Check holds a sale of its own. To try one yourself, run:
 
   `kubectl exec -n default visitor -- sh -c 'for i in $(seq 40); do curl -so /dev/null -d picture=alps http://web.shop/orders; done'`
-panels: [Shop, Scaling, Cluster]
+panels: [Scaling, Chart, Shop]
 goals:
 - goal: KEDA can read the queue, and ten minutes without orders leave no worker running.
   feedback: "`kubectl describe scaledobject worker` shows KEDA's errors."

@@ -3,7 +3,7 @@ minutes: 25
 task: >-
   The folder `app` has the shop's source. Write its Dockerfile, and change your manifests to use the image. **Build** tags it as
   `my-shop:1.0`. Python's distroless base is `gcr.io/distroless/python3-debian13`.
-panels: [Shop, Layers, Cluster]
+panels: [Shop, Pod+files, Layers]
 files:
   app/Dockerfile: ""
 goals:

@@ -40,6 +40,7 @@ files:
               readinessProbe:
                 tcpSocket:
                   port: 6379
+panels: [Shop+orders, Cluster]
 goals:
 - goal: The shop accepts an order.
   feedback: Order a print, and then read `kubectl logs -l app=web`.

@@ -6,20 +6,18 @@ import { element } from "../dom.js";
 
 const MOVE_MS = 450;
 const MESSAGE_MS = 650;
-/** Below this scale the text is too small to read, so the picture scrolls instead. */
-const MIN_SCALE = 0.66;
+/** A scene is never scaled down, because its text would become too small. If it does not fit, it scrolls. */
+const MIN_SCALE = 1;
 const MAX_SCALE = 1.15;
 /** The finale has a stage of its own, and is watched rather than read. */
 const MAX_FINALE_SCALE = 1.6;
 const NARROW_PX = 700;
-/** Pods are rearranged only if that makes the picture this much larger. */
-const WORTHWHILE_GAIN = 1.12;
 /** The Pods in a row of a node, and whether the visitors' frame is above the scene instead of beside it. */
 const ARRANGEMENTS = [false, true].flatMap((isStacked) => [1, 2, 3, 4, 5].map((columns) => ({ columns, isStacked })));
 /** More lines would hide the Pods, whose color also shows their owner. */
 const MAX_OWNER_WIRES = 8;
 const BYPASS_PX = 8;
-const CARDS = ".k8s-lp-pod, .k8s-lp-box, .k8s-lp-browser";
+const CARDS = ".k8s-lp-pod, .k8s-lp-box, .k8s-md-box, .k8s-lp-browser";
 
 export const prefersStillness = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
@@ -124,7 +122,7 @@ export class Stage {
       else if (x || y) arrive(node, { transform: `translate(${x}px, ${y}px)` });
     }
     for (const [node, { x, y, width }] of before) {
-      if (after.has(node) || !node.matches(CARDS)) continue;
+      if (after.has(node) || !node.matches(CARDS) || node.matches(".k8s-md-box")) continue;
       Object.assign(node.style, { position: "absolute", left: `${x}px`, top: `${y}px`, width: `${width}px` });
       this.leaving.append(node);
       node.animate({ opacity: 0, transform: "scale(0.6)" }, MOVE_MS).onfinish = () => node.remove();
@@ -139,9 +137,11 @@ export class Stage {
     const scaleWith = ({ columns, isStacked }) => {
       this.canvas.classList.toggle("k8s-lp-stacked", isStacked);
       this.canvas.style.setProperty("--columns", String(columns));
-      return Math.min(maxScale, offsetWidth / this.canvas.offsetWidth, offsetHeight / this.canvas.offsetHeight);
+      const across = offsetWidth / this.canvas.offsetWidth;
+      // Scrolling down is less of a burden than scrolling sideways.
+      return Math.min(maxScale, across < 1 ? across / 2 : across, offsetHeight / this.canvas.offsetHeight);
     };
-    let best = scaleWith(this.#arrangement) * WORTHWHILE_GAIN;
+    let best = scaleWith(this.#arrangement);
     for (const arrangement of this.#otherArrangements()) {
       if (best >= 1) break;
       const scale = scaleWith(arrangement);
@@ -152,12 +152,14 @@ export class Stage {
     const fitting = scaleWith(this.#arrangement);
     this.#scale = Math.max(MIN_SCALE, fitting);
     this.dom.classList.toggle("k8s-lp-scrolls", fitting < MIN_SCALE);
+    this.dom.tabIndex = fitting < MIN_SCALE ? 0 : -1;
     this.canvas.style.transform = `scale(${this.#scale})`;
     this.sizer.style.width = `${Math.floor(this.canvas.offsetWidth * this.#scale)}px`;
     this.sizer.style.height = `${Math.floor(this.canvas.offsetHeight * this.#scale)}px`;
     this.#boxes = new Map();
     for (const card of this.#movingParts().filter((node) => node.matches(CARDS))) {
-      const row = card.closest(".k8s-lp-pods");
+      // Inside a namespace, a line from a Service to a Pod never leaves the frame.
+      const row = this.scene.dataset.style === "namespaces" ? null : card.closest(".k8s-lp-pods");
       this.#boxes.set(card.dataset.key, { ...this.#boxOf(card), row: this.#boxOf(row ?? card) });
     }
     this.#drawWires(duration);
@@ -167,7 +169,7 @@ export class Stage {
   #otherArrangements() {
     const current = this.#arrangement;
     const hasFreeColumns = !this.scene.dataset.style; // A chapter's style sets the columns itself.
-    const hasVisitors = !this.browser.hidden;
+    const hasVisitors = !this.browser.hidden && this.scene.dataset.style !== "mechanism";
     return ARRANGEMENTS.filter((other) => other !== current)
       .filter(({ columns }) => hasFreeColumns || columns === current.columns)
       .filter(({ isStacked }) => hasVisitors || isStacked === current.isStacked);
@@ -175,10 +177,12 @@ export class Stage {
 
   #drawWires(duration) {
     const links = this.entrances.map((to) => ["visitors", to, "route"]);
+    // From below the nodes, an owner's lines would seem to pass through the Service.
+    const maxOwned = this.canvas.classList.contains("k8s-lp-narrow") ? 0 : MAX_OWNER_WIRES;
     for (const { dataset } of this.#movingParts()) {
       const own = JSON.parse(dataset.links ?? "[]");
       for (const [to, kind] of own) {
-        if (kind !== "owns" || own.length <= MAX_OWNER_WIRES) links.push([dataset.key, to, kind]);
+        if (kind !== "owns" || own.length <= maxOwned) links.push([dataset.key, to, kind]);
       }
     }
     const drawn = links.filter(([from, to]) => this.#boxes.has(from) && this.#boxes.has(to));

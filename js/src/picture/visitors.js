@@ -35,18 +35,20 @@ export class Visitors {
     this.strip.hidden = !traffic;
     if (!traffic) return;
     this.address.textContent = traffic.url;
-    this.error.textContent = traffic.error;
+    this.error.textContent = `${traffic.error} ${traffic.share}`.trim();
+    this.error.classList.toggle("k8s-lp-partial", Boolean(traffic.share));
     this.error.classList.toggle("k8s-lp-redirect", traffic.is_answered);
-    if (!traffic.error) this.#showPage(traffic.page);
+    if (!traffic.error || traffic.share) this.#showPage(traffic.page);
     const { answered, failed, assumed } = traffic;
     const counts = `Requests: ${answered} answered, ${failed} failed${assumed ? `, ${assumed} not simulated` : ""}`;
     this.counts.textContent = answered || failed || assumed ? counts : "";
-    this.bars.title = `Each bar stands for ${traffic.bar_seconds} s. In a tall one, requests failed.`;
+    this.bars.title = `Each bar stands for ${traffic.bar_seconds} s. In a tall one, requests failed, and the red part is their share.`;
     select(this.bars)
       .selectAll("i")
       .data(traffic.bars)
       .join("i")
-      .classed("k8s-lp-failed", (isAnswered) => !isAnswered);
+      .classed("k8s-lp-failed", (share) => share > 0)
+      .style("--failed", (share) => `${100 * share}%`);
   }
 
   /** Sends requests across a stage for a while, in place of the earlier ones. */

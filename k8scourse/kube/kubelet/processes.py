@@ -11,6 +11,7 @@ from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
+from http import HTTPStatus
 from itertools import takewhile
 from posixpath import basename, join
 from typing import NamedTuple
@@ -46,6 +47,7 @@ from k8scourse.kube.kubelet.runtime import (
     INIT_CONTAINERS,
     RUNNING,
     ContainerRuntime,
+    ExecRecord,
     ObservedResponse,
     PodRuntime,
     Target,
@@ -80,7 +82,7 @@ from k8scourse.kube.shell.commands import ExecResult, ProcessExit, ProcessHistor
 from k8scourse.kube.shell.etcd_programs import PROGRAMS as ETCD_PROGRAMS
 from k8scourse.kube.shell.filesystem import FileSystem, StoredFile
 from k8scourse.kube.shell.kernel import PACKAGE_LOG
-from k8scourse.kube.shell.machine import FOREVER, OPEN_INPUT, SECOND, Machine, NetworkReply
+from k8scourse.kube.shell.machine import FOREVER, OPEN, OPEN_INPUT, SECOND, Machine, NetworkReply
 from k8scourse.kube.shell.network_programs import PROGRAMS as NETWORK_PROGRAMS
 from k8scourse.kube.shell.paths import DEFAULT_PATH, absolute, is_within
 from k8scourse.kube.shell.process import Demand, file_sizes
@@ -105,6 +107,9 @@ class _ServerMachine(NamedTuple):
     files: FileSystem
 
 
+_MAX_EXECS = 20
+
+
 class Processes:
     """Simulates the processes that run in containers."""
 
@@ -122,6 +127,10 @@ class Processes:
         self.servers = ContainerServers(self._images, self)
         self.access_logs = AccessLogs(self, context)
         self.applications = Applications(self, context)
+        self.execs: tuple[ExecRecord, ...] = ()
+        """The latest commands of clients, which leave no trace in any object."""
+        self.last_failure: tuple[str, NetworkReply] | None = None
+        """The URL and the result of the latest request of a client that failed."""
         self.stale_endpoints = StaleEndpoints(context)
         self.updates = FileUpdates(self, context)
         self._server_machines: dict[tuple[str, str], _ServerMachine] = {}
@@ -259,6 +268,29 @@ class Processes:
             return None
         return pod, container, runtime, state
 
+    def note_exec(
+        self, target: Target, command: Sequence[str], exit_code: int | None, written: Iterable[str] = ()
+    ) -> None:
+        """Record that a client has run a command in a container, or has tried to."""
+        pod, container, _, state = target
+        record = ExecRecord(
+            pod["metadata"]["uid"],
+            container["name"],
+            state.serial,
+            self._engine.now,
+            tuple(command),
+            exit_code,
+            tuple(written),
+        )
+        self.execs = (*self.execs[-_MAX_EXECS:], record)
+
+    def execs_in(self, target: Target) -> list[ExecRecord]:
+        """Return the recorded commands since a container has last started."""
+        pod, container, _, state = target
+        return [
+            record for record in self.execs if record[:3] == (pod["metadata"]["uid"], container["name"], state.serial)
+        ]
+
     def application_ports(self, pod: Object, container: Object) -> frozenset[int] | None:
         """Return the open ports of a container's application, or None if it runs none."""
         runtime = self.pods.get(key_of(pod))
@@ -284,6 +316,8 @@ class Processes:
 
     def deliver(self, url: str, reply: NetworkReply, client: str) -> None:
         """Let a request from the address *client* take effect, after it has been traced."""
+        if reply.outcome != OPEN or (reply.code or 0) >= HTTPStatus.INTERNAL_SERVER_ERROR:
+            self.last_failure = url, reply
         self.access_logs.add(url, reply, client)
         self.applications.apply(reply.effects)
 

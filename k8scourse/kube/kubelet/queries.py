@@ -19,6 +19,7 @@ from k8scourse.kube.kubelet.streaming import ContainerConnection
 from k8scourse.kube.kubelet.volumes import mounted_files
 from k8scourse.kube.kubelet.written_files import hiding_volumes
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.language_runtimes import INTERPRETERS
 from k8scourse.kube.shell.paths import is_within
@@ -56,7 +57,12 @@ class Queries:
     def connect(self, pod: Object, container: str, command: Sequence[str] = ()) -> ContainerConnection:
         """Open a connection to a running container that can start *command*. Raises ApiError."""
         target = pod, find_container(pod, container), self._runtime(pod)
-        self._logs.check_executable(*target, command)
+        try:
+            self._logs.check_executable(*target, command)
+        except ApiError:
+            if command and (running := self._tools.processes.running(*target[:2])):
+                self._tools.processes.note_exec(running, command, None)
+            raise
         return ContainerConnection(self._tools, *target)
 
     def argv(self, pod: Object, container: str) -> list[str]:

@@ -95,6 +95,20 @@ class Pull(NamedTuple):
     done: int
 
 
+class ExecRecord(NamedTuple):
+    """A command that a client has run in one start of a container."""
+
+    pod: str
+    """The Pod's UID."""
+    container: str
+    serial: int
+    time: int
+    command: tuple[str, ...]
+    exit_code: int | None
+    """None if it could not start."""
+    written: tuple[str, ...] = ()
+
+
 class PostStart(NamedTuple):
     """A postStart hook that is still running."""
 

@@ -66,7 +66,10 @@ class ContainerConnection:
         self._assumed = machine.assumed
         shell = Shell(machine, kernel)
 
+        written: list[str] = []
+
         def save_files() -> None:
+            written.extend(path for path in machine.files.changes_since(current.files) if not path.endswith("/"))
             processes.persist(*self._target, current.files, machine)
             current.files = machine.files.copy()
 
@@ -92,6 +95,7 @@ class ContainerConnection:
         except ScriptLimitError as error:
             yield shell.fail(str(error))
         save_files()
+        processes.note_exec(self._target, command, shell.code, written)
         kernel.notes += (
             f"`{job.command[:_MAX_COMMAND_LENGTH]} &` ends with this session; a real container keeps running it."
             for job in kernel.running_jobs()

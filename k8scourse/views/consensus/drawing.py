@@ -143,8 +143,21 @@ def figure(data: Data, terms: Terms, is_interactive: bool) -> Html:
     buttons = []
     for label, command in _commands(data, terms).items() if is_interactive else ():
         buttons.append(element("button", label, type="button", title=command, data_command=command, data_uid=label))
-    side = element("div", logs, element("div", buttons, class_="k8s-raft-buttons"))
+    side = element(
+        "div", _client(data) if terms is RAFT else None, logs, element("div", buttons, class_="k8s-raft-buttons")
+    )
     return element("div", ring(data, terms, is_interactive), side, class_="k8s-raft")
+
+
+def _client(data: Data) -> Html:
+    """Render the client of the latest write, which gets its response only when that entry is committed."""
+    writes = [entry for node in data["nodes"] for entry in node["log"] if entry["value"] not in ("", "membership")]
+    if not writes:
+        return element("div", element("b", "Client"), " has written nothing", class_="k8s-raft-client")
+    latest = max(writes, key=lambda entry: (entry["term"], entry["index"], entry["committed"]))
+    status = "it is committed" if latest["committed"] else "waits for a response"
+    parts = element("b", "Client"), " wrote ", element("code", latest["value"]), f", and {status}"
+    return element("div", parts, class_="k8s-raft-client", data_committed=str(latest["committed"]).lower())
 
 
 def _commands(data: Data, terms: Terms) -> dict[str, str]:

@@ -125,7 +125,7 @@ def _message(message: Data, start: complex, end: complex, ahead: int, data: Data
         tone = "bad"
     if is_cut or is_unheard:
         tone = "lost"
-    width = 12 + 6 * len(label)
+    width = 12 + 8 * len(label)
     return element(
         "g",
         element("rect", x=-width // 2, y=-9, width=width, height=18, rx=9),

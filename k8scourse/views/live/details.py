@@ -27,6 +27,8 @@ def details(
 
     *lesson_notes* returns the sentences that refer to lessons, given their names.
     """
+    if scene.figure and (note := scene.figure.notes.get(key)):
+        return fragment(element("b", note.title), paragraphs(map(prose, note.details)), element("code", note.command))
     for group in scene.cards:
         for card in (group, *(group.members or ())):
             if card and card.key == key and card.command:

@@ -147,7 +147,8 @@ def to_text(scene: Scene) -> str:
 
 def still_html(scene: Scene, *more: Child) -> Html:
     """Render a scene with its style sheet, for a page without a kernel."""
-    sheet = element("style", Html(style_sheet("chapters"))) if scene.style else None
+    name = "mechanisms" if scene.style == "mechanism" else "chapters"
+    sheet = element("style", Html(style_sheet(name))) if scene.style else None
     return view("still", "Cluster", sheet, Drawing().html(scene), more, style="live")
 
 
@@ -164,7 +165,7 @@ def cluster_picture(cluster: BaseCluster, pod: str = "") -> Picture:
     Raises:
         ApiError: 404 if the Pod does not exist.
     """
-    stage = Stage()
+    stage = Stage(fields=("labels", "capacity", "taints", "system"))
     scene = stage.scene_at(cluster, stage.objects_of(cluster), cluster.now)
     if pod:
         if (reasons := filter_reasons_by_node(cluster, pod)) is None:

@@ -173,6 +173,8 @@ def _pod_event(author: str, actor: str, old: Object | None, new: Object | None, 
         if any(get_path(claim, ("metadata", "annotations", SELECTED_NODE)) == node for claim in claims):
             return about(pod, f"{actor} placed {{}} on **{node}**, where the volume is available.", 1)
         return Event(f"{actor} chose {{}}.", f"**{node}** for **{label_of(pod)}**", key_of(pod), 1)
+    if old["spec"].get("ephemeralContainers") != new["spec"].get("ephemeralContainers"):
+        return about(pod, f"{actor} added an **ephemeral container** to {{}}.")
     if controller_key(old) and not controller_key(new):
         return about(pod, f"{actor} removed the owner reference from {{}}.")
     return _status_event(actor, old, new)

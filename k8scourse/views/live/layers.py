@@ -32,6 +32,7 @@ class LayerStage(Stage):
     kinds = ()
     has_preview = False
     _build: Build | None = None
+    _previous: Build | None = None
     _steps_done = 0
 
     def tells_about(self, kind: str, author: str) -> bool:
@@ -42,6 +43,7 @@ class LayerStage(Stage):
         self._build = build = cluster.control.image_builder.last if cluster.view.images_revision else None
         if build is None or build is before:
             return
+        self._previous = before if before and before.error is None else self._previous
         self._steps_done = 0
         stages = _stages(build)
         start = f" from the base image **{stages[0].reference}**" if stages else ""
@@ -77,6 +79,9 @@ class LayerStage(Stage):
         largest = max([1, *(done.layer.size for done in build.steps), *(stage.base.size for stage in stages)])
         columns = [[self._stage(build, stage, largest)] for stage in stages]
         legend = {"size": "size of the layer"} if columns else {}
+        if self._previous and build.error is None and self._steps_done > len(build.steps):
+            old, new = (size_text(_total_size(one)) for one in (self._previous, build))
+            legend["total"] = f"whole image: {old} before, {new} now"
         return Scene(levels=columns, legend=legend, hint="The build failed before its first step.", style="layers")
 
     def _outcome(self, build: Build) -> str:
@@ -151,6 +156,14 @@ class LayerStage(Stage):
 
 def _private_files(done: CompletedStep) -> list[str]:
     return [path for path, node in walk(done.layer.files) if isinstance(node, File) and path.endswith(_PRIVATE)]
+
+
+def _total_size(build: Build) -> int:
+    """Return the bytes of a finished build's image, with the download of its base."""
+    stage = build.plan.target
+    while stage and stage.parent:
+        stage = stage.parent
+    return build.size + (stage.base.size if stage else 0)
 
 
 def _stages(build: Build) -> list[BuildStage]:

@@ -13,6 +13,7 @@ from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.apiserver.authorization.rbac import AccessCheck, find_grant
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.quantity import parse_quantity
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.live.scene import (
@@ -69,11 +70,22 @@ class OwnerStage(Stage):
             return replace(self._pod(obj), notes=notes, links=())
         if obj["kind"] in ("CronJob", "Job"):
             return replace(batch_card(obj), notes=finalizers)
+        if obj["kind"] == "ResourceQuota":
+            return _quota(obj)
         replicas = get_path(obj, "spec.replicas")
         return replace(
             card_of(obj, "plain", f"{pluralize(replicas, 'replica')} desired" if isinstance(replicas, int) else ""),
             notes=finalizers,
         )
+
+
+def _quota(quota: Object) -> Card:
+    """Return the card of a ResourceQuota, with the use of each of its limits."""
+    used = get_path(quota, "status.used") or {}
+    limits = {name: limit for name, limit in (get_path(quota, "status.hard") or {}).items() if name in used}
+    is_full = any(parse_quantity(used[name]).as_float() >= parse_quantity(limits[name]).as_float() for name in limits)
+    notes = [f"{used[name]} of {limit} {name.removeprefix('count/')}" for name, limit in limits.items()]
+    return replace(card_of(quota, "failing" if is_full else "plain", "Full" if is_full else ""), notes=notes)
 
 
 def _lost_owner(reference: Object, dependent: Object) -> Card:

@@ -4,21 +4,23 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass, field, replace
 from itertools import count
+from types import MappingProxyType
 from typing import TYPE_CHECKING, ClassVar, Literal, NamedTuple, Self
 
 from k8scourse.analysis.pod_names import workload_name
 from k8scourse.analysis.reasons.words import statement
-from k8scourse.analysis.system_objects import SYSTEM_NAMES, is_system
+from k8scourse.analysis.system_objects import ADDON_NAMESPACES, SYSTEM_NAMES, is_system
 from k8scourse.kube.component_helpers.pod_requests import parse_resources, pod_requests
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
 from k8scourse.kube.component_helpers.queues import reads_queue
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.component_helpers.tolerations import matching_tolerations, min_toleration_seconds
 from k8scourse.kube.controllers.endpointslice_rules import HEADLESS_LABEL
+from k8scourse.kube.images.application import Launch
 from k8scourse.kube.images.listening import ContainerServers
 from k8scourse.kube.kinds.core.node import node_status
 from k8scourse.kube.kinds.core.pod.columns import pod_status
@@ -29,6 +31,7 @@ from k8scourse.kube.machinery.fieldpath import Path, all_fields, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import Html
+from k8scourse.views.live.damage import broken_routes, failed_request
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -44,11 +47,11 @@ SCALERS = ("ScaledObject", "ScaledJob", "HorizontalPodAutoscaler")
 DATA = ("PersistentVolumeClaim", "ConfigMap", "Secret")
 ASSUMED = "assumed"
 BUDGET = "PodDisruptionBudget"
-_KINDS = ("Node", "Pod", "Service", "EndpointSlice", BUDGET, *ROUTES, *OWNERS, *SCALERS, *DATA)
+_KINDS = ("Node", "Namespace", "Pod", "Service", "EndpointSlice", BUDGET, *ROUTES, *OWNERS, *SCALERS, *DATA)
 _QUEUE_PLACES = 20
 _BUSY_MILLICORES = 50
 _MAX_POD_NAME = 18
-_MAX_LEGEND_LENGTH = 50
+_CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
 _STARTING = ("ContainerCreating", "PodInitializing", "Pending")
 DATA_REFERENCES: dict[Path, str] = {
     ("persistentVolumeClaim", "claimName"): "PersistentVolumeClaim",
@@ -113,11 +116,20 @@ class Flow(NamedTuple):
     answered: bool
 
 
+class Note(NamedTuple):
+    """What a click shows about a part of a figure that is not one Kubernetes object."""
+
+    title: str
+    details: Sequence[str]
+    command: str
+
+
 class Figure(NamedTuple):
     """A drawing that does not consist of cards. The argument of `draw` says whether it can be clicked."""
 
     draw: Callable[[bool], Html]
     text: str
+    notes: Mapping[str, Note] = MappingProxyType({})
 
 
 class News(NamedTuple):
@@ -153,6 +165,10 @@ class Scene:
     """Selects rules in chapters.css."""
 
     @property
+    def is_empty(self) -> bool:
+        return not (self.cards or self.figure)
+
+    @property
     def cards(self) -> list[Card]:
         """The cards of all columns, without the members of groups."""
         columns = self.routes, self.services, self.nodes, self.unscheduled, self.owners, self.data, *self.levels
@@ -180,6 +196,17 @@ def label_of(obj: Object) -> str:
     return name
 
 
+def short_name(pod: Object) -> str:
+    """Return a Pod's name without its generated end."""
+    return label_of(pod).partition("…")[0].rstrip("-")
+
+
+def actor_key(author: str) -> str:
+    """Return the key of the program to which the author of a write belongs. A client is "", and stands for kubectl."""
+    is_program = author in ("kube-apiserver", "kube-scheduler", "kubelet", "etcd")
+    return f"Program//{author if is_program else 'kube-controller-manager' if author else 'kubectl'}"
+
+
 def pod_state(pod: Object) -> State:
     """Return how a Pod is drawn."""
     status = pod_status(pod) or "Pending"
@@ -194,6 +221,12 @@ def pod_state(pod: Object) -> State:
     if status in _STARTING or (status.startswith("Init:") and "/" in status):
         return "starting"
     return "unready" if status in ("Running", "NotReady") else "failing"
+
+
+def pod_status_text(pod: Object) -> str:
+    """Return a Pod's state in a word or two."""
+    text = {"ready": "Ready", "unready": "Not ready", "terminating": "Terminating"}.get(pod_state(pod))
+    return text or pod_status(pod) or "Pending"
 
 
 def endpoints_of(endpoint_slice: Object) -> dict[str, bool]:
@@ -248,12 +281,17 @@ class Stage:
 
     Attributes:
         hides_causes: Leave out taints, selectors, image tags and who owns a Pod, which a learner is meant to look up.
+        fields: What the lesson is about, such as `labels` or `ports`. The picture leaves out what nobody has named.
+        printed: The output of each command so far. If causes are hidden, a field appears once it has been printed.
     """
 
     kinds: ClassVar[Sequence[str]] = _KINDS
     has_preview: ClassVar[bool] = True
     invitation: ClassVar[str] = "Each change plays here. Select an object to learn more about it."
     hides_causes: bool = False
+    fields: Collection[str] = ()
+    printed: Sequence[str] = ()
+    _ports: Mapping[str, frozenset[int]] = field(default_factory=dict)
     _places: dict[str, int] = field(default_factory=dict)
     _room: dict[str, int] = field(default_factory=dict)
     _colors: dict[str, int] = field(default_factory=dict)
@@ -262,6 +300,9 @@ class Stage:
     _strained: Mapping[str, _Strain] = field(default_factory=dict)
     _is_api_down: bool = False
     _servers: ContainerServers | None = None
+    _failure: object = None
+    _routes_checked_at: int = 0
+    _broken_routes: Mapping[str, str] = field(default_factory=dict)
 
     def needs(self, kind: str) -> bool:
         """Return whether the scenes depend on objects of a kind."""
@@ -273,12 +314,13 @@ class Stage:
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         """Take in what the objects do not show, such as decisions of the network. `scene` follows each piece."""
-        was_api_down, self._is_api_down = self._is_api_down, bool(cluster.view.api_problem)
-        if self._is_api_down and not was_api_down:
+        yield from self.observe_first(cluster)
+        if cluster.view.api_problem and not self._is_api_down:
+            self._is_api_down = True
             yield News("The **API server** no longer answers.", cause=statement("api_down"))
-        elif was_api_down and not self._is_api_down:
-            yield News("The **API server** answers again.")
         kubelet = cluster.view.find_component(Kubelet)
+        if kubelet is not None:
+            yield from self._observe_damage(cluster, kubelet)
         pods = [pod for pod in cluster.view.informers.list("pods") if not is_system(pod)]
         if kubelet is None or self.hides_causes or len(pods) > MAX_PODS:
             self._busy, self._strained = {}, {}
@@ -295,6 +337,32 @@ class Stage:
             strain = self._strained[key_of(pod)]
             caption = _STRAIN_CAPTIONS[strain].format(label_of(pod))
             yield News(caption, [key_of(pod)], cause=statement(strain, limit=_cpu_limit(pod)))
+
+    def _observe_damage(self, cluster: BaseCluster, kubelet: Kubelet) -> Iterator[News]:
+        failure = kubelet.tools.processes.last_failure
+        if failure is not None and failure is not self._failure:
+            self._failure = failure
+            yield News(failed_request(*failure))
+        # Visitors show by themselves whether a route works.
+        if cluster.view.visitors or self.hides_causes or self._routes_checked_at == cluster.revision:
+            return
+        self._routes_checked_at = cluster.revision
+        before = self._broken_routes
+        self._broken_routes = broken_routes(cluster)
+        for key, problem in self._broken_routes.items():
+            if key not in before:
+                kind, _, name = key.split("/")
+                yield News(f"The {kind} **{name}** does not work.", [key], cause=problem)
+
+    def observe_first(self, cluster: BaseCluster) -> Iterator[News]:
+        """Take in what must have happened before any new write."""
+        if self._is_api_down and not cluster.view.api_problem:
+            self._is_api_down = False
+            yield News("The **API server** answers again.")
+
+    def moments(self, cluster: BaseCluster, start: int) -> Iterator[tuple[int, News]]:
+        """Yield the times after *start*, in nanoseconds, that deserve a step although no object changed."""
+        return iter(())
 
     def fork(self) -> Self:
         """Return a copy, whose Pods take no places or colors from this stage."""
@@ -314,6 +382,8 @@ class Stage:
 
     def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:
         """Return the scene for the *objects* that a cluster had at a time, in nanoseconds."""
+        if "ports" in self.fields:
+            self._ports = {**self._ports, **_listening_ports(cluster, objects)}
         return self.scene(objects, _queues_at(cluster, objects, time))
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
@@ -330,10 +400,10 @@ class Stage:
         for pod in by_kind["Pod"]:
             node = pod["spec"].get("nodeName")
             pods_by_node.setdefault(node if f"Node//{node}" in objects else "", []).append(pod)
-            pods_by_owner.setdefault(_top_owner(pod, objects), []).append(pod)
+            pods_by_owner.setdefault(top_owner(pod, objects), []).append(pod)
             self._color(pod)
 
-        self._taints = [taint for node in by_kind["Node"] for taint in get_path(node, "spec.taints") or ()]
+        self._taints = [taint for node in by_kind["Node"] for taint in self._taints_of(node, False)]
         is_grouped = len(by_kind["Pod"]) > MAX_PODS
         scene = Scene(unscheduled=self._pod_cards(pods_by_node.get("", []), is_grouped))
         places: dict[str, int] = {}
@@ -347,7 +417,8 @@ class Stage:
         for kind in (*ROUTES, "Service", *OWNERS, *SCALERS, *DATA):
             for obj in sorted(by_kind[kind], key=key_of):
                 if kind in ROUTES:
-                    scene.routes.append(_route(obj))
+                    route = _route(obj)
+                    scene.routes.append(replace(route, state="failing") if route.key in self._broken_routes else route)
                 elif kind == "Service":
                     scene.services.append(self._service(obj, by_kind["EndpointSlice"], objects))
                 elif kind in DATA:
@@ -362,10 +433,23 @@ class Stage:
                         scene.routes.append(_queue(obj, queues[key_of(obj)], pods_by_owner))
         if not self.hides_causes:
             scene.owners.extend(map(_budget, by_kind[BUDGET]))
-            scene = replace(scene, legend=_image_legend(by_kind["Pod"]))
         if any(card and card.is_assumed for node in scene.nodes for card in node.members or ()):
-            scene = replace(scene, legend={**scene.legend, ASSUMED: "Assumed to run: its program is not simulated"})
-        return scene
+            scene = replace(scene, legend={ASSUMED: "Assumed to run: its program is not simulated"})
+        return _by_namespace(scene, by_kind["Namespace"]) if "namespaces" in self.fields else scene
+
+    def _known(self, obj: Object, facts: Mapping[str, str]) -> list[str]:
+        """Return those *facts* about an object that may be shown. Each maps to a pattern for kubectl's output."""
+        if not self.hides_causes:
+            return list(facts)
+        outputs = [output for output in self.printed if obj["metadata"]["name"] in output]
+        return [text for text, pattern in facts.items() if any(re.search(pattern, output) for output in outputs)]
+
+    def _labels(self, obj: Object, labels: Mapping[str, str] | None) -> list[str]:
+        facts = {}
+        for key, value in (labels or {}).items():
+            if key != "pod-template-hash" and "kubernetes.io/" not in key:
+                facts[f"{key}={value}"] = rf"{re.escape(key)}(=|: ){re.escape(value)}\b"
+        return self._known(obj, facts)
 
     def with_room(self, scene: Scene) -> Scene:
         """Give each node as many places as it has needed since `begin_story`, so that nodes do not move."""
@@ -410,8 +494,6 @@ class Stage:
         return cards
 
     def _pod(self, pod: Object) -> Card:
-        state = pod_state(pod)
-        status = {"ready": "Ready", "unready": "Not ready", "terminating": "Terminating"}.get(state)
         statuses = []
         for key in ("initContainerStatuses", "containerStatuses"):
             statuses += get_path(pod, ("status", key)) or ()
@@ -431,15 +513,20 @@ class Stage:
             notes = [f"uses {self._busy[key_of(pod)]}m CPU"]
         if not (notes or self.hides_causes):
             notes = _tolerated(pod, self._taints)
+        tags = self._labels(pod, pod["metadata"].get("labels")) if "labels" in self.fields else []
+        ports = sorted(self._ports.get(pod["metadata"]["uid"], ()))
+        tags += self._known(pod, {f"listens on {port}": rf"\b{port}\b" for port in ports})
         # Only a large request explains where a Pod fits.
         cpu = pod_requests(pod).get("cpu")
-        if cpu is not None and cpu.as_float() >= 0.5 and not (notes or self.hides_causes or is_terminal(pod)):
+        is_notable = cpu is not None and (cpu.as_float() >= 0.5 or "capacity" in self.fields)
+        if cpu is not None and is_notable and not (notes or self.hides_causes or is_terminal(pod)):
             notes.append(f"requests {cpu.as_float():g} CPU")
-        card = card_of(pod, state, status or pod_status(pod) or "Pending")
+        card = card_of(pod, pod_state(pod), pod_status_text(pod))
         if self._is_assumed(pod):
             card = replace(card, is_assumed=True)
             notes = [ASSUMED]
-        return replace(card, notes=notes, badges=badges, links=links, is_strained=key_of(pod) in self._strained)
+        is_strained = key_of(pod) in self._strained
+        return replace(card, notes=notes, tags=tags, badges=badges, links=links, is_strained=is_strained)
 
     def _is_assumed(self, pod: Object) -> bool:
         """Return whether a Pod runs or has completed only by assumption. A failure is always simulated."""
@@ -450,14 +537,24 @@ class Stage:
     def _node(self, node: Object, pods: list[Object], system: list[Object], waiting: list[Object]) -> Card:
         status = node_status(node)
         facts = [] if status == "Ready" else [status.removeprefix("Ready,")]
-        if any(map(pod_requests, (*pods, *waiting))) and not self.hides_causes:
+        # A Pod without a node raises the question of what the nodes have left, and of what keeps it away.
+        is_in_question = bool(waiting) or "capacity" in self.fields
+        if is_in_question and any(map(pod_requests, (*pods, *waiting))) and not self.hides_causes:
             facts.append(_free_capacity(node, [*pods, *system]))
-        if system:
+        if system and "system" in self.fields:
             facts.append(pluralize(len(system), "system Pod"))
-        taints = [] if self.hides_causes else [taint_text(taint) for taint in get_path(node, "spec.taints") or ()]
-        return replace(
-            card_of(node, "plain" if status.startswith("Ready") else "failing", " · ".join(facts)), notes=taints
-        )
+        taints = {
+            taint_text(taint).removeprefix("node.kubernetes.io/"): re.escape(taint["key"])
+            for taint in self._taints_of(node, bool(waiting))
+        }
+        labels = self._labels(node, node["metadata"].get("labels")) if "node-labels" in self.fields else []
+        card = card_of(node, "plain" if status.startswith("Ready") else "failing", " · ".join(facts))
+        return replace(card, notes=self._known(node, taints), tags=labels)
+
+    def _taints_of(self, node: Object, has_waiting_pods: bool) -> list[Object]:
+        """Return a node's taints. That of the control plane matters only to a waiting Pod, or in their lesson."""
+        is_wanted = has_waiting_pods or "taints" in self.fields
+        return [taint for taint in get_path(node, "spec.taints") or () if is_wanted or taint["key"] != _CONTROL_PLANE]
 
     def _service(self, service: Object, slices: list[Object], objects: Objects) -> Card:
         spec = service["spec"]
@@ -477,9 +574,13 @@ class Stage:
             if ready
             else card_of(service, "failing", "No endpoints")
         )
-        selector = [] if self.hides_causes else [f"{key}={value}" for key, value in spec.get("selector", {}).items()]
+        is_in_question = "labels" in self.fields or not (endpoints or self.hides_causes)
+        selector = self._labels(service, spec.get("selector")) if is_in_question else []
+        ports = {}
+        for port in spec.get("ports", ()) if "ports" in self.fields else ():
+            ports[f"{port['port']} → {port.get('targetPort')}"] = rf"(?i)targetPort: +{port.get('targetPort')}\b"
         links = [(key, "route" if is_ready else "idle") for key, is_ready in endpoints.items()]
-        return replace(card, notes=selector, links=links)
+        return replace(card, notes=self._known(service, ports), tags=selector, links=links)
 
     def _owner(self, owner: Object, pods: list[Object]) -> Card:
         links = [] if self.hides_causes else [(key_of(pod), "owns") for pod in pods]
@@ -520,13 +621,27 @@ def _badge_text(image: str) -> str:
     return version if 0 < len(version) <= 4 else name[:1]
 
 
-def _image_legend(pods: list[Object]) -> dict[str, str]:
-    """Say what the squares in the Pods stand for."""
-    images = {container["image"].rpartition("/")[2] for pod in pods for container in pod["spec"]["containers"]}
-    names = ", ".join(sorted(images))
-    if len(names) > _MAX_LEGEND_LENGTH:
-        return {"container": "Container, with the version of its image"}
-    return {"container": f"Container of {names}"} if names else {}
+def _listening_ports(cluster: BaseCluster, objects: Objects) -> dict[str, frozenset[int]]:
+    """Return the ports on which the simulated application in each Pod listens, by the Pod's UID."""
+    processes = cluster.view.component(Kubelet).tools.processes
+    ports = {}
+    for pod in objects.values():
+        target = processes.running(pod, pod["spec"]["containers"][0]) if pod["kind"] == "Pod" else None
+        if target and isinstance(launch := target[3].launch, Launch):
+            ports[pod["metadata"]["uid"]] = frozenset([launch.port])
+    return ports
+
+
+def _by_namespace(scene: Scene, namespaces: Sequence[Object]) -> Scene:
+    """Put the Services and Pods inside their namespaces, in place of the Pods on their nodes."""
+    pods = [*(pod for node in scene.nodes for pod in node.members or () if pod), *scene.unscheduled]
+    groups = []
+    for namespace in namespaces:
+        name = namespace["metadata"]["name"]
+        members = [card for card in (*scene.services, *pods) if card.key.split("/")[1] == name]
+        if not name.startswith("kube-") and name not in ADDON_NAMESPACES:
+            groups.append(replace(card_of(namespace, "plain", ""), members=members))
+    return Scene(routes=scene.routes, nodes=groups, style="namespaces")
 
 
 def _strain(pod: Object, millicores: int) -> _Strain | None:
@@ -547,7 +662,7 @@ def _budget(budget: Object) -> Card:
     return replace(card, notes=[f"keeps {get_path(budget, 'status.desiredHealthy') or 0} ready"])
 
 
-def _top_owner(pod: Object, objects: Objects) -> str:
+def top_owner(pod: Object, objects: Objects) -> str:
     """Return the key of a Pod's controller, or of that controller's own, such as a Deployment."""
     key = controller_key(pod)
     above = controller_key(objects[key]) if key in objects else ""

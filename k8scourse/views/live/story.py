@@ -13,7 +13,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.simulation.journal import Decision, Occasion, Reason
 from k8scourse.views.live.events import event_of
-from k8scourse.views.live.scene import Objects, Stage, key_of
+from k8scourse.views.live.scene import Objects, Stage, actor_key, key_of
 from k8scourse.views.live.wording import MAIN_RANK, Event, cause_of, event_for
 
 if TYPE_CHECKING:
@@ -59,6 +59,7 @@ class _Group:
     is_command: bool
     writes: list[Write] = field(default_factory=list)
     cause: str = ""
+    author: str = ""
 
     @property
     def caption(self) -> str:
@@ -140,9 +141,19 @@ def steps_since(
             if write.old or write.new:
                 _put(objects, write.key, write.new)
         keys = [event.key for event in group.events]
+        keys += [actor_key(group.author)] if group.author or group.is_command else []
         is_main = group.is_essential or group.events[0].rank == MAIN_RANK
         steps.append(Step(group.caption, keys, group.time, dict(objects), group.is_command, group.cause, is_main))
     return steps
+
+
+def objects_at(cluster: BaseCluster, stage: Stage, revision: int, time: int) -> Objects:
+    """Return the objects at the end of a moment, given in nanoseconds, that is not earlier than a revision."""
+    objects = stage.objects_of(cluster)
+    for write in reversed(list(writes_since(cluster, revision))):
+        if write.time > time and stage.needs(write.key.partition("/")[0]):
+            _put(objects, write.key, write.old)
+    return objects
 
 
 def _with_events(
@@ -265,7 +276,7 @@ def _group_for(groups: list[_Group], event: Event, write: Write, earliest: int) 
         if groups[index].time == write.time and first.sentence == event.sentence and is_alike and not has_other_cause:
             groups[index].events.append(event)
             return index
-    groups.append(_Group(write.time, [event], not write.author))
+    groups.append(_Group(write.time, [event], not write.author, author=write.author))
     return len(groups) - 1
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from http import HTTPStatus
 from itertools import pairwise
+from math import gcd
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.analysis.reasons.links import gist
@@ -40,6 +41,10 @@ def traffic_at(cluster: BaseCluster, objects: Objects, time: int, *, is_result: 
     if visitors is None:
         return None
     visits = cluster.view.visits(time if is_result else time - SECOND // visitors.config.rate)
+    if not is_result and all(visit.is_answered for visit in visits):
+        # A page must not stand beside a picture in which no Pod is left that could have served it.
+        has_server = any(_reaches_ready_pod(visit, objects) for visit in visits)
+        visits = visits if has_server else cluster.view.visits(time)
     # One failure among many successes is what a learner needs to notice. A page should name a Pod that is drawn.
     shown = min(visits, key=lambda visit: (visit.is_answered, not _reaches_ready_pod(visit, objects)), default=None)
     moving = visits if is_result else [visit for visit in visits if _reaches_ready_pod(visit, objects)]
@@ -50,8 +55,9 @@ def traffic_at(cluster: BaseCluster, objects: Objects, time: int, *, is_result: 
         "url": visitors.config.url,
         "requests": [{"path": visit.path, "answered": visit.is_answered} for visit in moving],
         "entrances": shown.path[:1] if shown else (),
-        "page": shown.page[:MAX_PAGE_LENGTH] if shown else "",
+        "page": _page(visits, shown),
         "error": _error(shown) if shown else _ERRORS[request_trace.NO_SUCH_NAME],
+        "share": _share(visits),
         "is_answered": bool(shown and shown.is_answered),
         "trouble": _trouble(visits, objects),
         "answered": answered,
@@ -79,6 +85,20 @@ def _trouble(visits: list[Visit], objects: Objects) -> dict[str, tuple[str, str]
     return captions
 
 
+def _page(visits: list[Visit], shown: Visit | None) -> str:
+    """Return the page to draw. If only some requests fail, it is that of the others."""
+    if shown is not None and not shown.is_answered:
+        shown = next((visit for visit in visits if visit.is_answered), shown)
+    return shown.page[:MAX_PAGE_LENGTH] if shown else ""
+
+
+def _share(visits: list[Visit]) -> str:
+    """Say how many requests fail, if only some do."""
+    failed = sum(not visit.is_answered for visit in visits)
+    divisor = gcd(failed, len(visits))
+    return f"for {failed // divisor} of {len(visits) // divisor} visitors" if 0 < failed < len(visits) else ""
+
+
 def _error(visit: Visit) -> str:
     if visit.code is None:
         return _ERRORS.get(visit.outcome, "The response is not simulated")
@@ -88,8 +108,12 @@ def _error(visit: Visit) -> str:
     return f"Redirected with {status}" if visit.is_answered else status
 
 
-def _bars(visitors: Visitors, time: int, length: int) -> list[bool]:
-    """Return whether all requests were answered, for each of the latest intervals that had any."""
+def _bars(visitors: Visitors, time: int, length: int) -> list[float]:
+    """Return the share of requests that failed, for each of the latest intervals that had any."""
     last = time // length + 1
     counts = [visitors.counts(min(number * length, time)) for number in range(last - MAX_BARS, last + 1)]
-    return [before[1] == after[1] for before, after in pairwise(counts) if before != after]
+    shares = []
+    for before, after in pairwise(counts):
+        if total := sum(after) - sum(before):
+            shares.append(round((after[1] - before[1]) / total, 2))
+    return shares

@@ -16,6 +16,7 @@ from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, VOLUMES
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.views.live.damage import ORDER_REQUEST
 from k8scourse.views.live.shop import count_orders
 from k8scourse.views.live.storage import stores_of
 
@@ -37,7 +38,7 @@ def order_prints(context: ScenarioContext, count: int) -> ActionResponse:
     backend.apply_pending_phase()
     cluster = backend.cluster
     for attempt in range(count):
-        trace = cluster.view.trace_visit("/orders#method=POST&body=picture%3Dalps", attempt)
+        trace = cluster.view.trace_visit(ORDER_REQUEST, attempt)
         if trace is None:
             raise UndefinedNameError("order_prints needs visitors, such as those of a stage")
         simulated([trace])

@@ -5,13 +5,13 @@ Sources: cmd/kubeadm/app/phases/etcd/local.go, pkg/kubelet/config/file.go
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache, partial
 from hashlib import md5
 from importlib.resources import files
 from posixpath import dirname
-from typing import Any, cast
+from typing import Any, NamedTuple, cast
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.workspace import MemoryWorkspace, Workspace
@@ -58,6 +58,22 @@ def control_plane_addresses(count: int) -> dict[str, str]:
     return {f"controlplane{n if n > 1 else ''}": f"172.18.0.{10 + n}" for n in range(1, count + 1)}
 
 
+class NodeInventory(NamedTuple):
+    """What the first control plane node runs and stores.
+
+    Attributes:
+        programs: The static Pods that can run.
+        directory: The data directory of the running etcd, or "".
+        directories: The data directories on its disk.
+        snapshots: The revision of each snapshot file, by its path.
+    """
+
+    programs: frozenset[str]
+    directory: str
+    directories: frozenset[str]
+    snapshots: dict[str, int]
+
+
 class KubeadmNodes(Component, ControlPlaneHosts, ControlPlanePrograms):
     """Runs the static Pods of the control plane nodes, and the etcd tools on them."""
 
@@ -75,6 +91,8 @@ class KubeadmNodes(Component, ControlPlaneHosts, ControlPlanePrograms):
         self._errors: dict[str, str] = {}
         """Why a static Pod exits, by the hash in its mirror Pod's annotation."""
         self._is_due = False
+        self._running: frozenset[str] = frozenset()
+        """The static Pods of the first node that ran at the last sync."""
 
     def start(self) -> None:
         """Write the files that `kubeadm init` and `kubeadm join` create, and start the static Pods."""
@@ -88,6 +106,20 @@ class KubeadmNodes(Component, ControlPlaneHosts, ControlPlanePrograms):
 
     def copy_state(self, source: KubeadmNodes) -> None:
         self._stacked, self._errors, self._is_due = source._stacked.fork(self._backend), source._errors, source._is_due
+        self._running = source._running
+
+    def inventory(self) -> NodeInventory:
+        """Return what the first node runs and stores."""
+        node = self._stacked.nodes[0]
+        directories = set()
+        snapshots = {}
+        for path in _files_below(node.disk, "", SYSTEM_DIRECTORIES[1:]):
+            if path.endswith(DATABASE_FILES[0]):
+                directories.add(path.removesuffix(f"/{DATABASE_FILES[0]}"))
+            elif snapshot := self._backend.etcd.files.get(read_key(node.disk, path) or ""):
+                snapshots[path] = snapshot.revision
+        directory = node.config.directory if node.config and node.member else ""
+        return NodeInventory(self._running, directory, frozenset(directories), snapshots)
 
     def intact_certificates(self) -> set[tuple[str, str]]:
         """Return the node's name and the path of each certificate and key that is as kubeadm wrote it."""
@@ -196,6 +228,8 @@ class KubeadmNodes(Component, ControlPlaneHosts, ControlPlanePrograms):
         self._is_due = False
         problems = [self._error(node, pods, "kube-apiserver") for node, pods in nodes]
         self._backend.set_api_problem(self._stacked.split_brain or (problems[0] if all(problems) else ""))
+        first, pods = nodes[0]
+        self._running = frozenset(name for name in pods if not self._error(first, pods, name))
         self._stop_missing_components(nodes)
         self.mirror()
 
@@ -253,6 +287,14 @@ class KubeadmNodes(Component, ControlPlaneHosts, ControlPlanePrograms):
             # An existing Pod is left alone, and the kubelet only logs an invalid one. Sending JSON checks the types.
             with suppress(ApiError):
                 self.client.request("POST", f"/api/v1/namespaces/{pod['metadata']['namespace']}/pods", pod)
+
+
+def _files_below(disk: Workspace, folder: str, names: Iterable[str]) -> Iterator[str]:
+    for path in (f"{folder}/{name}" for name in names):
+        if disk.kind(path) == "directory":
+            yield from _files_below(disk, path, disk.listdir(path))
+        elif disk.kind(path) == "file":
+            yield path
 
 
 def _tool(words: Sequence[str]) -> str:

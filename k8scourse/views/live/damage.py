@@ -1,0 +1,43 @@
+"""Finds the damage that no object's state shows and that no visitor meets."""
+
+from __future__ import annotations
+
+from http import HTTPStatus
+from typing import TYPE_CHECKING
+
+from k8scourse.analysis.explain.checks import find_problems
+from k8scourse.analysis.reasons.words import Severity
+from k8scourse.kube.shell.machine import NetworkReply
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+_ROUTES = {"Ingress": "ingresses.networking.k8s.io", "HTTPRoute": "httproutes.gateway.networking.k8s.io"}
+_MAX_ROUTES = 4
+ORDER_REQUEST = "/orders#method=POST&body=picture%3Dalps"
+
+
+def broken_routes(cluster: BaseCluster) -> dict[str, str]:
+    """Return what `explain` says about each route that has an error, by the route's key."""
+    routes = [(kind, route) for kind, resource in _ROUTES.items() for route in cluster.view.informers.list(resource)]
+    if not routes:
+        return {}
+    fork = cluster.fork()  # Explaining sends requests.
+    problems = {}
+    for kind, route in routes[:_MAX_ROUTES]:
+        errors = [one for one in find_problems(fork, _ROUTES[kind], route) if one.severity is Severity.ERROR]
+        if errors:
+            problems[f"{kind}/{route['metadata']['namespace']}/{route['metadata']['name']}"] = errors[0].text
+    return problems
+
+
+def failed_request(url: str, reply: NetworkReply) -> str:
+    """Return the caption for a request that a command has sent without success."""
+    result = f"got the status {reply.code}" if reply.code else f"failed: {reply.outcome}"
+    return f"A request to `{url.partition('#')[0]}` {result}."
+
+
+def orders_fail(cluster: BaseCluster) -> bool:
+    """Return whether the shop would refuse an order now. Tracing it changes nothing."""
+    trace = cluster.view.trace_visit(ORDER_REQUEST, 0)
+    return trace is not None and trace.code is not None and trace.code >= HTTPStatus.INTERNAL_SERVER_ERROR

@@ -1,0 +1,146 @@
+"""The pictures of mechanisms show what the simulator did, step by step."""
+
+from __future__ import annotations
+
+import re
+from html import unescape
+from pathlib import Path
+
+import pytest
+
+from k8scourse import Cluster
+from k8scourse.course import Attempt
+from k8scourse.course.learner.lesson_start import lesson_cluster, lesson_start
+from k8scourse.widgets import TaskWorkbench
+from k8scourse.widgets.live_picture import LivePicture
+from k8scourse.widgets.panels import find_panels
+from tests.widgets.test_workbench import View
+
+ORDERS = (
+    "kubectl exec client -- sh -c 'for i in $(seq 60); do curl -so /dev/null -d picture=alps http://web/orders; done'"
+)
+SCALER = """{apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {name: worker}, spec: {
+  scaleTargetRef: {name: worker}, maxReplicaCount: 6, triggers: [{type: redis, metadata: {
+  address: "redis.default:6379", passwordFromEnv: REDIS_PASSWORD, listName: orders, listLength: "10"}}]}}"""
+CERTIFICATES = " ".join(
+    f"--{flag}=/etc/kubernetes/pki/etcd/{name}"
+    for flag, name in (("cacert", "ca.crt"), ("cert", "server.crt"), ("key", "server.key"))
+)
+
+
+@pytest.fixture(autouse=True)
+def own_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def open_picture(cluster: Cluster, name: str) -> LivePicture:
+    [panel] = find_panels([name], has_history=False).values()
+    picture = panel(cluster)
+    assert isinstance(picture, LivePicture)
+    return picture
+
+
+def open_lesson(lesson: str, name: str) -> LivePicture:
+    return open_picture(lesson_cluster(lesson, lesson_start(lesson, {})), name)
+
+
+def frames_after(picture: LivePicture, script: str) -> list[str]:
+    """Run a script, and return the text in each scene that is played, ending with the present."""
+    known = picture.story[-1]["number"] if picture.story else 0
+    picture.cluster.shell(script)
+    picture.refresh()
+    frames = [*(step for step in picture.story if step["number"] > known), picture.present]
+    return [" ".join(unescape(re.sub("<[^>]+>", " ", frame["scene"])).split()) for frame in frames]
+
+
+@pytest.mark.slow
+def test_the_queue_drains_step_by_step_by_the_arithmetic_that_is_shown_until_the_cooldown_ends() -> None:
+    picture = open_lesson("event-driven-scaling/keda", "Scaling")
+    frames_after(picture, f"kubectl delete hpa worker; {ORDERS}")
+    frames = frames_after(picture, f"kubectl apply -f - <<EOF\n{SCALER}\nEOF\nsleep 90")
+    waiting = [int(re.findall(r"(\d+) waiting", frame)[0]) for frame in frames]
+    assert waiting == sorted(waiting, reverse=True)
+    assert len(set(waiting)) > 3
+    sums = {match for frame in frames for match in re.findall(r"(\d+) ÷ 10 → (\d+) Pod", frame)}
+    assert sums
+    assert all(-(-int(length) // 10) == int(pods) for length, pods in sums)
+    assert "cooldown" in frames[-1]
+    assert "worker 0 Pods" in frames_after(picture, "sleep 400")[-1]
+
+
+@pytest.mark.slow
+def test_a_restore_shows_the_deleted_keys_the_snapshot_and_the_directory_in_use() -> None:
+    picture = open_lesson("etcd/backup-and-restore", "Control plane")
+    frames_after(picture, f"etcdctl snapshot save /var/backups/a.db {CERTIFICATES}; kubectl delete namespace shop")
+    assert "namespaces/shop deleted" in picture.describe()
+    frames_after(picture, "etcdutl snapshot restore /var/backups/a.db --data-dir=/var/lib/new")
+    assert "a.db: snapshot" in picture.describe()
+    assert "/var/lib/new: not in use" in picture.describe()
+    frames_after(
+        picture, "sed -i 's|path: /var/lib/etcd$|path: /var/lib/new|' /etc/kubernetes/manifests/etcd.yaml; sleep 60"
+    )
+    assert "/var/lib/new: in use" in picture.describe()
+    assert "namespaces/shop deleted" not in picture.describe()
+
+
+def test_etcd_has_its_quorum_back_before_the_write_that_needs_it() -> None:
+    picture = open_picture(Cluster(nodes=1, etcd=3), "Control plane")
+    assert "no quorum" in frames_after(picture, "etcd stop 1; etcd stop 2; sleep 10")[-1]
+    frames = frames_after(picture, "etcd start 2; sleep 30; kubectl create configmap later")
+    assert "configmaps/default/later" in frames[-1]
+    assert not any("no quorum" in frame for frame in frames)
+
+
+@pytest.mark.slow
+def test_an_intruders_write_lands_as_root_and_is_refused_afterward() -> None:
+    picture = open_lesson("distroless-images/non-root", "Pod+files")
+    attack = "kubectl exec deployment/web -- sh -c 'echo hacked > /app/photo_shop/web.py'"
+    assert "/app writable" in picture.describe()
+    frames_after(picture, attack)
+    assert "/app/photo_shop/web.py changed" in picture.describe()
+    patch = '{"spec": {"template": {"spec": {"securityContext": {"runAsUser": 10001}}}}}'
+    frames_after(picture, f"kubectl patch deployment web -p '{patch}'; sleep 90; {attack}")
+    assert all(text in picture.describe() for text in ("user 10001", "/app read-only", "failed"))
+
+
+def test_the_general_picture_has_only_the_fields_that_are_named() -> None:
+    cluster = Cluster(nodes=1)
+    cluster.shell(
+        "kubectl run web --image=photo-shop:1.0 -l app=shop; kubectl expose pod web --port=80 --target-port=9000"
+    )
+    assert not re.search("app=shop|9000|8080|free", open_picture(cluster, "Cluster").describe())
+    named = open_picture(cluster, "Cluster+labels+ports").describe()
+    assert all(text in named for text in ("app=shop", "80 → 9000", "listens on 8080"))
+    with pytest.raises(ValueError, match="colors"):
+        find_panels(["Cluster+colors"])
+
+
+@pytest.mark.slow
+def test_a_diagnosis_draws_a_field_once_the_learner_has_printed_it(tmp_path: Path) -> None:
+    view = View(TaskWorkbench(Attempt.open("concepts/ready-but-refused", tmp_path)))
+    view.wait_until_current()
+    assert "→" not in view.workbench.panels.live.describe()
+    view.run("kubectl describe service web")
+    view.wait_until_current()
+    assert "80 →" in view.workbench.panels.live.describe()
+
+
+def test_without_visitors_a_dead_ingress_is_marked_and_a_failed_request_has_a_caption() -> None:
+    cluster = Cluster(nodes=1, addons=["ingress-nginx"])
+    cluster.shell("kubectl run web --image=nginx:1.27; kubectl expose pod web --port=8080")
+    picture = open_picture(cluster, "Cluster")
+    frames_after(picture, "kubectl create ingress web --class=other --rule='a.example/*=web:8080'")
+    assert re.search(r'data-key="Ingress/default/web" data-state="failing"', picture.present["scene"])
+    frames_after(picture, "kubectl exec web -- curl -s http://web:8080")
+    assert "refused" in picture.story[-1]["caption"]
+
+
+def test_a_half_failing_service_looks_half_failing() -> None:
+    cluster = Cluster(nodes=1, visitors={"url": "http://web"})
+    cluster.shell("""
+        kubectl run good --image=nginx:1.27 -l app=web; kubectl run bad --image=redis:8.0 -l app=web
+        kubectl expose pod good --name=web --port=80; sleep 60""")
+    traffic = open_picture(cluster, "Cluster").present["traffic"]
+    assert "1 of 2" in traffic["share"]
+    assert traffic["page"]
+    assert set(traffic["bars"][1:-1]) == {0.5}
