@@ -23,4 +23,4 @@ prepare:
 - kubectl wait --for=condition=Ready pod -l 'app in (web,redis)' --timeout=2m
 - sleep 400
 cluster: {clock: "2026-01-01T08:53:00Z"}
-panels: [Shop, Scaling, Cluster]
+panels: [Scaling, Chart, Shop]

@@ -24,4 +24,4 @@ changes:
       behavior:
         scaleDown:
           stabilizationWindowSeconds: 0
-panels: [Cluster, Scaling]
+panels: [Scaling, Chart, Cluster]
