@@ -123,10 +123,6 @@ class LessonService:
     def _open(self, request: Message) -> Message:
         """Take a page into use. Its lesson starts, unless it is already running here."""
         self._client = request["client"]
-        if handout := request.get("handout"):
-            self._course.select_handout(handout)
-        if answers := request.get("answers"):
-            self._course.recover_answer(request["exercise"], answers)
         is_new = request["notebook"] != self._notebook
         if is_new:
             self._notebook = request["notebook"]
@@ -134,6 +130,10 @@ class LessonService:
             if line := request.get("lesson"):
                 self._lesson.start_lesson(line)
                 self._cells.start(request.get("setup"))
+        if handout := request.get("handout"):
+            self._course.select_handout(handout)
+        if answers := request.get("answers"):
+            self._course.recover_answer(request["exercise"], answers)
         return {"is_new": is_new}
 
     def _plan(self, request: Message) -> Message:
