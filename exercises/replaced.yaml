@@ -25,6 +25,7 @@ concepts/limit-a-namespace: Limit a namespace
 concepts/mount-a-configmap: Serve a page from a ConfigMap
 concepts/open-a-node-port: Open a node port
 concepts/protect-a-slow-start: Protect a slow start
+concepts/reach-one-member: Reach one member by name
 concepts/read-a-container: Look inside a container
 concepts/relabel-a-pod: Promote a Pod
 concepts/release-a-version: Release without losing capacity
@@ -32,6 +33,7 @@ concepts/remove-an-application: Remove an application
 concepts/repair-a-service: Repair a Service
 concepts/restarts-and-replacements: Predict restarts and replacements
 concepts/roll-back: Roll back two bad releases
+concepts/schedule-a-job: Schedule a weekly report
 concepts/set-resources: Reserve CPU and memory
 concepts/stalled-rollout: Predict a stalled rollout
 concepts/start-a-deployment: Start the gallery
@@ -51,6 +53,7 @@ distroless-images/meet-the-restricted-standard: Meet the restricted standard
 distroless-images/order-for-the-cache: Stop repeating npm install
 distroless-images/read-only-root-filesystem: Provide a writable directory
 distroless-images/read-without-a-shell: Read a file without a shell
+distroless-images/use-the-exec-form: Repair a command after a migration
 distroless-images/write-a-dockerfile: Build your first image
 etcd/compaction: Predict the effects of compaction
 etcd/etcd-operator: Predict the actions of an etcd operator
@@ -63,16 +66,19 @@ etcd/regain-a-quorum: Regain the quorum
 etcd/revisions-after-restore: Predict revisions after a restore
 etcd/save-a-snapshot: Take a snapshot before an upgrade
 event-driven-scaling/activation-and-cooldown: Predict activation and cooldown
+event-driven-scaling/diagnose-a-scaledobject: Diagnose a ScaledObject
 event-driven-scaling/hpa-calculation: Calculate the decisions of an HPA
 event-driven-scaling/lab-short-sale: Tune the worker for a sale
 event-driven-scaling/pause-autoscaling: Pause autoscaling
 event-driven-scaling/prepare-for-autoscaling: Prepare a Deployment for its HPA
 event-driven-scaling/write-a-scaledobject: Scale a worker on its queue
 garbage-collection/cleanup-limits: Predict automatic cleanup
+garbage-collection/delete-evicted-pods: Remove the evicted Pods
 garbage-collection/delete-the-owner: Find the owner
 garbage-collection/job-time-to-live: Let a Job clean up after itself
 garbage-collection/lab-previews: Clean up the previews
 garbage-collection/owner-references: Follow owner references
+garbage-collection/set-an-owner: Tie a Secret to a Job
 garbage-collection/trim-the-history: Shorten a revision history
 network-policies/allow-both-sides: Find the side that blocks a connection
 network-policies/close-a-namespace: Close the door for future Pods
@@ -90,6 +96,7 @@ project/orders: Keep the orders
 project/prints: Build the print service
 project/staff-login: Add a staff entrance
 rbac/aggregate-cluster-roles: Add a custom resource to the default roles
+rbac/audit-cluster-admins: Audit the administrators
 rbac/delegate-with-bind: Let a user grant only the view role
 rbac/extend-a-role: Let a colleague restart Pods
 rbac/fix-a-rule: Repair a role that allows nothing
@@ -117,3 +124,4 @@ taints/match-tolerations: Match tolerations to taints
 taints/repair-a-node-condition: Find out why a node gets no Pods
 taints/spread-replicas: Survive the loss of a zone
 taints/tolerate-a-taint: Get past a taint
+taints/tolerate-any-value: One toleration for every team
