@@ -142,7 +142,7 @@ def _put_stage_note(notebook: Any, exercises: Path) -> None:
     cells = notebook["cells"] = [cell for cell in notebook["cells"] if not cell["source"].startswith(_STAGE_NOTE)]
     for index, cell in enumerate(cells):
         line = _LESSON_LINE.search(cell["source"])
-        if line and (start := find_lesson_start(line[1], exercises)):
+        if line and (start := find_lesson_start(line[1], exercises)) and start.stage.commands:
             commands = "\n".join(start.stage.commands)
             origin = "The lesson has run these commands:"
             if start.stage.files:

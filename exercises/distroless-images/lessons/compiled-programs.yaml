@@ -1,0 +1,2 @@
+cluster: {nodes: 1}
+panels: [Cluster, Layers]

@@ -1,0 +1,1 @@
+cluster: {nodes: 2, flags: {kube-controller-manager: {terminated-pod-gc-threshold: 3}}}

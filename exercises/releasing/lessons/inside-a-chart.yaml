@@ -1,0 +1,1 @@
+cluster: {nodes: 1, visitors: {url: 'http://web'}}
