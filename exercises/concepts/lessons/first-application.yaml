@@ -1,2 +1,3 @@
 stage: address
 cluster: {nodes: 2}
+panels: [Cluster+plain]

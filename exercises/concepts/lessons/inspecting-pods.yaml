@@ -17,3 +17,4 @@ changes:
               value: http
 prepare: [sleep 20]
 cluster: {nodes: 2}
+panels: [Cluster+plain]

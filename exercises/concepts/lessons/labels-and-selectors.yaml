@@ -5,4 +5,4 @@ prepare:
 - kubectl run cache --image=redis:8.0 --labels=app=cache,env=prod
 - sleep 20
 cluster: {nodes: 2}
-panels: [Cluster+labels, Metadata]
+panels: [Cluster+labels+plain, Metadata+plain]

@@ -1,3 +1,3 @@
 stage: front-page
 cluster: {nodes: 2}
-panels: [Cluster+namespaces]
+panels: [Cluster+namespaces+plain]

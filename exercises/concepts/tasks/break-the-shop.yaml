@@ -8,6 +8,7 @@ cluster: {nodes: 2}
 setup: [{kubectl: label pods --all original=true}]
 rules:
   allow: [{kind: Pod}]
+panels: [Cluster+plain]
 goals:
 - goal: Both of the shop's Pods have been deleted.
   feedback: Type the command into the terminal, and press Enter. `--all` begins with two hyphens.

@@ -32,6 +32,7 @@ prepare: [sleep 40]
 opening: [kubectl get pods]
 rules:
   allow: [{kind: Deployment, name: web, fields: [spec.template]}, {kind: Pod}]
+panels: [Cluster+plain]
 goals:
 - goal: Visitors see the gallery of that version, also after the Pods are replaced.
   feedback: >-

@@ -6,7 +6,7 @@ task: >-
   developer wants to examine it, so it must keep running. `kubectl describe service web` shows the selector, which is correct.
 stage: address
 cluster: {nodes: 2}
-panels: [Cluster+labels]
+panels: [Cluster+labels+plain]
 changes:
   services.yaml: {"    app: web\n": "    app: web\n    tier: $(tier)\n"}
 prepare:

@@ -10,7 +10,7 @@ cluster: {nodes: 2}
 files:
   pod.yaml: ""
 opening: [kubectl get pods]
-panels: [Cluster+labels, Pod+settings]
+panels: [Cluster+labels+plain, Pod+settings+plain]
 goals:
 - goal: Visitors get version 2.0 of the shop from the Pod `$(name)`.
   feedback: A Service finds a Pod by its labels, and not by its name. Compare `kubectl describe service web` with `kubectl get pods --show-labels`.

@@ -24,6 +24,7 @@ changes:
 opening: [kubectl get pods]
 rules:
   allow: [{kind: Deployment, name: $(name)}, {kind: Pod}]
+panels: [Cluster+plain]
 goals:
 - goal: Every visitor sees the gallery, and the broken Pod does not return.
   feedback: A ReplicaSet replaces its Pods, and a Deployment replaces its ReplicaSet. Look at `kubectl get deployments`.

@@ -19,6 +19,7 @@ files:
         - name: photo-shop
       image: photo-shop:1.0
 opening: [kubectl apply -f pod.yaml]
+panels: [Cluster+plain]
 goals:
 - goal: Visitors see the gallery.
   feedback: The editor marks the lines that the server would reject. Point at a mark to read why.

@@ -17,7 +17,7 @@ files:
 opening: [kubectl get pods]
 rules:
   allow: [{kind: Deployment, namespace: $(place), name: web}, {kind: Pod}]
-panels: [Cluster+namespaces]
+panels: [Cluster+namespaces+plain]
 goals:
 - goal: Visitors see the gallery.
   feedback: "`kubectl get pods -A` shows where the Pods are. A Service finds only those in its own namespace."

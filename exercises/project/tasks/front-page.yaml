@@ -19,6 +19,7 @@ files:
       ports:
         - port: 80
           targetPort: 8080
+panels: [Shop+plain, Cluster+plain]
 goals:
 - goal: Visitors see the gallery at `http://web.shop`.
   do: [{kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://web.shop", may_fail: true}}]

@@ -92,6 +92,7 @@ goals:
 - goal: A second replica would get a disk of its own.
   after: [1]
   feedback: All replicas share a claim that the Pod template names. Only `volumeClaimTemplates` gives each its own.
+  test: Add a replica
   do: [{kubectl: scale statefulset redis --replicas=2}, {run: 1m}]
   expect: [{count: {kind: PersistentVolumeClaim, name_matches: .*-redis-1, where: {status.phase: Bound}, equals: 1}}]
   hints: ["Keep `volumeClaimTemplates` as Theo wrote it, and bring the old volume to the claim that it creates."]

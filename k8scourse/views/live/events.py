@@ -50,12 +50,21 @@ _BACK_OFFS = {
 }
 
 
-def event_of(author: str, old: Object | None, new: Object | None, objects: Objects) -> Event | None:
-    """Return the event for a write by the component *author*, or None. *objects* is the state before the write."""
+def event_of(
+    author: str, old: Object | None, new: Object | None, objects: Objects, *, is_plain: bool = False
+) -> Event | None:
+    """Return the event for a write by the component *author*, or None.
+
+    *objects* is the state before the write. A plain event names no component and no ReplicaSet, for the first lessons.
+    """
     obj = new or old
     if obj is None or scene.is_system(obj) or obj["kind"] in ("Event", "Lease"):
         return None
     actor = _ACTORS.get(author) or f"The **{author.replace('-', ' ')}**"
+    if is_plain and obj["kind"] == "ReplicaSet":
+        return None
+    if is_plain and author:
+        actor = "The **node**" if author == "kubelet" else "**Kubernetes**"
     if obj["kind"] == "EndpointSlice":
         return _endpoints_event(old, new, objects) if new else None
     if author and old and new and not controller_key(old) and controller_key(new):

@@ -163,7 +163,7 @@ def _with_events(
     known = dict(objects)
     pairs = []
     for write in writes:
-        event = event_of(write.author, write.old, write.new, objects)
+        event = event_of(write.author, write.old, write.new, objects, is_plain="plain" in stage.fields)
         known[write.key] = write.new or write.old or {}
         if event and write.reason and not has_flag(write.reason, "routine"):
             event = event._replace(cause=cause_of(write.reason, known))
