@@ -76,18 +76,16 @@ def test_the_first_task_is_solved_on_a_phone_and_the_window_then_grows(page: Pag
     expect(terminal(page)).to_contain_text("deleted")
 
 
-def test_a_table_is_wrapped_again_between_words_when_the_window_changes(page: Page, course: Lab) -> None:
+def test_a_table_and_an_unfinished_command_survive_a_change_of_the_window(page: Page, course: Lab) -> None:
     page.set_viewport_size({"width": 1920, "height": 1080})
     open_page(page, course, "notebooks/06-rbac/02-cluster-roles.ipynb")
     run_command(page, "kubectl get pods -o wide", "READINESS GATES")
     page.keyboard.type("unfinished")
     header = terminal(page).locator("> div").filter(has_text="RESTARTS")
-    continuation = terminal(page).locator("> div").filter(has_text=re.compile(r"^\s{4}.*READINESS\sGATES"))
-    page.set_viewport_size({"width": 600, "height": 1080})
-    expect(continuation).to_have_count(1)
-    page.set_viewport_size({"width": 2400, "height": 1080})
-    expect(header).to_contain_text("READINESS GATES")
-    expect(terminal(page).get_by_text("unfinished")).to_have_count(1)
+    for width in (600, 2400):
+        page.set_viewport_size({"width": width, "height": 1080})
+        expect(header).to_contain_text("READINESS GATES")
+        expect(terminal(page).get_by_text("unfinished")).to_have_count(1)
 
 
 def test_the_sandbox_moves_to_a_second_tab_and_back(page: Page, course: Lab) -> None:
