@@ -175,7 +175,7 @@ def test_a_server_that_stops_during_a_save_has_one_notice(page: Page, course: La
     page.route("**/api/contents/**", stop_at_save)
     page.locator(".jp-CodeCell:not(.k8s-task-cell) .cm-content:visible").first.press("Control+End")
     page.keyboard.insert_text(" # typed at the last moment")
-    expect(page.get_by_text("Not saved")).to_be_visible()
+    expect(page.get_by_role("status").get_by_text("Not saved")).to_be_visible()
     expect(page.get_by_text("The server does not respond")).to_be_visible()
     assert page.get_by_role("dialog").count() == 0
     page.unroute_all(behavior="wait")
