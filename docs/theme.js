@@ -5,3 +5,6 @@ const followScheme = () => {
 };
 darkScheme.addEventListener("change", followScheme);
 followScheme();
+
+// The theme gives its search dialog no name.
+document.querySelector(".md-search")?.setAttribute("aria-label", "Search");
