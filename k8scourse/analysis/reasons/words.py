@@ -20,6 +20,8 @@ from k8scourse.simulation.journal import Reason, Subject
 
 _MAX_MESSAGE_LENGTH = 300
 _PHRASES = {status.value: f" {status.phrase}" for status in HTTPStatus}
+_ACTORS = {"The_kubelet": "The **kubelet**", "The_scheduler": "The **scheduler**"}
+_PLAIN_ACTORS = {"The_kubelet": "The **node**", "The_scheduler": "**Kubernetes**"}
 
 
 class Severity(IntEnum):
@@ -76,7 +78,7 @@ def subject_phrase(subject: Subject) -> str:
     return f"the {subject[0]} **{subject[2]}**"
 
 
-def word(reason: Reason, *, shows_causes: bool = True, subject: str = "") -> Wording:
+def word(reason: Reason, *, shows_causes: bool = True, subject: str = "", is_plain: bool = False) -> Wording:
     """Put one reason into words, without those that led to it.
 
     This is the only place that decides what a diagnosis task or an exam may say about a reason.
@@ -85,9 +87,10 @@ def word(reason: Reason, *, shows_causes: bool = True, subject: str = "") -> Wor
         reason: The reason.
         shows_causes: False if the learner is to find the cause.
         subject: What stands for the reason's object, if not its kind and name.
+        is_plain: True if the learner has not met the components yet.
     """
     words = table()[reason.code]
-    fields = _fields(reason, subject)
+    fields = _fields(reason, subject) | (_PLAIN_ACTORS if is_plain else _ACTORS)
     if not shows_causes:
         return Wording("" if "reveals" in words.flags else _fill(words.symptom, fields), "", "")
     return Wording(_fill(words.symptom, fields), _fill(words.cause, fields), _fill(words.remedy, fields))

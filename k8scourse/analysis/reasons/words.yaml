@@ -16,6 +16,7 @@
 #           deletes: the reason is why its subject was deleted.
 #
 # {subject} is the object, with {kind}, {name} and {namespace}, or for kubectl {scoped_name} and {reference}. Any other field is a fact.
+# {The_kubelet} and {The_scheduler} name the component, except in the lessons that come before its introduction.
 # A sentence is left out if one of its facts is empty or false.
 # The formats, such as {pods:names}, are listed in words.py. Names are in **, and literal values in backticks.
 # A component does not notice every change at once, so use the past tense for what it found at its last attempt.
@@ -97,7 +98,7 @@ scheduled:
     - The Pod tolerates {tolerated:values}, which keeps other Pods away from **{node}**.
     - "{passes_over_taint:if}A toleration permits a tainted node, but does not attract the Pod. Every node was suitable."
 unschedulable:
-  symptom: The **scheduler** found no suitable node for {subject}.
+  symptom: "{The_scheduler} found no suitable node for {subject}."
   cause: It preempts {victims:names} on **{nominated}**, and waits for the room.
   severity: error
   flags: [instant]
@@ -116,11 +117,11 @@ node_filtered: {cause: "Not {nodes:either}: {error}."}
 claim_missing: {cause: "There is no PersistentVolumeClaim **{claim}** in its namespace.", lesson: storage-classes/volumes-and-claims, shows: 'persistentvolumeclaim "{claim}" not found'}
 claim_taken: {cause: "Its claim is `ReadWriteOncePod`, and is in use by {pods:names}.", shows: ReadWriteOncePod}
 awaits_volumes:
-  symptom: The **scheduler** picked **{node}** for {subject}, and waits for a volume there.
+  symptom: "{The_scheduler} picked **{node}** for {subject}, and waits for a volume there."
   severity: waiting
   flags: [quiet]
 binding_failed:
-  symptom: The **scheduler** could not bind {subject} to a node, and will try again.
+  symptom: "{The_scheduler} could not bind {subject} to a node, and will try again."
   cause: "{error:message}"
   severity: error
 other_scheduler:
@@ -128,7 +129,7 @@ other_scheduler:
   cause: Its `schedulerName` leaves it to a scheduler named `{scheduler}`.
   severity: error
 scheduling_gated:
-  symptom: The **scheduler** ignores {subject}.
+  symptom: "{The_scheduler} ignores {subject}."
   cause: A Pod waits until its `schedulingGates` are removed, and it has {gates:values}.
   severity: error
 scheduler_ignores: {cause: "{detail:sentence}", flags: [quiet]}
@@ -144,27 +145,27 @@ rejection_postponed:
   <<: *not_admitted
   cause: ["{error:message}", A real cluster would keep creating Failed Pods.]
 sandbox_failed:
-  symptom: The **kubelet** cannot create the sandbox of {subject}.
+  symptom: "{The_kubelet} cannot create the sandbox of {subject}."
   cause: "{error:message}"
   severity: error
 mount_failed:
-  symptom: The **kubelet** could not mount a volume of {subject}.
+  symptom: "{The_kubelet} could not mount a volume of {subject}."
   cause: "{error:message}"
   severity: error
 volume_not_attached:
-  symptom: The **kubelet** waits until a volume of {subject} is attached to **{node}**.
+  symptom: "{The_kubelet} waits until a volume of {subject} is attached to **{node}**."
   severity: waiting
   flags: [quiet]
 container_creating:
-  symptom: The **kubelet** is creating the container `{container}` of {subject}.
+  symptom: "{The_kubelet} is creating the container `{container}` of {subject}."
   severity: waiting
   flags: [quiet]
 image_pulling:
-  symptom: The **kubelet** is pulling the image `{image}` for {subject}.
+  symptom: "{The_kubelet} is pulling the image `{image}` for {subject}."
   severity: waiting
   flags: [quiet]
 image_unknown: &not_pulled
-  symptom: The **kubelet** cannot pull the image of {subject}.
+  symptom: "{The_kubelet} cannot pull the image of {subject}."
   cause:
     - The registry has no repository for `{image}`, or requires a login.
     - &similar_images Did you mean {similar:alternatives}?
@@ -190,7 +191,7 @@ image_never_pulled:
   cause: The `imagePullPolicy` is `Never`, and **{node}** does not have the image `{image}`.
   shows: ErrImageNeverPull
 container_not_created:
-  symptom: The **kubelet** could not create the container `{container}` of {subject}.
+  symptom: "{The_kubelet} could not create the container `{container}` of {subject}."
   cause: "{error:message}"
   severity: error
   lesson: core-concepts/configmaps-and-secrets
@@ -205,7 +206,7 @@ start_failed:
   severity: error
   flags: [instant]
 image_removed:
-  symptom: The **kubelet** removed the image `{image}` from {subject}.
+  symptom: "{The_kubelet} removed the image `{image}` from {subject}."
   cause: Disk usage exceeded the threshold, and no container was using that image.
 
 INIT CONTAINERS AND HOOKS: {lesson: core-concepts/init-containers-and-sidecars, command: &logs "kubectl logs {scoped_name} -c {container}"}
@@ -221,18 +222,18 @@ post_start_running:
   symptom: The container `{container}` of {subject} has started, but its `postStart` hook is still running.
   severity: error
 post_start_failed:
-  symptom: The **kubelet** stopped the container `{container}` of {subject}.
+  symptom: "{The_kubelet} stopped the container `{container}` of {subject}."
   cause: Its `postStart` hook failed.
   severity: error
   flags: [instant]
 
 PROBES: {lesson: core-concepts/probes, command: *describe}
 probe_pending:
-  symptom: The **kubelet** waits for the `{probe}` of {subject} to succeed.
+  symptom: "{The_kubelet} waits for the `{probe}` of {subject} to succeed."
   severity: waiting
   flags: [quiet]
 probe_failed: &probed
-  symptom: The **kubelet** probed {subject}, without success.
+  symptom: "{The_kubelet} probed {subject}, without success."
   cause: ["The `{probe}` failed: {error:clause}.", *hints]
   severity: error
 probe_too_early:
@@ -240,7 +241,7 @@ probe_too_early:
   cause: The `{probe}` failed, because the program had not opened its port yet.
   severity: waiting
 killed_by_probe:
-  symptom: The **kubelet** stopped the container `{container}` of {subject}.
+  symptom: "{The_kubelet} stopped the container `{container}` of {subject}."
   cause: Its `{probe}` reached the `failureThreshold` of {failures}.
   severity: error
   flags: [instant]
@@ -288,7 +289,7 @@ out_of_memory:
   lesson: core-concepts/requests-and-limits
   shows: OOMKilled
 image_changed:
-  symptom: The **kubelet** stops the container `{container}` of {subject}.
+  symptom: "{The_kubelet} stops the container `{container}` of {subject}."
   cause: Its image was changed to `{image}`.
   severity: waiting
 restart_delayed: {cause: "The wait doubles after each failure, up to five minutes."}
@@ -304,18 +305,18 @@ restart_loop:
   flags: [quiet, alone]
 restarted_with_image: {cause: ["Its image was changed to `{image}`.", *lost], flags: [quiet]}
 evicted_by_kubelet:
-  symptom: The **kubelet** evicted {subject}.
+  symptom: "{The_kubelet} evicted {subject}."
   cause: "{error:message}"
   severity: error
 pod_deadline_exceeded:
-  symptom: The **kubelet** ends {subject}.
+  symptom: "{The_kubelet} ends {subject}."
   cause: "It has run for longer than `activeDeadlineSeconds: {seconds}`."
   severity: error
   shows: DeadlineExceeded
 
 STOPPING: {lesson: core-concepts/graceful-shutdown, command: &events "kubectl get events -A --field-selector involvedObject.name={name}"}
 pod_stopping:
-  symptom: The **kubelet** is stopping the containers of {subject}, which have {seconds} s to exit.
+  symptom: "{The_kubelet} is stopping the containers of {subject}, which have {seconds} s to exit."
   severity: waiting
   flags: [quiet]
 pre_stop_failed:

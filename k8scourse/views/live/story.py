@@ -161,9 +161,10 @@ def _with_events(
 ) -> list[tuple[Write, Event | None]]:
     """Pair each write with its event. A reason that has no write joins them as an empty one."""
     known = dict(objects)
+    is_plain = "plain" in stage.fields
     pairs = []
     for write in writes:
-        event = event_of(write.author, write.old, write.new, objects, is_plain="plain" in stage.fields)
+        event = event_of(write.author, write.old, write.new, objects, is_plain=is_plain)
         known[write.key] = write.new or write.old or {}
         if event and write.reason and not has_flag(write.reason, "routine"):
             event = event._replace(cause=cause_of(write.reason, known))
@@ -172,7 +173,7 @@ def _with_events(
     command_times = {write.time for write in writes if not write.author}
     for decision in _news(recent, command_times):
         key = "/".join(decision.reason.subject)
-        event = event_for(decision.reason, known, shows_causes=not stage.hides_causes)
+        event = event_for(decision.reason, known, shows_causes=not stage.hides_causes, is_plain=is_plain)
         if event and not _is_system(decision.reason, known.get(key)):
             # `kubectl drain` repeats its evictions within one command.
             is_command = not decision.component and decision.reason.code != Code.EVICTION_REFUSED

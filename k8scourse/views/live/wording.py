@@ -36,9 +36,9 @@ def about(obj: Object, sentence: str, rank: int = 2, cause: str = "") -> Event:
     return Event(sentence, _phrase(obj), key_of(obj), rank, cause)
 
 
-def event_for(reason: Reason, objects: Objects, *, shows_causes: bool) -> Event | None:
+def event_for(reason: Reason, objects: Objects, *, shows_causes: bool, is_plain: bool = False) -> Event | None:
     """Return the event for a reason that no write stands for, or None if nothing may be said about it."""
-    symptom = word(reason, shows_causes=shows_causes, subject="{}").symptom
+    symptom = word(reason, shows_causes=shows_causes, subject="{}", is_plain=is_plain).symptom
     if not symptom:
         return None
     cause = cause_of(reason, objects) if shows_causes else ""

@@ -10,6 +10,8 @@ from k8scourse import Cluster
 from k8scourse.views.live.drawing import to_text
 from k8scourse.views.live.scene import Stage
 from k8scourse.views.live.story import MAX_STEPS, Step, steps_since
+from k8scourse.widgets.panels import find_panels
+from tests.views.live.playing import assert_in_order, play
 
 COMMANDS = [
     "kubectl delete pods --all",
@@ -87,3 +89,12 @@ def test_a_long_story_skips_no_cause_of_a_failure():
     assert "nginx:1.275" in causes and "nginx:1.279" in causes
     assert len(steps) <= MAX_STEPS
     assert steps[-1].objects.items() >= Stage().objects_of(cluster).items()
+
+
+def test_a_plain_story_names_no_component() -> None:
+    cluster = Cluster(nodes=2, start_delays=True)
+    [panel] = find_panels(["Cluster+plain"]).values()
+    script = "kubectl create deployment web --image=nginx:none; sleep 20"
+    captions = play(panel(cluster), script)
+    assert_in_order(captions, "Kubernetes counted too few Pods", "The node cannot pull the image")
+    assert not re.search("kubelet|scheduler|controller|ReplicaSet", captions)
