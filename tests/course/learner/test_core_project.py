@@ -35,8 +35,8 @@ spec:
   maxReplicaCount: 3
   cooldownPeriod: 60
   triggers:
-  - type: redis
-    metadata: {address: "redis.shop:6379", passwordFromEnv: REDIS_PASSWORD, listName: orders, listLength: "4"}
+    - type: redis
+      metadata: {address: "redis.shop:6379", passwordFromEnv: REDIS_PASSWORD, listName: orders, listLength: "4"}
 """
 CONTAINERS = "      containers:\n"
 
