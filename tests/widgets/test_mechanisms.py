@@ -69,6 +69,18 @@ def test_the_queue_drains_step_by_step_by_the_arithmetic_that_is_shown_until_the
 
 
 @pytest.mark.slow
+def test_a_constant_crowd_is_a_constant_load_however_many_pods_share_it() -> None:
+    picture = open_lesson("event-driven-scaling/horizontal-pod-autoscaler", "Scaling")
+    crowd = "while sleep 0.005; do wget -qO- http://web; done"
+    frames_after(picture, f"kubectl run crowd --image=busybox:1.37 -- sh -c '{crowd}'; sleep 60")
+    frames = frames_after(picture, "kubectl autoscale deployment web --cpu=50% --max=10; sleep 120")
+    frames += frames_after(picture, "kubectl scale deployment web --replicas=1")
+    loads = [int(load) for frame in frames for load in re.findall(r"(\d+)m in all", frame)]
+    assert len(loads) > 6
+    assert max(loads) - min(loads) < 6  # Each Pod's share is rounded down.
+
+
+@pytest.mark.slow
 def test_a_restore_shows_the_deleted_keys_the_snapshot_and_the_directory_in_use() -> None:
     picture = open_lesson("etcd/backup-and-restore", "Control plane")
     frames_after(picture, f"etcdctl snapshot save /var/backups/a.db {CERTIFICATES}; kubectl delete namespace shop")

@@ -10,7 +10,7 @@ const QUESTION = "Predict:";
 /** The cell metadata that maps each question to the index of the learner's first choice. */
 const CHOICES = "k8scourse_predicted";
 
-const asks = (cell) => cell instanceof MarkdownCell && /\*\*Predict:\*\*.*<summary>A\. /s.test(textOf(cell));
+export const asks = (cell) => cell instanceof MarkdownCell && /\*\*Predict:\*\*.*<summary>A\. /s.test(textOf(cell));
 const textOf = (cell) => cell.model.sharedModel.source;
 const isRight = (option) => option.querySelector("blockquote strong")?.textContent === "Correct.";
 

@@ -4,6 +4,7 @@ import { PageConfig, URLExt } from "@jupyterlab/coreutils";
 import { RenderMimeRegistry } from "@jupyterlab/rendermime";
 import { h } from "./elements.js";
 import { recall, remember } from "./memory.js";
+import { asks } from "./predictions.js";
 import { stillOf } from "./sources.js";
 
 const WARNED = "warned about storage";
@@ -69,11 +70,12 @@ async function connectStorage(app) {
 }
 
 /**
- * Returns the lesson's first still as a figure for the wait until Python has started, or undefined.
+ * Returns the lesson's still as a figure for the wait until Python has started, unless it could answer a prediction.
  * @param {import("./page.js").Page} page
  */
 export function stillFigure(page) {
-  const still = isStaticSite() && page.cells.map(stillOf).find(Boolean);
+  const first = isStaticSite() && page.cells.find((cell) => stillOf(cell) || asks(cell));
+  const still = first && stillOf(first);
   if (!still) return undefined;
   const { href } = new URL(still.path, URLExt.join(PageConfig.getBaseUrl(), "files", page.path));
   // The picture of a lesson that the course has withdrawn is gone.

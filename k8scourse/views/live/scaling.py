@@ -12,7 +12,7 @@ from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.addons.keda.scaled_object import autoscaler_name
 from k8scourse.kube.addons.keda.scaling_controller import POLLING_INTERVAL
 from k8scourse.kube.component_helpers.pod_requests import pod_requests
-from k8scourse.kube.component_helpers.pod_status import is_terminal
+from k8scourse.kube.component_helpers.pod_status import is_terminal, pod_condition
 from k8scourse.kube.component_helpers.project_images import running_pods
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.usage import UsageSample
@@ -189,16 +189,19 @@ class _Moment:
 
     @cached_property
     def _usage(self) -> dict[str, int]:
-        """The millicores of each ready Pod. Usage has no history, so an earlier frame has what the HPA had read."""
+        """The millicores of each Pod. Usage has no history, so an earlier frame has what the HPA had read."""
         ready = [pod for pod in self.pods if pod_state(pod) == "ready"]
         if self.time == self.cluster.now:
             sample = UsageSample(self.cluster.view.component(Kubelet).tools)
-            return {key_of(pod): sum(usage.cpu for usage in sample(pod).values()) for pod in ready}
+            return {key_of(pod): sum(usage.cpu for usage in sample(pod).values()) for pod in self.pods}
         result = self._syncs[-1].reason.facts.get("result") if self._syncs else None
         proposal = getattr(result.metrics[0], "proposal", None) if result and result.metrics else None
         if result is None or proposal is None or proposal.percent is None or not ready:
             return {}
-        total = proposal.current * max(1, result.current - len(proposal.unready) - len(proposal.missing))
+        # A new Pod takes its share of the load before it has a reading.
+        serving = {pod["metadata"]["name"] for pod in ready if _ready_since(pod) <= self._syncs[-1].time}
+        idle = {*proposal.unready, *proposal.missing} - serving
+        total = proposal.current * max(1, result.current - len(idle))
         return {key_of(pod): total // len(ready) for pod in ready}
 
     def workers(self) -> Box:
@@ -317,7 +320,13 @@ def _arithmetic(facts: Mapping[str, Any]) -> list[str]:
     # Within its tolerance, and while Pods have no metrics, the HPA departs from this formula.
     if target and ceil(result.current * percent / target) == result.desired:
         return [f"{result.current} × {percent} ÷ {target} → {pods}", f"the target is {target}%"]
+    if target and (unmeasured := len(proposals[0].unready) + len(proposals[0].missing)):
+        return [f"{percent}% in {result.current - unmeasured} of {result.current} → {pods}", "new Pods have no reading"]
     return [f"{percent}% → {pods}", f"the target is {target}%"] if target else [f"→ {pods}"]
+
+
+def _ready_since(pod: Object) -> int:
+    return parse_time((pod_condition(pod, "Ready") or {})["lastTransitionTime"])
 
 
 def _countdown(name: str, since: int, seconds: int, time: int) -> Meter:
