@@ -106,8 +106,9 @@ def _check(request: WorkerRequest) -> Reply:
     memory = _open_cache(request["memory"]) if request["memory"] else None
     task.correct_answers(variant)  # An exam reads them from its catalog, which the sandbox cannot.
     try:
+        # Graded work shows what each test observed. The search for a correction is for practice, and takes long.
         result = run_sandboxed(
-            lambda: check_answer(task, variant, request["answers"], max_steps=max_steps, diagnoses=True, cache=memory)
+            lambda: check_answer(task, variant, request["answers"], max_steps=max_steps, cache=memory)
         )
         # Outside the sandbox: this evaluates only the instructor's own answers.
         shown = misconceptions_of(task, variant, result, max_steps, memory)

@@ -138,4 +138,5 @@ def _output(goal: Mapping[str, Any]) -> str:
     if goal["verdict"] not in ("passed", "failed"):
         return "no answer" if goal["verdict"] == "unanswered" else "not evaluated until the goals above pass"
     where = f"line {goal['line']}: {goal['quoted']}" if goal["line"] is not None else ""
-    return printable("\n".join(filter(None, (goal["message"], where, goal["why"]))))
+    found = goal["found"] and f"{goal['labels'][1].capitalize()}: {goal['found']}"
+    return printable("\n".join(filter(None, (goal["message"], where, found, goal["why"]))))

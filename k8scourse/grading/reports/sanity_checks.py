@@ -81,7 +81,7 @@ def _grade_warnings(record: LearnerGrades, marks: FinalGrades) -> Iterator[tuple
         if mark.state in ("not due", "excused"):
             yield f"{mark.state}, so no number is exported", record.learner
         elif mark.attention == UNKNOWN_TIME:
-            yield f"pending: {UNKNOWN_TIME} (grade with `--received [LEARNER=]TIME`)", record.learner
+            yield f"pending: {UNKNOWN_TIME} (use `worksheet` or `--received [LEARNER=]TIME`)", record.learner
         elif mark.earned is None and grade.status == "other variant" and grade.own_variant is False:
             yield (
                 "pending: worked in another variant (to grade that one, list the learner under `accept_variant`)",
