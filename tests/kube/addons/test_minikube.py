@@ -63,6 +63,7 @@ def test_the_usage_of_nodes_has_a_note(cluster: Cluster):
 
 
 def test_top_and_cluster_info_answer(cluster: Cluster):
+    assert not cluster.kubectl("top node /minikube").ok
     assert cluster.kubectl("top node").stdout.splitlines()[1].startswith("minikube")
     assert "CoreDNS is running at" in cluster.kubectl("cluster-info").stdout
     assert cluster.kubectl("config current-context").stdout == "minikube\n"

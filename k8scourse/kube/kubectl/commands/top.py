@@ -11,6 +11,7 @@ from k8scourse.kube.kubectl.errors import KubectlError
 from k8scourse.kube.kubectl.printers import tabwriter
 from k8scourse.kube.kubectl.session import Session
 from k8scourse.kube.machinery.duration import format_duration
+from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.labels import SelectorError, parse_selector
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import Quantity, parse_quantity
@@ -36,6 +37,9 @@ def run(session: Session) -> None:
         raise KubectlError("--sort-by accepts only cpu or memory")
     if session.words and (session.flag("selector") or (pods and session.flag("field-selector"))):
         raise KubectlError(f"only one of NAME or {'selector' if pods else '--selector'} can be provided")
+    if session.words and "/" in session.words[0]:
+        # client-go refuses such a name, which would address another path.
+        raise KubectlError(f"invalid resource name {go_quote(session.words[0])}: [may not contain '/']")
     # Validate the selector before sending it to the metrics API.
     try:
         parse_selector(session.flag("selector"))
