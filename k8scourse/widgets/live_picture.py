@@ -22,7 +22,7 @@ from k8scourse.views.live.preview import Preview, preview_caption
 from k8scourse.views.live.relations import OwnerStage, RoleStage
 from k8scourse.views.live.scene import News, Objects, Scene, Stage
 from k8scourse.views.live.story import Step, before_last_command, objects_at, steps_since
-from k8scourse.views.live.traffic import traffic_at
+from k8scourse.views.live.traffic import as_strangers, traffic_at
 from k8scourse.widgets.base import CourseWidget, Message
 from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
 
@@ -308,6 +308,8 @@ class LivePicture(CourseWidget):
             self._orders_fail = orders_fail(self.cluster)
         if traffic and self._orders_fail and not traffic["error"]:
             traffic["share"] = "Every order fails"
+        if traffic and "strangers" in self._stage.fields:
+            return as_strangers(traffic)
         return traffic
 
     def _news_from_visitors(self, frame: Message) -> list[Message]:

@@ -1,3 +1,3 @@
 stage: preview
 cluster: {nodes: 1}
-panels: [Cluster, Metadata]
+panels: [Cluster+strangers, Metadata]

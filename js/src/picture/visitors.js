@@ -34,15 +34,18 @@ export class Visitors {
     this.browser.hidden = !traffic;
     this.strip.hidden = !traffic;
     if (!traffic) return;
+    const isUnwanted = Boolean(traffic.is_unwanted);
     this.address.textContent = traffic.url;
     this.error.textContent = `${traffic.error} ${traffic.share}`.trim();
     this.error.classList.toggle("k8s-lp-partial", Boolean(traffic.share));
-    this.error.classList.toggle("k8s-lp-redirect", traffic.is_answered);
+    this.error.classList.toggle("k8s-lp-harmless", traffic.is_answered !== isUnwanted);
     if (!traffic.error || traffic.share) this.#showPage(traffic.page);
     const { answered, failed, assumed } = traffic;
-    const counts = `Requests: ${answered} answered, ${failed} failed${assumed ? `, ${assumed} not simulated` : ""}`;
+    const counts = isUnwanted
+      ? `Strangers: ${answered} got in, ${failed} did not`
+      : `Requests: ${answered} answered, ${failed} failed${assumed ? `, ${assumed} not simulated` : ""}`;
     this.counts.textContent = answered || failed || assumed ? counts : "";
-    this.bars.title = `Each bar stands for ${traffic.bar_seconds} s. In a tall one, requests failed, and the red part is their share.`;
+    this.bars.title = `Each bar stands for ${traffic.bar_seconds} s. In a tall one, requests ${isUnwanted ? "got in" : "failed"}, and the red part is their share.`;
     select(this.bars)
       .selectAll("i")
       .data(traffic.bars)

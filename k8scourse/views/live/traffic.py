@@ -68,6 +68,12 @@ def traffic_at(cluster: BaseCluster, objects: Objects, time: int, *, is_result: 
     }
 
 
+def as_strangers(traffic: dict[str, Any]) -> dict[str, Any]:
+    """Return the traffic of visitors who should get no page, so that each one that they get counts as damage."""
+    share = traffic["share"] if traffic["error"] else "Strangers see this"
+    return traffic | {"is_unwanted": True, "share": share, "bars": [1 - failed for failed in traffic["bars"]]}
+
+
 def _reaches_ready_pod(visit: Visit, objects: Objects) -> bool:
     last = objects.get(visit.path[-1]) if visit.path else None
     return last is not None and last["kind"] == "Pod" and pod_state(last) == "ready"
