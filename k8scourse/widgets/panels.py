@@ -356,7 +356,8 @@ PANELS: Mapping[str, Panel] = {
 """The pictures by title, as named under `panels` in a task."""
 
 FIELDS = (
-    *("labels", "ports", "namespaces", "node-labels", "taints", "capacity", "system", "orders", "strangers", "plain"),
+    *("labels", "ports", "namespaces", "node-labels", "taints", "capacity", "system", "annotations"),
+    *("orders", "strangers", "plain"),
     *("files", "settings", "probes"),
 )
 """What a picture can draw in addition. The last three are for the inside of a Pod."""

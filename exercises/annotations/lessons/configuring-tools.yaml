@@ -1,3 +1,3 @@
 stage: preview
 cluster: {nodes: 1}
-panels: [Cluster+strangers, Metadata]
+panels: [Cluster+annotations+strangers, Metadata]

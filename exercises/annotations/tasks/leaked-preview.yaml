@@ -22,7 +22,7 @@ task: >-
   `$(fault.network)`. Find what she did, and make it work.
 stage: preview
 cluster: {nodes: 1}
-panels: [Cluster+strangers, Metadata]
+panels: [Cluster+annotations+strangers, Metadata]
 setup:
 - shell: $(fault.plant)
 - run: 10s

@@ -7,6 +7,8 @@ const REQUEST_MS = 260;
 const TRAVEL_MS = 950;
 /** Requests stop when nothing new arrives, because none are sent while the clock stands still. */
 const REQUESTS_PER_FRAME = 12;
+/** A longer address loses its scheme, as in a real browser, so that it fits on one line. */
+const MAX_ADDRESS = 16;
 const NARROW_PAGE = "html { overflow: hidden } body { max-width: 100% } :where(body > h1, body > p) { margin: 12px }";
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 
@@ -35,7 +37,7 @@ export class Visitors {
     this.strip.hidden = !traffic;
     if (!traffic) return;
     const isUnwanted = Boolean(traffic.is_unwanted);
-    this.address.textContent = traffic.url;
+    this.address.textContent = traffic.url.length > MAX_ADDRESS ? traffic.url.replace("http://", "") : traffic.url;
     this.error.textContent = `${traffic.error} ${traffic.share}`.trim();
     this.error.classList.toggle("k8s-lp-partial", Boolean(traffic.share));
     this.error.classList.toggle("k8s-lp-harmless", traffic.is_answered !== isUnwanted);

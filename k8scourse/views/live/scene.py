@@ -417,7 +417,7 @@ class Stage:
         for kind in (*ROUTES, "Service", *OWNERS, *SCALERS, *DATA):
             for obj in sorted(by_kind[kind], key=key_of):
                 if kind in ROUTES:
-                    route = _route(obj)
+                    route = replace(_route(obj), tags=self._annotations(obj) if "annotations" in self.fields else [])
                     scene.routes.append(replace(route, state="failing") if route.key in self._broken_routes else route)
                 elif kind == "Service":
                     scene.services.append(self._service(obj, by_kind["EndpointSlice"], objects))
@@ -449,6 +449,13 @@ class Stage:
         for key, value in (labels or {}).items():
             if key != "pod-template-hash" and "kubernetes.io/" not in key:
                 facts[f"{key}={value}"] = rf"{re.escape(key)}(=|: ){re.escape(value)}\b"
+        return self._known(obj, facts)
+
+    def _annotations(self, obj: Object) -> list[str]:
+        facts = {}
+        for key, value in (obj["metadata"].get("annotations") or {}).items():
+            if not key.startswith("kubectl.kubernetes.io/"):
+                facts[f"{key.rpartition('/')[2]}: {value}"] = rf"{re.escape(key)}: +{re.escape(value)}"
         return self._known(obj, facts)
 
     def with_room(self, scene: Scene) -> Scene:
