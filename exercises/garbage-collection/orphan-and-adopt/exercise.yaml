@@ -221,7 +221,7 @@ wrong_answers:
         selector: {matchLabels: {app: $(app)}}
         template:
           metadata: {labels: {app: $(app)}}
-          spec: {containers: [{name: main, image: "registry.example/$(app):1.1"}]}
+          spec: {containers: [{name: main, image: "nginx:1.27"}]}
   fails: same-pods
   misconception: Adopted Pods are kept even if the Pod template differs.
 - answer:
