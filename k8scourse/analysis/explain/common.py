@@ -54,7 +54,7 @@ def explain_generic(
     findings += [Finding(Severity.WARNING, lead=f"{subject} may not work as intended: {text}.") for text in mistakes]
     leading, tone = _leading(findings)
     headline = describe(leading) or f"{subject} is healthy."
-    if tone == GOOD and (limit := _limit_of_checks(cluster, resource.group_resource, obj, pods)):
+    if tone == GOOD and (limit := _limit_of_checks(cluster, resource.group_resource, obj, pods, assumed)):
         headline, tone = f"{describe(leading)} {limit}".strip(), PLAIN
     shown = _commands_that_show(cluster, findings) if tone != GOOD else ()
     warnings = tuple(finding.text for finding in findings if finding.severity is Severity.WARNING)
@@ -76,7 +76,9 @@ def explain_generic(
     )
 
 
-def _limit_of_checks(cluster: BaseCluster, resource: str, obj: Object, pods: Sequence[Object]) -> str:
+def _limit_of_checks(
+    cluster: BaseCluster, resource: str, obj: Object, pods: Sequence[Object], assumed: Sequence[str]
+) -> str:
     """Return why an object without problems cannot be called healthy, or "" if it can."""
     subject = title(reference(obj))
     if resource not in CHECKED_RESOURCES:
@@ -84,10 +86,10 @@ def _limit_of_checks(cluster: BaseCluster, resource: str, obj: Object, pods: Seq
     if resource not in WITH_HEALTH:
         return f"{subject} exists. It has none of the common mistakes, but only its users show whether it is right."
     images = assumed_images(cluster, [*pods, *pods_behind(cluster, obj)])
-    if not images:
-        return ""
     lead = "It" if resource == "pods" else subject
-    return f"{lead} is only assumed to work: the program in {enumeration(images)} is not simulated."
+    if images:
+        return f"{lead} is only assumed to work: the program in {enumeration(images)} is not simulated."
+    return f"{lead} is only assumed to work, because a part is not simulated." if assumed else ""
 
 
 def _commands_that_show(cluster: BaseCluster, findings: Sequence[Finding]) -> tuple[str, ...]:

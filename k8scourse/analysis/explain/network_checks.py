@@ -10,6 +10,7 @@ from k8scourse.analysis.reasons.words import statement
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.component_helpers.services import HEADLESS
 from k8scourse.kube.images.listening import listening_ports
+from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import reason_for
 from k8scourse.kube.networking import dns
@@ -115,6 +116,10 @@ def network_assumptions(cluster: BaseCluster, obj: Object) -> Iterator[str]:
     elif obj["kind"] == "Service":
         for pod, target, _ in _assumed_ports(cluster, obj):
             yield f"pod {pod['metadata']['name']} is assumed to listen on 0.0.0.0:{target}"
+        kubelet = cluster.view.find_component(Kubelet)
+        for pod in selected_pods(cluster, obj)[:1]:
+            if kubelet is not None and kubelet.queries.has_assumed_probe(pod):
+                yield f"pod {pod['metadata']['name']} is assumed to pass its probes"
 
 
 def _assumed_ports(cluster: BaseCluster, service: Object) -> Iterator[tuple[Object, int | str, Collection[int]]]:

@@ -938,7 +938,7 @@ user_named_like_account: {cause: "its subject {account} has the kind {kind}, whi
 headless_maps_no_port: {cause: "a headless Service does not map ports: clients must connect to {target}, not {port}"}
 path_defined_twice: {cause: "Ingress {other} also defines {path}; ingress-nginx rejects the newer one or ignores it"}
 target_port_undeclared: {cause: "targetPort is {target}, but pod {pod} declares only other ports"}
-target_port_not_exposed: {cause: "its targetPort is probably wrong, because {mismatch}"}
+target_port_not_exposed: {cause: "{mismatch}; check that the program listens on the targetPort"}
 probe_port_undeclared: {cause: "the {probe} of container {container} uses port {port}, which the pod does not declare"}
 owner_missing: {cause: "its owner {owner[kind]} {owner[name]} does not exist, so it is waiting for the garbage collector"}
 owners_form_cycle: {cause: "its owner references form a cycle"}

@@ -93,20 +93,44 @@ def unchecked(
                 f"the postStart hook of container {name} is assumed to complete instantly; "
                 "a real kubelet waits for it before it starts the next container"
             )
-    failing = [FIELDS[kind] for kind, run in (state.probes or {}).items() if run.last == FAILURE]
-    for kind in ("startupProbe", "livenessProbe", "readinessProbe"):
-        if kind in failing:
-            continue  # A failure is always simulated, and never assumed.
-        probe = container.get(kind) or {}
-        if command := (probe.get("exec") or {}).get("command"):
-            is_unknown = _is_assumed(processes, (pod, container, runtime, state), command)
-            if "redis-cli" in " ".join(command) and "--requirepass" in " ".join(process_of(container, image)):
-                yield f"Redis passwords are not simulated; the {kind} of container {name} is assumed to authenticate"
-        else:
-            is_unknown = bool(probe) and not image.is_declared and _is_probe_assumed(processes, pod, container, probe)
-        if is_unknown:
+    yield from _unchecked_probes(processes, (pod, container, runtime, state))
+
+
+def _unchecked_probes(processes: Processes, target: Target) -> Iterator[str]:
+    _, container, _, state = target
+    name = container["name"]
+    needs_password = "--requirepass" in " ".join(process_of(container, processes.image(container)))
+    assumed = assumed_probes(processes, target)
+    for kind, probe in _passing_probes(container, state).items():
+        if needs_password and "redis-cli" in " ".join((probe.get("exec") or {}).get("command") or ()):
+            yield f"Redis passwords are not simulated; the {kind} of container {name} is assumed to authenticate"
+        if kind in assumed:
             doubt = _although(probe_mismatch(processes, container, probe))
             yield f"the result of the {kind} of container {name} is not simulated; it is assumed to succeed{doubt}"
+
+
+def assumed_probes(processes: Processes, target: Target) -> list[str]:
+    """Return the fields, such as `readinessProbe`, of a running container's probes that succeed only by assumption."""
+    pod, container, _, state = target
+    image = processes.image(container)
+    if image.fixed or state.state != RUNNING:
+        return []
+    assumed = []
+    for kind, probe in _passing_probes(container, state).items():
+        if command := (probe.get("exec") or {}).get("command"):
+            is_unknown = _is_assumed(processes, target, command)
+        else:
+            is_unknown = not image.is_declared and _is_probe_assumed(processes, pod, container, probe)
+        if is_unknown:
+            assumed.append(kind)
+    return assumed
+
+
+def _passing_probes(container: Object, state: ContainerRuntime) -> dict[str, Object]:
+    """Return the probes by field, except those that fail. A failure is always simulated, and never assumed."""
+    failing = [FIELDS[kind] for kind, run in (state.probes or {}).items() if run.last == FAILURE]
+    kinds = ("startupProbe", "livenessProbe", "readinessProbe")
+    return {kind: container[kind] for kind in kinds if container.get(kind) and kind not in failing}
 
 
 def _is_probe_assumed(processes: Processes, pod: Object, container: Object, probe: Object) -> bool:

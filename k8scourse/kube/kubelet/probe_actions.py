@@ -220,9 +220,9 @@ def _declares_listener(container: Object) -> bool:
 def resolve_port(port: int | str | None, container: Mapping[str, Any]) -> int | None:
     """Resolve a numeric or named port of *container*, or return None."""
     # Named ports are looked up in the container that has the probe.
-    if isinstance(port, int):
+    if port is None or isinstance(port, int):
         return port
     for declared in container.get("ports") or ():
         if declared.get("name") == port:
             return declared["containerPort"]
-    return int(port) if isinstance(port, str) and port.isdigit() else None
+    return int(port) if port.isdigit() else None

@@ -9,12 +9,12 @@ from typing import Literal, NamedTuple
 
 from k8scourse.kube.apiserver.admission.service_account import MOUNT_PATH
 from k8scourse.kube.client.informers import Key
-from k8scourse.kube.kubelet.assumptions import probe_mismatch, unchecked
+from k8scourse.kube.kubelet.assumptions import assumed_probes, probe_mismatch, unchecked
 from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.logs import Logs
 from k8scourse.kube.kubelet.probing import FIELDS
 from k8scourse.kube.kubelet.processes import runs_to_completion
-from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, find_container
+from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, all_containers, find_container
 from k8scourse.kube.kubelet.streaming import ContainerConnection
 from k8scourse.kube.kubelet.volumes import mounted_files
 from k8scourse.kube.kubelet.written_files import hiding_volumes
@@ -91,7 +91,7 @@ class Queries:
                 )
         for field in FIELDS.values():
             if mismatch := probe_mismatch(tools.processes, spec, spec.get(field) or {}):
-                yield f"the {field} of container {container} probably uses the wrong port: {mismatch}"
+                yield f"the {field} of container {container} may use the wrong port: {mismatch}"
         variables = tools.processes.variables(pod, spec, runtime, state)
         image = tools.processes.image(spec)
         data = image.server.data_directory(variables) if image.server else ""
@@ -119,6 +119,17 @@ class Queries:
     def assumptions(self, pod: Object, container: str) -> list[str]:
         """Return a sentence for each program or setting of a container whose effect is assumed."""
         return [*self._assumed_programs(pod, container), *self.unchecked(pod, container)]
+
+    def has_assumed_probe(self, pod: Object) -> bool:
+        """Return whether a running container of *pod* passes a probe only by assumption."""
+        runtime = self._runtime(pod)
+        if runtime is None:
+            return False
+        for container in all_containers(pod):
+            state = runtime.containers.get(container["name"])
+            if state is not None and assumed_probes(self._tools.processes, (pod, container, runtime, state)):
+                return True
+        return False
 
     def assumed_parts(self, pod: Object, container: Object) -> list[AssumedPart]:
         """Return the unknown image, base image or programs on which the state of a container rests."""

@@ -79,6 +79,7 @@ class PodStage(Stage):
             members.append(Box("//shared", "", rows=[Row(f"They share {' and '.join(shared)}")], shape="shared"))
         others = sum(other["metadata"].get("labels") == pod["metadata"].get("labels") for other in pods) - 1
         aside = f"and {others} like it" if others else ""
+        self._note_assumed_probes(cluster, {key_of(pod): pod})
         if self._is_assumed(pod):
             aside = "assumed to run: not simulated"
         box = Box(

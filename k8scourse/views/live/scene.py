@@ -103,7 +103,7 @@ class Card:
     is_strained: bool = False
     """Whether a Pod needs more CPU than it can count on."""
     is_assumed: bool = False
-    """Whether a Pod is only assumed to run, because its image or program is not simulated."""
+    """Whether a Pod is only assumed to run, because its image, program or probe is not simulated."""
     details: Sequence[str] = ()
     command: str = ""
     """What a click shows, after `details`, if the card is not one Kubernetes object."""
@@ -292,6 +292,7 @@ class Stage:
     fields: Collection[str] = ()
     printed: Sequence[str] = ()
     _ports: Mapping[str, frozenset[int]] = field(default_factory=dict)
+    _has_assumed_probe: Mapping[str, bool] = field(default_factory=dict)
     _places: dict[str, int] = field(default_factory=dict)
     _room: dict[str, int] = field(default_factory=dict)
     _colors: dict[str, int] = field(default_factory=dict)
@@ -384,7 +385,20 @@ class Stage:
         """Return the scene for the *objects* that a cluster had at a time, in nanoseconds."""
         if "ports" in self.fields:
             self._ports = {**self._ports, **_listening_ports(cluster, objects)}
+        self._note_assumed_probes(cluster, objects)
         return self.scene(objects, _queues_at(cluster, objects, time))
+
+    def _note_assumed_probes(self, cluster: BaseCluster, objects: Objects) -> None:
+        """Ask the kubelet about each ready Pod. It is asked only once, because it has to run the probes' commands."""
+        kubelet = cluster.view.find_component(Kubelet)
+        if kubelet is None:
+            return
+        answers = dict(self._has_assumed_probe)
+        for obj in objects.values():
+            is_new_pod = obj["kind"] == "Pod" and obj["metadata"]["uid"] not in answers
+            if is_new_pod and not is_system(obj) and pod_state(obj) == "ready":
+                answers[obj["metadata"]["uid"]] = kubelet.queries.has_assumed_probe(obj)
+        self._has_assumed_probe = answers
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         """Return the scene for *objects*, given the latest value that each KEDA object has read."""
@@ -434,7 +448,7 @@ class Stage:
         if not self.hides_causes:
             scene.owners.extend(map(_budget, by_kind[BUDGET]))
         if any(card and card.is_assumed for node in scene.nodes for card in node.members or ()):
-            scene = replace(scene, legend={ASSUMED: "Assumed to run: its program is not simulated"})
+            scene = replace(scene, legend={ASSUMED: "Assumed to run: its program or probe is not simulated"})
         return _by_namespace(scene, by_kind["Namespace"]) if "namespaces" in self.fields else scene
 
     def _known(self, obj: Object, facts: Mapping[str, str]) -> list[str]:
@@ -539,6 +553,8 @@ class Stage:
         """Return whether a Pod runs or has completed only by assumption. A failure is always simulated."""
         if self._servers is None or pod_state(pod) not in ("ready", "done"):
             return False
+        if self._has_assumed_probe.get(pod["metadata"]["uid"]):
+            return True
         return any(map(self._servers.is_assumed, all_containers(pod)))
 
     def _node(self, node: Object, pods: list[Object], system: list[Object], waiting: list[Object]) -> Card:

@@ -161,7 +161,7 @@ def test_what_was_only_assumed_is_said() -> None:
     cluster.kubectl("create job sums --image=perl:5.34 -- perl -e 'print 42'")
     cluster.run("1m")
     found = cluster.explain("job/sums")
-    assert found.tone == GOOD
+    assert found.tone == PLAIN
     assert "Note: perl in container sums is not simulated; it is assumed to exit successfully right away" in str(found)
 
 

@@ -82,7 +82,10 @@ def test_cause_is_named(container: dict[str, Any], cause: str) -> None:
     ],
 )
 def test_database_starts(container: dict[str, Any]) -> None:
-    assert run(container).explain("pod/p").tone == "good"
+    explanation = run(container).explain("pod/p")
+    assert not explanation.warnings
+    # A server's options are only assumed to be valid.
+    assert explanation.tone == ("plain" if "args" in container else "good")
 
 
 def test_removing_the_default_page_fails_the_probe() -> None:

@@ -31,7 +31,7 @@ def deploy(built: Cluster, image: str, port: int = 5000) -> Cluster:
 
 def is_marked(cluster: Cluster) -> bool:
     stage = Stage()
-    [node] = stage.scene(stage.objects_of(cluster), {}).nodes
+    [node] = stage.scene_at(cluster, stage.objects_of(cluster), cluster.now).nodes
     return any(pod and pod.is_assumed for pod in node.members or ())
 
 
@@ -85,6 +85,36 @@ def test_a_port_that_differs_from_expose_is_named(built: Cluster, port: int, is_
     cluster.run("1m")
     for target in ("service/app", "deployment/app"):
         assert ("5000" in " ".join(cluster.explain(target).warnings)) == is_doubted
+
+
+def test_a_container_without_probes_gets_no_warning_about_one(built: Cluster) -> None:
+    cluster = built.fork()
+    cluster.kubectl("run app --image=diary:1 --port=8080")
+    cluster.run("10s")
+    assert not cluster.explain("pod/app").warnings
+
+
+@pytest.mark.parametrize(
+    ("probe", "mount", "is_assumed"),
+    [
+        ({"httpGet": {"port": 80}}, "/mnt", False),
+        ({"httpGet": {"port": 80, "path": "/health"}}, "/etc/nginx/conf.d", True),
+        ({"exec": {"command": ["true"]}}, "/mnt", False),
+        ({"exec": {"command": ["nginx", "-t"]}}, "/mnt", True),
+    ],
+)
+def test_a_known_image_with_an_assumed_probe_is_marked_and_not_healthy(
+    built: Cluster, probe: dict[str, object], mount: str, is_assumed: bool
+) -> None:
+    cluster = deploy(built, "nginx:1.27", 80)
+    cluster.kubectl("create configmap site --from-literal=site.conf=server{}")
+    container = {"name": "nginx", "readinessProbe": probe, "volumeMounts": [{"name": "site", "mountPath": mount}]}
+    spec = {"containers": [container], "volumes": [{"name": "site", "configMap": {"name": "site"}}]}
+    cluster.patch("deployment", "app", {"spec": {"template": {"spec": spec}}})
+    cluster.run("1m")
+    assert is_marked(cluster) == is_assumed
+    for target in ("service/app", "deployment/app"):
+        assert cluster.explain(target).tone == ("plain" if is_assumed else "good")
 
 
 @pytest.mark.parametrize(
