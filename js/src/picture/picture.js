@@ -185,7 +185,9 @@ export class Picture {
     this.stage.entrances = traffic?.entrances ?? [];
     this.stage.show(scene);
     this.visitors.send(isPreview ? [] : [...requests, ...flows], this.stage);
-    const failing = requests.filter((request) => !request.answered && !traffic.is_unwanted).map((request) => request.path.at(-1));
+    const failing = requests
+      .filter((request) => !request.answered && !traffic.is_unwanted)
+      .map((request) => request.path.at(-1));
     for (const node of this.stage.objects) {
       node.classList.toggle("k8s-lp-active", keys.includes(node.dataset.key));
       node.toggleAttribute("data-fails", failing.includes(node.dataset.key));
