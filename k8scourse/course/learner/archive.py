@@ -435,10 +435,15 @@ class _Merge:
     def _add_written_answer(self, name: str, item: Item) -> None:
         local = (self.local(name) or b"").strip()
         other = self._files[name].strip()
-        if other in local:
+        if other in (b"", local):
             return
-        if local in other:
+        if not local:
             self.writes[name] = self._files[name]
+        elif local in other or other in local:
+            # A text has no journal, so the shorter one may be the later one.
+            if local in other:
+                self.writes[name] = self._files[name]
+            self.notes.append(f'Your answer to "{item.title}" is the longer of two versions. Read it again.')
         else:
             self.writes[name] = local + b"\n\n" + other
             self.notes.append(

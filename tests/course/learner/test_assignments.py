@@ -128,6 +128,16 @@ def test_restoring_keeps_the_answers_of_both_computers_and_the_chosen_path() -> 
     assert "complete" in (WORK / "preferences.json").read_text()
 
 
+@pytest.mark.parametrize(("here", "there"), [("Pods fail.", "Pods fail. Often."), ("Pods fail. Often.", "Pods fail.")])
+def test_restoring_says_so_if_it_may_bring_back_a_deleted_sentence(here, there) -> None:
+    (opened("ada", "laptop") / "why.md").write_text(there)
+    answer = opened("ada", WORK) / "why.md"
+    answer.write_text(here)
+    _, note = restore_work(pack_work(Path("laptop"))[0], WORK).notes
+    assert QUESTION["title"] in note
+    assert answer.read_text() == "Pods fail. Often."
+
+
 def test_a_corrected_id_brings_the_own_variant_and_keeps_what_was_typed() -> None:
     fill_in(opened("bob", WORK) / NOTEBOOK, "# typed by hand")
     folder = opened("ada", WORK)
