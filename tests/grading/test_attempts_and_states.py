@@ -78,6 +78,15 @@ def test_choosing_among_earlier_answers_after_the_deadline_is_not_on_time(course
     assert in_moodle(course, {"b.ipynb": course.notebook("ada")}, 5) == ""
 
 
+def test_a_correction_that_cannot_reach_the_attempt_that_was_on_time_is_reported(course) -> None:
+    course.settings["attempts"] = "last"
+    course.assignment |= {**LATE, "regrade": [PLACE_ID]}
+    in_moodle(course, {"a.ipynb": course.notebook("ada", 1)}, 1)
+    hide_a_goal()
+    assert in_moodle(course, {"a.ipynb": course.notebook("ada")}, 2) == "2.7"
+    assert "check this grade" in course.attention
+
+
 def test_an_upload_that_is_too_late_to_count_does_not_replace_the_last_one(course) -> None:
     hide_a_goal()
     course.assignment |= {**LATE, "late": {"per_day": 100}}
@@ -143,6 +152,48 @@ def test_work_that_was_seen_before_the_deadline_is_on_time_and_missing_work_is_n
         assert course.column("final-grades.csv", "learner", "state")["bob"] == "not due"
     assert course.grade() == {"ada": "3", "bob": "0", "cyd": "0", "eve": "0"}
     assert course.column("final-grades.csv", "learner", "state")["bob"] == "missing"
+
+
+def grade_on(course: Course, monkeypatch: pytest.MonkeyPatch, day: datetime) -> dict[str, str]:
+    with monkeypatch.context() as patch:
+        patch.setattr(history, "clock", lambda: day)
+        return course.grade()
+
+
+def test_a_time_for_the_latecomers_spares_work_that_was_seen_before_the_deadline(course, monkeypatch) -> None:
+    course.assignment |= LATE
+    course.submit({"ada/a.ipynb": course.notebook("ada")})
+    grade_on(course, monkeypatch, datetime(2030, 3, 1, tzinfo=UTC))
+    course.submit({"ada/a.ipynb": course.notebook("ada"), "bob/a.ipynb": course.notebook("bob")})
+    for grades in (course.grade("--received", "2030-03-02 10:00"), course.grade()):
+        assert (grades["ada"], grades["bob"]) == ("3", "2.7")
+
+
+def test_work_that_was_seen_before_a_mistyped_deadline_can_be_late_for_the_right_one(course, monkeypatch) -> None:
+    course.assignment |= {**LATE, "due": "2030-04-01 23:59"}
+    course.submit({"ada/a.ipynb": course.notebook("ada")})
+    assert grade_on(course, monkeypatch, datetime(2030, 3, 5, tzinfo=UTC))["ada"] == "3"
+    course.assignment |= LATE
+    assert course.grade()["ada"] == ""
+    assert course.grade("--received", "2030-03-02 10:00")["ada"] == "2.7"
+
+
+def test_a_time_that_was_corrected_is_reported_until_the_wrong_one_is_withdrawn(course) -> None:
+    course.assignment |= LATE
+    for time in (b"2030-02-03 10:00", b"2030-03-02 10:00"):
+        course.submit({"ada/a.ipynb": course.notebook("ada"), "ada/timestamp.txt": time})
+        assert course.grade()["ada"] == "3"
+    assert "ada" in course.attention
+    course.run("gradebook", "withdraw", "ada", PLACE_ID, "--attempt", "1", "--reason", "mistyped time")
+    assert course.grade()["ada"] == "2.7"
+    assert "withdraw" not in course.attention
+
+
+@pytest.mark.parametrize("day", [1, 9])
+def test_late_work_is_reported_if_there_is_no_late_rule(course, day) -> None:
+    course.assignment["due"] = LATE["due"]
+    assert in_moodle(course, {"a.ipynb": course.notebook("ada")}, day) == "3"
+    assert ("ada" in course.attention) == (day > 1)
 
 
 def test_an_extension_in_moodle_counts(course) -> None:

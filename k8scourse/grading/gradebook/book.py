@@ -29,6 +29,7 @@ from k8scourse.grading.gradebook.tables import (
     MARKS,
     RELEASES,
 )
+from k8scourse.grading.lms.timestamps import format_timestamp
 from k8scourse.grading.reports.exports import People
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.scores.final_grades import (
@@ -331,7 +332,7 @@ def _store_run(
     for batch in _batches(graded):
         _store_results(connection, batch, people)
         deadlines = {one.learner: rules.deadline(people[one.learner], one.standing.extension) for one in batch}
-        attempts = _update_attempts(connection, batch, deadlines, now)
+        attempts = _update_attempts(connection, batch, deadlines, format_timestamp(now))
         released = _released_exercises(connection)
         finals = []
         for record in batch:
@@ -363,7 +364,7 @@ def _store_results(connection: Connection, batch: Sequence[LearnerGrades], peopl
 
 
 def _update_attempts(
-    connection: Connection, batch: Sequence[LearnerGrades], deadlines: Mapping[str, Deadline], now: datetime
+    connection: Connection, batch: Sequence[LearnerGrades], deadlines: Mapping[str, Deadline], now: str
 ) -> dict[str, dict[str, list[Grade]]]:
     """Store new attempts. Return all attempts by learner and exercise, as `compute_final_grades` expects them."""
     known: defaultdict[tuple[str, str], list[rows.Row]] = defaultdict(list)
@@ -373,29 +374,46 @@ def _update_attempts(
     changed: list[rows.Row] = []
     attempts: dict[str, dict[str, list[Grade]]] = {record.learner: {} for record in batch}
     for record in batch:
+        deadline = deadlines[record.learner]
         for current in record.grades:
             remembered = known[record.learner, current.exercise]
             stored = []
             grades = []
             for grade in record.attempts(current):
-                grade = _on_time_if_seen_early(grade, deadlines[record.learner], now)
+                grade = _without_disproved_time(grade, remembered, deadline)
+                seen = now
                 if _is_attempt(grade):
-                    row = records.attempt_row(record.learner, grade, remembered)
+                    row = records.attempt_row(record.learner, grade, remembered, now)
+                    seen = row["seen"]
                     stored = [other for other in stored if other["answer"] != row["answer"]] + [row]
                     grade = replace(grade, at=row["at"], late=row["late"])
-                grades.append(grade)
+                grades.append(_on_time_if_seen_early(grade, deadline, seen))
             absent = _absent_attempts(connection, remembered, stored, record.attempts(current))
             changed += [{**row, "number": number} for number, row in enumerate([*absent, *stored], 1)]
-            earlier = [records.attempt_from_row(row, is_collected=False) for row in absent]
+            earlier = [_remembered_attempt(row, deadline) for row in absent]
             attempts[record.learner][current.exercise] = [*earlier, *grades]
     rows.upsert(connection, ATTEMPTS, changed, there)
     return attempts
 
 
-def _on_time_if_seen_early(grade: Grade, deadline: Deadline, now: datetime) -> Grade:
-    """Note that work without a time is here before its deadline. An LMS's flag does not know of every extension."""
-    is_early = deadline.due is not None and now <= deadline.due and (deadline.is_extended or not grade.late)
-    return replace(grade, late=False) if is_early and not grade.at else grade
+def _remembered_attempt(row: rows.Row, deadline: Deadline) -> Grade:
+    return _on_time_if_seen_early(records.attempt_from_row(row, is_collected=False), deadline, row["seen"])
+
+
+def _on_time_if_seen_early(grade: Grade, deadline: Deadline, seen: str) -> Grade:
+    """Note that work without a time was here before its deadline. An LMS's flag does not know of every extension."""
+    if grade.at or not (seen and deadline.due) or datetime.fromisoformat(seen) > deadline.due:
+        return grade
+    return replace(grade, late=False) if deadline.is_extended or not grade.late else grade
+
+
+def _without_disproved_time(grade: Grade, remembered: Sequence[rows.Row], deadline: Deadline) -> Grade:
+    """Ignore a late time for an answer that was here on time, unless it is meant to overrule the LMS's flag."""
+    if grade.late is False or not (grade.at and deadline.due) or datetime.fromisoformat(grade.at) <= deadline.due:
+        return grade
+    undated = [row for row in remembered if row["fingerprint"] == grade.fingerprint and not row["at"]]
+    was_on_time = any(_remembered_attempt(row, deadline).late is False for row in undated)
+    return replace(grade, at="") if was_on_time else grade
 
 
 def _absent_attempts(

@@ -12,7 +12,7 @@ from sqlalchemy.exc import ArgumentError, NoSuchModuleError, SQLAlchemyError
 
 from k8scourse.errors import K8sCourseError
 
-LATEST_REVISION = "0005"
+LATEST_REVISION = "0006"
 """The latest migration revision."""
 
 _SIGNATURE = {"grades": {"learner", "exercise", "variant", "simulator"}, "goals": {"verdict", "misconception"}}

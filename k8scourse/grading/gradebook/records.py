@@ -52,11 +52,11 @@ def goal_rows(grade: Row) -> Iterator[Row]:
         yield {"learner": grade["learner"], "exercise": grade["exercise"], **facts}
 
 
-def attempt_row(learner: str, grade: Grade, known: Sequence[Row]) -> Row:
+def attempt_row(learner: str, grade: Grade, known: Sequence[Row], now: str) -> Row:
     """Return the row for an attempt, with the key of the *known* row that is the same attempt.
 
     An attempt is an answer at a time. An answer that was seen both with and without a time is one attempt; otherwise
-    the undated copy would bypass deadlines.
+    the undated copy would bypass deadlines. *now* is the time of this run.
     """
     same = [row for row in known if row["fingerprint"] == grade.fingerprint]
     matches = [row for row in same if row["at"] == grade.at] or [row for row in same if not (row["at"] and grade.at)]
@@ -66,6 +66,7 @@ def attempt_row(learner: str, grade: Grade, known: Sequence[Row]) -> Row:
         "exercise": grade.exercise,
         "answer": before.get("answer", digest(grade.attempt_id)),
         "at": grade.at or before.get("at", ""),
+        "seen": before.get("seen") or ("" if grade.at else now),
         # Canvas gives no time, only this flag. An answer that was once on time stays so.
         "late": False if before.get("late") is False else grade.late,
         "version": grade.version,

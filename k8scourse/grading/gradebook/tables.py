@@ -68,8 +68,9 @@ ATTEMPTS = Table(
     Column("earned", Integer),
     Column("points", Integer, nullable=False),
     Column("fingerprint", String(64), nullable=False, server_default=""),
+    Column("seen", String(32), nullable=False, server_default=""),
 )
-"""All graded attempts, keyed by digest."""
+"""All graded attempts, keyed by digest. `seen` is when a run first saw one without a submission time."""
 
 DECISIONS = Table(
     "decisions",

@@ -66,6 +66,8 @@ def loss_warnings(
     for record, final in marked:
         due = assignment.policy.deadline(people[record.learner], record.standing.extension).due
         late += _late_penalties(final, due, assignment.policy) if due else []
+        if due and assignment.policy.general.late is None and _has_late_work(record, due):
+            doubts["late, but not penalized, because course.yaml has no `late` rule"].append(record.learner)
         for problem, item in _doubts(record, final, assignment, reconciliation):
             doubts[problem].append(item)
         if any(grade.status != "missing" for grade in record.grades):
@@ -136,6 +138,10 @@ def _failures(grade: Grade) -> Iterator[str]:
         yield from (f'failed "{goal["id"]}"' for goal in grade.result["goals"] if goal["earned"] < goal["points"])
         if grade.result["penalty"]:
             yield "broke a rule"
+
+
+def _has_late_work(record: LearnerGrades, due: datetime) -> bool:
+    return any(datetime.fromisoformat(grade.at) > due if grade.at else grade.late for grade in record.grades)
 
 
 def _late_penalties(final: FinalGrades, due: datetime, policy: GradingPolicy) -> list[str]:

@@ -219,11 +219,9 @@ def _final_grade(
         )
     earned = round(max(0, decision.earned - sum(decision.deductions.values())), 2)
     if attempts[-1].status == "written":  # These points are the raw score, so lateness still counts.
-        scored = _with_late_penalty(
-            replace(mark, earned=earned, notes=(), attention=""),
-            _with_earliest_time(attempts[-1], attempts, decision.withdrawn),
-            deadline,
-        )
+        first = _with_earliest_time(attempts[-1], attempts, decision.withdrawn)
+        scored = _with_late_penalty(replace(mark, earned=earned, notes=(), attention=""), first, deadline)
+        scored = _with_changed_time(scored, attempts, decision.withdrawn, deadline)
         return replace(scored, comment=decision.full_comment)
     notes = (f"set manually; previously {points_text(mark)}",)
     return replace(mark, earned=earned, notes=notes, comment=decision.full_comment, attention="", submitted="")
@@ -249,8 +247,10 @@ def _counted_attempt(
         if mark.earned is not None and all(own.earned != mark.earned for own in collected):
             reason = "the attempt that counts is no longer in the submissions"
             return replace(mark, attention=f"{reason}; if it was misfiled, run `k8scourse gradebook withdraw`")
+        mark = _with_changed_time(mark, attempts, withdrawn, deadline)
         is_outdated = any(not grade.is_collected and grade.version != current.version for grade in counted)
-        if is_outdated and not counts_last and mark.earned not in (None, mark.points):
+        # Even if the last attempt counts, an earlier one with the same score spares it a late penalty.
+        if is_outdated and (mark.is_late or not counts_last) and mark.earned not in (None, mark.points):
             reason = "an earlier attempt was graded before the task changed, and is no longer in the submissions"
             return replace(mark, attention=f"{reason}; restore its file to grade it again")
     if current.status != "missing" and is_withdrawn(current, withdrawn):
@@ -286,6 +286,18 @@ def _with_earliest_time(grade: Grade, attempts: Sequence[Grade], withdrawn: Sequ
         if is_same_answer and other.at and other.at < grade.at and not is_withdrawn(other, withdrawn):
             grade = replace(grade, at=other.at, late=other.late)
     return grade
+
+
+def _with_changed_time(
+    mark: FinalGrade, attempts: Sequence[Grade], withdrawn: Sequence[str], deadline: Deadline
+) -> FinalGrade:
+    """Say so if only a remembered time spares the answer a penalty. A corrected time looks like a second upload."""
+    present = _with_earliest_time(attempts[-1], [grade for grade in attempts if grade.is_collected], withdrawn)
+    first = _with_earliest_time(present, attempts, withdrawn)
+    if mark.attention or not mark.earned or _penalty(first, deadline)[0] == _penalty(present, deadline)[0]:
+        return mark
+    reason = "the answer is late now, but counts with the time that an earlier run saw"
+    return replace(mark, attention=f"{reason}; if that time was wrong, run `k8scourse gradebook withdraw`")
 
 
 def is_withdrawn(grade: Grade, withdrawn: Sequence[str]) -> bool:
