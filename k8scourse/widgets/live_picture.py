@@ -43,7 +43,7 @@ _SUCCESS_STEP_MS = 800
 _SUCCESS_TEST_MS = 1600
 _MAX_SUCCESS_MOMENTS = 3
 """If the tests of a success have more moments, each test shows only its last."""
-_SYMPTOMS_ONLY = "The picture hides settings here. Look them up with commands."
+_SYMPTOMS_ONLY = "The live view hides settings here. Look them up with commands."
 
 
 def unstored_state(cluster: Cluster) -> object:

@@ -249,7 +249,7 @@ class PanelTabs:
                 self.widget.refresh()
         except ApiError as error:
             self.close()
-            self.widget = Placeholder(cluster, f"The picture cannot be drawn now: {error}")
+            self.widget = Placeholder(cluster, f"The live view cannot be drawn now: {error}")
         self.widget.stop_updates()
         self._drawn = self._state(cluster)
 

@@ -8,7 +8,7 @@ import { Picture } from "./picture.js";
  * @returns {() => void} cleanup
  */
 export function renderPicture({ model, el }) {
-  const root = frame(el, "live", "Live picture of the cluster");
+  const root = frame(el, "live", "Live view of the cluster");
   const picture = new Picture(model, root);
   const unwatch = watchKernel(model, root, () => picture.dispose());
   return () => {

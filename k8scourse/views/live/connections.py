@@ -62,7 +62,7 @@ class ConnectionStage(Stage):
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         graph = self._graph
         if graph is None or not graph.arrows:
-            return Scene(hint="Once Pods are running, this picture shows which can connect to which.")
+            return Scene(hint="Once Pods are running, this view shows which can connect to which.")
         # What a policy decides is what the learner is looking for.
         moving = [arrow for arrow in graph.arrows if not arrow.is_unrestricted] or graph.arrows
         kinds = {self._line(arrow) for arrow in graph.arrows}

@@ -60,7 +60,7 @@ class SplitStage(Stage):
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         if not self._series:
-            return Scene(hint="Once an HTTPRoute refers to a Gateway, this picture shows where its requests go.")
+            return Scene(hint="Once an HTTPRoute refers to a Gateway, this view shows where its requests go.")
         ends = sorted({result for results in self._series.values() for result in results})
         targets = [self._target(result) for result in ends]
         flows = []
