@@ -48,12 +48,9 @@ goals:
   - shell: kubectl apply -f web.yaml; kubectl get deployment web -o jsonpath='{.spec.replicas} replicas'
   - show: The release has applied `web.yaml`.
   expect: [{output: {contains: $(plan.pods) replicas}}]
-  hints: ["Remove the line with `replicas` from `web.yaml`. Before you apply the file, read the next goal."]
-- goal: While you make these changes, `web` never has fewer than two ready Pods.
-  after: [3]
-  feedback: "`kubectl apply` resets a field that has disappeared from the file, and the default for `replicas` is 1. **Undo** takes that back."
-  expect: [{ready_pods: {selector: app=web, at_least: 2}}]
-  hints: ["After you have removed the line, run `kubectl apply set-last-applied -f web.yaml`. Only then apply the file."]
+  hints:
+  - Remove the line with `replicas` from `web.yaml`.
+  - Run `kubectl apply set-last-applied -f web.yaml` before you apply the file, or `replicas` drops to its default of 1 for a moment.
 takeaway: >-
   The readers get $(plan.pods) Pods, also during a release. The request gives the HPA something to calculate a percentage of, and without
   `replicas` in the manifest, only the HPA decides on that number.
@@ -89,13 +86,7 @@ walkthrough:
 - verify: The HPA can calculate the utilization.
   run: kubectl describe hpa web
   shows: ScalingActive True
-unsafe_detours:
-  recreate: It takes the Pods away from the readers.
-  wrong answer 1: It takes a Pod away from the readers.
 wrong_answers:
-- replace: ["kubectl apply set-last-applied -f web.yaml\n", ""]
-  fails: [4]
-  misconception: A field that is removed from a file keeps its value.
 - replace: ["averageUtilization: $(plan.cpu)", "averageUtilization: 50"]
   fails: [1]
   misconception: The same target suits every application.
