@@ -40,9 +40,18 @@ class PlayedTest(NamedTuple):
         moments: The caption and the state of each step.
         started: The virtual time in nanoseconds at which it began.
         failure: What was found in place of the expected result, or "" if it passed.
+        is_premature: Whether it passed before the goals that it builds on, and so proves nothing.
     """
 
     goal: Goal
     moments: Sequence[tuple[str, Cluster]]
     started: int
     failure: str
+    is_premature: bool = False
+
+    @property
+    def verdict(self) -> str:
+        """How the test ends: "failed", "passed", or "" if it is premature."""
+        if self.failure:
+            return "failed"
+        return "" if self.is_premature else "passed"

@@ -43,6 +43,7 @@ _SUCCESS_STEP_MS = 800
 _SUCCESS_TEST_MS = 1600
 _MAX_SUCCESS_MOMENTS = 3
 """If the tests of a success have more moments, each test shows only its last."""
+_PREMATURE = "Nothing goes wrong, but that proves something only when the earlier goals are met."
 _SYMPTOMS_ONLY = "The live view hides settings here. Look them up with commands."
 
 
@@ -269,15 +270,16 @@ class LivePicture(CourseWidget):
             changes = list(stage.observe(cluster))
             objects = stage.objects_of(cluster)
             traffic = self.present["traffic"] and traffic_at(cluster, objects, cluster.now)
-            met = marks.met | {test.goal.id} if is_last and not test.failure else marks.met - {test.goal.id}
+            met = marks.met | {test.goal.id} if is_last and test.verdict == "passed" else marks.met - {test.goal.id}
             scene = stage.scene_at(cluster, objects, cluster.now)
             frame = self._frame(scene, traffic, cluster.now, marks._replace(met=met))
             # The first moment differs from the present only because the copy has had time to settle.
             observed = " ".join(change.caption for change in changes) if index else ""
-            text = f"{caption} {test.failure if is_last else ''}".strip() or test.goal.text
+            ending = _PREMATURE if test.is_premature else test.failure
+            text = f"{caption} {ending if is_last else ''}".strip() or test.goal.text
             step = self._numbered(frame, News(text, cause=observed))
             step["duration"] = max(_MS_PER_CHARACTER * len(text + observed), _MIN_TEST_MS)
-            step["verdict"] = ("failed" if test.failure else "passed") if is_last else ""
+            step["verdict"] = test.verdict if is_last else ""
             step["awaited"] = [] if is_last else [test.goal.id]
             step["since"] = test.started // SECOND
             steps.append(step | {"banner": banner, "heading": self._heading(cluster), "is_main": True})

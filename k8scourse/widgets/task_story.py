@@ -67,7 +67,11 @@ class TaskStory:
         """Take back the ticks that the latest result does not support, so that their tests are played again."""
         result = self._attempt.result
         if result is None or not result.complete:
-            self._played &= {goal.id for goal in result.goals if goal.verdict == "passed"} if result else set()
+            self._played &= self._passed()
+
+    def _passed(self) -> set[str]:
+        result = self._attempt.result
+        return {goal.id for goal in result.goals if goal.verdict == "passed"} if result else set()
 
     def resume_solved(self) -> None:
         """Show a task that was solved earlier as solved, without playing anything."""
@@ -80,7 +84,8 @@ class TaskStory:
         """Play one goal's test, and stay on its last frame."""
         goal = next((goal for goal in self._tests if goal.id == goal_id), None)
         if goal is not None and (test := self._record(goal)):
-            self._play(panels, [test], stays=True, adds=set() if test.failure else {goal.id})
+            test = test._replace(is_premature=not (test.failure or self._passed().issuperset(goal.after)))
+            self._play(panels, [test], stays=True, adds={goal.id} if test.verdict == "passed" else set())
 
     def play_failure(self, panels: PanelTabs) -> None:
         """Play the first goal that has failed the latest check, unless the present shows its failure."""

@@ -81,6 +81,15 @@ def test_a_constant_crowd_is_a_constant_load_however_many_pods_share_it() -> Non
 
 
 @pytest.mark.slow
+def test_the_frame_in_which_a_policy_closes_the_shop_has_the_blocked_lines() -> None:
+    picture = open_lesson("network-policies/default-deny", "Connections")
+    policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}"
+    frames = frames_after(picture, f"echo '{policy}' | kubectl apply -f -; sleep 5")
+    assert len(frames) > 2
+    assert all("ingress: deny" in frame for frame in frames)
+
+
+@pytest.mark.slow
 def test_a_restore_shows_the_deleted_keys_the_snapshot_and_the_directory_in_use() -> None:
     picture = open_lesson("etcd/backup-and-restore", "Control plane")
     frames_after(picture, f"etcdctl snapshot save /var/backups/a.db {CERTIFICATES}; kubectl delete namespace shop")

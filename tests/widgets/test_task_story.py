@@ -181,6 +181,16 @@ def test_a_goal_is_ticked_in_the_frame_in_which_the_page_returns_and_undo_passes
     assert not view.wait_until_current()["solved"]
 
 
+def test_a_test_that_passes_before_the_goal_that_it_builds_on_is_no_success(tmp_path: Path) -> None:
+    view = open_task("event-driven-scaling/survive-the-rush", tmp_path)
+    goal = view.wait_until_current()["goals"][1]
+    view.send("test", goal=goal["id"])
+    frame = resting_frame(view)
+    assert frame["banner"]
+    assert not frame["verdict"]
+    assert goal["id"] not in frame["met"]
+
+
 def test_a_tick_goes_with_the_frame_that_breaks_its_goal(tmp_path: Path) -> None:
     view = open_task("concepts/pod-from-nothing", tmp_path)
     view.workbench.attempt.apply_solution()

@@ -17,7 +17,9 @@ import { placeAt } from "./positions.js";
 export function completion(channel) {
   const source = async (/** @type {import("@codemirror/autocomplete").CompletionContext} */ context) => {
     const word = context.matchBefore(/[\w./-]*/);
-    if (!context.explicit && !word?.text) return null;
+    // In front of a colon, the learner is correcting a key, and the list would cover the lines below it.
+    const isCorrection = context.state.sliceDoc(context.pos, context.pos + 1) === ":";
+    if (!context.explicit && (!word?.text || isCorrection)) return null;
     const text = context.state.doc.toString();
     const response = await channel.ask("complete", { text, ...placeAt(context.state.doc, context.pos) });
     if (!response?.options?.length || context.aborted) return null;

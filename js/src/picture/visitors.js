@@ -12,6 +12,14 @@ const MAX_ADDRESS = 16;
 const NARROW_PAGE = "html { overflow: hidden } body { max-width: 100% } :where(body > h1, body > p) { margin: 12px }";
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 
+function countsOf({ answered, failed, assumed, is_answered, is_unwanted }) {
+  if (!(answered || failed || assumed)) return "";
+  if (is_unwanted) return `Strangers: ${answered} got in, ${failed} did not`;
+  // An outage that begins at this moment has not had a request yet.
+  if (!failed && !is_answered) return `Requests: ${answered} answered until now`;
+  return `Requests: ${answered} answered, ${failed} failed${assumed ? `, ${assumed} not simulated` : ""}`;
+}
+
 /** The visitors' browser, their moving requests, and the strip with the results so far. */
 export class Visitors {
   #timer = 0;
@@ -42,11 +50,7 @@ export class Visitors {
     this.error.classList.toggle("k8s-lp-partial", Boolean(traffic.share));
     this.error.classList.toggle("k8s-lp-harmless", traffic.is_answered !== isUnwanted);
     if (!traffic.error || traffic.share) this.#showPage(traffic.page);
-    const { answered, failed, assumed } = traffic;
-    const counts = isUnwanted
-      ? `Strangers: ${answered} got in, ${failed} did not`
-      : `Requests: ${answered} answered, ${failed} failed${assumed ? `, ${assumed} not simulated` : ""}`;
-    this.counts.textContent = answered || failed || assumed ? counts : "";
+    this.counts.textContent = countsOf(traffic);
     this.bars.title = `Each bar stands for ${traffic.bar_seconds} s. In a tall one, requests ${isUnwanted ? "got in" : "failed"}, and the red part is their share.`;
     select(this.bars)
       .selectAll("i")

@@ -26,20 +26,29 @@ class ConnectionStage(Stage):
 
     kinds = ()
     _graph: ConnectionGraph | None = None
+    _told: ConnectionGraph | None = None
+    """The graph whose changes have had their captions."""
     _is_enforced = True
     _policies: Sequence[Object] = ()
 
     def tells_about(self, kind: str, author: str) -> bool:
         return not author
 
-    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+    def observe_first(self, cluster: BaseCluster) -> Iterator[News]:
+        # A policy takes effect as it is written, so the frame of that command must already have the new lines.
         self._is_enforced = cluster.view.config.network_policy.enforces
-        before = self._graph
-        self._graph = graph = connection_graph(cluster, shows_ranges=not self.hides_causes)
+        self._graph = connection_graph(cluster, shows_ranges=not self.hides_causes)
+        yield from ()
+
+    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+        if self._graph is self._told:
+            yield from self.observe_first(cluster)
+        before, graph = self._told, self._graph
+        self._told = graph
         policies = [policy["spec"] for policy in cluster.view.informers.list("networkpolicies.networking.k8s.io")]
         is_edited = policies != self._policies
         self._policies = policies
-        if before is None or not graph.arrows:
+        if before is None or graph is None or not graph.arrows:
             return
         earlier = {_ends(arrow): arrow.allowed for arrow in before.arrows}
         changed = [arrow for arrow in graph.arrows if earlier.get(_ends(arrow), True) != arrow.allowed]
