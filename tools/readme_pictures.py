@@ -1,4 +1,4 @@
-"""Release the shop in JupyterLab on a laptop's screen, and save the pictures that the README and the site show.
+"""Take two lessons in JupyterLab on a laptop's screen, and save the pictures that the README and the site show.
 
     python tools/readme_pictures.py
 
@@ -18,7 +18,8 @@ from playwright.sync_api import Page, expect
 from workbench_in_browser import WorkbenchPage
 
 IMAGES = ROOT / "docs" / "images"
-LESSON = "notebooks/01-core-concepts/15-rolling-updates.ipynb"
+RELEASE_LESSON = "notebooks/01-core-concepts/15-rolling-updates.ipynb"
+SCALING_LESSON = "notebooks/08-event-driven-scaling/02-keda.ipynb"
 SETUP = "sleep 15; clear\n"
 
 
@@ -88,6 +89,21 @@ def release(recorder: Recorder) -> None:
         recorder.show(3000)
 
 
+def scale_on_a_queue(page: Page, path: Path) -> None:
+    """Run the lesson until KEDA has started the workers, and save the window."""
+    expect(WorkbenchPage(page).root.locator(".xterm-rows")).to_contain_text("$")
+    for text, output in (("seq 100", "TARGETS"), ("kind: ScaledObject", "Saved"), ("delete hpa", "created")):
+        cell = page.locator(".jp-CodeCell", has_text=text).first
+        cell.get_by_role("button", name="Run").click()
+        expect(cell.locator(".jp-OutputArea")).to_contain_text(output)
+    picture = page.locator(".k8s-dock .k8s-live:visible")
+    expect(picture).to_contain_text("6 Pods")
+    expect(picture).to_have_attribute("data-playing", "false")
+    picture.get_by_role("listitem").filter(has_text="from 4 to 6").click()
+    page.wait_for_timeout(1500)  # The text below the cell is still fading in.
+    page.screenshot(path=path)
+
+
 def main() -> None:
     expect.set_options(timeout=60_000)
     for theme in ("Light", "Dark"):
@@ -101,11 +117,13 @@ def main() -> None:
             page.set_default_timeout(60_000)
             settings = f"{lab.url}/lab/api/settings/@jupyterlab/apputils-extension:themes?token={TOKEN}"
             page.request.put(settings, data={"raw": json.dumps({"theme": f"JupyterLab {theme}"})})
-            page.goto(f"{lab.url}/lab/tree/{LESSON}?token={TOKEN}")
+            page.goto(f"{lab.url}/lab/tree/{RELEASE_LESSON}?token={TOKEN}")
             recorder = Recorder(page)
             release(recorder)
             recorder.frames[-1].save(IMAGES / f"workbench-{theme.lower()}.png", optimize=True)
             recorder.save(IMAGES / f"workbench-{theme.lower()}.gif")
+            page.goto(f"{lab.url}/lab/tree/{SCALING_LESSON}?token={TOKEN}")
+            scale_on_a_queue(page, IMAGES / f"scaling-{theme.lower()}.png")
 
 
 if __name__ == "__main__":
