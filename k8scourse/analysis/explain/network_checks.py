@@ -117,9 +117,8 @@ def network_assumptions(cluster: BaseCluster, obj: Object) -> Iterator[str]:
         for pod, target, _ in _assumed_ports(cluster, obj):
             yield f"pod {pod['metadata']['name']} is assumed to listen on 0.0.0.0:{target}"
         kubelet = cluster.view.find_component(Kubelet)
-        for pod in selected_pods(cluster, obj)[:1]:
-            if kubelet is not None and kubelet.queries.has_assumed_probe(pod):
-                yield f"pod {pod['metadata']['name']} is assumed to pass its probes"
+        if kubelet and (pod := next(filter(kubelet.queries.has_assumed_probe, selected_pods(cluster, obj)), None)):
+            yield f"pod {pod['metadata']['name']} is assumed to pass its probes"
 
 
 def _assumed_ports(cluster: BaseCluster, service: Object) -> Iterator[tuple[Object, int | str, Collection[int]]]:
