@@ -115,7 +115,9 @@ def _harmful_commands(task: Task, variant: Variant, part: AnswerPart) -> Iterato
         namespace = f" -n {metadata['namespace']}" if metadata.get("namespace", "default") != "default" else ""
         target = f"{obj['kind'].lower()}/{metadata.get('name')}{namespace}"
         if obj["kind"] in WORKLOADS:
-            yield f"kubectl set image {target} '*=unrelated'"
+            # An unknown image would only make the grade pending, and so could not show that the goals allow any image.
+            image = "nginx:1.27" if "redis" in json.dumps(obj["spec"]) else "redis:8.0"
+            yield f"kubectl set image {target} '*={image}'"
             if not instance.restrictions[part.name].lifts("security", metadata["name"]):
                 yield f"kubectl patch {target} -p '{json.dumps({'spec': {'template': {'spec': {'hostPID': True}}}})}'"
         elif obj["kind"] == "Service":
