@@ -116,3 +116,10 @@ def test_saves_of_a_lesson_do_not_overlap(run_notebook: Run) -> None:
         }"""
     )
     assert "started completed started completed" in states
+
+
+def test_run_all_keeps_the_order_of_cells_that_are_not_drawn(run_notebook: Run) -> None:
+    steps = [f"order.append({number})" for number in range(30)]
+    page = run_notebook(["%reload_ext k8scourse\n%lesson order", "order = []", *steps, "order"])
+    outputs = page.evaluate("jupyterapp.shell.currentWidget.content.model.sharedModel.cells.at(-1).outputs")
+    assert "".join(outputs[0]["data"]["text/plain"].split()) == str(list(range(30))).replace(" ", "")

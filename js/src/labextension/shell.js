@@ -66,7 +66,8 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
   }
   const navigator = new Navigator(app, notebooks, course, new DockLayout(shell));
   cellExecutor.lessonOf = (cell) => {
-    const panel = notebooks.find(({ content }) => content === cell.parent);
+    // A cell that is not drawn has no parent, and must still wait for its turn.
+    const panel = notebooks.find(({ content }) => content.widgets.includes(cell));
     return panel && navigator.adopt(panel);
   };
   document.body.append(new InterruptionNotice(course, navigator).node);
