@@ -196,7 +196,7 @@ class PanelTabs:
             titles += [title for title in PANELS_FOR_KIND.get(write.key.partition("/")[0], ()) if title in self._panels]
         # A forecast for an example load must not take the place of the picture by itself.
         if self._hides_causes or not (self._load or describes_load(preview.text)):
-            titles = [title for title in titles if title != "Chart"]
+            titles = [title for title in titles if title != "Chart" or title == self._selected]
         return titles[0] if titles and self._selected not in titles else self._selected
 
     def _has_card(self, title: str, preview: Preview) -> bool:
