@@ -29,7 +29,7 @@ def core_tasks() -> list[str]:
     return [name for page in pages if page and page.core for name in page.tasks]
 
 
-def enter(view: View, answer: Any) -> None:
+def enter(view: View, answer: Any, *, prefers_buttons: bool = True) -> None:
     """Type an answer, with the editor's buttons where it has them, while the picture follows."""
     attempt = view.workbench.attempt
     answers = as_answers(attempt.task, answer, attempt.variant)
@@ -38,7 +38,7 @@ def enter(view: View, answer: Any) -> None:
             view.send("state")
             buttons = {file["path"]: file["command"] for file in view.state["files"]}
             path = action.text.removeprefix("kubectl apply -f ") if action.kind == "line" else action.text
-            if path != action.text and (path in buttons or isinstance(entry, TypedManifest)):
+            if path != action.text and ((prefers_buttons and path in buttons) or isinstance(entry, TypedManifest)):
                 view.run(buttons[path])
             else:
                 attempt.do(action)
@@ -140,7 +140,7 @@ def test_no_wrong_answer_shows_more_than_it_achieves(name: str, tmp_path: Path) 
 def check_wrong_answer(name: str, answer: Any, folder: Path) -> None:
     view = open_task(name, folder)
     try:
-        enter(view, answer)
+        enter(view, answer, prefers_buttons=False)  # Apply would add a file that the answer forgets.
     except AnswerParseError:
         return  # Nothing reaches the cluster.
     task = view.send("check")["task"]
