@@ -267,7 +267,8 @@ class _Moment:
             if last.reason.code == Code.COOLING_DOWN and poll.last_active and poll.cooldown:
                 rows[0] = _countdown("cooldown", parse_time(poll.last_active), poll.cooldown, self.time)
         state = "failing" if is_failing else "ready" if poll and poll.is_active else "plain"
-        yield Arrow("read", "down", "" if value is None else f"last read {value:g}", "broken" if is_failing else "decision")
+        reading = "" if value is None else f"last read {value:g}"
+        yield Arrow("read", "down", reading, "broken" if is_failing else "decision")
         yield Box(key_of(scaled_object), "KEDA", "source", rows=rows, state=state)
 
     def _hpa(self, autoscaler: Object) -> Box:
