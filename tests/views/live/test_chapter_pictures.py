@@ -46,10 +46,11 @@ def test_a_request_travels_through_the_binding_that_allows_it() -> None:
 
 def test_a_label_opens_a_connection() -> None:
     picture = example("PolicyGraph")
+    before = picture.present
     story = play(picture, "kubectl label pod web app=api --overwrite")
     assert_in_order(story, "app=api", "allows web → db")
-    before, after = ([flow["answered"] for flow in step["flows"]] for step in picture.story)
-    assert (before.count(False), after.count(False)) == (2, 1)
+    blocked = [sum(not flow["answered"] for flow in frame["flows"]) for frame in (before, *picture.story)]
+    assert blocked == [2, 1, 1]
 
 
 def test_an_ignored_policy_is_not_reported_as_a_missing_one() -> None:
