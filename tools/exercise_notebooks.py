@@ -49,7 +49,9 @@ def with_expected_outputs(exercise: Task, notebook: Mapping[str, Any]) -> dict[s
             first, _, text = source.partition("\n")
             # IPython adds a line break to the body of a cell magic only if it lacks one.
             answers[first.removeprefix(f"{_ANSWER}{exercise.id}").strip()] = text.removesuffix("\n") + "\n"
-            result = check_answer(exercise, exercise.variant(SELF_STUDY), answers, diagnoses=not exercise.is_timed)
+            result = check_answer(
+                exercise, exercise.variant(SELF_STUDY), answers, diagnoses=not exercise.policy.is_timed
+            )
             data = {"text/plain": str(result), "text/html": result._repr_html_()}
             shown = {"output_type": "execute_result", "execution_count": 1, "metadata": {}, "data": data}
             cell = {**cell, "execution_count": 1, "outputs": [shown]}

@@ -136,8 +136,8 @@ def _populate(folder: Path, exercises: Sequence[Task], roster: Path | None, secr
     for exercise in exercises:
         write_record(exercise, folder, {})
         # A milestone needs the rest of its project.
-        source = exercise.folder if exercise.has_notebook else exercise.folder.parent
-        name = exercise.id if exercise.has_notebook else source.name
+        source = exercise.folder if exercise.policy.has_notebook else exercise.folder.parent
+        name = exercise.id if exercise.policy.has_notebook else source.name
         shutil.copytree(source, folder / PACKAGE / "exercises" / name, ignore=unneeded, dirs_exist_ok=True)
     shutil.rmtree(folder / PACKAGE / "k8scourse" / "course" / "data", ignore_errors=True)
     for source, name in ((roster, ROSTER), (secret, SECRET)):

@@ -145,7 +145,7 @@ def _copy(args: argparse.Namespace) -> int:
     if args.target in (*exercise_ids(), *task_ids(), *exercise_ids(args.course / EXERCISES_FOLDER)):
         raise UsageError(f"the exercise {args.target} already exists; choose another name")
     source = find_task(args.source)
-    if source.is_milestone:
+    if source.policy.continues_project:
         raise UsageError(f"{source.id} is a milestone, which needs its project; assign it under `tasks` instead")
     folder = args.course / EXERCISES_FOLDER / args.target
     copy_exercise(source, folder)

@@ -178,6 +178,6 @@ def _build(exercises: Sequence[Task], only_check: bool, out: TextIO) -> int:
 def _list(tasks: Sequence[Task], out: TextIO) -> int:
     width = max((len(task.id) for task in tasks), default=0)
     for task in tasks:
-        facts = f"{task.kind:<8} {task.points:>3} points  {task.version}"
+        facts = f"{task.type:<9} {task.points:>3} points  {task.version}"
         print(f"{task.id:<{width}}  {facts}  {task.title}", file=out)
     return 0

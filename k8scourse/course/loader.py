@@ -16,6 +16,7 @@ from k8scourse.course.exam.generator import Exam, create_exam
 from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam, create_private_exam, fault_violations
 from k8scourse.course.tasks import project, shop_stage
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.policy import EXAM, POLICIES, type_problem
 from k8scourse.course.tasks.schema import consistency_violations, is_private_exam, key_violations, task_schema
 from k8scourse.course.tasks.shop_stage import ShopStage, StageError
 from k8scourse.course.tasks.solution import SOLUTION_KEYS, Solution, parse_solution
@@ -124,24 +125,27 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
     identity = f"{chapter.name}/{folder.absolute().name if has_notebook else path.stem}"
     text, document = _read(path)
     content = document.value
+    is_in_project = not has_notebook and (chapter / project.FILE).is_file()
+    if problem := type_problem(content, has_notebook=has_notebook, is_in_project=is_in_project):
+        _raise_violations(path, document, identity, [Violation(("type",), False, problem)])
     if strict and (violations := key_violations(content)):
         _raise_violations(path, document, identity, [*violations, *repeated_keys(text)])
     if "stage" in content:
         with _locating_stage_errors(path, document, identity):
             content = shop_stage.staged_task(content, find_stage(content["stage"]))
     if strict:
-        violations = [*consistency_violations(content, has_notebook=has_notebook), *repeated_keys(text)]
+        violations = [*consistency_violations(content), *repeated_keys(text)]
         _raise_violations(path, document, identity, violations)
-    if "topics" in content:
+    if content["type"] == EXAM and "topics" in content:
         return create_exam(identity, content, folder)
-    if is_private_exam(content):
+    if content["type"] == EXAM and is_private_exam(content):
         return _load_private_exam(path, document, identity, strict=strict)
-    if not has_notebook and (chapter / project.FILE).is_file():
+    if POLICIES[content["type"]].continues_project:
         content = _read_milestone(path, chapter)
     # Handouts are made from `raw`, so the answers are kept apart from it.
     raw = {key: value for key, value in content.items() if key not in SOLUTION_KEYS}
     solution = parse_solution(content) if "solution" in content else None
-    return Task(identity, folder, raw, ScenarioFile(str(path), {}, [], document.positions), solution, has_notebook)
+    return Task(identity, folder, raw, ScenarioFile(str(path), {}, [], document.positions), solution)
 
 
 @lru_cache(maxsize=32)

@@ -184,7 +184,7 @@ class Reconciliation:
         self, grade: Grade, mark: FinalGrade, due: datetime | None, claims: Sequence[tuple[Claim, SubmissionTime]]
     ) -> None:
         """Require at least the score that Check showed, less the late penalty, for each hand-in that can count."""
-        is_exercise = grade.exercise in self._tasks and self._tasks[grade.exercise].has_notebook
+        is_exercise = grade.exercise in self._tasks and self._tasks[grade.exercise].policy.has_notebook
         for claim, arrival in claims:
             if self._assignment.policy.counts_last(grade.exercise) and arrival.at != claims[-1][1].at:
                 continue

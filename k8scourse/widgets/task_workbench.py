@@ -68,7 +68,7 @@ class TaskWorkbench(BaseWorkbench):
 
     def __init__(self, task: str | Attempt) -> None:
         self.attempt = attempt = Attempt.open(task) if isinstance(task, str) else task
-        self._is_timed = attempt.task.is_timed
+        self._is_timed = attempt.task.policy.is_timed
         # A terminal would give away a prediction, and live goals would give away the answer to any question.
         self._has_terminal = attempt.task.has_terminal
         is_secret = all(goal.is_withheld for goal in attempt.instance.goals)
@@ -93,7 +93,7 @@ class TaskWorkbench(BaseWorkbench):
             self._judge()
             if self._is_complete:
                 self._story.resume_solved()
-        hides_causes = attempt.instance.is_diagnosis or attempt.task.is_timed
+        hides_causes = attempt.task.policy.pictures_hide_causes
         # An assignment from another version of the course may name other pictures.
         names = [name for name in self._panel_titles() if name.partition("+")[0] in PANELS]
         # The commands that set the task up are not the learner's.
@@ -199,10 +199,8 @@ class TaskWorkbench(BaseWorkbench):
         titles = [*dict.fromkeys(title for kind in kinds for title in PANELS_FOR_KIND[kind]), "Cluster"]
         # The chart is empty until the autoscaler has decided something.
         titles.sort(key=lambda title: title == "Chart")
-        if task.id.startswith("annotations/") and not self.attempt.instance.is_diagnosis:
-            titles.insert(0, "Metadata")
         # The picture of roles would show where a chain is broken.
-        if "Roles" in titles and self.attempt.instance.is_diagnosis:
+        if "Roles" in titles and task.policy.hides_faults:
             titles.remove("Roles")
         return titles
 
@@ -503,7 +501,7 @@ def _load_of(instance: TaskInstance) -> Arrivals | None:
 
 
 def _finale_of(attempt: Attempt) -> Finale | None:
-    if not attempt.task.is_finale:
+    if not attempt.task.policy.plays_incidents:
         return None
     from k8scourse.widgets.shop_picture import Finale  # Only two tasks need this.
 

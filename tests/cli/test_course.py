@@ -67,7 +67,7 @@ def test_the_example_is_valid(capsys) -> None:
 def test_a_lesson_task_can_be_copied_but_not_a_milestone(course) -> None:
     assert main(["course", "copy", "concepts/first-pod", "own/pod"]) == 0
     assert main(["course", "copy", "project/routing", "own/routing"]) == 2
-    assert load_course(course).own_exercises["own/pod"].has_notebook
+    assert load_course(course).own_exercises["own/pod"].policy.has_notebook
 
 
 def test_init_and_copy_overwrite_nothing(course, capsys) -> None:
@@ -125,7 +125,7 @@ def test_a_broken_exercise_is_not_handed_out(capsys, old, new, message) -> None:
 @pytest.mark.long
 def test_an_exam_that_exceeds_the_step_limit_is_pending() -> None:
     Path("exercises/exams/midterm/exercise.yaml").write_text(
-        "{title: Exam, kind: exam, minutes: 5, topics: {rbac: easy}}"
+        "{title: Exam, type: exam, minutes: 5, topics: {rbac: easy}}"
     )
     assert main(["course", "assign", "midterm"]) == 0
     handed_out("ada", "submissions/midterm/ada", "midterm")

@@ -38,9 +38,9 @@ def test_what_speaks_against_an_exercise_is_printed(tmp_path: Path) -> None:
 
 
 def test_an_invalid_file_is_exit_code_2(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    write_exercise(tmp_path, EXERCISE.replace("kind: repair", "kind: repare"))
+    write_exercise(tmp_path, EXERCISE.replace("type: exercise", "type: exercize"))
     assert call("check", str(tmp_path))[0] == 2
-    assert "did you mean repair?" in capsys.readouterr().err
+    assert "expected exercise or exam" in capsys.readouterr().err
 
 
 def test_notebooks_are_built_once(tmp_path: Path) -> None:
@@ -53,7 +53,7 @@ def test_notebooks_are_built_once(tmp_path: Path) -> None:
 
 def test_exercises_are_listed(tmp_path: Path) -> None:
     write_exercise(tmp_path)
-    assert call("list", str(tmp_path))[1].startswith("chapter/small  repair     5 points  ")
+    assert call("list", str(tmp_path))[1].startswith("chapter/small  exercise    5 points  ")
 
 
 def test_a_folder_without_exercises_is_said_to_be_one(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -15,7 +15,7 @@ from k8scourse.course.tasks.model import Task
 
 EXERCISE = """\
 title: The small one
-kind: repair
+type: exercise
 minutes: 5
 objectives: [Open one door.]
 variables:
@@ -30,8 +30,6 @@ cluster: {nodes: [{name: n1, taints: ["$(key)=yes:NoSchedule"]}], start_delays: 
 parts:
 - type: manifest
   kinds: [Pod]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: lands
@@ -122,14 +120,14 @@ def small(tmp_path: Path) -> Task:
 
 
 def make_exercise(folder: Path, settings: str, *expectations: str, **more: object) -> Task:
-    """Return an exercise with strict rules and a goal of two points for each expectation. The texts are YAML."""
+    """Return an exercise with a goal of two points for each expectation. The texts are YAML."""
     goals = [
         {"id": f"c{index}", "points": 2, "goal": "Yes.", "feedback": "No.", "expect": [expectation]}
         for index, expectation in enumerate(map(yaml.safe_load, expectations))
     ]
     content = {"title": "Test", "task": "Do it.", "wait": "0s", "goals": goals, **yaml.safe_load(settings), **more}
     content["cluster"] = {"start_delays": False, **content.get("cluster", {})}
-    content["rules"] = {"strict": True, **content.get("rules", {})}
+    content["type"] = "exercise"
     return load_task(write_exercise(folder, json.dumps(content), ""), strict=True)
 
 

@@ -35,7 +35,7 @@ def test_the_tasks_need_no_libyaml_which_the_static_site_lacks() -> None:
 
 
 def test_an_exercise_says_what_its_file_says(small: Task) -> None:
-    assert (small.id, small.title, small.kind, small.points) == ("chapter/small", "The small one", "repair", 5)
+    assert (small.id, small.title, small.type, small.points) == ("chapter/small", "The small one", "exercise", 5)
     assert [part.kind for part in small.parts] == ["manifest"]
     assert small.part("") is not None and small.part("other") is None
 
@@ -54,7 +54,7 @@ def test_the_version_is_of_all_that_decides_about_points_and_of_nothing_else(tmp
 
 def test_an_unknown_key_is_named_with_its_line_and_the_nearest_word(tmp_path: Path) -> None:
     text = faults(tmp_path, EXERCISE.replace("  feedback: It does not", "  fedback: It does not"))
-    assert "exercise.yaml:25: chapter/small: goals[0].fedback: unknown key; did you mean feedback?" in text
+    assert "exercise.yaml:23: chapter/small: goals[0].fedback: unknown key; did you mean feedback?" in text
 
 
 def test_expectations_are_evaluated_by_the_grammar_of_scenarios(tmp_path: Path) -> None:
@@ -88,11 +88,15 @@ def test_a_key_that_stands_twice_is_a_fault(tmp_path: Path) -> None:
         ("after: [lands]", "after: [2]", "goals[1].after[0]: is not an earlier goal"),
         ("wait: 0s", "setup: [{answer: {}}]", "setup[0].answer: is an action for goals"),
         ("wait: 0s", "wait: soon", "wait: "),
-        ("wait: 0s", "timed: true", "goals[0]: has no `title`"),
-        ("wait: 0s", "topics: {rbac: easy}", "goals: has no effect in this exam"),
+        ("type: exercise", "type: exam", "goals[0]: has no `title`"),
+        ("type: exercise\n", "", "type: is missing; expected exercise or exam"),
+        ("type: exercise", "type: milestone", "type: is invalid for this file"),
+        ("type: exercise", "type: [exam]", "type: is invalid for this file"),
+        ("wait: 0s", "topics: {rbac: easy}", "type: does not generate faults"),
+        ("type: exercise", "type: exam\ntopics: {rbac: easy}", "goals: has no effect in this exam"),
         ("parts:", "parts:\n- type: shell", "parts[0]: has a missing or duplicate name"),
-        ("strict: true", "penalty: 50", "rules.penalty: "),
-        ("strict: true", "allow: [{rule: probe}]", "rules.allow[0].rule: "),
+        ("wait: 0s", "rules: {penalty: 50}", "rules.penalty: "),
+        ("wait: 0s", "rules: {allow: [{rule: probe}]}", "rules.allow[0].rule: "),
         ("  goal: It stays.\n", "", "goals[1]: has no `goal`"),
         ("  expect: [{scheduled: {pod: p, node: n1}}]\n", "", "goals[0]"),
     ],
@@ -126,9 +130,9 @@ def test_an_error_in_the_answers_names_its_key(tmp_path: Path, solution: str, er
 def test_the_same_file_works_in_a_lesson_and_as_an_exercise(small: Task) -> None:
     path = small.folder.parent / "tasks" / "short.yaml"
     path.parent.mkdir()
-    path.write_text(EXERCISE + SOLUTION)
+    path.write_text(EXERCISE.replace("type: exercise", "type: practice") + SOLUTION)
     task = load_task(path, strict=True)
-    assert (task.id, task.has_notebook, task.solution) == ("chapter/short", False, small.solution)
+    assert (task.id, task.policy.has_notebook, task.solution) == ("chapter/short", False, small.solution)
     assert grade(task, POD).earned == grade(small, POD).earned == 5
 
 

@@ -18,7 +18,7 @@ from k8scourse.grading.scores.grades import LearnerGrades
 
 PLACE = """\
 title: Put the pod on its node
-kind: build
+type: exercise
 minutes: 5
 objectives: [Select a node.]
 variables:
@@ -28,8 +28,6 @@ cluster: {nodes: [n1, {name: n2, labels: {disk: fast}}], start_delays: false}
 parts:
 - type: manifest
   kinds: [Pod]
-rules:
-  strict: true
 wait: 10s
 goals:
 - id: runs
@@ -50,7 +48,7 @@ goals:
 
 PREDICT = """\
 title: Which node
-kind: predict
+type: exercise
 terminal: false
 minutes: 2
 objectives: [Know cordon.]

@@ -225,7 +225,7 @@ def test_work_under_a_classmates_id_is_flagged_and_never_a_final_zero(term: Cour
 def test_a_dropped_fault_earns_its_points_and_a_dropped_task_counts_for_nobody(term: Course) -> None:
     Path("exercises/exams/short").mkdir(parents=True)
     Path("exercises/exams/short/exercise.yaml").write_text(
-        "{title: E, kind: exam, minutes: 5, topics: {concepts: easy}}"
+        "{title: E, type: exam, minutes: 5, topics: {concepts: easy}}"
     )
     term.assignment["exercises"] = [EXERCISE, "exams/short"]
     term.hand_out()

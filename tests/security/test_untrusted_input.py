@@ -78,11 +78,12 @@ def make_exercise(root: Path, kind: str) -> Task:
     """An exercise that does not restrict the commands of an answer."""
     content = {
         "title": "Unrestricted",
+        "type": "exercise",
         "task": "Finish.",
         "cluster": {**CONFIG, "start_delays": False},
         "setup": SETUP,
         "parts": [{"type": kind}],
-        "rules": {"strict": True, "apis": ["kubernetes", "etcd"], "allow": MAY_CHANGE},
+        "rules": {"apis": ["kubernetes", "etcd"], "allow": MAY_CHANGE},
         "wait": "0s",
         "goals": [{"id": "finished", "goal": "Finish.", "expect": [FINISHED]}],
     }

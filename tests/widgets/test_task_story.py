@@ -87,7 +87,7 @@ def assert_one_story(view: View) -> None:
     for frame in frames_of(view):
         assert_page_agrees(view, frame)
     picture = picture_of(view)
-    if picture is None or view.workbench.attempt.task.is_finale:
+    if picture is None or view.workbench.attempt.task.policy.plays_incidents:
         return
     times = [frame["seconds"] for frame in (*picture.story, picture.present)]
     assert times == sorted(times)
@@ -102,7 +102,7 @@ def test_a_solution_ends_with_solved_beside_the_recovered_shop(name: str, tmp_pa
     view = open_task(name, tmp_path)
     attempt = view.workbench.attempt
     enter(view, load_solution(attempt.task).solution)
-    if attempt.task.is_timed:
+    if attempt.task.policy.is_timed:
         assert attempt.check().complete
         return
     for command in (view.send("check")["task"]["unapplied"] or {}).get("commands", ()):
@@ -111,7 +111,7 @@ def test_a_solution_ends_with_solved_beside_the_recovered_shop(name: str, tmp_pa
     assert task["solved"], task
     assert SOLVED in task["met"]
     assert_one_story(view)
-    if picture_of(view) and not attempt.task.is_finale:
+    if picture_of(view) and not attempt.task.policy.plays_incidents:
         rest, test = resting_frame(view), picture_of(view).test
         assert SOLVED in rest["met"]
         assert ticked(view, rest) == {goal["id"] for goal in task["goals"]}

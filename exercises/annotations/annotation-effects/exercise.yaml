@@ -1,5 +1,5 @@
 title: Predict the effects of annotations
-kind: predict
+type: exercise
 terminal: false
 minutes: 10
 objectives:

@@ -1,5 +1,6 @@
 title: Choose between labels and annotations
-kind: repair
+type: exercise
+panels: [Metadata, Cluster]
 minutes: 10
 objectives:
 - Decide which metadata belongs in labels and which in annotations.
@@ -37,8 +38,6 @@ given:
 parts:
 - type: manifest
   kinds: [Pod]
-rules:
-  strict: true
 goals:
 - id: component
   points: 4

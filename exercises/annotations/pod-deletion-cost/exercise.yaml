@@ -1,5 +1,6 @@
 title: Keep a busy Pod when scaling down
-kind: build
+type: exercise
+panels: [Metadata, Cluster]
 minutes: 15
 objectives:
 - Influence which Pod a ReplicaSet removes.
@@ -39,7 +40,6 @@ given:
 setup:
 - run: 1m
 rules:
-  strict: true
   forbid: [{verbs: [delete], resources: [pods]}]
   allow:
   - {kind: ReplicaSet, name: $(app), fields: [spec.replicas, metadata.annotations]}

@@ -1,5 +1,5 @@
 title: Make annotation values strings
-kind: repair
+type: exercise
 minutes: 10
 objectives:
 - Recognize values that YAML does not read as strings.
@@ -31,8 +31,6 @@ cluster: {nodes: 0, start_delays: false}
 parts:
 - type: manifest
   kinds: [ConfigMap]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: booleans

@@ -1,5 +1,6 @@
 title: Restart Pods with an annotation
-kind: build
+type: exercise
+panels: [Metadata, Cluster]
 minutes: 15
 objectives:
 - Know which annotations of a Deployment start a rollout.
@@ -26,7 +27,6 @@ given:
 setup:
 - run: 1m
 rules:
-  strict: true
   forbid: [{verbs: [delete]}]
   allow: [{kind: Deployment, name: $(app), fields: [metadata.annotations, spec.template.metadata]}]
 wait: 2m

@@ -1,4 +1,6 @@
 title: Get the right log by default
+type: practice
+panels: [Metadata, Cluster]
 variables:
   name: [storefront, frontend, site]
 task: >-

@@ -1,5 +1,5 @@
 title: Which release broke the gallery?
-diagnosis: true
+type: diagnosis
 variables:
   ticket: [SHOP-77, SHOP-93, SHOP-105]
   fault:

@@ -1,5 +1,5 @@
 title: The leaked preview
-diagnosis: true
+type: diagnosis
 variables:
   fault:
   - name: object

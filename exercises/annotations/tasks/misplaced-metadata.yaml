@@ -1,4 +1,5 @@
 title: The tidied manifest
+type: practice
 variables:
   tier: [storefront, public, edge]
   build: [1204, 1311, 1450]

@@ -1,4 +1,5 @@
 title: The address on the posters
+type: practice
 variables:
   host: [sale.example, prints.example, offers.example]
 task: >-

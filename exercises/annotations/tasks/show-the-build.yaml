@@ -1,4 +1,6 @@
 title: Tell the application its build number
+type: practice
+panels: [Metadata, Cluster]
 variables:
   name: [gallery, showroom, portfolio]
 task: >-

@@ -1,5 +1,5 @@
 title: Ship it
-kind: build
+type: capstone
 minutes: 90
 objectives:
 - Take a program from its source to a reachable, self-healing deployment.
@@ -173,7 +173,7 @@ files:
   k8s/app.yaml: ""
 opening: ["ls app", "kubectl get storageclasses,ingressclasses -o name"]
 image_tag: $(program.name):1.0
-panels: [Incidents, Cluster, Layers]
+panels: [Cluster, Layers]
 wait: 3m
 rules:
   allow:  # The design is up to the learner.

@@ -1,5 +1,5 @@
 title: Fix an image and a target port
-kind: repair
+type: exercise
 minutes: 20
 objectives:
 - Choose an image that exists and has a fixed tag.
@@ -47,7 +47,6 @@ parts:
 - type: manifest
   kinds: [Deployment, Service]
 rules:
-  strict: true
   allow: [{kind: Deployment}]
 wait: 5m
 goals:

@@ -1,5 +1,5 @@
 title: Run a parallel Job
-kind: build
+type: exercise
 minutes: 20
 objectives:
 - Set the completions and the parallelism of a Job.
@@ -30,8 +30,6 @@ parts:
 - type: manifest
   kinds: [Job]
   subject: objects
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: parallelism

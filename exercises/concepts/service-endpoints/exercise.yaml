@@ -1,5 +1,5 @@
 title: Repair a Service that does not respond
-kind: repair
+type: exercise
 minutes: 15
 objectives:
 - Diagnose a Service by its selector, endpoints and target port.
@@ -61,8 +61,6 @@ setup:
 parts:
 - type: manifest
   kinds: [Service]
-rules:
-  strict: true
 goals:
 - id: reachable
   points: 5

@@ -1,5 +1,5 @@
 title: Give StatefulSet Pods stable DNS names
-kind: build
+type: exercise
 minutes: 20
 objectives:
 - Run a StatefulSet whose Pods start in order.
@@ -40,8 +40,6 @@ parts:
 - type: manifest
   kinds: [StatefulSet, Service]
   subject: objects
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: members

@@ -1,4 +1,5 @@
 title: Prepare a file before the server starts
+type: practice
 variables:
   name: [gallery, showroom, portfolio]
 task: The gallery serves an empty directory. Let an init container with the image `busybox:1.37` write the text `Gallery` to `index.html` in the volume `pages`.

@@ -1,4 +1,5 @@
 title: Break the shop
+type: practice
 task: |
   Type this command into the terminal below the live view, and press Enter. It deletes both Pods. Watch what happens to your visitors.
 

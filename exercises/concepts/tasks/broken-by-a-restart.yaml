@@ -1,5 +1,5 @@
 title: Broken by a restart
-diagnosis: true
+type: diagnosis
 variables:
   fault:
   - name: key

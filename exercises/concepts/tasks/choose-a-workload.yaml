@@ -1,4 +1,5 @@
 title: Run an agent on every node
+type: practice
 variables:
   name: [logs, collector, shipper]
 task: The log collector must run exactly once on each node, also when nodes are added. It was written as a Deployment, which cannot guarantee that. Turn it into the right kind.

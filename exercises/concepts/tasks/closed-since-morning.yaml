@@ -1,5 +1,5 @@
 title: Closed since this morning
-diagnosis: true
+type: diagnosis
 variables:
   fault:
   - name: version

@@ -1,4 +1,5 @@
 title: Run a web server
+type: practice
 variables:
   name: [hello, greeter, welcome]
 task: |

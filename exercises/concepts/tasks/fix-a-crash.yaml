@@ -1,5 +1,5 @@
 title: Stop a crash loop
-diagnosis: true
+type: diagnosis
 variables:
   name: [orders, sales-db, purchases]
   fault:

@@ -1,4 +1,5 @@
 title: From a bare Pod to a Deployment
+type: practice
 minutes: 15
 variables:
   title: [Harbor Prints, City Lights, Desert Views]

@@ -1,5 +1,5 @@
 title: Apply a change without undoing a hotfix
-diagnosis: true
+type: diagnosis
 variables:
   name: [web, storefront, frontend]
 task: Last night, somebody changed the Deployment `$(name)` with kubectl and did not update the file. Now `nginx:1.28` must be released from the file. Find the drift before you apply it.

@@ -1,4 +1,5 @@
 title: Take the missing step yourself
+type: practice
 variables:
   nodes: [[n1, n2], [worker-a, worker-b], [east, west]]
 task: >-

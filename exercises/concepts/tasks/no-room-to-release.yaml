@@ -1,4 +1,5 @@
 title: No room to release
+type: practice
 variables:
   cpu: [{request: 900m, replicas: 4, least: 3}, {request: 600m, replicas: 6, least: 5}, {request: 450m, replicas: 8, least: 7}]
 task: >-

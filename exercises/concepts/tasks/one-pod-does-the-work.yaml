@@ -1,4 +1,5 @@
 title: Three Pods, and the wrong ones answer
+type: practice
 variables:
   tier: [public, front, live]
 task: >-

@@ -1,4 +1,5 @@
 title: A Pod from an empty file
+type: practice
 variables:
   name: [night, preview, dark]
   title: [Night Prints, Moonlight, After Dark]

@@ -1,4 +1,5 @@
 title: The Pod that keeps coming back
+type: practice
 variables:
   name: [trial, experiment, demo]
 task: >-

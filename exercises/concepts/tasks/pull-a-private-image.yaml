@@ -1,4 +1,5 @@
 title: Pull a private image
+type: practice
 variables:
   name: [gallery, showroom, portfolio]
   password: [read-only, pull-2026, let-me-in]

@@ -1,5 +1,5 @@
 title: Ready, but refused
-diagnosis: true
+type: diagnosis
 variables:
   fault:
   - name: target

@@ -1,4 +1,5 @@
 title: The rejected manifest
+type: practice
 variables:
   name: [web, storefront, gallery]
 task: >-

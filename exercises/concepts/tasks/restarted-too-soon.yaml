@@ -1,4 +1,5 @@
 title: Restarted too soon
+type: practice
 variables:
   period: [2, 1, 3]
 task: >-

@@ -1,4 +1,5 @@
 title: Room for the sale
+type: practice
 variables:
   sale: [{replicas: 6, least: 400m, fits: 600m, all: 11}, {replicas: 8, least: 300m, fits: 500m, all: 13}, {replicas: 10, least: 250m, fits: 400m, all: 17}]
 task: >-

@@ -1,4 +1,5 @@
 title: Run a program once
+type: practice
 variables:
   name: [report, summary, digest]
 task: The Pod `$(name)` prints a report and ends successfully, but the kubelet starts it again and again.

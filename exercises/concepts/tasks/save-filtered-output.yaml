@@ -1,4 +1,5 @@
 title: List the failing Pods
+type: practice
 variables:
   name: [orders, sales-db, purchases]
   file: [failing.txt, crashing.txt, broken.txt]

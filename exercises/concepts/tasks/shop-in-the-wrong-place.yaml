@@ -1,4 +1,5 @@
 title: It runs, but where?
+type: practice
 variables:
   place: [testing, sandbox, team-b]
 task: >-

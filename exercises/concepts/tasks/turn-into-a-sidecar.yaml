@@ -1,5 +1,5 @@
 title: Let a Job finish
-diagnosis: true
+type: diagnosis
 variables:
   name: [proxy, helper, tunnel]
 task: The Job `export` needs a helper that runs as long as the export does. The export has ended, but the helper keeps the Job from completing.

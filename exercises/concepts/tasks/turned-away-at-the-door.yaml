@@ -1,5 +1,5 @@
 title: Turned away at the door
-diagnosis: true
+type: diagnosis
 variables:
   fault:
   - {name: port, port: 8000, path: backend/service/port/number, wrong: "80", right: "8000", why: "The rule names a port that the Service does not have."}

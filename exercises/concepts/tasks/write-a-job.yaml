@@ -1,4 +1,5 @@
 title: Run a batch
+type: practice
 variables:
   name: [thumbnails, previews, miniatures]
 task: Six batches of thumbnails must be created. The image `busybox:1.37` with the command `sleep 20` stands in for the real program.

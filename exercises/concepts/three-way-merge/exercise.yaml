@@ -1,5 +1,5 @@
 title: Predict what kubectl apply changes
-kind: predict
+type: exercise
 terminal: false
 minutes: 15
 objectives:

@@ -1,5 +1,5 @@
 title: Update without downtime
-kind: build
+type: exercise
 minutes: 25
 objectives:
 - Choose `maxSurge` and `maxUnavailable` to meet availability and capacity requirements.
@@ -46,7 +46,6 @@ parts:
   kinds: [Deployment]
   subject: objects
 rules:
-  strict: true
   allow: [{kind: Deployment, name: $(app)}]
 wait: 0s
 goals:

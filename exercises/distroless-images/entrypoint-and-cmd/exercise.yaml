@@ -1,5 +1,5 @@
 title: Split a command into ENTRYPOINT and CMD
-kind: repair
+type: exercise
 minutes: 10
 objectives:
 - Write a Dockerfile whose default arguments a Pod can replace.
@@ -39,8 +39,6 @@ parts:
         - name: app
           image: answer:1
           args: [--port=$(other)]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: default-port

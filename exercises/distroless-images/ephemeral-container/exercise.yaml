@@ -1,5 +1,5 @@
 title: Read a file with an ephemeral container
-kind: build
+type: exercise
 minutes: 10
 objectives:
 - Inspect the files of a running container that has no tools.
@@ -34,8 +34,6 @@ given:
     - {name: app, image: '$(app):1'}
 setup:
 - run: 1m
-rules:
-  strict: true
 wait: 10s
 goals:
 - id: file-printed

@@ -1,5 +1,5 @@
 title: Remove duplicate files from layers
-kind: repair
+type: exercise
 minutes: 10
 objectives:
 - Explain why changing or deleting a file in a later layer does not save space.
@@ -29,8 +29,6 @@ cluster:
   start_delays: false
 parts:
 - type: dockerfile
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: size

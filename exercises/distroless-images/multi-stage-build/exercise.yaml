@@ -1,5 +1,5 @@
 title: Modernize a multi-stage build
-kind: repair
+type: exercise
 minutes: 20
 objectives:
 - Use a maintained distroless base image that does not run as root.
@@ -62,8 +62,6 @@ parts:
             allowPrivilegeEscalation: false
             capabilities:
               drop: [ALL]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: running

@@ -1,5 +1,5 @@
 title: Fix a probe that needs a shell
-kind: repair
+type: exercise
 minutes: 10
 objectives:
 - Write a probe that needs no programs in the image.
@@ -43,7 +43,6 @@ parts:
 - type: manifest
   kinds: [Pod]
 rules:
-  strict: true
   allow:
   - {rule: probes}
 goals:

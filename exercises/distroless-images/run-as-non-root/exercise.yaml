@@ -1,5 +1,5 @@
 title: Run an image that names its user
-kind: repair
+type: exercise
 minutes: 10
 objectives:
 - Satisfy runAsNonRoot without rebuilding an image.
@@ -48,8 +48,6 @@ given:
 parts:
 - type: manifest
   kinds: [Pod]
-rules:
-  strict: true
 wait: 10s
 goals:
 - id: running

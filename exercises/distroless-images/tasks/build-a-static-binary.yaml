@@ -1,4 +1,5 @@
 title: Put a Go program on the static image
+type: practice
 variables:
   name: [resizer, cropper, encoder]
 task: The image of `$(name)` contains the whole Go compiler, and runs as root. Rewrite the Dockerfile, and build it with `docker build -t $(name):2 .`

@@ -1,4 +1,5 @@
 title: An image for albums
+type: practice
 variables:
   tag: ["1.0", "1.4", "3.2"]
   folder: [photo_shop, photo_shop/styles, photo_shop/pictures]

@@ -1,4 +1,5 @@
 title: Choose a base image
+type: practice
 variables:
   name: [scanner, indexer, decoder]
 task: The program `$(name)` must stay dynamically linked, and its container crashes. The file `ldd.txt` has the output of `ldd` from the build stage. Change only the final base image, and build with `docker build -t $(name):2 .`

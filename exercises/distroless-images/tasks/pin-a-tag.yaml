@@ -1,4 +1,5 @@
 title: Pin an image
+type: practice
 variables:
   name: [web, storefront, frontend]
 task: The Deployment `$(name)` uses the image `nginx` without a tag, so each new Pod may get another version. It should run version 1.27, and start without the registry if the node has that image.

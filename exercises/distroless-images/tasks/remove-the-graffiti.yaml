@@ -1,4 +1,5 @@
 title: Remove the graffiti
+type: practice
 variables:
   file: [banner, advert, award]
 task: >-

@@ -1,4 +1,5 @@
 title: Reopen without root
+type: practice
 variables:
   path: [/tmp/miner, /tmp/backdoor, /var/tmp/scanner]
 task: >-

@@ -1,5 +1,5 @@
 title: The image that does not start
-diagnosis: true
+type: diagnosis
 variables:
   fault:
   - name: variable

@@ -1,5 +1,5 @@
 title: Make a distroless Pod ready
-diagnosis: true
+type: diagnosis
 task: Since `prints` moved to a distroless image, its Pod runs but never becomes ready. The server itself works.
 cluster:
   nodes: 1

@@ -1,5 +1,5 @@
 title: Back up and restore etcd
-kind: build
+type: exercise
 minutes: 20
 objectives:
 - Save a snapshot of the etcd of a kubeadm cluster.
@@ -41,7 +41,6 @@ parts:
 - name: restore
   type: shell
 rules:
-  strict: true
   apis: [etcd]
 goals:
 - id: restored

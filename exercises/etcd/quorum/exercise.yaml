@@ -1,5 +1,5 @@
 title: Calculate the quorum
-kind: predict
+type: exercise
 terminal: false
 minutes: 10
 objectives:

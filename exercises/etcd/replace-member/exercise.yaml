@@ -1,5 +1,5 @@
 title: Replace a failed member
-kind: repair
+type: exercise
 minutes: 15
 objectives:
 - Replace an etcd member without losing the quorum.
@@ -25,7 +25,6 @@ setup:
 - etcd.stop: {member: $(dead.number)}
 - run: 1m
 rules:
-  strict: true
   apis: [etcd]
 wait: 0s
 goals:

@@ -1,5 +1,5 @@
 title: Recover from a full database
-kind: repair
+type: exercise
 minutes: 15
 objectives:
 - Recover an etcd cluster from the NOSPACE alarm.
@@ -23,7 +23,6 @@ setup:
 - check:
   - etcd.error: {of: full}
 rules:
-  strict: true
   apis: [etcd]
 wait: 0s
 goals:

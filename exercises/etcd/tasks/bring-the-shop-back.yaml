@@ -1,5 +1,5 @@
 title: The restore that did not help
-diagnosis: true
+type: diagnosis
 variables:
   fault:
   - name: late-snapshot

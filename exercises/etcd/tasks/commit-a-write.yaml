@@ -1,4 +1,5 @@
 title: Rescue a write
+type: practice
 variables:
   copy: [{node: 4, others: [2, 3, 5], rest: "2, 3 and 5", spare: 2, wrong: 3}, {node: 2, others: [3, 4, 5], rest: "3, 4 and 5", spare: 3, wrong: 4}]
 task: The leader, node 1, passed the write `a` to only one follower. Then four of the five nodes lost power. Node 1 is beyond repair. Choose which nodes to start, so that the write survives.

@@ -1,4 +1,5 @@
 title: Connect to etcd
+type: practice
 variables:
   file: [members.txt, etcd-members.txt, list.txt]
 task: You are root on a control plane node, in a new shell without any etcdctl variables. The monitoring team asks for the list of etcd's members.

@@ -1,4 +1,5 @@
 title: Make a full database accept writes
+type: practice
 task: This etcd ran out of space. Theo compacted the history and went home, but writes still fail. No certificates are needed.
 cluster: {components: [etcd], etcd: {quota_bytes: 100000}}
 rules:

@@ -1,4 +1,5 @@
 title: Replace the leader
+type: practice
 variables:
   leader:
   - {node: 2, others: [1, 3, 4, 5]}

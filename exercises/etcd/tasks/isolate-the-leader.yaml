@@ -1,4 +1,5 @@
 title: Move the leadership by cutting links
+type: practice
 task: Node 1 leads, and node 5 has crashed. Cause a partition that makes the others replace their leader, and then repair it. Select a line in the live view to cut that link, or use the `raft` command.
 cluster: {raft: {nodes: [1, 2, 3, 4, 5]}}
 rules:

@@ -1,4 +1,5 @@
 title: Read an overwritten value
+type: practice
 variables:
   key: [discount, rebate, coupon]
 task: Somebody has overwritten the key `/shop/$(key)` several times. This etcd runs without Kubernetes, and needs no certificates.

@@ -1,4 +1,5 @@
 title: The auditor's question
+type: practice
 variables:
   secret: [staff-login, back-office, office-access]
   password: [orchid-77, maple-31, cedar-58]

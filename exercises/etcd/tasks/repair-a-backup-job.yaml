@@ -1,4 +1,5 @@
 title: Repair a backup that saves nothing
+type: practice
 task: The backup Jobs of this cluster complete, but `/var/backups` on the node stays empty. Find out where the snapshot goes, and correct the CronJob.
 cluster: {}
 addons: [kubeadm]

@@ -1,4 +1,5 @@
 title: A bad release, and no way to take it back
+type: practice
 variables:
   group:
   - {size: 5, stopped: [3, 4, 5], quorum: "3", start: "3"}

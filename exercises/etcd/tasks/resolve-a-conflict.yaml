@@ -1,4 +1,5 @@
 title: Change a price without losing a change
+type: practice
 variables:
   name: [prices, tariffs, price-list]
 task: Ann saved the ConfigMap `$(name)` in a file and changed the price of a poster to 12, but her request was rejected. Get her change into the cluster.

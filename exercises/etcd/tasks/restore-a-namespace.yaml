@@ -1,4 +1,5 @@
 title: Bring back a deleted namespace
+type: practice
 variables:
   name: [gallery, showroom, portfolio]
 task: The namespace `$(name)` was deleted a few minutes ago. Velero has two backups, and only one of them contains it.

@@ -1,4 +1,5 @@
 title: Back up the orders every hour
+type: practice
 variables:
   name: [orders, sales-db, purchases]
 task: The shop can afford to lose at most one hour of changes in the namespace `$(name)`. The namespace `previews` is large and needs no backup.

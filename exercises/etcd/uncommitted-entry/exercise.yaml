@@ -1,5 +1,5 @@
 title: Overwrite an uncommitted entry
-kind: build
+type: exercise
 minutes: 20
 objectives:
 - Distinguish a saved log entry from a committed one.
@@ -34,7 +34,6 @@ setup:
 - raft.propose: {node: 1, value: $(order)}
 - raft.settle: true
 rules:
-  strict: true
   apis: [raft]
 wait: 0s
 goals:

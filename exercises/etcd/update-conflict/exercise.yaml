@@ -1,5 +1,5 @@
 title: Resolve an update conflict
-kind: repair
+type: exercise
 minutes: 10
 objectives:
 - Interpret a 409 Conflict.
@@ -32,7 +32,6 @@ setup:
 - kubectl: patch configmap $(name) --type=merge -p '{"data":{"memory":"$(memory)"}}'
 - kubectl: label configmap $(name) checked=ben
 rules:
-  strict: true
   allow:
   - kind: ConfigMap
     name: $(name)

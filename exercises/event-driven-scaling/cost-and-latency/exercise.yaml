@@ -1,5 +1,5 @@
 title: Balance cost and waiting time
-kind: build
+type: exercise
 minutes: 20
 objectives:
 - Tune a ScaledObject against a budget and a latency goal.
@@ -61,7 +61,6 @@ parts:
   kinds: [ScaledObject]
   subject: objects
 rules:
-  strict: true
   allow:
   - {kind: Deployment, name: $(q.app), fields: [spec.replicas]}
   - {rule: settings}

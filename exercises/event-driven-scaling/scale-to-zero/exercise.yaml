@@ -1,5 +1,5 @@
 title: Scale a worker to zero
-kind: build
+type: exercise
 minutes: 20
 objectives:
 - Configure a ScaledObject that scales to zero and activates in time.
@@ -58,7 +58,6 @@ parts:
   kinds: [ScaledObject]
   subject: objects
 rules:
-  strict: true
   allow: [{kind: Deployment, name: $(app), fields: [spec.replicas]}]
 wait: 6m
 goals:

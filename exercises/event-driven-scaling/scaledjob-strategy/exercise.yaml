@@ -1,5 +1,5 @@
 title: Process long tasks with a ScaledJob
-kind: repair
+type: exercise
 minutes: 20
 objectives:
 - Configure a ScaledJob.
@@ -52,8 +52,6 @@ parts:
   then:
   - run: 1m
   - enqueue: {scaled_job: $(q.app), messages: 3}
-rules:
-  strict: true
 goals:
 - id: one-job-each
   points: 4

@@ -1,5 +1,5 @@
 title: Configure a fallback
-kind: build
+type: exercise
 minutes: 15
 objectives:
 - Choose the replica count for the time during which a scaler fails.
@@ -58,7 +58,6 @@ parts:
   kinds: [ScaledObject]
   subject: objects
 rules:
-  strict: true
   allow: [{kind: Deployment, name: $(q.app), fields: [spec.replicas]}]
 wait: 45s
 goals:

@@ -1,5 +1,5 @@
 title: Combine two triggers with a formula
-kind: build
+type: exercise
 minutes: 20
 objectives:
 - Use scaling modifiers when the highest result of the triggers is not suitable.
@@ -66,7 +66,6 @@ parts:
   kinds: [ScaledObject]
   subject: objects
 rules:
-  strict: true
   allow: [{kind: Deployment, name: $(q.app), fields: [spec.replicas]}]
 goals:
 - id: one-queue-empty

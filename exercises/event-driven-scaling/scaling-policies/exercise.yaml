@@ -1,5 +1,5 @@
 title: Limit the rate of scaling
-kind: build
+type: exercise
 minutes: 20
 objectives:
 - Write scaling policies and set the stabilization window of an HPA.
@@ -61,7 +61,6 @@ parts:
   - run: 1m
   - metric: {external: queue, value: 900}
 rules:
-  strict: true
   allow: [{kind: Deployment, name: $(q.app), fields: [spec.replicas]}]
 wait: 55s
 goals:

@@ -1,4 +1,5 @@
 title: Prepare for the lunchtime sale
+type: practice
 variables:
   name: [thumbs, resizer, scaler]
 task: Every day at 12:00 UTC, a sale begins, and the first customers wait for Pods to start. It is now 11:00, and the queue is empty.

@@ -1,4 +1,5 @@
 title: Autoscale the gallery
+type: practice
 variables:
   name: [gallery, showroom, portfolio]
   target: [60, 40, 75]

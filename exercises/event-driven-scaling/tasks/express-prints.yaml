@@ -1,4 +1,5 @@
 title: Express prints
+type: practice
 variables:
   plan: [{printers: 3, orders: 50}, {printers: 4, orders: 70}, {printers: 2, orders: 30}]
 task: >-

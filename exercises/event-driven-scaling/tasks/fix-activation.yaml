@@ -1,4 +1,5 @@
 title: Wake up for a single photo
+type: practice
 variables:
   name: [thumbs, resizer, scaler]
   threshold: [10, 5, 20]

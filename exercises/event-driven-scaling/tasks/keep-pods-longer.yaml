@@ -1,4 +1,5 @@
 title: Stop the flapping
+type: practice
 variables:
   name: [thumbs, resizer, scaler]
 task: Uploads arrive in bursts with pauses of up to ten minutes. In each pause, the HPA removes the Pods of `$(name)`, and the next burst must wait for new ones.

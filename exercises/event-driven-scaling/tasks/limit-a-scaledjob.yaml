@@ -1,4 +1,5 @@
 title: Print every calendar, a few at a time
+type: practice
 task: Six orders for calendars wait in the queue `calendars`. The printer can handle four at a time. Complete the ScaledJob, which was copied from the one for books, and apply it.
 addons: [keda]
 cluster:

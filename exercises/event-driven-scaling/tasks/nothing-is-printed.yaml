@@ -1,5 +1,5 @@
 title: Nothing is printed
-diagnosis: true
+type: diagnosis
 variables:
   fault:
   - {name: list, service: redis, address: "redis.default:6379", variable: REDIS_PASSWORD, list: order, key: listName, old: order, new: orders}

@@ -1,4 +1,5 @@
 title: The next article
+type: practice
 variables:
   plan: [{cpu: 80, pods: 4}, {cpu: 100, pods: 3}, {cpu: 60, pods: 5}]
 task: >-

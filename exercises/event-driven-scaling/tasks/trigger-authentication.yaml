@@ -1,4 +1,5 @@
 title: Move a password out of a manifest
+type: practice
 variables:
   secret: [broker, queue-login, amqp-url]
 task: The file `mailer.yaml` is about to go into Git, but it contains the broker's password. The Secret `$(secret)` already holds the same address. The queue has 30 messages.

@@ -1,5 +1,5 @@
 title: Limit the history of a CronJob
-kind: build
+type: exercise
 minutes: 15
 objectives:
 - Limit a CronJob's finished Jobs by number and by time.
@@ -37,8 +37,6 @@ parts:
 - type: manifest
   kinds: [CronJob]
   subject: objects
-rules:
-  strict: true
 wait: 121m
 goals:
 - id: history

@@ -1,5 +1,5 @@
 title: Clean up finished work with a TTL
-kind: repair
+type: exercise
 minutes: 15
 objectives:
 - Convert a bare Pod to a Job.
@@ -28,8 +28,6 @@ parts:
 - type: manifest
   kinds: [Job, Pod]
   subject: objects
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: completes

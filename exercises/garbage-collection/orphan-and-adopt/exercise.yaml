@@ -1,5 +1,5 @@
 title: Rename a Deployment without restarting its Pods
-kind: build
+type: exercise
 minutes: 20
 objectives:
 - Delete an owner and keep its dependents.
@@ -54,8 +54,6 @@ parts:
 - name: app
   type: manifest
   kinds: [Deployment]
-rules:
-  strict: true
 goals:
 - id: old-deleted
   points: 2

@@ -1,5 +1,5 @@
 title: Limit the revision history
-kind: build
+type: exercise
 minutes: 10
 objectives:
 - Choose a history limit that still allows a required rollback.
@@ -44,8 +44,6 @@ parts:
   - kubectl: {command: "set image deployment/$(app) *=registry.example/$(app):1.2", may_fail: true}
   - kubectl: {command: "set image deployment/$(app) *=registry.example/$(app):1.3", may_fail: true}
   - kubectl: {command: "set image deployment/$(app) *=registry.example/$(app):1.4", may_fail: true}
-rules:
-  strict: true
 goals:
 - id: history
   points: 5

@@ -1,5 +1,5 @@
 title: Release a namespace that is stuck in Terminating
-kind: repair
+type: exercise
 minutes: 15
 objectives:
 - Find out from a namespace's conditions what blocks its deletion.
@@ -36,7 +36,6 @@ setup:
 - kubectl: delete namespace $(team) --wait=false
 - run: 1h
 rules:
-  strict: true
   allow: [{kind: ConfigMap, namespace: $(team)}, {kind: Namespace, name: $(team)}]
 goals:
 - id: deleted

@@ -1,4 +1,5 @@
 title: A way back
+type: practice
 variables:
   limit: [{releases: 2, sets: 4}, {releases: 3, sets: 5}, {releases: 4, sets: 6}]
 task: >-

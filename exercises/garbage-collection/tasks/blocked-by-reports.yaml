@@ -1,4 +1,5 @@
 title: Blocked by reports
+type: practice
 variables:
   name: [report, sitemap, inventory]
 task: >-

@@ -1,5 +1,5 @@
 title: Deleted with the preview
-diagnosis: true
+type: diagnosis
 variables:
   fault:
   - {name: service, object: service/web, shop: web-settings, copy: settings}

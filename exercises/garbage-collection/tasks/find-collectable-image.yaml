@@ -1,4 +1,5 @@
 title: Which image goes first?
+type: practice
 task: The disk of the node `n1` is filling up, and it holds three images. Find the one that image garbage collection can delete.
 cluster: {nodes: 1}
 setup:

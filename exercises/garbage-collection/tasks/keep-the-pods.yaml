@@ -1,4 +1,5 @@
 title: Delete a Deployment but keep its Pods
+type: practice
 variables:
   name: [preview, demo, trial]
 task: The Deployment `$(name)` is about to be recreated by another tool. Testers are using its Pods right now.

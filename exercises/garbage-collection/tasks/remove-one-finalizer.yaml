@@ -1,4 +1,5 @@
 title: Remove the right finalizer
+type: practice
 variables:
   finalizer: [old-vault, key-store, legacy-sync]
 task: The Secret `preview-tls` was deleted, but still exists. Two controllers had work to do. The one for `example.com/$(finalizer)` has been uninstalled for good, and its work is done. The other is being upgraded and will return.

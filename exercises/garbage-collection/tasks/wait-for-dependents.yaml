@@ -1,4 +1,5 @@
 title: Wait until the Pods are gone
+type: practice
 variables:
   name: [preview, demo, trial]
 task: A pipeline runs `teardown.sh` and then deletes the preview's database. That must not happen while the Pods of `$(name)` are still stopping. Correct the script. You can try it with `sh teardown.sh`, and then select Undo.

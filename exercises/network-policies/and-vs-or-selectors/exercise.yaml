@@ -1,5 +1,5 @@
 title: Combine a namespace selector and a Pod selector
-kind: repair
+type: exercise
 minutes: 10
 objectives:
 - Distinguish one peer with two selectors from two separate peers.
@@ -74,8 +74,6 @@ given:
 parts:
 - type: manifest
   kinds: [NetworkPolicy]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: others-blocked

@@ -1,5 +1,5 @@
 title: Allow the internet but not the metadata service
-kind: build
+type: exercise
 minutes: 20
 objectives:
 - Exclude ranges from an `ipBlock`.
@@ -60,8 +60,6 @@ given:
 parts:
 - type: manifest
   kinds: [NetworkPolicy]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: others-blocked

@@ -1,5 +1,5 @@
 title: Fix five invalid policies
-kind: repair
+type: exercise
 minutes: 15
 objectives:
 - Read the API server's validation errors.
@@ -131,8 +131,6 @@ given:
 parts:
 - type: manifest
   kinds: [NetworkPolicy]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: policy-a

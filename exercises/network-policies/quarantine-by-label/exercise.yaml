@@ -1,5 +1,5 @@
 title: Quarantine a Pod with a label
-kind: build
+type: exercise
 minutes: 20
 objectives:
 - Isolate Pods in both directions.
@@ -64,7 +64,6 @@ parts:
   kinds: [NetworkPolicy]
   subject: objects
 rules:
-  strict: true
   allow: [{kind: Pod, namespace: $(ns), fields: [metadata.labels.$(mark)]}]
 wait: 0s
 goals:

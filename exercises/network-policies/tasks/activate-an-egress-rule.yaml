@@ -1,4 +1,5 @@
 title: Make an egress rule count
+type: practice
 variables:
   name: [orders, sales-db, purchases]
 task: >-

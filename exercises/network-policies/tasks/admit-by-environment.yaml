@@ -1,4 +1,5 @@
 title: Keep test systems out of production
+type: practice
 variables:
   name: [canary, beta, pilot]
 task: >-

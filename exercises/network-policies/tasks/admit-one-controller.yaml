@@ -1,4 +1,5 @@
 title: Admit the ingress controller
+type: practice
 variables:
   name: [edge, gateway, entry]
 task: >-

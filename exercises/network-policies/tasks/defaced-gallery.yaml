@@ -1,5 +1,5 @@
 title: The defaced gallery
-diagnosis: true
+type: diagnosis
 variables:
   fault:
   - name: public

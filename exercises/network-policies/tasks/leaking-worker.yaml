@@ -1,4 +1,5 @@
 title: The leaking worker
+type: practice
 variables:
   printer: [{address: 192.0.2.40, port: 631}, {address: 192.0.2.77, port: 9100}, {address: 192.0.2.18, port: 515}]
 task: >-

@@ -1,4 +1,5 @@
 title: Keep a fetcher out of the office
+type: practice
 variables:
   name: [importer, fetcher, loader]
 task: >-

@@ -1,5 +1,5 @@
 title: Is it the policy?
-diagnosis: true
+type: diagnosis
 variables:
   name: [albums, catalog, library]
 task: >-

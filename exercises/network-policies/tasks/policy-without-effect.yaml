@@ -1,5 +1,5 @@
 title: Find out why a policy protects nothing
-diagnosis: true
+type: diagnosis
 variables:
   name: [albums, catalog, library]
   fault:

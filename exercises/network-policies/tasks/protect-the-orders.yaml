@@ -1,4 +1,5 @@
 title: Protect the orders
+type: practice
 variables:
   app: [blog, forum, wiki]
 task: >-

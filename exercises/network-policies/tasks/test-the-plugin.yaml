@@ -1,4 +1,5 @@
 title: Test a cluster that you have inherited
+type: practice
 task: >-
   An auditor asks whether this cluster enforces NetworkPolicies. Find out by experiment. The namespace `probe` has the Pod `client`
   and the Service `server`, on port 80, for that purpose. The file has a policy to start from.

@@ -1,5 +1,5 @@
 title: Get the print orders through
-diagnosis: true
+type: diagnosis
 variables:
   name: [printer, plotter, press]
 task: >-

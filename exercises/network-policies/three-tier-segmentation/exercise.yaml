@@ -1,5 +1,5 @@
 title: Segment a three-tier application
-kind: build
+type: exercise
 minutes: 25
 objectives:
 - Deny all traffic in a namespace by default.
@@ -69,8 +69,6 @@ given:
 parts:
 - type: manifest
   kinds: [NetworkPolicy]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: others-blocked

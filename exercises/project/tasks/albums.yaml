@@ -1,4 +1,5 @@
 title: Add the album service
+type: milestone
 minutes: 20
 task: |
   So far, the pictures are part of the image. With `args: [albums]`, the same image runs a service on port 8080 that stores pictures in its own container. `web` uses it if the variable `ALBUMS_URL` has its URL. The gallery is then empty, until your photographer uploads the pictures:

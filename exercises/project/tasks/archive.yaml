@@ -1,4 +1,5 @@
 title: Archive the pictures
+type: milestone
 minutes: 10
 task: The given CronJob copies the pictures to the claim `archive` every night. Add its storage to `shop/storage.yaml`. `kubectl create job trial --from=cronjob/archive` runs it now.
 panels: [Storage, Shop, Cluster]

@@ -1,4 +1,5 @@
 title: Waiting time and cost
+type: milestone
 minutes: 20
 task: |
   Add a ScaledObject named `worker` to `shop/worker.yaml`. The orders are in the Redis list `orders`, and KEDA runs in the namespace `keda`. Check holds a sale of its own. To try one yourself, run:

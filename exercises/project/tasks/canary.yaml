@@ -1,4 +1,5 @@
 title: Start a canary
+type: milestone
 minutes: 15
 task: Version 2.0 has a dark design. Its Deployment and Service, `canary`, are given, but your network policies do not know them yet. The Gateway's proxy runs in the namespace `gateway-system`.
 panels: [Shop, Traffic, Connections]

@@ -1,4 +1,5 @@
 title: A smoke test that cleans up after itself
+type: milestone
 minutes: 15
 task: |
   You want to learn of a broken gallery before your customers do. Write a CronJob `smoke-test` that requests it every ten minutes. The image `curlimages/curl:8.11.1` has the command `curl -fsS -m 3 http://web`, which fails if the shop does.

@@ -1,4 +1,5 @@
 title: Let a pipeline deploy
+type: milestone
 minutes: 15
 task: |
   Write the ServiceAccount `deployer` in `shop/deployer.yaml`, with the permissions that a pipeline needs. It runs `kubectl set image`, follows the release with `kubectl rollout status`, and takes it back with `kubectl rollout undo` if it fails. To try a command as that account, add `--as=system:serviceaccount:shop:deployer`.

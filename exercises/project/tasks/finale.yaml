@@ -1,7 +1,8 @@
 title: The finale
+type: finale
 minutes: 60
 task: Select **Check** to play four incidents against your files. Read the report, improve your design, and play again.
-panels: [Incidents, Shop, Connections]
+panels: [Shop, Connections]
 goals:
 - goal: "Sale: 60 orders are printed after at most 45 seconds on average, and that hour costs at most 7.5 Pod hours."
   expect: [{survives: Sale}]

@@ -1,4 +1,5 @@
 title: Open your photo shop
+type: milestone
 minutes: 5
 task: |
   Your shop is a folder of files. `shop/services.yaml` describes its address, and `shop/web.yaml` is still empty. This command writes a Deployment to a file instead of creating it:

@@ -1,4 +1,5 @@
 title: Move to a Gateway
+type: milestone
 minutes: 15
 task: Replace the Ingresses in `shop/routes.yaml` with a Gateway of the class `example`. Visitors use the Ingresses until you delete them from the cluster, so no request has to fail. Gateway API has no standard field for a source range, so only its password will protect the staff page.
 panels: [Shop, Traffic, Cluster]

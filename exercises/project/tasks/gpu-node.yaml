@@ -1,4 +1,5 @@
 title: Print on the reserved node
+type: milestone
 minutes: 10
 task: The photo printer is connected to the node `gpu-1`, which is reserved for that work. Move `worker` there. Look at the node's labels and taints first.
 goals:

@@ -1,4 +1,5 @@
 title: Serve HTTPS
+type: milestone
 minutes: 10
 task: The staff's password crosses the internet unencrypted. The Secret `shop-tls` has a certificate for `shop.example`. You have also bought the name `photos.example`.
 goals:

@@ -1,4 +1,5 @@
 title: Build your image
+type: milestone
 minutes: 25
 task: >-
   The folder `app` has the shop's source. Write its Dockerfile, and change your manifests to use the image. **Build** tags it as

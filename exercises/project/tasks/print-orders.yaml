@@ -1,4 +1,5 @@
 title: Take print orders
+type: milestone
 minutes: 15
 task: |
   `web` puts each order into a list in the database Redis, whose Deployment is given, but has no Service yet. With `args: [worker]`, the shop's image takes orders from that list and prints them. Both connect to `redis:6379`, with the password in `REDIS_PASSWORD`, which `shop/redis.yaml` takes from a Secret. To order a print, run:

@@ -1,4 +1,5 @@
 title: Release version 2.0
+type: milestone
 minutes: 5
 task: Visitors like the new design. `SHOP_VERSION` in `app/Dockerfile` selects it, and the **Build** button now tags your image as `my-shop:2.0`. Try to finish the release without a failed request.
 goals:

@@ -1,4 +1,5 @@
 title: Back up and restore
+type: milestone
 minutes: 30
 task: |
   Write `recovery/backup.sh`, which will run every night, and `recovery/restore.sh`. Your terminal is on the control plane node, and `/var/backups` is a place for backups. Check runs both scripts in a new shell, around this accident:

@@ -1,4 +1,5 @@
 title: Publish the shop
+type: milestone
 minutes: 10
 task: Your visitors now come from outside the cluster, and look for `shop.example`. The cluster has the IngressClass `nginx`.
 files:

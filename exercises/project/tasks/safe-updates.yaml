@@ -1,4 +1,5 @@
 title: Update without downtime
+type: milestone
 minutes: 10
 task: |
   Watch your visitors while you release a new version:

@@ -1,4 +1,5 @@
 title: Name your shop
+type: milestone
 minutes: 15
 task: "`web` reads its heading from the variable `SHOP_TITLE`, and the password of its page `/staff` from `STAFF_PASSWORD`. The Secret `passwords` already exists, so that no password has to be in your files."
 files:

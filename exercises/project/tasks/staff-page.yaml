@@ -1,4 +1,5 @@
 title: Close the staff page to strangers
+type: milestone
 minutes: 15
 task: |
   Anyone on the internet can open `http://shop.example/staff`, and guess at its password all night. The staff work in the office, whose public addresses are `192.0.2.0/24`. So do you, and this command shows what they get:

@@ -1,4 +1,5 @@
 title: Keep the data
+type: milestone
 minutes: 30
 task: |
   `albums` and Redis both keep their data in `/data`. Give them the claims `pictures` and `orders`, and write these in `shop/storage.yaml`.

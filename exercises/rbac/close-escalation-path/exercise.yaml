@@ -1,5 +1,5 @@
 title: Close a privilege escalation path
-kind: repair
+type: exercise
 minutes: 20
 objectives:
 - Recognize that creating Pods gives access to the ServiceAccounts of a namespace.
@@ -42,7 +42,6 @@ parts:
 - type: shell
   kinds: [ClusterRoleBinding, RoleBinding]
 rules:
-  strict: true
   allow: [{kind: ClusterRoleBinding, name: $(installer)}]
 wait: 0s
 goals:

@@ -1,5 +1,5 @@
 title: Grant permissions for debugging
-kind: build
+type: exercise
 minutes: 20
 objectives:
 - Write rules for the subresources of Pods.
@@ -43,8 +43,6 @@ given:
 parts:
 - type: manifest
   kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: pods-and-logs

@@ -1,5 +1,5 @@
 title: Fix the permissions of a pipeline
-kind: repair
+type: exercise
 minutes: 20
 objectives:
 - Turn Forbidden errors into rules.
@@ -51,8 +51,6 @@ given:
 parts:
 - type: manifest
   kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: can-create

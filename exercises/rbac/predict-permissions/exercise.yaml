@@ -1,5 +1,5 @@
 title: Predict which commands are authorized
-kind: predict
+type: exercise
 terminal: false
 minutes: 10
 objectives:

@@ -1,5 +1,5 @@
 title: Let a ServiceAccount read one Secret
-kind: build
+type: exercise
 minutes: 15
 objectives:
 - Limit a rule with `resourceNames`.
@@ -32,8 +32,6 @@ given:
 parts:
 - type: manifest
   kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: can-get

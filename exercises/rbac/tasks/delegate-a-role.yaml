@@ -1,4 +1,5 @@
 title: Let the help desk grant one role
+type: practice
 variables:
   role: [debugger, inspector, responder]
 task: >-

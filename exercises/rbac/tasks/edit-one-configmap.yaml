@@ -1,4 +1,5 @@
 title: Let marketing change the banner
+type: practice
 variables:
   user: [mia, zoe, lara]
 task: >-

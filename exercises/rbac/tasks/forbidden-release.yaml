@@ -1,5 +1,5 @@
 title: The forbidden release
-diagnosis: true
+type: diagnosis
 variables:
   fault:
   - name: subject

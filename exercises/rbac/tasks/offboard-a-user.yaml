@@ -1,5 +1,5 @@
 title: Remove a contractor's access
-diagnosis: true
+type: diagnosis
 variables:
   user: [max, leo, omar]
   binding: [migration, import, upgrade]

@@ -1,4 +1,5 @@
 title: On call, and locked out
+type: practice
 variables:
   user: [ben, mia, omar]
 task: >-

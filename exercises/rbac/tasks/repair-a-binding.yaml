@@ -1,5 +1,5 @@
 title: Repair a binding that grants nothing
-diagnosis: true
+type: diagnosis
 variables:
   namespace: [ops, tools, infra]
 task: >-

@@ -1,4 +1,5 @@
 title: Respond to a leaked token
+type: practice
 variables:
   namespace: [ci, build, release]
   name: [pipeline, deployer, runner]

@@ -1,4 +1,5 @@
 title: One identity for each stage
+type: practice
 variables:
   namespace: [ci, build, release]
 task: >-

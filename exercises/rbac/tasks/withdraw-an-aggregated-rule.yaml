@@ -1,5 +1,5 @@
 title: Find out why viewers can delete
-diagnosis: true
+type: diagnosis
 task: >-
   An intern who has only `view` has deleted an album. Nobody has edited `view`, but a photo tool was installed last week.
 given:

@@ -1,4 +1,5 @@
 title: The wrong namespace
+type: practice
 variables:
   group: [developers, designers, testers]
   copy: [staging, testing, preview]

@@ -1,5 +1,5 @@
 title: Grant read access in two namespaces
-kind: build
+type: exercise
 minutes: 10
 objectives:
 - Grant a ClusterRole in selected namespaces.
@@ -23,8 +23,6 @@ given:
 parts:
 - type: shell
   kinds: [RoleBinding, ClusterRoleBinding]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: can-read

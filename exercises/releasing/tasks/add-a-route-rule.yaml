@@ -1,4 +1,5 @@
 title: Add a rule
+type: practice
 variables:
   name: [search, finder, lookup]
 task: The shop has a new Service, `$(name)`, on port 80. Add it to the route in the editor.

@@ -1,4 +1,5 @@
 title: Make a setting configurable
+type: practice
 task: The chart in `./gallery` always runs one Pod. Turn that number into the value `replicaCount`. **Preview** runs `helm template`.
 files:
   gallery/templates/deployment.yaml: |

@@ -1,4 +1,5 @@
 title: Admit one team
+type: practice
 variables:
   other: [sandbox, playground, scratch]
 task: You run the Gateway `public` in `infra`. The namespaces `shop` and `$(other)` each have a route for it, and only the shop should be public.

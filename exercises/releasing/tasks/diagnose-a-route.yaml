@@ -1,5 +1,5 @@
 title: Find two faults in a route
-diagnosis: true
+type: diagnosis
 variables:
   namespace: [billing, finance, accounts]
 task: The route in the editor was applied without an error, but nothing works. The Gateway is correct. You may create objects in `$(namespace)`, whose Service `ledger` must stay private.

@@ -1,4 +1,5 @@
 title: Add a field to a kind
+type: practice
 task: "An album should be `public` or `private`, but the API server does not know the field `visibility`. In a schema, `enum: [A, B]` lists the allowed values of a field."
 files:
   album-crd.yaml: |

@@ -1,6 +1,6 @@
 title: A value without effect
+type: diagnosis
 task: The release `blog` of `course/website`, version 1.0.0, was installed with the file in the editor. It should have two replicas and a memory limit, and it has neither.
-diagnosis: true
 setup:
 - shell: helm repo add course https://charts.k8scourse.example
 files:

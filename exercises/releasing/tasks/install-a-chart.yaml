@@ -1,4 +1,5 @@
 title: Install a chart
+type: practice
 variables:
   name: [blog, news, journal]
   port: [8080, 3000, 9090]

@@ -1,4 +1,5 @@
 title: Migrate an Ingress
+type: practice
 variables:
   name: [cart, basket, bag]
   port: [8080, 3000, 9090]

@@ -1,4 +1,5 @@
 title: Convert an old Ingress
+type: practice
 task: You found this Ingress in a tutorial from 2019. The Service `web` exists, and the IngressClass is `nginx`.
 addons: [ingress-nginx]
 setup:

@@ -1,4 +1,5 @@
 title: Change a setting in one environment
+type: practice
 variables:
   greeting: [Testing, Rehearsal, Sandbox]
 task: Testers keep mistaking staging for the real shop. Give it another greeting.

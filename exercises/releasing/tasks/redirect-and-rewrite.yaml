@@ -1,4 +1,5 @@
 title: Keep old links working
+type: practice
 variables:
   old: [photos, pictures, images]
   name: [help, faq, manual]

@@ -1,4 +1,5 @@
 title: Repair a patch
+type: practice
 variables:
   limit: [256Mi, 192Mi, 384Mi]
 task: A colleague wrote a patch to limit the memory in production. Now the overlay cannot be applied.

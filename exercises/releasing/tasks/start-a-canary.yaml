@@ -1,4 +1,5 @@
 title: Start a canary release
+type: practice
 variables:
   customer: [wholesale, partner, premium]
 task: The new version runs behind the Service `web-v2`, but gets no requests yet. Watch the **Traffic** view as you change the route.

@@ -1,4 +1,5 @@
 title: Switch to green
+type: practice
 task: The new version, `web-green`, has passed its tests with one Pod. The Gateway sends all requests to the Service `web`, and its route stays as it is.
 cluster: {nodes: 2, visitors: {url: "http://shop.example", from: outside}}
 addons: [gateway-api]

@@ -1,4 +1,5 @@
 title: Update two manifests
+type: practice
 task: The file in the editor was written for Kubernetes 1.20. Both kinds still exist, with the same fields.
 setup: [{kubectl: create deployment web --image=nginx:1.27 --replicas=3}, {run: 1m}]
 files:

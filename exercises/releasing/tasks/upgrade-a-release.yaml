@@ -1,4 +1,5 @@
 title: Upgrade without losing settings
+type: practice
 task: A colleague installed the release `shop` with several values, and kept no file. Move it to version 1.2.0 of `course/website`, and give it a third replica.
 setup:
 - shell: helm repo add course https://charts.k8scourse.example

@@ -1,4 +1,5 @@
 title: Add production
+type: practice
 task: Staging already has an overlay. Write the one for the namespace `production`, and apply it.
 setup:
 - kubectl: create namespace staging

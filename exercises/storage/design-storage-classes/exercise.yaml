@@ -1,5 +1,5 @@
 title: Design two StorageClasses
-kind: build
+type: exercise
 minutes: 15
 objectives:
 - Choose the reclaim policy, binding mode and expansion setting of a StorageClass.
@@ -149,8 +149,6 @@ parts:
         nodeSelector: {topology.kubernetes.io/zone: $(zones.0)}
         containers: [{name: main, image: 'registry.example/copy:1.0', volumeMounts: [{name: disk, mountPath: /data}]}]
         volumes: [{name: disk, persistentVolumeClaim: {claimName: copy-4}}]
-rules:
-  strict: true
 goals:
 - id: pods-run
   points: 4

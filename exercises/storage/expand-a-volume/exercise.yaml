@@ -1,5 +1,5 @@
 title: Expand a volume that is in use
-kind: repair
+type: exercise
 minutes: 10
 objectives:
 - Allow expansion in a StorageClass.
@@ -32,7 +32,6 @@ setup:
 - run: 1m
 - kubectl: label pod $(app) first=yes
 rules:
-  strict: true
   allow:
   - {kind: StorageClass, name: $(class), fields: [allowVolumeExpansion]}
   - {kind: PersistentVolumeClaim, name: $(app), fields: [spec.resources, metadata.annotations]}

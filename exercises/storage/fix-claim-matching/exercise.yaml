@@ -1,5 +1,5 @@
 title: Fix four claims that do not get their volumes
-kind: repair
+type: exercise
 minutes: 15
 objectives:
 - Find the rule that prevents a claim from binding to a volume.
@@ -103,7 +103,6 @@ parts:
 - type: manifest
   kinds: [PersistentVolumeClaim]
 rules:
-  strict: true
   allow: [{kind: PersistentVolume, fields: [spec.claimRef]}]
 wait: 20s
 goals:

@@ -1,5 +1,5 @@
 title: Give each replica its own volume
-kind: build
+type: exercise
 minutes: 20
 objectives:
 - Write `volumeClaimTemplates` for a StatefulSet.
@@ -51,8 +51,6 @@ parts:
 - type: manifest
   kinds: [StatefulSet]
   subject: objects
-rules:
-  strict: true
 wait: 2m
 goals:
 - id: own-volumes

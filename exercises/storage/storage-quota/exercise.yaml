@@ -1,5 +1,5 @@
 title: Limit one StorageClass with a quota
-kind: build
+type: exercise
 minutes: 10
 objectives:
 - Write a ResourceQuota that limits the storage of one class.
@@ -32,8 +32,6 @@ given:
 parts:
 - type: manifest
   kinds: [ResourceQuota]
-rules:
-  strict: true
 wait: 10s
 goals:
 - id: other-classes

@@ -1,4 +1,5 @@
 title: Claim a volume for the photos
+type: practice
 variables:
   name: [photos, pictures, images]
   class: [local-ssd, local-nvme, fast-disks]

@@ -1,5 +1,5 @@
 title: The empty gallery
-diagnosis: true
+type: diagnosis
 variables:
   fault:
   - name: released

@@ -1,5 +1,5 @@
 title: Follow the chain from Pod to driver
-diagnosis: true
+type: diagnosis
 variables:
   name: [photo-disk, media-disk, image-disk]
 task: >-

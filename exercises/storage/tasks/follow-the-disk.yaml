@@ -1,5 +1,5 @@
 title: Bring a database back to its disk
-diagnosis: true
+type: diagnosis
 variables:
   label: [generation, series, hardware]
 task: >-

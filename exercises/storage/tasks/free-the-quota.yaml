@@ -1,5 +1,5 @@
 title: Find the storage that nobody uses
-diagnosis: true
+type: diagnosis
 variables:
   name: [orders, sales-db, purchases]
 task: The StatefulSet `$(name)` should have three replicas, but the third never appears. The quota will not be raised.

@@ -1,4 +1,5 @@
 title: The vanishing orders
+type: practice
 variables:
   count: [5, 3, 8]
 task: >-

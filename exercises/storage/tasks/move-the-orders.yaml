@@ -1,4 +1,5 @@
 title: Move Redis with its orders
+type: practice
 minutes: 15
 variables:
   count: [5, 3, 8]

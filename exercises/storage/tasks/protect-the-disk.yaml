@@ -1,4 +1,5 @@
 title: Before the reinstallation
+type: practice
 variables:
   count: [4, 2, 7]
 task: >-

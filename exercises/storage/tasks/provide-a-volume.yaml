@@ -1,4 +1,5 @@
 title: Provide the volume that a claim asks for
+type: practice
 variables:
   name: [scans, proofs, negatives]
 task: >-

@@ -1,4 +1,5 @@
 title: The update that never ends
+type: practice
 variables:
   memory: [256Mi, 192Mi, 512Mi]
 task: >-

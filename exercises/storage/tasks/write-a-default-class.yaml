@@ -1,4 +1,5 @@
 title: Make encrypted disks the default
+type: practice
 variables:
   old: [standard, general, basic]
 task: >-

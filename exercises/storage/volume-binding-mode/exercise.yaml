@@ -1,5 +1,5 @@
 title: Create volumes in the right zone
-kind: repair
+type: exercise
 minutes: 10
 objectives:
 - Choose the volume binding mode for zonal disks.
@@ -131,8 +131,6 @@ parts:
       kind: PersistentVolumeClaim
       metadata: {name: unused}
       spec: {storageClassName: $(class), accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-rules:
-  strict: true
 wait: 20s
 goals:
 - id: pods-run

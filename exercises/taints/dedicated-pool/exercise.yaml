@@ -1,5 +1,5 @@
 title: Dedicate a node pool
-kind: build
+type: exercise
 minutes: 25
 objectives:
 - Keep other Pods off a node pool with a taint.
@@ -63,8 +63,6 @@ parts:
 - name: app
   type: manifest
   kinds: [Deployment]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: stays-in-pool

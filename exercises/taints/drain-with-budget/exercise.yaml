@@ -1,5 +1,5 @@
 title: Drain a node without downtime
-kind: build
+type: exercise
 minutes: 25
 objectives:
 - Drain a node, and choose the flags that it needs.
@@ -44,7 +44,6 @@ setup:
 - kubectl: uncordon n2 n3
 - run: 1m
 rules:
-  strict: true
   allow:
   - {kind: Node, name: n1, fields: [spec.unschedulable, spec.taints]}
   - {kind: Pod}

@@ -1,5 +1,5 @@
 title: Tune failover times
-kind: build
+type: exercise
 minutes: 25
 objectives:
 - Use `tolerationSeconds` to choose how long a Pod waits for a failed node.
@@ -61,7 +61,6 @@ parts:
   then:
   - kubectl: uncordon n2
 rules:
-  strict: true
   allow: [{kind: Node, fields: [spec.unschedulable, spec.taints]}]
 wait: 0s
 goals:

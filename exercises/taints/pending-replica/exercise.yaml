@@ -1,5 +1,5 @@
 title: Schedule a Pending replica
-kind: repair
+type: exercise
 minutes: 15
 objectives:
 - Match a taint that has no value.
@@ -62,7 +62,6 @@ parts:
 - type: manifest
   kinds: [Deployment]
 rules:
-  strict: true
   allow:
   - {rule: exposure}
 wait: 0s

@@ -1,5 +1,5 @@
 title: Predict evictions
-kind: predict
+type: exercise
 terminal: false
 minutes: 10
 objectives:

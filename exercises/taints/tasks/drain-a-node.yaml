@@ -1,5 +1,5 @@
 title: Empty a node for a kernel update
-diagnosis: true
+type: diagnosis
 variables:
   name: [checkout, cashier, till]
 task: >-

@@ -1,5 +1,5 @@
 title: Find the taint that does not match
-diagnosis: true
+type: diagnosis
 variables:
   name: [trainer, learner, tuner]
 task: The Pod `$(name)` has a toleration for each of the three taints of `gpu-1`, and it is still `Pending`.

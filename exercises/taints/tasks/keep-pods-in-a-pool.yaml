@@ -1,4 +1,5 @@
 title: Keep the payments on their own nodes
+type: practice
 variables:
   name: [payments, billing, cards]
 task: >-

@@ -1,4 +1,5 @@
 title: Make room for the payments
+type: practice
 variables:
   name: [payments, billing, cards]
 task: >-

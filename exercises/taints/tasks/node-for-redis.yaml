@@ -1,4 +1,5 @@
 title: A node for Redis
+type: practice
 variables:
   node: [db-1, store-1, queue-1]
 task: >-

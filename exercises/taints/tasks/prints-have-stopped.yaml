@@ -1,5 +1,5 @@
 title: The prints have stopped
-diagnosis: true
+type: diagnosis
 variables:
   fault:
   - name: second

@@ -1,4 +1,5 @@
 title: A shorter outage
+type: practice
 variables:
   limit: [{seconds: 150, rest: 140, hiccup: 80, tolerate: 60}, {seconds: 180, rest: 170, hiccup: 110, tolerate: 90}, {seconds: 210, rest: 200, hiccup: 140, tolerate: 120}]
 task: >-

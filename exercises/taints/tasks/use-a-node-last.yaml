@@ -1,4 +1,5 @@
 title: Use the expensive node last
+type: practice
 variables:
   name: [rented, cloud, hired]
 task: >-

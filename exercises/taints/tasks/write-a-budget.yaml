@@ -1,4 +1,5 @@
 title: Protect a quorum
+type: practice
 variables:
   name: [ledger, journal, registry]
 task: >-

@@ -1,4 +1,5 @@
 title: Use only the spare capacity
+type: practice
 variables:
   name: [reindex, rebuild, crawler]
 task: >-

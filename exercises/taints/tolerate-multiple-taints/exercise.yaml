@@ -1,5 +1,5 @@
 title: Tolerate several taints
-kind: repair
+type: exercise
 minutes: 10
 objectives:
 - Find the taints that keep a Pod off a node.
@@ -47,8 +47,6 @@ cluster:
 parts:
 - type: manifest
   kinds: [Pod]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: scheduled

@@ -1,5 +1,5 @@
 title: Choose a recovery command
-kind: predict
+type: exercise
 terminal: false
 minutes: 10
 objectives:

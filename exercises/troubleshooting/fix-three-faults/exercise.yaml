@@ -1,5 +1,5 @@
 title: Fix three unrelated faults
-kind: repair
+type: exercise
 minutes: 15
 objectives:
 - Find the causes of three unrelated failures.
@@ -67,7 +67,6 @@ setup:
 - kubectl: set image deployment/prints main=registry.example/prints:$(tag)
 - run: 5m
 rules:
-  strict: true
   allow:
   - {kind: Service, name: shop, fields: [spec.selector]}
   - {kind: Deployment, name: shop, fields: [spec.replicas]}

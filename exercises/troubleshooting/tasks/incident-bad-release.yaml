@@ -1,5 +1,5 @@
 title: "Incident: undo a bad release"
-diagnosis: true
+type: diagnosis
 variables:
   name: [web, storefront, frontend]
 task: Ten minutes ago, `$(name)` got two releases in quick succession, and it has been down since. Somebody also scaled it down from three replicas. Restore the service first; the cause can wait.

@@ -1,5 +1,5 @@
 title: "Incident: no new Pod starts"
-diagnosis: true
+type: diagnosis
 task: Since last night's maintenance, no new Pod starts anywhere in this kubeadm cluster. You are root on the control plane node. The colleague who did the maintenance worked in `/root`.
 cluster: {}
 addons: [kubeadm]

@@ -1,5 +1,5 @@
 title: "Incident: the report is forbidden"
-diagnosis: true
+type: diagnosis
 variables:
   name: [report, audit, summary]
 task: The nightly report runs as the ServiceAccount `$(name)` in the namespace `ci`, and fails with `Forbidden` when it lists the Pods in `default`. A colleague says that the Role is correct.

@@ -1,5 +1,5 @@
 title: "Incident: the gallery is unreachable"
-diagnosis: true
+type: diagnosis
 variables:
   name: [gallery, showroom, portfolio]
   port: [8080, 8000, 3000]

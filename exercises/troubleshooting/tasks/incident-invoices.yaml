@@ -1,5 +1,5 @@
 title: "Incident: the invoices do not start"
-diagnosis: true
+type: diagnosis
 task: The Pod of the Deployment `invoices` has been pending since a release. The only copy of the invoices is on the volume `invoices-disk`.
 given:
 - apiVersion: v1

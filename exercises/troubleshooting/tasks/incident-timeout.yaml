@@ -1,5 +1,5 @@
 title: "Incident: the checkout times out"
-diagnosis: true
+type: diagnosis
 variables:
   name: [prices, rates, quotes]
 task: The Pod `checkout` gets no response from `http://$(name)`. The policy that protects `$(name)` should admit `checkout` and nobody else. The Pods `checkout` and `blog` have curl.

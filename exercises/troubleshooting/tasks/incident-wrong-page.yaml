@@ -1,5 +1,5 @@
 title: "Incident: the wrong page"
-diagnosis: true
+type: diagnosis
 variables:
   name: [web, storefront, frontend]
   other: [experiment, prototype, sandbox]

@@ -1,4 +1,5 @@
 title: Save and preview, but do not change
+type: practice
 variables:
   name: [photos-disk, originals-disk, media-disk]
 task: The volume `$(name)` holds the only copy of the photos, and its reclaim policy is `Delete`. It should be `Retain`. Changes to volumes need a colleague's approval, so prepare two files for the review.

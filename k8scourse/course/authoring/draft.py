@@ -66,7 +66,7 @@ def draft_task(
     given = [obj for obj in start if object_id(obj) not in edited]
     raw: dict[str, Any] = {
         "title": slug.replace("-", " ").capitalize(),
-        "kind": "repair" if starter or is_script else "build",
+        "type": "exercise",
         "minutes": 10,
         "task": "TODO: Describe the situation in a sentence or two.",
         **({"addons": list(addons)} if addons else {}),
@@ -74,7 +74,7 @@ def draft_task(
         "parts": [{"type": "shell" if is_script else "manifest"}],
         **({"starter": starter} if starter else {}),
         "opening": ["kubectl apply -f answer.yaml", _LIST_COMMAND] if starter else [_LIST_COMMAND],
-        "rules": {"strict": True, "allow": []},
+        "rules": {"allow": []},
         "wait": _WAIT,
         "goals": [],
     }

@@ -49,7 +49,7 @@ def fault_variants(task: Task) -> list[Variant]:
 
 def fixed_answer_errors(task: Task, variants: Sequence[Variant], solution: Solution) -> Iterator[str]:
     """Yield the faults whose solution also solves all the others, once it has their names and other values."""
-    if not task.raw.get("diagnosis"):
+    if not task.policy.hides_faults:
         return
     for fault in task.raw.get("variables", {}).get(FAULT, ()):
         for variant in variants:

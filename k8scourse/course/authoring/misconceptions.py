@@ -34,7 +34,7 @@ def misconceptions_of(
     the chosen option are skipped.
     """
     # Every learner does many lesson tasks, and their wrong answers would take long to simulate.
-    if not task.has_notebook or result.problem is not None:
+    if not task.policy.has_notebook or result.problem is not None:
         return ()
     found = (_match_misconception(task, variant, group, max_steps, cache) for group in _groups(task, variant, result))
     return tuple(filter(None, found))

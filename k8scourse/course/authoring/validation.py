@@ -88,7 +88,7 @@ def variants_of(task: Task, count: int = VARIANTS) -> list[Variant]:
     for number in range(_SEEDS):
         if len(found) >= count:
             break
-        variant = task.variant(SELF_STUDY if not task.has_notebook and not found else f"proof-{number}")
+        variant = task.variant(SELF_STUDY if not task.policy.has_notebook and not found else f"proof-{number}")
         if all(variant.values != other.values for other in found):
             found.append(variant)
     return found
@@ -153,7 +153,7 @@ class _Validator:
             self._add_error(
                 f'the equivalent mutant "{change}" is listed, but no such mutant earns full points; remove it'
             )
-        if not self.is_own and self.task.has_notebook:
+        if not self.is_own and self.task.policy.has_notebook:
             self._check_counts()
         texts = [self.task.raw["task"], *(goal.get("goal", "") for goal in self.task.raw["goals"])]
         if any("TODO" in text for text in texts):
@@ -170,7 +170,7 @@ class _Validator:
         report = self.report
         listed = "".join(f"\n    {survivor}" for survivor in dict.fromkeys(report.survivors))
         # A lesson's task checks only what it teaches, so its surviving mutants are for the author to judge.
-        is_lenient = self.is_own or not self.task.has_notebook
+        is_lenient = self.is_own or not self.task.policy.has_notebook
         # Divide by all mutants so that a sampled run never fails when a full run would pass.
         if not is_lenient and len(report.survivors) * 100 > report.all_mutants * (100 - MIN_MUTATION_SCORE):
             self._add_error(f"{len(report.survivors)} of {report.mutants} mutants earn full points:{listed}")
@@ -210,13 +210,13 @@ class _Validator:
         for wrong in self.solution.wrong:
             if self._includes_mutants or not wrong.is_timing_dependent:
                 self._check_wrong_answer(variant, wrong)
-        if self._includes_mutants and self.task.has_notebook:
+        if self._includes_mutants and self.task.policy.has_notebook:
             self._check_rewrites(variant)
         if self._includes_mutants:
             self._check_designs(variant)
             self._check_harmful_mutants(variant)
         # Where the whole design is the learner's, most changes to the solution are just other correct designs.
-        has_mutants = self._includes_mutants and self.is_thorough and not self.task.ships_program
+        has_mutants = self._includes_mutants and self.is_thorough and not self.task.policy.ships_program
         mutants = list(self._mutants(variant, mutants_of)) if has_mutants else []
         self.report.all_mutants += len(mutants)
         for change, answers in mutants[:: self.every]:

@@ -220,7 +220,7 @@ def _cases(snapshot: Snapshot, checked: CheckedWork) -> Iterator[Case]:
     for goal, result in results:
         if result.verdict == "failed" and not goal.question:
             yield Case(snapshot, checked.runner, goal, result, met)
-            if not (snapshot.task.has_independent_goals or snapshot.task.is_finale):
+            if not (snapshot.task.policy.has_independent_goals or snapshot.task.policy.plays_incidents):
                 break
 
 
@@ -302,7 +302,7 @@ def _unsimulated_static_pods(before: Cluster, after: Cluster) -> list[str]:
 def _violations(variant: Variant, runner: GoalRunner, evaluation: Evaluation) -> list[Violation]:
     checkpoint = runner.work.checkpoint
     is_penalized = not all(violation.is_harmless for violation in checkpoint.violations)
-    is_finished = evaluation.is_solved or (runner.task.has_independent_goals and evaluation.earned > 0)
+    is_finished = evaluation.is_solved or (runner.task.policy.has_independent_goals and evaluation.earned > 0)
     if is_penalized or not is_finished or runner.task.has_only_questions:
         return checkpoint.violations
     evidence = replace(checkpoint.evidence, after=runner.final_state.cluster)

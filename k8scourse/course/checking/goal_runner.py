@@ -300,7 +300,7 @@ class GoalRunner:
             backend, actions = self._fork_for(start, goal.do)
             failures = self._run_goal_actions(backend, actions, goal.expect)
         except StepLimitError:
-            if not self.task.has_independent_goals:
+            if not self.task.policy.has_independent_goals:
                 raise
             # A loop that one goal starts must not cost the others.
             expected = "the cluster reaches a steady state"

@@ -167,7 +167,7 @@ class TaskSession(Session):
         self.task = task
         self.variant = variant
         self.instance = task.instance(variant)
-        if files is None and task.is_milestone:
+        if files is None and task.policy.continues_project:
             files = {action.target: action.text for action in log if action.kind == "carry"} or None
         if files is not None:
             self.instance = replace(self.instance, files=files)

@@ -9,6 +9,7 @@ from typing import Any
 
 from k8scourse.course.exam import catalog
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.policy import EXAM
 from k8scourse.course.tasks.variants import Variant, escape_variables, substitute_variables
 
 POINTS = {"easy": 4, "hard": 6}
@@ -121,13 +122,11 @@ def with_exam_settings(content: catalog.Data) -> dict[str, Any]:
     allow = [{"kind": "Pod"}, {"kind": "ReplicaSet"}, *content["rules"]["allow"]]
     return {
         **content,
-        "kind": "exam",
+        "type": EXAM,
         "objectives": ["Diagnose and fix faults in a running application."],
-        "timed": True,
-        "independent_goals": True,
         "max_steps_factor": 5,
         "cluster": {"start_delays": False, **content["cluster"]},
-        "rules": {**content["rules"], "allow": allow, "strict": True},
+        "rules": {**content["rules"], "allow": allow},
         "setup": [{"run": "10m"}],  # This lets the symptoms appear.
         "wait": "6m",  # This outlasts the kubelet's longest back-off.
         "goals": [_hidden_goal(goal) for goal in content["goals"]],

@@ -226,7 +226,7 @@ class Attempt(Recording):
     @property
     def offers_solution(self) -> bool:
         """Whether the learner has solved the task, or is stuck: a goal is still open after its last hint."""
-        if self.task.solution is None or self.task.is_timed:
+        if self.task.solution is None or self.task.policy.is_timed:
             return False
         shown, left = self.hints
         is_stuck = not left or any(hint.number == len(hint.goal.hints) for hint in shown)
@@ -256,7 +256,7 @@ class Attempt(Recording):
     @property
     def has_answer_cells(self) -> bool:
         """Whether the task has a notebook of its own, which can be handed in."""
-        return self.task.has_notebook and self.key.partition(" ")[0] == self.task.id
+        return self.task.policy.has_notebook and self.key.partition(" ")[0] == self.task.id
 
     def answers(self) -> dict[str, str]:
         """Return the text of the answer cells by part. `check` gives the result that a grader gives this text."""
@@ -279,7 +279,7 @@ class Attempt(Recording):
         answers = self.answers()
         signature = self.signature
         work = work_digest(self.journal.actions)
-        diagnoses = diagnoses and not self.task.is_timed
+        diagnoses = diagnoses and not self.task.policy.is_timed
         result = yield from check_session(self.session, answers, self._evaluations, diagnoses=diagnoses)
         self.result = result
         self._result_signature = signature
@@ -292,7 +292,7 @@ class Attempt(Recording):
         Returns:
             A sentence, or "", by the ID of each failed goal that would get a diagnosis.
         """
-        if self.task.is_timed or not self._evaluations:
+        if self.task.policy.is_timed or not self._evaluations:
             return {}
         return observations(self.session, best_work(self._evaluations.values()))
 
@@ -322,7 +322,7 @@ class Attempt(Recording):
 
     def _carry_files(self, journal: Journal) -> tuple[dict[str, str] | None, list[str]]:
         """Return the starting files of a milestone, and notices about them. The first action fixes them."""
-        if not self.task.is_milestone:
+        if not self.task.policy.continues_project:
             return None, []
         if "files" in journal.settings and (has_work(journal.actions) or journal.earlier):
             return project_files(self.task, valid_files(journal.settings["files"])), []
@@ -362,7 +362,7 @@ class Attempt(Recording):
                 self.remember("check", list(check_of(result)))
                 self.remember("checked work", work)
             self.remember("best", max(result.earned, self.setting("best", int)))
-            if result.complete and self.task.is_milestone:
+            if result.complete and self.task.policy.continues_project:
                 self.remember(SOLVED_VERSION, self._version)
             if result.complete and not self.setting("solved", bool):
                 self.remember("solved", True)
@@ -371,7 +371,7 @@ class Attempt(Recording):
 
     def _schedule_review(self) -> None:
         task = self.task
-        if not (task.project or task.is_timed or isinstance(task, Handout)):
+        if task.policy.is_reviewed and not isinstance(task, Handout):
             had_help = bool(self.setting("revealed", list)) or self.setting("solution", bool)
             with suppress(OSError):  # As in `_report`.
                 record_solution(self.progress, task.id, self.variant.seed, had_help=had_help)
@@ -405,14 +405,14 @@ class Attempt(Recording):
             if lost:
                 message += " Your files as you left them are in the folder `previous`."
             self._update_milestone_files(recorded)
-            if not self.task.is_timed and self.check().earned < earned:
+            if not self.task.policy.is_timed and self.check().earned < earned:
                 message += " The result is lower than before, but your recorded score stays."
             self.notices.insert(0, message)
         self.remember("opened version", self._version)
 
     def _update_milestone_files(self, recorded_version: str) -> None:
         """Let an unfinished milestone meet the present goals of those before it."""
-        if self.task.is_milestone and not self.setting("solved", bool):
+        if self.task.policy.continues_project and not self.setting("solved", bool):
             files, notices = updated_files(self.task, self.session.files.texts(), recorded_version)
             for path, text in files.items():
                 super().do(Action("write", text, path))

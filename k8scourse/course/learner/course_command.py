@@ -32,13 +32,13 @@ def run_course_command(attempt: Attempt, words: list[str]) -> str:
     """Run `course` with the arguments *words*, and return its output."""
     if attempt.task.project and words == ["export"]:
         return _export(attempt)
-    if attempt.task.is_finale and words == ["report"]:
+    if attempt.task.policy.plays_incidents and words == ["report"]:
         return _report(attempt)
-    if attempt.task.is_milestone and words in (["import"], ["import", "--reference"]):
+    if attempt.task.policy.continues_project and words in (["import"], ["import", "--reference"]):
         return _import(attempt, is_reference=len(words) > 1)
     if words[:1] not in (["check"], ["hint"], ["solution"], ["explain"]):
         return USAGE
-    if attempt.task.is_timed:
+    if attempt.task.policy.is_timed:
         return f"`course {words[0]}` is not available in an exam."
     if words[0] == "check":
         return _check(attempt)

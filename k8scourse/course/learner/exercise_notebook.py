@@ -97,10 +97,10 @@ def _cells(task: Task, variant: Variant, magic: str) -> Iterator[dict[str, Any]]
 
 def _introduction(task: Task, instance: TaskInstance) -> str:
     objectives = "\n".join(f"- {objective}" for objective in task.objectives)
-    facts = f"{task.kind.capitalize()} · {task.points} points · about {task.minutes} minutes"
+    facts = f"{task.type.capitalize()} · {task.points} points · about {task.minutes} minutes"
     parts = [f"# {task.title}", facts, instance.text.strip(), f"**What you practice:**\n\n{objectives}"]
     # The workbench shows the goals and the questions. This copy is for reading without it.
-    goals = [] if task.is_timed else [goal for goal in instance.goals if goal.text and not goal.question]
+    goals = [] if task.policy.is_timed else [goal for goal in instance.goals if goal.text and not goal.question]
     listed = ["\n".join(f"- {goal.text}" for goal in goals)] if goals else []
     listed += map(_question, instance.questions)
     summary = "<details><summary>Read the goals without the workbench</summary>"

@@ -138,10 +138,10 @@ def _text(goal: Goal) -> str:
 
 
 def _choice_feedback(instance: TaskInstance, outcome: GoalResult) -> tuple[str, ...]:
-    if instance.is_diagnosis and outcome.sentence:
+    if instance.policy.hides_faults and outcome.sentence:
         return (outcome.sentence,)
     found = f"{outcome.labels[1].capitalize()}: {outcome.found}"
-    lines = outcome.sentence, found, "" if instance.is_diagnosis else outcome.why
+    lines = outcome.sentence, found, "" if instance.policy.hides_faults else outcome.why
     return tuple(line.strip() for line in lines if line.strip())
 
 

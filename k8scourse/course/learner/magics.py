@@ -97,7 +97,7 @@ class CourseMagics(Magics):
             raise UsageError(f'{task.id} has no part "{part}"; write {expected}')
         answers = self._answers.setdefault(task.id, {})
         answers[part] = cell
-        result = check_answer(task, variant, answers, diagnoses=not task.is_timed)
+        result = check_answer(task, variant, answers, diagnoses=not task.policy.is_timed)
         attempt = self.attempt(words[0])
         attempt.progress.record(result)
         if len(answers) == len(task.parts):

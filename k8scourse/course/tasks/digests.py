@@ -9,7 +9,6 @@ from typing import Any
 
 _PRESENTATION_KEYS = (
     "title",
-    "kind",
     "minutes",
     "objectives",
     "task",

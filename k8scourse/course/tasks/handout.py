@@ -11,15 +11,17 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.policy import EXAM, POLICIES
 from k8scourse.course.tasks.variants import Variant
+from k8scourse.kube.machinery.fieldpath import get_path
 
 TOLERATED = "tolerated"
 """The key for digests of what the reference solutions do, so that the workbench can judge as the grader does."""
 
 _PUBLIC_KEYS = (
-    *("title", "kind", "minutes", "objectives", "task"),
+    *("title", "type", "minutes", "objectives", "task"),
     *("cluster", "addons", "given", "setup", "files", "opening", "parts", "starter", "wait"),
-    *("clock", "panels", "image_tag", "terminal", "diagnosis", "timed", "independent_goals", "max_steps_factor"),
+    *("clock", "panels", "image_tag", "terminal", "max_steps_factor"),
 )
 """Only these keys are handed out, so that a new or misspelled key cannot reveal a solution."""
 
@@ -80,10 +82,21 @@ def parse_handout(text: str) -> Handout:
     raw = json.loads(text)
     if not isinstance(raw, dict) or not {"id", "variant", "task", "goals"} <= raw.keys():
         raise ValueError("required keys are missing")
+    raw.setdefault("type", _type_before_declarations(raw))
+    policy = POLICIES.get(str(raw["type"]))
+    if policy is None or policy.continues_project or policy.ships_program != bool(get_path(raw, "cluster.program")):
+        raise ValueError("its type is invalid")
     match raw.get("parts", []):
         case list(parts) if all(map(_has_valid_name, parts)):
             return Handout(raw["id"], Path(), raw)
     raise ValueError("a part has an invalid name")
+
+
+def _type_before_declarations(raw: Mapping[str, Any]) -> str:
+    """Return the type of a handout from release 0.3.0 or earlier, which learners may still have."""
+    if raw.get("timed"):
+        return EXAM
+    return "capstone" if get_path(raw, "cluster.program") else "exercise"
 
 
 def _has_valid_name(part: Any) -> bool:

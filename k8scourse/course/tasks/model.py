@@ -12,6 +12,7 @@ from typing import Any, Literal
 
 from k8scourse.course.tasks.digests import requirements_digest
 from k8scourse.course.tasks.faults import faults_for, for_variant
+from k8scourse.course.tasks.policy import POLICIES, Policy
 from k8scourse.course.tasks.restrictions import DEFAULT_PENALTY, Restrictions, describe_restrictions
 from k8scourse.course.tasks.solution import Solution, goal_id, goal_ids
 from k8scourse.course.tasks.variants import (
@@ -162,6 +163,7 @@ class TaskInstance:
 
     seed: str
     """The seed of the variant."""
+    policy: Policy
     text: str
     """The task in Markdown, followed by its rules."""
     config: Mapping[str, Any]
@@ -178,8 +180,6 @@ class TaskInstance:
     """The commands with which the terminal opens."""
     image_tag: str = ""
     """The name and tag that the Build button gives an image, if the goals need a particular one."""
-    is_diagnosis: bool = False
-    """Whether the learner is to find a cause, so that feedback only says where to look."""
 
     @property
     def questions(self) -> tuple[Goal, ...]:
@@ -218,8 +218,6 @@ class Task:
     """The content of the file, without the solution and the other answers."""
     file: ScenarioFile = field(default_factory=lambda: _NO_FILE, repr=False)
     solution: Solution | None = field(default=None, repr=False)
-    has_notebook: bool = True
-    """Whether this is an exercise, with a notebook for each variant. Other tasks are done in a lesson."""
     assigned_penalty: float | None = None
     """The penalty that a course sets in place of the file's. It does not change the version."""
     assigned: Mapping[str, AssignedVariant] = field(default_factory=dict, repr=False)
@@ -228,16 +226,21 @@ class Task:
     @property
     def source_id(self) -> str:
         """The ID of the task's file. An exercise that a course assigns a second time has another `id` there."""
-        return "/".join(self.folder.absolute().parts[-2:]) if self.has_notebook else self.id
+        return "/".join(self.folder.absolute().parts[-2:]) if self.policy.has_notebook else self.id
 
     @property
     def title(self) -> str:
         return self.raw["title"]
 
     @property
-    def kind(self) -> str:
-        """A label for the reader, such as "repair". No behavior depends on it."""
-        return self.raw.get("kind", "task")
+    def type(self) -> str:
+        """The declared type, such as "practice". Ask `policy` for what follows from it."""
+        return self.raw["type"]
+
+    @property
+    def policy(self) -> Policy:
+        """What is hidden in this task, what blocks a solution, and what Check may say."""
+        return POLICIES[self.type]
 
     @cached_property
     def points(self) -> int:
@@ -256,24 +259,9 @@ class Task:
     @cached_property
     def project(self) -> Project | None:
         """The project whose files the goals check. A task that ships a program is a project of its own."""
-        if self.ships_program:
+        if self.policy.ships_program:
             return Project((SOURCE_FOLDER, MANIFEST_FOLDER), reference={}, adds={}, starters={}, source_folder="")
-        return Project(**self.raw["project"]) if "project" in self.raw else None
-
-    @property
-    def is_milestone(self) -> bool:
-        """Whether this task continues with the files of earlier ones."""
-        return "project" in self.raw
-
-    @property
-    def ships_program(self) -> bool:
-        """Whether the learner is to build and deploy one of the packaged programs."""
-        return "program" in self.raw.get("cluster", {})
-
-    @property
-    def is_finale(self) -> bool:
-        """Whether the goals are played as incidents."""
-        return self.project is not None and "Incidents" in self.raw.get("panels", ())
+        return Project(**self.raw["project"]) if self.policy.continues_project else None
 
     @property
     def penalty(self) -> float:
@@ -281,16 +269,6 @@ class Task:
         if self.assigned_penalty is not None:
             return self.assigned_penalty
         return self.raw.get("rules", {}).get("penalty", DEFAULT_PENALTY)
-
-    @property
-    def is_timed(self) -> bool:
-        """Whether the workbench shows a timer in place of results and hints. The text then includes the goals."""
-        return self.raw.get("timed", False)
-
-    @property
-    def has_independent_goals(self) -> bool:
-        """Whether each goal is a problem of its own, so that an answer to some of them is finished work."""
-        return self.raw.get("independent_goals", False)
 
     @property
     def has_hidden_goals(self) -> bool:
@@ -312,7 +290,7 @@ class Task:
     @property
     def max_steps_factor(self) -> int:
         """The multiple of the usual step limit that this task gets."""
-        return self.raw.get("max_steps_factor", _SHIPPING_STEPS_FACTOR if self.ships_program else 1)
+        return self.raw.get("max_steps_factor", _SHIPPING_STEPS_FACTOR if self.policy.ships_program else 1)
 
     @cached_property
     def version(self) -> str:
@@ -383,7 +361,7 @@ def _with_own_hints(goal: Mapping[str, Any], variant: Variant) -> Mapping[str, A
 @lru_cache(maxsize=4096)  # called several times per submission during grading
 def _variant(task: Task, seed: str) -> Variant:
     variables = task.raw.get("variables", {})
-    if not task.has_notebook:
+    if not task.policy.has_notebook:
         # The lesson always has the first value, and a review never has it.
         variables = {name: values[:1] if seed == SELF_STUDY else values[1:] for name, values in variables.items()}
         if FAULT in variables:
@@ -402,13 +380,14 @@ def _instance(task: Task, seed: str) -> TaskInstance:
     restrictions = {}
     for part in raw.get("parts", DEFAULT_PARTS):
         rules = {**raw.get("rules", {}), **part.get("rules", {})}
-        restrictions[part.get("name", "")] = Restrictions.from_rules(rules)
+        restrictions[part.get("name", "")] = Restrictions.from_rules(rules, strict=task.policy.is_strict)
     starter = raw.get("starter", "")
     config = {"start_delays": True, **raw.get("cluster", {"nodes": 2}), "addons": raw.get("addons", [])}
     if "image_tag" in raw:
         config["builds"] = [*config.get("builds", ()), raw["image_tag"]]
     return TaskInstance(
         seed=seed,
+        policy=task.policy,
         text=_full_text(task, raw["task"], goals, restrictions),
         restrictions=restrictions,
         config=config,
@@ -416,7 +395,6 @@ def _instance(task: Task, seed: str) -> TaskInstance:
         do=tuple(_actions(raw)),
         goals=goals,
         files=raw.get("files", {}),
-        is_diagnosis=raw.get("diagnosis", False),
         image_tag=raw.get("image_tag", ""),
         opening=tuple(raw.get("opening", ())),
         starter=starter if isinstance(starter, dict) else {task.parts[0].name: starter},
@@ -425,14 +403,12 @@ def _instance(task: Task, seed: str) -> TaskInstance:
 
 def _full_text(task: Task, situation: str, goals: Sequence[Goal], restrictions: Mapping[str, Restrictions]) -> str:
     additions = []
-    if task.is_timed:
+    if task.policy.is_timed:
         for number, goal in enumerate(goals, 1):
             additions.append(f"{number}. **{goal.title}** ({pluralize(goal.points, 'point')}). {goal.text}")
     if task.is_checked_on_new_cluster:
         additions.append(_NEW_CLUSTER_NOTE)
-    # A lesson's task is a few sentences long, so it mentions a rule only when one is broken.
-    # In a finale, only the files count.
-    if task.has_notebook and not task.is_finale and any(part.kind in ("shell", "manifest") for part in task.parts):
+    if task.policy.is_strict and any(part.is_about_cluster for part in task.parts):
         scripts = {part.name: restrictions[part.name] for part in task.parts if part.kind == "shell"}
         additions.append(describe_restrictions(scripts, task.penalty))
     if not additions:

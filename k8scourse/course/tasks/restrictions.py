@@ -81,15 +81,15 @@ class Restrictions:
     """Whether all general rules apply."""
 
     @classmethod
-    def from_rules(cls, rules: Mapping[str, Any]) -> Restrictions:
-        """Read the `rules` of a task's file."""
+    def from_rules(cls, rules: Mapping[str, Any], *, strict: bool) -> Restrictions:
+        """Read the `rules` of a task's file. Its policy decides *strict*."""
         forbid = []
         for entry in rules.get("forbid", ()):
             forbid.append(ForbiddenRequests(tuple(entry["verbs"]), tuple(entry.get("resources", ()))))
         allow = []
         for entry in rules.get("allow", ()):
             allow.append(Allowance(**{**entry, "fields": tuple(entry.get("fields", ()))}))
-        return cls(tuple(rules.get("apis", (KUBERNETES,))), tuple(forbid), tuple(allow), rules.get("strict", False))
+        return cls(tuple(rules.get("apis", (KUBERNETES,))), tuple(forbid), tuple(allow), strict)
 
     def lifts(self, rule: str, name: str) -> bool:
         """Return whether a rule does not apply to the object *name*."""

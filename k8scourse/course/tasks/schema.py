@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8scourse.course.tasks.faults import fault_names
 from k8scourse.course.tasks.model import DEFAULT_PARTS
+from k8scourse.course.tasks.policy import EXAM, POLICIES
 from k8scourse.course.tasks.solution import SOLUTION_KEYS, as_text, goal_id, has_files
 from k8scourse.course.tasks.variants import FAULT, UnknownVariableError, choose_variant, substitute_variables
 from k8scourse.kube.machinery.fieldpath import all_fields
@@ -22,8 +23,8 @@ if TYPE_CHECKING:
 
 Content = Mapping[str, Any]
 
-_EXAM_KEYS = ("title", "kind", "minutes", "topics")
-_PRIVATE_EXAM_KEYS = ("title", "kind", "minutes", "task", "variables", "cluster", "addons", "manifest", "goals")
+_EXAM_KEYS = ("title", "type", "minutes", "topics")
+_PRIVATE_EXAM_KEYS = ("title", "type", "minutes", "task", "variables", "cluster", "addons", "manifest", "goals")
 _PRIVATE_GOAL_KEYS = ("id", "title", "points", "goal", "manifest", "do", "expect", "rules", "operators", "faults")
 
 
@@ -45,14 +46,17 @@ def key_violations(content: Content) -> list[Violation]:
     return _schema_violations(content) or list(_missing_stage(content))
 
 
-def consistency_violations(content: Content, *, has_notebook: bool) -> list[Violation]:
+def consistency_violations(content: Content) -> list[Violation]:
     """Return the errors between the keys of a task, each of which is valid. Its stage must be written out."""
+    policy = POLICIES[content["type"]]
     violations = []
+    if content["type"] != EXAM and ("topics" in content or is_private_exam(content)):
+        return [Violation(("type",), False, f"does not generate faults from `topics` or `manifest`; expected {EXAM}")]
     if "topics" in content:
         return list(_unused_keys(content, (), _EXAM_KEYS))
     if is_private_exam(content):
         return [*_goal_violations(content), *_private_exam_violations(content)]
-    if not has_notebook:
+    if not policy.has_notebook:
         for name, values in content.get("variables", {}).items():
             if not isinstance(values, list) or len(values) < 2 or values[0] in values[1:]:
                 text = "has no value for reviews; expected a list of the lesson's value and different ones"
@@ -165,8 +169,8 @@ def _goal_violations(content: Content) -> Iterator[Violation]:
         is_explained_later = goal.get("hidden") and "explanation" in goal
         if not ("goal" in goal or "question" in goal or is_explained_later):
             yield Violation(path, False, "has no `goal`; expected the requirement as the learner reads it")
-        if content.get("timed") and "title" not in goal:
-            yield Violation(path, False, "has no `title`; expected one for each goal of a timed task")
+        if POLICIES[content["type"]].is_timed and "title" not in goal:
+            yield Violation(path, False, "has no `title`; expected one for each goal of an exam")
         earlier.append(name)
 
 

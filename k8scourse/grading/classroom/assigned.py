@@ -29,7 +29,7 @@ def write_record(task: Task, folder: Path, variants: Mapping[str, Variant]) -> N
         content = task.definition(variant)
         entry = AssignedVariant(
             # A lesson takes its values from the learner's installation.
-            values=variant.values if task.has_notebook else {},
+            values=variant.values if task.policy.has_notebook else {},
             learner=learner,
             text=statement(task, variant),
             version=task.version,
@@ -132,7 +132,7 @@ def statement(task: Task, variant: Variant) -> str:
     instance = task.instance(variant)
     paragraphs = [instance.text]
     goals = [f"- {goal.text}" for goal in instance.goals if not goal.question]
-    if goals and not task.is_timed:
+    if goals and not task.policy.is_timed:
         paragraphs += ["Goals:", "\n".join(goals)]
     for goal in instance.questions:
         paragraphs.append(f"**{goal.id}**: {goal.question}")
@@ -152,10 +152,10 @@ def regrading_doubt(task: Task, variant: Variant, version: str) -> str:
     """Return why an answer to an earlier *version* may lose points through no fault of the learner, or ""."""
     assigned = next((entry for entry in received(task, variant.seed) if entry.version == version), None)
     if assigned is None:
-        has_drawn_values = task.has_notebook and variant.values
+        has_drawn_values = task.policy.has_notebook and variant.values
         return "there is no record of the values that the learner received" if has_drawn_values else ""
     if assigned.start != start_digest(task.definition(variant)):
         return "the starting state has changed since it was handed out"
-    if task.has_notebook and variant.values.keys() - assigned.values.keys():
+    if task.policy.has_notebook and variant.values.keys() - assigned.values.keys():
         return "the exercise has variables that the learner did not receive"
     return ""

@@ -145,7 +145,7 @@ def _item(item: GradedItem, learner: Learner, course: Course, assignment: Assign
     title = item.title.strip() + (" (extra credit)" if item.id in assignment.policy.extra_credit else "")
     if isinstance(item, WrittenQuestion):
         return Item("question", item.id, title, item.points, item.points, due, content=item.question)
-    if not item.has_notebook:
+    if not item.policy.has_notebook:
         return Item("task", item.id, title, item.points, due=due)
     content = public_part(item, variant_for(item, learner.variant_owners(item)[0], course.secret))
     handout = parse_handout(content).raw

@@ -115,6 +115,6 @@ def variant_for(task: Task, learner: str, secret: str | None) -> Variant:
 
     A lesson's task is done in the lesson, where it is the same for everyone.
     """
-    if secret is None or not task.has_notebook:
+    if secret is None or not task.policy.has_notebook:
         return task.variant(SELF_STUDY)
     return task.variant(derive_seed(secret, learner, task.id))

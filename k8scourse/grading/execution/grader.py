@@ -358,7 +358,7 @@ class _Grading:
         )
         if reason := _variant_mismatch(task, attempt):
             return replace(blank, status="other variant", reason=reason)
-        if attempt.declared_seed and task.has_notebook:  # Everyone has the same variant of a lesson's task.
+        if attempt.declared_seed and task.policy.has_notebook:  # Everyone has the same variant of a lesson's task.
             blank = replace(blank, own_variant=attempt.declared_seed == variant.seed)
         if blank.own_variant is False:
             blank = replace(blank, remark="the notebook was made for another variant; grading uses the assigned one")

@@ -285,7 +285,7 @@ class SubmissionReader:
     def _read_plain_files(self, submission: Submission, work: WorkFolders) -> None:
         uploads: defaultdict[tuple[Task, Path, SubmissionTime], list[PlainFile]] = defaultdict(list)
         # A file shows neither the earlier states of the shop, nor whether it is a reference file.
-        exercises = [exercise for exercise in self._variants if not exercise.is_milestone]
+        exercises = [exercise for exercise in self._variants if not exercise.policy.continues_project]
         for path in submission.other_files:
             if work.is_written_by_course(path) or path.parent in self._other_assignments:
                 continue

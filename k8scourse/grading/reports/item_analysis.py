@@ -143,7 +143,7 @@ def _goal_sentences(item: GradedItem) -> dict[str, str]:
     """Return each goal without the values that differ between learners."""
     if not isinstance(item, Task):
         return {}
-    goals = (item.raw if item.has_notebook else item.definition(item.variant(SELF_STUDY)))["goals"]
+    goals = (item.raw if item.policy.has_notebook else item.definition(item.variant(SELF_STUDY)))["goals"]
     ids = [goal_id(goals, number) for number in range(1, len(goals) + 1)]
     sentences = {name: goal.get("title") or goal.get("goal", name) for name, goal in zip(ids, goals, strict=True)}
     return {name: _without_variables(text) for name, text in sentences.items()}

@@ -50,7 +50,7 @@ def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]
     if not (journal.actions or journal.earlier) and (journal.damaged or not journal.settings):
         raise UnreadableNotebookError("is not the log of an attempt, or is damaged")
     logs = [journal.actions] if has_work(journal.actions) or journal.earlier else []
-    counts_best = not task.has_notebook
+    counts_best = not task.policy.has_notebook
     if counts_best and (ends := [match.start() for match in _BEST_SCORE.finditer(content)]):
         # The Course menu keeps showing a task as solved when the learner experiments or starts over.
         best = Journal.from_bytes(content[: ends[-1]]).actions
@@ -86,7 +86,7 @@ def with_saved_files(
 
 
 def _carried(task: Task, settings: Mapping[str, Any]) -> list[Action]:
-    files = project_files(task, valid_files(settings.get("files"))) if task.is_milestone else {}
+    files = project_files(task, valid_files(settings.get("files"))) if task.policy.continues_project else {}
     return [Action.from_json(["carry", path, text]) for path, text in files.items()]
 
 

@@ -20,7 +20,7 @@ DOCUMENTED = yaml.safe_load(re.findall(r"```yaml\n(title: .*?)```", REFERENCE, r
 def write_task(folder: Path, **changes: Any) -> Path:
     path = folder / "chapter" / "tasks" / "scale-up.yaml"
     path.parent.mkdir(parents=True)
-    path.write_text(yaml.safe_dump({**DOCUMENTED, **changes}), "utf-8")
+    path.write_text(yaml.safe_dump({**DOCUMENTED, "type": "practice", **changes}), "utf-8")
     return path
 
 

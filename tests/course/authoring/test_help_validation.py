@@ -10,7 +10,7 @@ from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 
 TASK = """\
 title: Open the node
-diagnosis: true
+type: diagnosis
 variables:
   node: [n1, n2]
   fault:
@@ -33,8 +33,10 @@ walkthrough:
 
 def errors_after(folder: Path, old: str, new: str) -> str:
     assert old in TASK
-    (folder / "exercise.yaml").write_text(TASK.replace(old, new), encoding="utf-8")
-    task = load_task(folder, strict=True)
+    path = folder / "tasks" / "open.yaml"
+    path.parent.mkdir(exist_ok=True)
+    path.write_text(TASK.replace(old, new), encoding="utf-8")
+    task = load_task(path, strict=True)
     return "\n".join(validate_task(task, load_solution(task), variants=1, mutated=0, is_own=True).errors)
 
 

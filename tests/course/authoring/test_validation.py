@@ -65,7 +65,7 @@ def test_a_wrong_answer_that_another_check_catches_is_found(tmp_path: Path) -> N
 
 def test_a_wrong_answer_that_no_check_catches_is_reported(tmp_path: Path) -> None:
     lenient = EXERCISE.replace("late:NoExecute", "late:NoSchedule").replace("absent:", "exists:")
-    text = complaint(tmp_path, lenient.replace("strict: true", "strict: true\n  allow: [{rule: placement}]"))
+    text = complaint(tmp_path, lenient + "rules: {allow: [{rule: placement}]}\n")
     assert 'the wrong answer "More is better." is not caught, but should be caught by stays' in text
 
 

@@ -46,7 +46,7 @@ def task_with(folder: Path, expect: str, solution: str, more: str = "") -> Task:
     path = folder / "apps" / "tasks" / "own.yaml"
     path.parent.mkdir(parents=True)
     indented = solution.replace("\n", "\n  ")
-    head = "title: Own\ntask: Run `web` with `nginx:1.27`.\n"
+    head = "title: Own\ntype: practice\ntask: Run `web` with `nginx:1.27`.\n"
     path.write_text(f"{head}{more}goals:\n- goal: It works.\n  expect: {expect}\nsolution: |\n  {indented}\n", "utf-8")
     return load_task(path, strict=True)
 

@@ -19,7 +19,7 @@ from tests.course.conftest import EXERCISE, POD, write_exercise
 
 QUESTION = """\
 title: A question
-kind: predict
+type: exercise
 terminal: false
 minutes: 1
 objectives: [Think.]
@@ -44,7 +44,7 @@ goals:
 
 COMMANDS = """\
 title: Two parts
-kind: build
+type: exercise
 minutes: 1
 objectives: [Do.]
 task: Do it.
@@ -57,8 +57,6 @@ parts:
 - name: pod
   type: manifest
   kinds: [Pod]
-rules:
-  strict: true
 wait: 0s
 goals:
 - id: labelled

@@ -217,7 +217,7 @@ _TEXTS = st.lists(_BREAKS | _PAYLOADS, min_size=1, max_size=6).map("".join)
 _HANDOUT_EDITS = st.fixed_dictionaries(
     {},
     optional={
-        **dict.fromkeys(("title", "kind", "task", "starter", "minutes", "version"), _TEXTS),
+        **dict.fromkeys(("title", "task", "starter", "minutes", "version"), _TEXTS),
         "objectives": st.lists(_TEXTS, max_size=2),
         "parts": _TEXTS.map(lambda name: [{"type": "manifest", "name": name}]),
         "goals": _TEXTS.map(lambda text: [{"goal": text, "explanation": "", "withheld": True}]),

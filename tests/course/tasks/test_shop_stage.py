@@ -21,6 +21,7 @@ INCOMPLETE = ("address", "no-address")
 """The stages of the first lessons, to which the learner adds the Pods or the Service."""
 TASK = """\
 title: More visitors
+type: practice
 task: Add a replica.
 variables: {count: [3, 4]}
 goals:
@@ -74,13 +75,13 @@ def test_changes_reach_the_cluster_and_the_editor_of_a_handout(tmp_path: Path) -
 @pytest.mark.parametrize(
     ("text", "error"),
     [
-        ("stage: galery", r":7: .*stage: .*gallery"),
-        ("stage: gallery\nfiles: {wbe.yaml: {}}", r":8: .*web\.yaml"),
-        ("stage: gallery\nchanges:\n  web.yaml:\n    'app: web': 'app: x'", r":10: .*occurs 2 times"),
-        ("stage: gallery\nsolution: {files: {web.yaml: {nothing: x}}}", r":8: .*occurs 0 times"),
-        ("stage: gallery\nchanges: [web.yaml]", r":8: .*changes"),
-        ("changes: {web.yaml: text}", r":7: .*`stage`"),
-        ("files: {web.yaml: {}}", r":7: .*`stage`"),
+        ("stage: galery", r":8: .*stage: .*gallery"),
+        ("stage: gallery\nfiles: {wbe.yaml: {}}", r":9: .*web\.yaml"),
+        ("stage: gallery\nchanges:\n  web.yaml:\n    'app: web': 'app: x'", r":11: .*occurs 2 times"),
+        ("stage: gallery\nsolution: {files: {web.yaml: {nothing: x}}}", r":9: .*occurs 0 times"),
+        ("stage: gallery\nchanges: [web.yaml]", r":9: .*changes"),
+        ("changes: {web.yaml: text}", r":8: .*`stage`"),
+        ("files: {web.yaml: {}}", r":8: .*`stage`"),
     ],
 )
 def test_a_task_that_does_not_fit_its_stage_gets_one_error_with_its_line(text: str, error: str, tmp_path: Path) -> None:

@@ -54,8 +54,8 @@ def diagnose(case: Case) -> Steps[Diagnosis]:
 def _diagnose(case: Case, trials: Trials) -> Steps[Diagnosis]:
     task = case.answer.task
     # In an exam, a failed command may belong to any of the problems.
-    blocked = [] if task.has_independent_goals else list(obstacles(case, trials))
-    if task.is_finale:
+    blocked = [] if task.policy.has_independent_goals else list(obstacles(case, trials))
+    if task.policy.plays_incidents:
         # An incident says what went wrong. The design is the learner's, and each trial would take seconds.
         return blocked[0].diagnosis if blocked else Diagnosis(case.result.found)
     if latest := next((obstacle for obstacle in blocked if obstacle.is_latest), None):
@@ -168,7 +168,7 @@ def _candidates(case: Case) -> Iterator[list[Guess]]:
     answer = case.answer
     reference = _closest_reference(case)
     is_rendered = any(not answer.is_manifest(path) for path in answer.changed_files)
-    if answer.task.has_independent_goals:
+    if answer.task.policy.has_independent_goals:
         guesses = object_guesses(case, reference) if reference else []
         names = (*case.goal_words, *case.goal.text.split("`"))
         yield [guess for guess in guesses if guess.changes[0].target.key.rpartition("/")[2] in names]

@@ -221,7 +221,7 @@ class Case:
     @property
     def hides_faults(self) -> bool:
         """Whether the learner is to find what is wrong with the starting state."""
-        return self.runner.instance.is_diagnosis
+        return self.runner.task.policy.hides_faults
 
     @cached_property
     def expectation(self) -> FailedExpectation:

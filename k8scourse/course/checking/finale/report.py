@@ -14,7 +14,7 @@ from k8scourse.course.tasks.variants import SELF_STUDY, Variant, substitute_vari
 
 def play_of(task: Task) -> Play:
     """Return the incidents of a task that has some."""
-    return SHIPPING if task.ships_program else FINALE
+    return SHIPPING if task.policy.ships_program else FINALE
 
 
 def play_all(task: Task, files: Mapping[str, str], variant: Variant | None = None) -> Incidents:
@@ -27,7 +27,11 @@ def reference_files(task: Task, variant: Variant | None = None) -> dict[str, str
     """Return all files of a task's reference solution."""
     solution = task.solution.as_written["files"] if task.solution else {}
     files = {**task.raw["files"], **solution}
-    return substitute_variables(files, (variant or task.variant(SELF_STUDY)).values) if task.ships_program else files
+    return (
+        substitute_variables(files, (variant or task.variant(SELF_STUDY)).values)
+        if task.policy.ships_program
+        else files
+    )
 
 
 def figures(incidents: Incidents) -> dict[str, Figure]:

@@ -32,7 +32,7 @@ _PROBE_HANDLERS = ("httpGet", "tcpSocket", "grpc")
 @expectation("same_application")
 def same_application(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
     """Compare each of the `objects` with the cluster's, except in `free_fields` and where `rules` allow it."""
-    rules = Restrictions.from_rules(argument["rules"])
+    rules = Restrictions.from_rules(argument["rules"], strict=True)
     for healthy in argument["objects"]:
         if healthy["kind"] in _REPLACEABLE_KINDS:
             continue

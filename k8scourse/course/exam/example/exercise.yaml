@@ -1,5 +1,5 @@
 title: Library exam
-kind: exam
+type: exam
 minutes: 30
 task: >-
   You are on call for the systems of a library, in the namespace `default`. To send test requests, use

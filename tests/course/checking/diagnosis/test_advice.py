@@ -137,7 +137,12 @@ def test_the_advice_for_wrong_answers_on_the_shop_works(name: str, tmp_path: Pat
 @pytest.mark.parametrize("name", [*task_ids(), *exercise_ids(content_dir("exercises"))])
 def test_the_advice_for_every_wrong_answer_and_for_pairs_of_mutations_works(name: str, tmp_path: Path) -> None:
     task = find_task(name)
-    if task.solution is None or task.has_only_questions or task.has_independent_goals or task.is_finale:
+    if (
+        task.solution is None
+        or task.has_only_questions
+        or task.policy.has_independent_goals
+        or task.policy.plays_incidents
+    ):
         pytest.skip("Check gives no advice here.")
     _, failures = dead_ends(task, list(wrong_answers(task)), tmp_path / "wrong")
     if not task.project:

@@ -19,11 +19,13 @@ from k8scourse.course.loader import find_task, load_solution, load_task
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.policy import POLICIES, Policy
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.session.actions import Action
 
 TASK = """\
 title: Publish the shop
+type: practice
 task: Run `web` in the namespace `shop`, with the label `example.com/team=media`.
 setup: [{kubectl: create namespace shop}]
 goals:
@@ -255,7 +257,7 @@ def test_the_terminal_the_grader_and_a_typed_manifest_agree(tmp_path: Path) -> N
 
 
 def test_an_exam_has_a_diagnosis_only_when_it_is_graded(own_task: Task, tmp_path: Path) -> None:
-    exam = replace(own_task, raw={**own_task.raw, "timed": True})
+    exam = replace(own_task, raw={**own_task.raw, "type": "exam"})
     attempt = Attempt(exam, exam.variant(SELF_STUDY), tmp_path)
     attempt.run(solution_of(own_task).replace("media", "Media"))
     assert attempt.check(diagnoses=True).goals[0].diagnosis is None
@@ -265,7 +267,8 @@ def test_an_exam_has_a_diagnosis_only_when_it_is_graded(own_task: Task, tmp_path
 def test_independent_goals_are_searched_again_only_after_new_work(
     own_task: Task, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    task = replace(own_task, raw={**own_task.raw, "independent_goals": True, "goals": own_task.raw["goals"] * 2})
+    monkeypatch.setitem(POLICIES, "problems", Policy(has_independent_goals=True))
+    task = replace(own_task, raw={**own_task.raw, "type": "problems", "goals": own_task.raw["goals"] * 2})
     searches = Mock(wraps=search.diagnose)
     monkeypatch.setattr(checker, "diagnose", searches)
     attempt = Attempt(task, task.variant(SELF_STUDY), tmp_path)

@@ -16,6 +16,7 @@ from k8scourse.kube.machinery.fieldpath import get_path
 
 CLAIM_TASK = """\
 title: A cheap disk
+type: practice
 task: The Pod `archive` waits for the claim `photos`, which belongs in `claim.yaml`.
 addons: [aws-ebs-csi-driver]
 given:

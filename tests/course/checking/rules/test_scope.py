@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -29,10 +30,10 @@ def add(target: str, path: str, value: object) -> str:
     return f"kubectl patch {target} --type=json -p '{json.dumps([{'op': 'add', 'path': path, 'value': value}])}'"
 
 
-@pytest.fixture(scope="module", params=[False, True], ids=["lenient", "strict"])
+@pytest.fixture(scope="module", params=["practice", "exercise"])
 def task(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Task:
-    rules = {"allow": ALLOW, "strict": request.param}
-    return make_exercise(tmp_path_factory.mktemp("blame"), SETTINGS, GOAL, solution=SCALE, rules=rules)
+    exercise = make_exercise(tmp_path_factory.mktemp("blame"), SETTINGS, GOAL, solution=SCALE, rules={"allow": ALLOW})
+    return replace(exercise, raw={**exercise.raw, "type": request.param})
 
 
 @pytest.mark.parametrize(

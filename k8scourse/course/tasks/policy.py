@@ -1,0 +1,83 @@
+"""The types of task, and what follows from each: what is hidden, what blocks a solution, and what Check may say.
+
+A task declares its type with the key `type`. Other code asks the task's `Policy`, and never tests the type's name, so a
+new type needs only an entry in `POLICIES` and in task.schema.json.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.scenario.diagnostics import one_of
+
+
+@dataclass(frozen=True, slots=True)
+class Policy:
+    """How the tasks of one type are shown and judged.
+
+    Attributes:
+        hides_faults: The learner is to find a fault of the starting state, so feedback names only their own mistakes.
+        is_timed: The workbench shows a timer in place of results, hints and pictures. The text includes the goals.
+        is_strict: The text states the general rules, and all of them block a solution.
+        shows_edits: Check may show the edit that it has tested. Otherwise, it shows only the place of the mistake.
+        has_notebook: The task has a notebook of its own, in a variant for each learner. Others are done in a lesson.
+        has_independent_goals: Each goal is a problem of its own, so that an answer to some of them is finished work.
+        is_reviewed: The review brings the task back.
+        continues_project: The task starts with the learner's files from earlier milestones.
+        ships_program: The learner builds and deploys the packaged program that `cluster.program` names.
+        plays_incidents: The goals are played as a series of incidents, with a report.
+    """
+
+    hides_faults: bool = False
+    is_timed: bool = False
+    is_strict: bool = False
+    shows_edits: bool = False
+    has_notebook: bool = False
+    has_independent_goals: bool = False
+    is_reviewed: bool = False
+    continues_project: bool = False
+    ships_program: bool = False
+    plays_incidents: bool = False
+
+    @property
+    def pictures_hide_causes(self) -> bool:
+        """Whether pictures, marks and previews show only symptoms."""
+        return self.hides_faults or self.is_timed
+
+
+EXAM = "exam"
+
+POLICIES = {
+    "practice": Policy(shows_edits=True, is_reviewed=True),
+    "diagnosis": Policy(shows_edits=True, is_reviewed=True, hides_faults=True),
+    "milestone": Policy(shows_edits=True, continues_project=True),
+    "finale": Policy(shows_edits=True, continues_project=True, plays_incidents=True),
+    "exercise": Policy(has_notebook=True, is_strict=True, is_reviewed=True),
+    "capstone": Policy(has_notebook=True, ships_program=True, plays_incidents=True),
+    EXAM: Policy(has_notebook=True, is_strict=True, is_timed=True, has_independent_goals=True),
+}
+"""The policy of each type."""
+
+
+def type_problem(content: Mapping[str, Any], *, has_notebook: bool, is_in_project: bool) -> str:
+    """Return what is wrong with the `type` in a task's content, with the remedy, or "".
+
+    Args:
+        content: The content of the task's file.
+        has_notebook: Whether the file is an exercise.yaml.
+        is_in_project: Whether the file belongs to a project.
+    """
+    place = has_notebook, is_in_project, bool(get_path(content, "cluster.program"))
+    fitting = []
+    for name, policy in POLICIES.items():
+        if (policy.has_notebook, policy.continues_project, policy.ships_program) == place:
+            fitting.append(name)
+    if content.get("type") in fitting:
+        return ""
+    if not fitting:
+        return "cannot have `cluster.program` here; expected a capstone in a file named exercise.yaml"
+    problem = "is invalid for this file" if "type" in content else "is missing"
+    return f"{problem}; expected {one_of(fitting)}"
