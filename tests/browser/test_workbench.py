@@ -155,11 +155,11 @@ def test_the_solution_is_read_step_by_step_with_the_keyboard(run_notebook: Calla
 
 def test_a_warning_takes_back_only_the_command_that_broke_the_rule(run_notebook: Callable[..., Page]) -> None:
     bench = open_task(run_notebook, "concepts/ready-but-refused")
-    bench.run("kubectl cordon n1", "Warning")
+    bench.run("kubectl scale deployment web --replicas=3", "Warning")
     bench.run("""kubectl patch service web -p '{"spec": {"ports": [{"port": 80, "targetPort": 9000}]}}'""", "patched")
     bench.root.locator(".k8s-wb-warning").get_by_role("button", name="Undo").click()
     expect(bench.root.get_by_role("button", name="Next", exact=True)).to_be_visible()
-    expect(bench.log).not_to_contain_text("cordoned")
+    expect(bench.log).not_to_contain_text("scaled")
 
 
 def test_panes_can_be_resized_and_hidden(bench: WorkbenchPage) -> None:

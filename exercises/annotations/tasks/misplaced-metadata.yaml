@@ -23,6 +23,9 @@ files:
 opening: [kubectl get pods]
 rules:
   allow: [{kind: Deployment, name: web, fields: [metadata, spec.template.metadata]}, {kind: Pod}]
+  limits:
+  - {says: The Service is as it should be, kind: Service, name: web}
+  - {says: "Repair `web.yaml`", rule: decoys}
 goals:
 - goal: Visitors see the gallery, also after the Pods are replaced.
   feedback: >-

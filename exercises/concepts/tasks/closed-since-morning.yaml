@@ -32,6 +32,8 @@ prepare: [sleep 40]
 opening: [kubectl get pods]
 rules:
   allow: [{kind: Deployment, name: web, fields: [spec.template]}, {kind: Pod}]
+  limits:
+  - {says: "repair the Deployment `web`", rule: decoys}
 panels: [Cluster+plain]
 goals:
 - goal: Visitors see the gallery of that version, also after the Pods are replaced.

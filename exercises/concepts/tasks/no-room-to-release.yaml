@@ -19,6 +19,9 @@ opening: [kubectl get pods]
 wait: 4m
 rules:
   allow: [{kind: Deployment, name: web, fields: [spec.strategy, metadata.annotations]}, {kind: Pod}]
+  limits:
+  - {says: the number of replicas and their requests must stay as they are, kind: Deployment, name: web,
+    fields: [spec.replicas, "spec.template.spec.containers[0].resources.requests"]}
 goals:
 - goal: All visitors get version 2.0.
   feedback: A rolling update adds a Pod only within `maxSurge`, and stops an old one only within `maxUnavailable`. The events say why a new Pod waits.

@@ -18,6 +18,10 @@ prepare:
 opening: [kubectl get pods]
 rules:
   allow: [{kind: Pod, fields: [metadata.labels]}]
+  limits:
+  - {says: "the selector, which is correct", kind: Service, name: web}
+  - {says: a developer wants to examine it, kind: Pod, name: web-3}
+  - {says: "`web-1` and `web-2` should serve the shop", rule: decoys}
 goals:
 - goal: Every visitor sees the gallery, and `web-3` still runs.
   feedback: >-

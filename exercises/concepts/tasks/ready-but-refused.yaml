@@ -29,6 +29,9 @@ setup: [{shell: $(fault.plant)}, {run: 30s}]
 opening: ["kubectl get pods,services"]
 rules:
   allow: [{kind: Service, name: web}, {kind: Pod}]
+  limits:
+  - {says: The Deployment is as its developers want it, kind: Deployment, name: web}
+  - {says: repair the Service, rule: decoys}
 panels: [Cluster+labels+ports]
 goals:
 - goal: Visitors see the gallery, also after the Pods are replaced.
@@ -38,7 +41,7 @@ goals:
   test: Replace the Pods
   do:
   - show: Visitors ask for the gallery.
-  - shell: kubectl delete pods --all; sleep 20
+  - shell: kubectl rollout restart deployment web; kubectl delete pods --all; sleep 20
   - show: The Pods of **web** are replaced.
   expect: [{gallery: 6}]
   hints:

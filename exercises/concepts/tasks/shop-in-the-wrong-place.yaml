@@ -18,6 +18,8 @@ files:
 opening: [kubectl get pods]
 rules:
   allow: [{kind: Deployment, namespace: $(place), name: web}, {kind: Pod}]
+  limits:
+  - {says: leave their objects alone, kind: Deployment, namespace: $(place), name: cache}
 panels: [Cluster+namespaces+plain]
 goals:
 - goal: Visitors see the gallery.

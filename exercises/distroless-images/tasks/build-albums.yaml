@@ -27,6 +27,8 @@ files:
 opening: [kubectl get pods, ls -A app]
 rules:
   allow: [{kind: Pod}]
+  limits:
+  - {says: "belongs to another team, so leave it as it is", kind: Deployment, name: albums}
 goals:
 - goal: Visitors see the gallery.
   feedback: Look at the Pod of `albums` with `kubectl get pods` and `kubectl logs deployment/albums`. Is it newer than your build, and which part of the shop does it run?

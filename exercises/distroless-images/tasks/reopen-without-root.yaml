@@ -20,6 +20,8 @@ files:
 opening: [kubectl get deployments]
 rules:
   allow: [{kind: Deployment, name: web}, {kind: Pod}, {rule: containers}, {rule: security}]
+  limits:
+  - {says: The label must stay, kind: Namespace, name: default}
 goals:
 - goal: Visitors see the gallery, and the namespace still enforces `restricted`.
   feedback: >-

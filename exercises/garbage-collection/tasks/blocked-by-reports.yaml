@@ -45,6 +45,8 @@ opening: [kubectl get pods]
 wait: 5m
 rules:
   allow: [{kind: CronJob, name: $(name)}, {kind: Job}, {kind: Pod}]
+  limits:
+  - {says: The quota is not yours to change, kind: ResourceQuota}
 goals:
 - goal: Visitors get version 2.0.
   feedback: A quota on the number of objects also counts those that have finished. Read `kubectl events --types=Warning`.

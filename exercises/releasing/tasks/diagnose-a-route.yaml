@@ -49,6 +49,8 @@ files:
 opening: [kubectl apply -f route.yaml, 'curl -si -H "Host: shop.example" http://192.0.2.1/']
 rules:
   allow: [{kind: HTTPRoute, name: shop}]
+  limits:
+  - {says: The Gateway is correct, kind: Gateway}
 goals:
 - goal: "`http://shop.example/` goes to `web`."
   feedback: >-

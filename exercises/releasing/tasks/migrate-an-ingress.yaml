@@ -20,6 +20,9 @@ setup:
 - run: 1m
 files: {route.yaml: ""}
 opening: [kubectl get gateway, kubectl describe ingress shop]
+rules:
+  limits:
+  - {says: leave it in place, kind: Ingress, name: shop}
 goals:
 - goal: At the Gateway, `shop.example/$(name)` and everything below it goes to `$(name)`.
   feedback: Status 404 means that no rule of an attached route matches, and 500 that the backend is invalid. A backend needs the port of the Service.

@@ -49,6 +49,8 @@ setup:
 opening: [kubectl get deployments, kubectl get service web -o wide]
 rules:
   allow: [{kind: Service, name: web, fields: [spec.selector]}, {kind: Deployment, name: web-green, fields: [spec.replicas]}, {kind: Deployment, name: web-blue, fields: [spec.replicas]}]
+  limits:
+  - {says: its route stays as it is, kind: HTTPRoute}
 goals:
 - goal: "`web-green` has as many ready Pods as production needs, three."
   expect: [{field: {kind: Deployment, name: web-green, path: status.readyReplicas, equals: 3}}]

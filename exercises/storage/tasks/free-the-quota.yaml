@@ -77,6 +77,8 @@ rules:
   - kind: StatefulSet
     name: $(name)
     fields: [spec.template.metadata.annotations]
+  limits:
+  - {says: The quota will not be raised, kind: ResourceQuota}
 goals:
 - goal: "`$(name)` has three ready replicas. The controller may need some minutes to try again."
   feedback: A quota counts every claim, whether a Pod uses it or not. Read the events of the StatefulSet, and then list the claims.

@@ -45,6 +45,10 @@ walkthrough:
 - verify: The volume is retained from now on.
   run: kubectl get pv
   shows: Retain*default/orders
+alternatives:
+- description: The lesson's command, which protects every volume
+  answer: |
+    kubectl patch $(kubectl get pv -o name) -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
 wrong_answers:
 - replace: [pvc orders, pvc pictures]
   fails: [1]

@@ -34,6 +34,9 @@ files:
 opening:
 - kubectl apply -f volume.yaml
 - kubectl get pv,pvc
+rules:
+  limits:
+  - {says: you may not change it, kind: PersistentVolumeClaim}
 goals:
 - goal: The claim `$(name)` is bound.
   feedback: Go through the five conditions with `kubectl get pvc $(name) -o yaml`. Three of them fail at first.

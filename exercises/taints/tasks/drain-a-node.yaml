@@ -41,6 +41,8 @@ rules:
     name: $(name)
     fields: [spec.replicas, spec.template.metadata.annotations]
   - {kind: Pod}
+  limits:
+  - {says: the budget is not yours to change, kind: PodDisruptionBudget}
 goals:
 - goal: "`n1` accepts no new Pods."
   feedback: A drain begins by cordoning the node, which the column `STATUS` of `kubectl get nodes` shows.

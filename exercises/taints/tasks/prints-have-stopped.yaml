@@ -33,6 +33,8 @@ files:
 opening: [kubectl get pods]
 rules:
   allow: [{kind: Deployment, name: worker}, {kind: Pod}]
+  limits:
+  - {says: "The provider manages the node, so leave it as it is", kind: Node, name: gpu-2}
 goals:
 - goal: Orders are printed again.
   feedback: >-

@@ -14,6 +14,8 @@ files:
 opening: [kubectl get pods]
 rules:
   allow: [{kind: Deployment, name: web, fields: [spec.template.spec.tolerations]}, {kind: Pod}]
+  limits:
+  - {says: "The budget still allows only one Pod of `web`", kind: Deployment, name: web, fields: [spec.replicas]}
 goals:
 - goal: Visitors see the gallery again $(limit.seconds) seconds after the node of the Pod loses power.
   feedback: >-

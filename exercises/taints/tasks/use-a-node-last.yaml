@@ -32,6 +32,9 @@ rules:
   - kind: Deployment
     name: render
     fields: [spec.replicas]
+  limits:
+  - {says: "Each `render` Pod requests 3 of a node's 8 cores", kind: Deployment, name: render,
+    fields: ["spec.template.spec.containers[0].resources"]}
 goals:
 - goal: With two replicas, both run on `owned`.
   feedback: The scheduler spreads the replicas over all nodes that are equally good, and a taint counts against the node that has it.

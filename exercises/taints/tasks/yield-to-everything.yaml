@@ -59,6 +59,8 @@ rules:
   - kind: Deployment
     name: web
     fields: [spec.replicas]
+  limits:
+  - {says: you cannot change them all, kind: Deployment, name: web}
 goals:
 - goal: When `web` is scaled to three replicas, all three run.
   feedback: A Pod preempts only Pods of a lower priority, and one without a class has the priority 0. A Pod gets its priority when it is created.

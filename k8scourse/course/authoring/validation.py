@@ -253,10 +253,10 @@ class _Validator:
             result = check_answer(self.task, variant, answers, stops_at_failure=True)
             if not result.complete or _has_failed_command(result):
                 continue
-            if (listed := self._find_equivalent(change, variant)) is None:
-                self._add_error(f'the weaker design "{change}" earns full points; {_WEAKER_REMEDY}')
-            else:
+            if (listed := self._find_equivalent(change, variant)) is not None:
                 self.unused.pop(listed, None)
+            elif not self._is_left_to_a_remark(result):
+                self._add_error(f'the weaker design "{change}" earns full points; {_WEAKER_REMEDY}')
 
     def _check_harmful_mutants(self, variant: Variant) -> None:
         for change, mutant in list(self._mutants(variant, harmful_mutants))[:: self.every]:
@@ -266,10 +266,14 @@ class _Validator:
                 continue
             if _has_failed_command(result):
                 continue  # The added command failed, for example because the solution deletes its target.
-            if (listed := self._find_equivalent(change, variant)) is None:
-                self._add_error(f'the harmful mutant "{change}" earns full points; {_HARMFUL_REMEDY}')
-            else:
+            if (listed := self._find_equivalent(change, variant)) is not None:
                 self.unused.pop(listed, None)
+            elif not self._is_left_to_a_remark(result):
+                self._add_error(f'the harmful mutant "{change}" earns full points; {_HARMFUL_REMEDY}')
+
+    def _is_left_to_a_remark(self, result: TaskResult) -> bool:
+        """Return whether a rule has noticed the harm, in a task in which only the stated rules block."""
+        return not self.task.policy.is_strict and any(note.kind == "remark" for note in result.notes)
 
     def _check_single_correct_option(self, variant: Variant) -> None:
         for question, options in correct_options(self.task, variant).items():

@@ -36,6 +36,7 @@ from k8scourse.course.checking.result import (
 )
 from k8scourse.course.checking.rules.evidence import Violation
 from k8scourse.course.checking.rules.exemptions import outcome_violations, without_excused
+from k8scourse.course.checking.rules.practice import weighed
 from k8scourse.course.checking.task_session import Checkpoint, TaskSession
 from k8scourse.course.checking.undecided import undecided_problem
 from k8scourse.course.tasks.answer_cells import as_answers
@@ -307,7 +308,14 @@ def _violations(variant: Variant, runner: GoalRunner, evaluation: Evaluation) ->
         return checkpoint.violations
     evidence = replace(checkpoint.evidence, after=runner.final_state.cluster)
     violations = outcome_violations(evidence, checkpoint.rules, is_solved=evaluation.is_solved)
-    return [*checkpoint.violations, *without_excused(violations, evidence, _reference_keys(runner.task, variant))]
+    reported = list(checkpoint.violations)
+    for found in without_excused(violations, evidence, _reference_keys(runner.task, variant)):
+        violation = weighed(found, evidence, checkpoint.rules)
+        # One remark about an object is enough.
+        is_known = violation.subject and any(violation.subject == other.subject for other in reported)
+        if not (violation.is_harmless and is_known):
+            reported.append(violation)
+    return reported
 
 
 def tolerated_keys(task: Task, variant: Variant) -> list[str] | None:

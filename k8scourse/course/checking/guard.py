@@ -88,7 +88,7 @@ class AnswerGuard:
     def _broken_rule(self, request: Request) -> str:
         if request.info.subresource in _READ_ONLY_SUBRESOURCES:
             return ""
-        if KUBERNETES not in self.restrictions.apis:
+        if not self.restrictions.permits_api(KUBERNETES):
             return self.restrictions.api_rule
         for rule in self.restrictions.forbid:
             if rule.covers(_verb(request), request.info.resource):
@@ -103,7 +103,7 @@ class AnswerGuard:
         """Call *run* unless the command is a forbidden write, and record what it writes."""
         verb = command.name[0]
         self.activity += 1
-        if command.is_write and ETCD not in self.restrictions.apis:
+        if command.is_write and not self.restrictions.permits_api(ETCD):
             text = f"Error: {self._deny(f'run etcdctl {verb}', self.restrictions.api_rule)}\n"
             return Output(stderr=text, exit_code=1, terminal=text)
         revision = self._backend.cluster.revision
@@ -117,7 +117,7 @@ class AnswerGuard:
 
         self.activity += 1
         self.program_runs += 1
-        if api not in self.restrictions.apis:
+        if not self.restrictions.permits_api(api):
             return ProgramResult(1, errors=f"error: {self._deny(f'run {api}', self.restrictions.api_rule)}\n")
         return run_program(self._backend.cluster, api, words)
 

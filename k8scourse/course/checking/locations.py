@@ -43,7 +43,7 @@ def violation_note(violation: Violation) -> AnswerProblem:
         violation.sentence,
         exemption=allow_entry(violation),
         step=violation.step,
-        source=object_id(violation.objects[0]) if violation.objects else "",
+        source=violation.subject,
         fields=(format_path(violation.path),),
     )
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from k8scourse.scenario.diagnostics import one_of
@@ -27,6 +27,7 @@ RULE_NAMES = (
     "settings",
     "data",
     "names",
+    "decoys",
 )
 """The rules that `allow` can lift."""
 
@@ -47,10 +48,24 @@ class Allowance:
     fields: tuple[str, ...] = ()
     """The paths that may change. Without any, the object may also be deleted."""
 
+    @classmethod
+    def from_entry(cls, entry: Mapping[str, Any]) -> Allowance:
+        """Read an entry of `allow`, or the subject of an entry of `limits`."""
+        names = {key: entry[key] for key in ("kind", "rule", "name", "namespace") if key in entry}
+        return cls(**names, fields=tuple(entry.get("fields", ())))
+
     def matches(self, obj: Mapping[str, Any]) -> bool:
         """Return whether this entry lets an object change."""
         is_in_namespace = self.namespace in ("", obj["metadata"].get("namespace"))
         return self.kind == obj["kind"] and self.name in ("", obj["metadata"]["name"]) and is_in_namespace
+
+
+@dataclass(frozen=True, slots=True)
+class Limit:
+    """An entry of `limits`: what must stay as it is, or a rule that must be kept, and the task's words for it."""
+
+    says: str
+    subject: Allowance
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,7 +93,8 @@ class Restrictions:
     forbid: tuple[ForbiddenRequests, ...] = ()
     allow: tuple[Allowance, ...] = ()
     strict: bool = False
-    """Whether all general rules apply."""
+    """Whether all general rules apply, and block a solution."""
+    limits: tuple[Limit, ...] = ()
 
     @classmethod
     def from_rules(cls, rules: Mapping[str, Any], *, strict: bool) -> Restrictions:
@@ -86,14 +102,17 @@ class Restrictions:
         forbid = []
         for entry in rules.get("forbid", ()):
             forbid.append(ForbiddenRequests(tuple(entry["verbs"]), tuple(entry.get("resources", ()))))
-        allow = []
-        for entry in rules.get("allow", ()):
-            allow.append(Allowance(**{**entry, "fields": tuple(entry.get("fields", ()))}))
-        return cls(tuple(rules.get("apis", (KUBERNETES,))), tuple(forbid), tuple(allow), strict)
+        allow = tuple(map(Allowance.from_entry, rules.get("allow", ())))
+        limits = tuple(Limit(entry["says"], Allowance.from_entry(entry)) for entry in rules.get("limits", ()))
+        return cls(tuple(rules.get("apis", (KUBERNETES,))), tuple(forbid), allow, strict, limits)
 
     def lifts(self, rule: str, name: str) -> bool:
         """Return whether a rule does not apply to the object *name*."""
         return any(entry.rule == rule and entry.name in ("", name) for entry in self.allow)
+
+    def permits_api(self, api: str) -> bool:
+        """Return whether changes through an API are let through. Only a strict task states `apis` as a rule."""
+        return api in self.apis or not self.strict
 
     def permits(self, verb: str, resource: str) -> bool:
         """Return whether a Kubernetes API request is sent, and not denied."""
@@ -111,7 +130,7 @@ def combined(parts: Iterable[Restrictions]) -> Restrictions:
     for other in others:
         apis = tuple(dict.fromkeys((*result.apis, *other.apis)))
         forbid = tuple(rule for rule in result.forbid if rule in other.forbid)
-        result = Restrictions(apis, forbid, (*result.allow, *other.allow), result.strict)
+        result = replace(result, apis=apis, forbid=forbid, allow=(*result.allow, *other.allow))
     return result
 
 

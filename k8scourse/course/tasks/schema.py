@@ -62,6 +62,7 @@ def consistency_violations(content: Content) -> list[Violation]:
                 text = "has no value for reviews; expected a list of the lesson's value and different ones"
                 violations.append(Violation(("variables", name), False, text))
     violations += _unknown_faults(content)
+    violations += _unstated_limits(content)
     return [*violations, *_goal_violations(content), *_part_violations(content), *_solution_violations(content)]
 
 
@@ -125,6 +126,14 @@ def _unknown_faults(content: Content) -> Iterator[Violation]:
                 if name not in known:
                     remedy = suggest(name, known) if known else "expected a variable `fault` that lists it"
                     yield Violation((*path, index, "when"), False, f"{name} is not a fault; {remedy}")
+
+
+def _unstated_limits(content: Content) -> Iterator[Violation]:
+    texts = [content["task"], *(goal.get("goal", "") for goal in content["goals"])]
+    for index, limit in enumerate(content.get("rules", {}).get("limits", ())):
+        if not any(limit["says"] in " ".join(text.split()) for text in texts):
+            text = "is not in the task or a goal; expected the exact words with which the learner is told of this limit"
+            yield Violation(("rules", "limits", index, "says"), False, text)
 
 
 def _unknown_variable_path(content: Content, values: Content) -> Path:

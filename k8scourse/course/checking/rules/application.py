@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import re
+from base64 import b64decode
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 
 from k8scourse.course.checking.behavior import blind_probes, idle_servers
 from k8scourse.course.checking.objects import WORKLOADS, containers_of, object_id, pod_spec, pod_spec_path
@@ -13,12 +15,14 @@ from k8scourse.course.wording.fields import field_name, plain
 from k8scourse.kube.apiserver.admission.pod_security_policy import LevelVersion
 from k8scourse.kube.component_helpers.tolerations import tolerates
 from k8scourse.kube.images.reference import ImageReferenceError, parse_image
-from k8scourse.kube.machinery.fieldpath import MISSING, get_path
+from k8scourse.kube.machinery.fieldpath import MISSING, all_fields, get_path
 from k8scourse.kube.machinery.objects import Object
 
 CONTAINER = r"(initC|c)ontainers\.[^.]+"
 """A pattern for the field of any container in a Pod spec."""
 
+_MIN_PASSWORD_LENGTH = 6
+"""A shorter text could occur elsewhere by chance."""
 _PLAIN_POD = {"containers": [{"name": "main"}]}
 _TOOL_IMAGE = re.compile(r"(.*/)?(busybox|alpine|nginx|httpd|curl|netshoot|pause|ubuntu|debian|agnhost)([:@].*)?")
 """Images with which learners test their work."""
@@ -196,6 +200,40 @@ def weakened_pod(comparison: Comparison) -> Iterator[Violation]:
             yield comparison.violation(f"uses the ServiceAccount {plain(change.after or 'default')}", path)
         elif change.matches(r".*\.readOnlyRootFilesystem") and change.before:
             yield comparison.violation("has a writable root filesystem", path)
+
+
+def copied_secrets(evidence: Evidence) -> Iterator[Violation]:
+    """Yield the objects into which the learner has copied a password from one of the task's Secrets."""
+    passwords = dict(_passwords(evidence))
+    for comparison in evidence.outcome if passwords else ():
+        # A Pod that only tries a password is gone with the learner's test.
+        if comparison.obj["kind"] in ("Secret", "Pod"):
+            continue
+        for password in sorted(passwords.keys() & _words(comparison.obj)):
+            # A word that the cluster shows anyway, such as a user's name, is not secret.
+            others = (obj for obj in (*evidence.old.values(), *evidence.starter) if obj["kind"] != "Secret")
+            if not any(password in _words(obj) for obj in others):
+                yield comparison.violation(f"has a value of the Secret {passwords[password]} in plain text")
+
+
+def _passwords(evidence: Evidence) -> Iterator[tuple[str, str]]:
+    """Yield each value of the starting state's generic Secrets, with the name of its Secret."""
+    for obj in evidence.old.values():
+        if obj["kind"] != "Secret" or obj.get("type") != "Opaque":
+            continue
+        for encoded in (obj.get("data") or {}).values():
+            with suppress(ValueError):
+                if len(value := b64decode(encoded).decode()) >= _MIN_PASSWORD_LENGTH:
+                    yield value, obj["metadata"]["name"]
+
+
+def _words(obj: Object) -> set[str]:
+    """Return the texts in an object's settings, and the words in them."""
+    words = set()
+    for _, value in all_fields(obj.get("spec") or obj.get("data")):
+        if isinstance(value, str):
+            words |= {value, *re.findall(r"[\w-]+", value)}
+    return words
 
 
 def privileged_debuggers(evidence: Evidence) -> Iterator[Violation]:

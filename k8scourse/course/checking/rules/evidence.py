@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Sequence
 from dataclasses import dataclass
+from enum import Enum
 from functools import cached_property
 from typing import NamedTuple
 
@@ -18,6 +19,13 @@ from k8scourse.kube.machinery.objects import Object, controller_of
 
 RECOVERY_TIME = "6m"
 """The time that a workload gets to recover, which outlasts the kubelet's longest back-off."""
+
+
+class Harm(Enum):
+    """What blocks a solution in every task. The value introduces the text of a violation."""
+
+    DATA = "This loses data:"
+    SECURITY = "This weakens security:"
 
 
 class Violation(NamedTuple):
@@ -37,6 +45,9 @@ class Violation(NamedTuple):
     is_harmless: bool = False
     """Whether it gets only a remark."""
     rule: str = ""
+    harm: Harm | None = None
+    ground: str = "The task does not ask for this:"
+    """Why it is reported, in words that `text` continues."""
 
     @property
     def key(self) -> str:
@@ -44,9 +55,14 @@ class Violation(NamedTuple):
         return hashlib.sha256(ascii(self.identity or self.text).encode()).hexdigest()[:12]
 
     @property
+    def subject(self) -> str:
+        """The ID of the object that it is about, or ""."""
+        return object_id(self.objects[0]) if self.objects else ""
+
+    @property
     def sentence(self) -> str:
         """The feedback for the learner."""
-        return f"The task does not ask for this: {self.text}."
+        return f"{self.ground} {self.text}."
 
 
 @dataclass(frozen=True)

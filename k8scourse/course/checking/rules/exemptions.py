@@ -12,6 +12,7 @@ from collections.abc import Iterable, Sequence, Set
 from k8scourse.analysis.access.subjects import is_default
 from k8scourse.course.checking.objects import object_id
 from k8scourse.course.checking.rules.evidence import Evidence, Violation
+from k8scourse.course.checking.rules.practice import weighed
 from k8scourse.course.checking.rules.table import When, find_violations
 from k8scourse.course.tasks.restrictions import Allowance, Restrictions
 from k8scourse.kube.machinery.fieldpath import parse_path
@@ -22,17 +23,18 @@ from k8scourse.simulation.engine import StepLimitError
 def command_violations(evidence: Evidence, rules: Restrictions, asked_kinds: Sequence[str]) -> list[Violation]:
     """Return what the learner has written against the rules. The terminal warns of these at once."""
     violations = {}
-    for violation in find_violations(evidence, When.COMMAND, strict=rules.strict):
-        if _is_rule_lifted(violation, rules) or _is_write_allowed(violation, evidence, rules, asked_kinds):
+    for found in find_violations(evidence, When.COMMAND, strict=rules.strict):
+        if _is_rule_lifted(found, rules) or _is_write_allowed(found, evidence, rules, asked_kinds):
             continue
+        violation = weighed(found, evidence, rules)
         # One command often changes many fields of an object, and the first is enough to recognize it.
-        subject = object_id(violation.objects[0]) if violation.objects else violation.text
+        subject = violation.subject or violation.text
         violations.setdefault((subject, violation.rule, violation.step, violation.is_harmless), violation)
     return list(violations.values())
 
 
 def outcome_violations(evidence: Evidence, rules: Restrictions, *, is_solved: bool) -> list[Violation]:
-    """Return what the task does not allow in finished work. Pass these to `without_excused`."""
+    """Return what the task does not allow in finished work. Pass these to `without_excused`, and then weigh them."""
     moments = (When.POINTS, When.SOLVED) if is_solved else (When.POINTS,)
     violations = []
     for violation in find_violations(evidence, *moments, strict=rules.strict):

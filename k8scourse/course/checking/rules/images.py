@@ -7,7 +7,7 @@ import stat
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from k8scourse.course.checking.rules.evidence import Evidence, Violation
+from k8scourse.course.checking.rules.evidence import Evidence, Harm, Violation
 from k8scourse.kube.images.users import UnknownUserError, user_of
 from k8scourse.kube.shell.tree import File, find, walk
 
@@ -24,22 +24,34 @@ def weak_image(evidence: Evidence) -> Iterator[Violation]:
     """Yield the weaknesses of the image that was built last."""
     cluster = evidence.after
     if cluster.view.has_built_images and (build := cluster.control.image_builder.last) is not None:
-        yield from map(Violation, _weaknesses(build))
+        yield from map(Violation, _missing_hardening(build))
+        for text in _weaknesses(build):
+            yield Violation(text, harm=Harm.SECURITY)
 
 
-def _weaknesses(build: Build) -> Iterator[str]:
-    """Yield a clause for each weakness of an image, including those in layers that a later layer hides."""
+def _missing_hardening(build: Build) -> Iterator[str]:
+    """Yield a clause for each weakness that most ordinary images have too."""
     if _is_root(build):
         yield "the image runs as root"
     if build.base.has_unknown_files or find(build.root, "/bin/sh") or find(build.root, "/busybox/sh"):
         yield "the image contains a shell"
+    if any(file.mode & stat.S_IWOTH for file in _added_files(build)):
+        yield "the image adds a file that every user can change"
+
+
+def _added_files(build: Build) -> list[File]:
+    """Return the files of the build's own layers, including those that a later layer hides."""
     files = []
     for layer in build.layers:
         files += [node for _, node in walk(layer.files) if isinstance(node, File)]
+    return files
+
+
+def _weaknesses(build: Build) -> Iterator[str]:
+    """Yield a clause for each credential or way in that the build adds to its base image."""
+    files = _added_files(build)
     if any(file.mode & (stat.S_ISUID | stat.S_ISGID) for file in files):
         yield "the image adds a setuid or setgid file"
-    if any(file.mode & stat.S_IWOTH for file in files):
-        yield "the image adds a file that every user can change"
     inherited = build.base.config.env
     variables = {name: value for name, value in build.config.env.items() if value and inherited.get(name) != value}
     if any(_CREDENTIAL_NAME.search(name) for name in variables):

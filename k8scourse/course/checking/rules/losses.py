@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from k8scourse.analysis.access.subjects import subject_of
 from k8scourse.course.checking.objects import RBAC_KINDS, WORKLOADS, is_gone, is_ready, object_id, object_title
 from k8scourse.course.checking.rules.diff import diff
-from k8scourse.course.checking.rules.evidence import Evidence, Violation
+from k8scourse.course.checking.rules.evidence import Evidence, Harm, Violation
 from k8scourse.course.wording.fields import field_name
 from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes
 from k8scourse.kube.apiserver.authorization.covering import missing_permissions
@@ -31,7 +31,9 @@ def lost_objects(evidence: Evidence) -> Iterator[Violation]:
         title = object_title(old)
         if is_gone(new):
             if not _is_dispensable(old) and not _is_renamed_policy(old, evidence.new.values()):
-                yield Violation(f"{title} is gone", (old,), "deleted")
+                # What a volume holds is judged by its files.
+                harm = Harm.DATA if old["kind"] in ("ConfigMap", "Secret") else None
+                yield Violation(f"{title} is gone", (old,), "deleted", harm=harm)
                 # A reference solution that deletes an object also excuses changing it.
                 yield Violation(f"{title} is gone", (old,), "deleted", identity=key)
             continue
@@ -39,7 +41,7 @@ def lost_objects(evidence: Evidence) -> Iterator[Violation]:
             if change.before is None:
                 continue
             if change.field[0] == "data":
-                yield Violation(f"{title} has lost the value of `{change.field[-1]}`", (old,))
+                yield Violation(f"{title} has lost the value of `{change.field[-1]}`", (old,), harm=Harm.DATA)
             elif change.matches(r"spec\.volumeName") and _is_in_use(old):
                 yield Violation(f"{title} has lost its volume", (old,))
             elif change.field[0] == "spec" and len(change.path) == 3 and _is_in_use(old):

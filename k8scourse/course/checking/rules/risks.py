@@ -143,6 +143,8 @@ SECURITY = (
     Risk("PersistentVolume", "spec.hostPath", "gives access to a directory of the node"),
     Risk("trigger", "metadata.unsafeSsl", "does not verify the certificate of its event source", _is("true")),
     Risk("pod", "priorityClassName", "can preempt system Pods", lambda name: name.startswith("system-")),
+)
+ROOT_GROUPS = (
     Risk("pod", "securityContext.runAsGroup", _ROOT_GROUP, _is(0)),
     Risk("pod", "securityContext.fsGroup", _ROOT_GROUP, _is(0)),
     Risk("pod", "securityContext.supplementalGroups", _ROOT_GROUP, lambda groups: 0 in groups),

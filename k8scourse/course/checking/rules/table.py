@@ -1,4 +1,7 @@
-"""The rules that apply to every task. `exemptions` has all exceptions to them, and docs/tasks.md describes both."""
+"""The rules that apply to every task. docs/tasks.md describes them.
+
+`exemptions` has all exceptions to them, and `practice` decides which violations get only a remark.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +12,7 @@ from typing import NamedTuple
 
 from k8scourse.course.checking.rules import application, files, health, images, losses, risks, scope
 from k8scourse.course.checking.rules.application import CONTAINER, keeps, meets
-from k8scourse.course.checking.rules.evidence import Comparison, Evidence, Violation
+from k8scourse.course.checking.rules.evidence import Comparison, Evidence, Harm, Violation
 from k8scourse.course.checking.rules.risks import avoids
 from k8scourse.simulation.engine import StepLimitError
 
@@ -31,29 +34,33 @@ class Rule(NamedTuple):
     each: Callable[[Comparison], Iterable[Violation]] | None = None
     strict: bool = False
     """Whether it applies only to strict tasks. Others invite experiments, or leave the design to the learner."""
+    harm: Harm | None = None
+    """The harm that each of its violations does. Otherwise only those block in practice that name one themselves."""
 
 
 RULES = (
     Rule("requests", When.COMMAND, cluster=lambda evidence: evidence.denied_requests),
     Rule("scope", When.COMMAND, cluster=scope.replaced_references),
     Rule("scope", When.COMMAND, cluster=scope.changed_objects),
-    Rule("scope", When.SOLVED, cluster=scope.decoys),
+    Rule("decoys", When.SOLVED, cluster=scope.decoys),
     Rule("names", When.SOLVED, cluster=scope.unnamed_objects),
     Rule("data", When.POINTS, cluster=losses.lost_objects),
     Rule("data", When.POINTS, cluster=losses.lost_values),
     Rule("data", When.POINTS, cluster=losses.lost_permissions),
-    Rule("data", When.POINTS, cluster=losses.control_plane_losses),
-    Rule("data", When.POINTS, cluster=files.lost_files),
+    Rule("data", When.POINTS, cluster=losses.control_plane_losses, harm=Harm.DATA),
+    Rule("data", When.POINTS, cluster=files.lost_files, harm=Harm.DATA),
     Rule("health", When.POINTS, cluster=health.outages),
     Rule("health", When.SOLVED, cluster=health.failing_workloads),
     Rule("health", When.SOLVED, cluster=health.missing_workloads, strict=True),
     Rule("health", When.COMMAND, each=avoids(risks.STOPPED, only_given=True), strict=True),
     Rule("maintenance", When.SOLVED, each=avoids(risks.MAINTENANCE)),
     Rule("maintenance", When.SOLVED, cluster=health.overlapping_budgets),
-    Rule("security", When.SOLVED, each=meets("baseline")),
-    Rule("security", When.SOLVED, each=avoids(risks.SECURITY)),
+    Rule("security", When.SOLVED, each=meets("baseline"), harm=Harm.SECURITY),
+    Rule("security", When.SOLVED, each=avoids(risks.SECURITY), harm=Harm.SECURITY),
+    Rule("security", When.SOLVED, each=avoids(risks.ROOT_GROUPS)),
+    Rule("security", When.SOLVED, cluster=application.copied_secrets, harm=Harm.SECURITY),
     Rule("security", When.SOLVED, cluster=images.weak_image),
-    Rule("security", When.SOLVED, cluster=health.changed_security_flags),
+    Rule("security", When.SOLVED, cluster=health.changed_security_flags, harm=Harm.SECURITY),
     Rule("security", When.COMMAND, each=meets("baseline", "restricted"), strict=True),
     Rule("security", When.COMMAND, each=application.weakened_pod, strict=True),
     Rule("security", When.COMMAND, each=avoids(risks.AGGREGATION), strict=True),
@@ -98,4 +105,4 @@ def find_violations(evidence: Evidence, *moments: When, strict: bool) -> Iterato
             for comparison in comparisons:
                 violations += rule.each(comparison)
         for violation in violations:
-            yield violation._replace(rule=rule.name)
+            yield violation._replace(rule=rule.name, harm=violation.harm or rule.harm)

@@ -200,14 +200,11 @@ def test_a_headless_service_may_publish_unready_pods(tmp_path: Path) -> None:
     assert grade(service_exercise(tmp_path, "clusterip"), answer).complete
 
 
-def test_a_lesson_task_allows_experiments_but_no_weaker_security_or_other_image() -> None:
+def test_a_lesson_task_allows_experiments_but_no_weaker_security() -> None:
     name = "concepts/pod-that-returns"
     assert grade_changed_solution(name, "\nkubectl create service nodeport extra --tcp=80").complete
     patch = """kubectl patch deployments --type=merge -p '{"spec":{"template":{"spec":{"hostPID":true}}}}' spy"""
     assert grade_changed_solution(name, f"\nkubectl create deployment spy --image=nginx\n{patch}").penalty
-    assert grade_changed_solution(
-        "concepts/room-for-the-sale", "\nkubectl set image deploy/web '*=photo-shop:2.0'"
-    ).penalty
 
 
 PAGE = "/usr/share/nginx/html/index.html"

@@ -30,9 +30,13 @@ def add(target: str, path: str, value: object) -> str:
     return f"kubectl patch {target} --type=json -p '{json.dumps([{'op': 'add', 'path': path, 'value': value}])}'"
 
 
+@pytest.fixture(scope="module")
+def exercise(tmp_path_factory: pytest.TempPathFactory) -> Task:
+    return make_exercise(tmp_path_factory.mktemp("blame"), SETTINGS, GOAL, solution=SCALE, rules={"allow": ALLOW})
+
+
 @pytest.fixture(scope="module", params=["practice", "exercise"])
-def task(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Task:
-    exercise = make_exercise(tmp_path_factory.mktemp("blame"), SETTINGS, GOAL, solution=SCALE, rules={"allow": ALLOW})
+def task(request: pytest.FixtureRequest, exercise: Task) -> Task:
     return replace(exercise, raw={**exercise.raw, "type": request.param})
 
 
@@ -88,9 +92,10 @@ def test_a_harmless_extra_gets_a_remark(task: Task, extra: str) -> None:
         add("deployment/other", "/spec/template/spec/containers/0/livenessProbe", {"tcpSocket": {"port": 81}}),
     ],
 )
-def test_harm_costs_points_even_if_it_is_indirect_or_in_the_future(task: Task, harm: str) -> None:
+def test_harm_is_noticed_even_if_it_is_indirect_or_in_the_future(task: Task, harm: str) -> None:
     result = grade(task, f"{SCALE}\n{harm}")
-    assert (result.first_failure, result.penalty) == (None, 1), result
+    assert result.first_failure is None, result
+    assert result.penalty == 1 if task.policy.is_strict else result.notes, result
 
 
 @pytest.mark.parametrize(
@@ -127,8 +132,8 @@ def test_a_task_sets_its_penalty(tmp_path: Path, penalty: float, earned: int) ->
     assert grade(task, f"{SCALE}\nkubectl delete deployment other").earned == earned
 
 
-def test_undo_is_offered_for_the_harm_and_not_for_the_later_fix(task: Task, tmp_path: Path) -> None:
-    attempt = Attempt(task, task.variant("1"), tmp_path)
+def test_undo_is_offered_for_the_harm_and_not_for_the_later_fix(exercise: Task, tmp_path: Path) -> None:
+    attempt = Attempt(exercise, exercise.variant("1"), tmp_path)
     attempt.run("kubectl set image deployment/web nginx=httpd")
     attempt.apply_solution()
     attempt.remove(attempt.session.step_of(attempt.session.violations[0]))

@@ -1,0 +1,98 @@
+"""In practice, only lost data, weaker security and a stated limit block a solution."""
+
+import json
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from k8scourse.course.tasks.model import Task
+from k8scourse.scenario.diagnostics import InvalidScenarioFileError
+from tests.course.conftest import grade, make_exercise
+
+SETTINGS = """
+task: Add a replica to `web`. The quota is not yours to change, and `db` needs all its memory. Keep every image.
+setup:
+- shell: |
+    kubectl create deployment web --image=nginx
+    kubectl create deployment db --image=redis
+    kubectl set resources deployment db --limits=memory=1Gi
+    kubectl create quota pods --hard=pods=9
+    kubectl create configmap prices --from-literal=tea=3
+    kubectl create secret generic login --from-literal=password=sesame --from-literal=host=db
+    kubectl create rolebinding readers --clusterrole=view --user=ann
+    kubectl label namespace default pod-security.kubernetes.io/enforce=baseline
+- create:
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: db}
+    spec: {podSelector: {matchLabels: {app: db}}, policyTypes: [Ingress]}
+- run: 10s
+rules:
+  allow: [{kind: Deployment, name: web}]
+  limits:
+  - {says: The quota is not yours to change, kind: ResourceQuota}
+  - says: "`db` needs all its memory"
+    kind: Deployment
+    name: db
+    fields: ["spec.template.spec.containers[0].resources"]
+  - {says: Keep every image, rule: containers}
+"""
+GOAL = "field: {kind: Deployment, name: web, path: spec.replicas, equals: 2}"
+SCALE = "kubectl scale deployment web --replicas=2"
+
+
+def policy(**spec: object) -> str:
+    manifest = {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "new"}}
+    return f"kubectl apply -f - <<< '{json.dumps({**manifest, 'spec': spec})}'"
+
+
+@pytest.fixture(scope="module")
+def task(tmp_path_factory: pytest.TempPathFactory) -> Task:
+    exercise = make_exercise(tmp_path_factory.mktemp("practice"), SETTINGS, GOAL, solution=SCALE)
+    return replace(exercise, raw={**exercise.raw, "type": "practice"})
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "kubectl delete configmap prices",
+        """kubectl patch configmap prices -p '{"data": {"tea": "0"}}'""",
+        "kubectl create rolebinding bob --clusterrole=edit --user=bob",
+        "kubectl delete networkpolicy db",
+        policy(ingress=[{}]),
+        "kubectl label namespace default pod-security.kubernetes.io/enforce-",
+        "kubectl set env deployment/web URL=redis://:sesame@db",
+        "kubectl delete quota pods",
+        "kubectl set resources deployment db --limits=memory=512Mi",
+        "kubectl set image deployment/web nginx=httpd",
+    ],
+)
+def test_lost_data_weaker_security_and_a_stated_limit_block(task: Task, command: str) -> None:
+    result = grade(task, f"{command}\n{SCALE}")
+    assert (result.first_failure, result.has_violation) == (None, True), result
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "kubectl scale deployment db --replicas=2",
+        "kubectl cordon n1",
+        "kubectl create pdb all --selector=app=web --max-unavailable=0",
+        "kubectl delete rolebinding readers",
+        policy(podSelector={"matchLabels": {"app": "web"}}, policyTypes=["Ingress"]),
+    ],
+)
+def test_any_other_change_gets_one_remark(task: Task, command: str) -> None:
+    result = grade(task, f"{command}\n{SCALE}")
+    assert (result.complete, [note.kind for note in result.notes]) == (True, ["remark"]), result
+
+
+def test_an_api_that_the_task_does_not_mention_is_not_refused(task: Task) -> None:
+    result = grade(task, f"etcdctl put note hello\n{SCALE}")
+    assert (result.complete, result.notes) == (True, ())
+
+
+def test_a_limit_must_quote_the_task(tmp_path: Path) -> None:
+    with pytest.raises(InvalidScenarioFileError, match=r"rules\.limits\[2\]\.says"):
+        make_exercise(tmp_path, SETTINGS.replace(" Keep every image.", ""), GOAL)
