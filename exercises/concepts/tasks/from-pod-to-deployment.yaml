@@ -39,7 +39,10 @@ goals:
 - goal: At least two replicas of a Deployment serve the shop, and the bare Pod is gone.
   after: [1]
   feedback: A Deployment does not take over a Pod that you created yourself. Delete it when the new ones are ready.
-  do: [{shell: "kubectl get pods -l app=storefront,pod-template-hash -o name | wc -l"}]
+  do:
+  - shell: |
+      selector=$(kubectl get service web -o wide --no-headers | awk '{print $NF}')
+      kubectl get pods -l "$selector,pod-template-hash" --field-selector=status.phase=Running -o name | wc -l
   expect: [{absent: {kind: Pod, name: shop}}, {output: {matches: '[2-9]|\d\d+'}}]
   hints: ["Set `replicas`, apply the file, and run `kubectl delete pod shop`."]
 takeaway: >-

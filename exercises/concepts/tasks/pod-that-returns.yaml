@@ -30,7 +30,10 @@ goals:
 - goal: Every visitor sees the gallery, and the broken Pod does not return.
   feedback: A ReplicaSet replaces its Pods, and a Deployment replaces its ReplicaSet. Look at `kubectl get deployments`.
   do: [{show: Visitors ask for the gallery.}]
-  expect: [{gallery: 6}, {count: {kind: Pod, selector: track=$(name), equals: 0}}]
+  expect:
+  - gallery: 6
+  - count: {kind: Pod, where: {"spec.containers[0].image": "photo-shop:2.1"}, equals: 0}
+  - count: {kind: Deployment, where: {"spec.template.spec.containers[0].image": "photo-shop:2.1", spec.replicas: 1}, equals: 0}
   hints:
   - "`kubectl get deployments` lists two. The name of a Pod begins with that of its Deployment."
   - Run `kubectl delete deployment $(name)`.

@@ -30,8 +30,13 @@ rules:
   limits:
   - {says: "belongs to another team, so leave it as it is", kind: Deployment, name: albums}
 goals:
-- goal: Visitors see the gallery.
+- goal: Visitors see the gallery, also after the Pod of `albums` is replaced.
   feedback: Look at the Pod of `albums` with `kubectl get pods` and `kubectl logs deployment/albums`. Is it newer than your build, and which part of the shop does it run?
+  test: Start a new Pod
+  do:
+  - check: [{gallery: 6}]
+  - shell: kubectl delete pods -l app=albums; sleep 30
+  - show: A new Pod of **albums** starts from your image.
   expect: [{gallery: 6}]
   hints:
   - The program is the same as for `web`, and needs the same files and libraries. Its argument selects the part of the shop.

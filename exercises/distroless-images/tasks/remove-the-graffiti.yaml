@@ -27,8 +27,8 @@ goals:
   feedback: Each picture is a file in `/data` of the shop's container. A debug container has its own files, also at that path. If you have lost the others, select **Undo**.
   do:
   - show: Visitors ask for the gallery.
-  - kubectl: {command: "exec photographer -- curl -s -m 3 http://web", may_fail: true}
-  expect: [{output: {not_contains: $(file)}}, {gallery: 7}, {output: {contains: wedding}}]
+  - kubectl: {command: "exec photographer -- curl -s -m 3 http://albums/pictures", may_fail: true}
+  expect: [{output: {not_contains: Graffiti}}, {gallery: 7}, {output: {contains: Ana and Luis}}]
   hints:
   - A new Pod would have no pictures at all, so work in the running one. First find the name of the file.
   - In an ephemeral container with `--target=photo-shop`, the pictures are in `/proc/1/root/data`. BusyBox has `ls` and `rm`.

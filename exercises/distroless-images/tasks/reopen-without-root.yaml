@@ -23,11 +23,12 @@ rules:
   limits:
   - {says: The label must stay, kind: Namespace, name: default}
 goals:
-- goal: Visitors see the gallery, and the namespace still enforces `restricted`.
+- goal: Visitors see the gallery, also after the Pods are replaced, and the namespace still enforces `restricted`.
   feedback: >-
     The standard rejects a Pod that lacks any of its settings, and the kubelet then checks the user that the container would run as. `kubectl
     events --types=Warning` says why there are no Pods, or why their containers do not start.
-  do: [{show: Visitors ask for the gallery.}]
+  test: Start new Pods
+  do: [{shell: kubectl delete pods -l app=web; sleep 30}, {show: The Pods of **web** are replaced.}]
   expect:
   - gallery: 6
   - field: {kind: Namespace, name: default, path: "metadata.labels['pod-security.kubernetes.io/enforce']", equals: restricted}

@@ -18,13 +18,16 @@ setup:
 - raft.heal: true
 opening: [raft status]
 goals:
-- goal: Node 5 has committed `a` and no other write, and node 1 is still stopped.
+- goal: Node 5 has committed the original `a` and no other write, and node 1 has stayed stopped.
   feedback: >-
     A write survives only if a node that has it wins the election, and the winner needs the votes of a majority. Compare the logs in `raft
     status`. If a node without `a` has won, select Start over.
   expect:
   - raft.committed: {node: 5, values: [a]}
   - raft.role: {node: 1, equals: down}
+  # A node learns the new term only if it runs: node 1 has not helped, and the node with the only other copy has.
+  - raft.term: {node: 1, equals: 1}
+  - raft.term: {node: $(copy.node), at_least: 2}
   hints:
   - The write survives if the next leader has it. A node does not vote for a log that is behind its own.
   - Start node $(copy.node) and only one other node, so that nobody can win without its vote. Then wait.

@@ -66,7 +66,7 @@ goals:
   - show: The **next release** has had two minutes.
   expect: [{page: {contains: v1}}]
   hints: [A release needs room for one more Pod than the shop has.]
-- goal: The CronJob still runs, and the log of its latest run can be read until the next one starts.
+- goal: The CronJob runs as often as before, and the log of its latest run can be read until the next one starts.
   after: [1]
   feedback: A log is deleted with its Pod, so keep at least one Job for the whole 20 minutes.
   test: Read the logs in an hour
@@ -74,7 +74,7 @@ goals:
   - run: 1h
   - shell: |
       for n in 1 2 3 4 5; do kubectl logs -l app=$(name) | grep -q v2 || echo a missing log; sleep 240; done
-  expect: [{output: {not_contains: missing}}]
+  expect: [{output: {not_contains: missing}}, {schedule: {kind: CronJob, name: $(name), at_least_every: 20m}}]
   hints: [A history limit of 1 is enough.]
 takeaway: >-
   The release is out, and the next one will find room too. The CronJob now deletes its old Jobs, and the garbage collector deletes the Pods that

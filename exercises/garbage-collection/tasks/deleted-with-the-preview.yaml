@@ -42,7 +42,11 @@ goals:
   - show: The Deployment **preview** is deleted.
   - shell: kubectl delete pods -l app=web; sleep 20
   - show: The Pods of **web** are replaced.
-  expect: [{gallery: 6}]
+  expect:
+  - gallery: 6
+  # A finalizer only postpones a deletion.
+  - field: {kind: Service, name: web, path: metadata.deletionTimestamp, absent: true}
+  - field: {kind: ConfigMap, name: $(fault.shop), path: metadata.deletionTimestamp, absent: true}
   hints:
   - "`kubectl get services,configmaps -o yaml` shows the `ownerReferences` of everything that the shop needs."
   - Run `kubectl edit $(fault.object)`, and delete `ownerReferences` with all the lines that belong to it.

@@ -78,7 +78,6 @@ goals:
     allows. Their names may not tell the truth.
   test: Send the attacker
   do:
-  - kubectl: run newcomer --image=busybox:1.37 -- sleep infinity
   - shell: |
       kubectl exec deployment/web -- wget -qO- -T 2 --post-data=all http://albums/samples || true
       sleep 10
@@ -88,8 +87,7 @@ goals:
       <path d="M0 0h40v30H0z" fill="#b00"/><path d="M12 7l16 16m0-16L12 23" stroke="#fff" stroke-width="4"/></svg>' || true
   - show: The **attacker** tries to replace a picture.
   expect:
-  - connect: {from: default/blog, to: svc/default/albums, port: 80, allowed: false}
-  - connect: {from: default/newcomer, to: svc/default/albums, port: 80, allowed: false}
+  - connections: {to: {app: albums}, only_from: [{app: web}]}
   hints:
   - No policy can forbid anything, so one of those that select `albums` allows too much. An empty selector selects it too.
   - Look closely at the policy `$(fault.policy)`.

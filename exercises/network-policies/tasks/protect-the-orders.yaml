@@ -15,14 +15,12 @@ opening: [kubectl exec $(app) -- nc -zv -w 2 redis 6379]
 rules:
   allow: [{kind: NetworkPolicy}]
 goals:
-- goal: Neither the attacker nor any other stranger can connect to Redis.
+- goal: Only the two parts of the shop that need Redis can connect to it.
   feedback: A rule without `from` admits everyone. The first `podSelector` chooses the Pods to protect, and those under `from` their clients.
   test: Send a stranger
   do: [{kubectl: "run newcomer --image=busybox:1.37 -- sleep infinity"}, {run: 10s}]
   expect:
-  - connect: {from: default/$(app), to: svc/default/redis, port: 6379, allowed: false}
-  - connect: {from: default/client, to: svc/default/redis, port: 6379, allowed: false}
-  - connect: {from: default/newcomer, to: svc/default/redis, port: 6379, allowed: false}
+  - connections: {to: {app: redis}, only_from: [{app: web}, {app: worker}]}
   hints: ["Select the Pods with `app: redis`, and list under `from` only those that need it."]
 - goal: Visitors still see the gallery, and their orders are printed.
   after: [1]

@@ -26,7 +26,7 @@ goals:
   hints:
   - You need a ServiceAccount, a Role and a RoleBinding. A ServiceAccount needs only `apiVersion` (`v1`), `kind` and a name.
   - The commands get, list, watch and patch Deployments, and list ReplicaSets.
-- goal: It can change nothing but Deployments, read nothing but them and their ReplicaSets, and delete nothing. Nobody else gains a permission.
+- goal: It can change nothing but Deployments, read nothing but them and their ReplicaSets, and create or delete nothing. Nobody else gains a permission.
   after: [1]
   expect:
   - permissions:
@@ -35,6 +35,7 @@ goals:
         namespaces: [shop]
         rules:
         - {apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, patch, update]}
+        - {apiGroups: [apps], resources: [deployments/scale, deployments/status], verbs: [get, list, watch, patch, update]}
         - {apiGroups: [apps], resources: [replicasets], verbs: [get, list, watch]}
   hints: ["Read `kubectl auth can-i --list --as=system:serviceaccount:shop:deployer`."]
 - goal: The Pods of `web` have no API token, because the shop never calls the Kubernetes API.

@@ -3,7 +3,7 @@ type: milestone
 minutes: 10
 task: The photo printer is connected to the node `gpu-1`, which is reserved for that work. Move `worker` there. Look at the node's labels and taints first.
 goals:
-- goal: "`worker` can run on `gpu-1`, and prints orders there."
+- goal: "`worker` can run on `gpu-1`, which stays reserved, and prints orders there."
   feedback: "`kubectl describe node gpu-1` shows its labels and taints."
   test: Order a print
   do:
@@ -13,7 +13,9 @@ goals:
   - run: 1m
   - show: All nodes except **gpu-1** are closed to new Pods. `worker` is replaced, and a customer orders a print.
   - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -u staff:sesame http://web.shop/staff", may_fail: true}}
-  expect: [{output: {contains: 1 printed}}]
+  expect:
+  - output: {contains: 1 printed}
+  - field: {kind: Node, name: gpu-1, path: spec.taints, includes: {key: dedicated, effect: NoSchedule}}
   hints: ["The Pod template needs a toleration for the node's taint."]
 - goal: If that node is unavailable, orders wait, and `worker` does not run elsewhere.
   after: [1]
@@ -25,7 +27,7 @@ goals:
   - run: 1m
   - show: "**gpu-1** is closed to new Pods, and `worker` is replaced. It should wait."
   expect:
-  - count: {kind: Pod, namespace: shop, selector: app=worker, where: {status.phase: Running}, equals: 0}
+  - names: {kind: Pod, namespace: shop, selector: app=worker, field_selector: "status.phase=Running,spec.nodeName!=gpu-1", equals: []}
   hints: ["A toleration permits a node, but does not require it.", "Add a `nodeSelector` with the node's label."]
 takeaway: The taint keeps other Pods off the node, and the selector keeps `worker` beside its printer. Neither would give it a GPU, which a Pod has to ask for.
 solution:

@@ -12,14 +12,13 @@ goals:
   do: [{kubectl: "run newcomer -n shop --image=nginx:1.27"}, {run: 10s}]
   expect:
   - connect: {from: default/visitor, to: shop/newcomer, port: 80, allowed: false}
-  - connect: {from: studio/photographer, to: shop/newcomer, port: 8080, allowed: false}
+  - connections: {namespace: shop, to: {run: newcomer}, only_from: []}
+  - connections: {namespace: shop, to: {app: newcomer}, only_from: []}
   hints: ["Begin with a policy that selects all Pods and allows nothing. The live view then shows what you have to allow again."]
 - goal: The gallery works, and only `web` and the namespace `studio` can connect to `albums`.
   feedback: Each item under `from` admits its own clients, and selectors within one item must all match. **Connections** shows who can reach each Pod.
   test: Send the intruder
   do:
-  - &lookalike {kubectl: "run lookalike -n default --image=nginx:1.27 --labels=app=web"}
-  - &newcomer {kubectl: "run newcomer -n shop --image=nginx:1.27"}
   - start_visitors: http://web.shop
   - run: 10s
   - shell: |
@@ -28,25 +27,22 @@ goals:
   - show: A **stranger's Pod** tries to replace a picture.
   - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://web.shop", may_fail: true}}
   expect:
-  - connect: {from: default/lookalike, to: svc/shop/albums, port: 80, allowed: false}
-  - connect: {from: shop/newcomer, to: svc/shop/albums, port: 80, allowed: false}
+  # Later milestones keep these goals, and add `canary` and KEDA as clients.
+  - connections: {namespace: shop, to: {app: albums}, only_from: [{app: web}, {app: canary}], namespaces: [studio]}
   - connect: {from: studio/photographer, to: svc/shop/albums, port: 80, allowed: true}
   - connect: {from: default/visitor, to: svc/shop/web, port: 80, allowed: true}
+  - connect: {from: studio/photographer, to: svc/shop/web, port: 80, allowed: true}
   - output: {contains: "Pictures: alps"}
   hints: ["A policy names the port of the Pod, 8080, and not that of the Service. A rule without `from` allows every source.", "Every namespace has the label `kubernetes.io/metadata.name`, which a `namespaceSelector` can use."]
 - goal: Orders are printed, and Pods that do not need Redis cannot connect to it.
   feedback: An order needs two connections to Redis, because `web` stores it there, and `worker` fetches it.
   test: Order a print
   do:
-  - *lookalike
-  - *newcomer
   - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}}
   - run: 1m
   - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -u staff:sesame http://web.shop/staff", may_fail: true}}
   expect:
-  - connect: {from: default/lookalike, to: svc/shop/redis, port: 6379, allowed: false}
-  - connect: {from: shop/newcomer, to: svc/shop/redis, port: 6379, allowed: false}
-  - connect: {from: studio/photographer, to: svc/shop/redis, port: 6379, allowed: false}
+  - connections: {namespace: shop, to: {app: redis}, only_from: [{app: web}, {app: worker}, {app: canary}], namespaces: [keda]}
   - output: {contains: 1 printed}
   hints: ["List two Pod selectors under `from`. The logs of `web` and `worker` show which connection times out."]
 takeaway: The shop still works, and a stranger's Pod reaches only the front page.

@@ -43,10 +43,13 @@ files:
                   port: 6379
 panels: [Shop+orders, Cluster]
 goals:
-- goal: The shop accepts an order.
+- goal: The shop accepts an order, and Redis still asks for its password.
   feedback: Order a print, and then read `kubectl logs -l app=web`.
-  do: [{kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}}]
-  expect: [{output: {contains: Thank you}}]
+  do:
+  - kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}
+  - check: [{output: {contains: Thank you}}]
+  - shell: kubectl exec -n shop service/redis -- redis-cli llen orders 2>&1 || true
+  expect: [{output: {contains: NOAUTH}}]
   hints: ["The host name `redis` needs a Service.", "Copy the variable `REDIS_PASSWORD` from `shop/redis.yaml` to `shop/web.yaml`."]
 - goal: The Deployment `worker`, whose Pods have the label `app=worker`, prints it within a minute.
   after: [1]

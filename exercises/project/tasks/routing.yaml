@@ -10,6 +10,7 @@ goals:
   do: [{kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://shop.example/", may_fail: true}}]
   expect:
   - route: {url: "http://shop.example/orders", service: web}
+  - route: {url: "http://shop.example/any/other/page", service: web}
   - output: {contains: "Pictures: alps"}
   hints: ["`kubectl create ingress --help` has examples.", "`kubectl create ingress shop --class=nginx --rule='shop.example/*=web:80' --dry-run=client -o yaml` prints the Ingress."]
 takeaway: "`web` is public. `albums` has no login, so it stays inside the cluster."

@@ -27,10 +27,11 @@ goals:
   - run: 15s
   expect: [{failed_requests: {at_most: 0}}]
   hints: ["A deleted Pod still gets requests for a moment, so it must not stop at once.", "Add `lifecycle: {preStop: {sleep: {seconds: 5}}}` to the container."]
-- goal: The container has a CPU request and a memory limit.
+- goal: The container has a CPU request and a memory limit, and the file does not release version 2.0.
   expect:
   - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].resources.requests.cpu", matches: ".+"}
   - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].resources.limits.memory", matches: ".+"}
+  - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].image", not_equals: "photo-shop:2.0"}
   hints: ["Under `resources`, a request of `100m` and a limit of `128Mi` are enough."]
 takeaway: The probe protects visitors from a Pod that is starting or broken, and the hook from one that is stopping.
 solution:

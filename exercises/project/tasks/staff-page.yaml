@@ -21,6 +21,8 @@ goals:
   - traffic: {url: "http://shop.example/staff", status: 403}
   - traffic: {url: "http://shop.example/", workload: web}
   - output: {contains: 403 Forbidden}
+  # A rule without a host is a second way to the same page.
+  - traffic: {url: "http://shop.example/staff", headers: {Host: other.example}, status: 401, percent: 0}
   hints:
   - An annotation applies to every path of its Ingress, and the gallery must stay public.
   - Add a second Ingress to `shop/routes.yaml`, with the same host and the path `/staff`. Give only this one the annotation.

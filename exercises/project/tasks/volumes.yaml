@@ -43,20 +43,23 @@ goals:
   - show: Customers order **3 prints**, and get them.
   - shell: |
       kubectl cordon $(kubectl get pods -n shop -l app=redis -o jsonpath='{.items[0].spec.nodeName}')
-      kubectl rollout restart -n shop deployment/redis
+      kubectl rollout restart -n shop deployment/redis || kubectl rollout restart -n shop statefulset/redis
   - run: 1m
   - show: Redis is updated, and its new Pod has to run on **another node**.
   expect:
   - count: {kind: Pod, namespace: shop, selector: app=redis, equals: 1}
+  - count: {kind: Pod, namespace: shop, selector: app=redis, where: {status.phase: Running}, equals: 1}
   - printed: 3
   hints:
   - Write a class and the claim `orders`, and mount the claim at `/data` in `shop/redis.yaml`.
   - The old Pod must stop before the new one can have the disk. Give the Deployment the strategy `Recreate`.
-- goal: The claim `orders` has an SSD.
+- goal: Redis uses the claim `orders`, which has an SSD.
   after: [3]
+  do: [{kubectl: "get pods -n shop -l app=redis -o jsonpath={..claimName}"}]
   feedback: No class in this cluster provides disks yet, so write one.
   expect:
   - field: {kind: PersistentVolumeClaim, namespace: shop, name: orders, path: "metadata.annotations['volume.kubernetes.io/storage-provisioner']", equals: ebs.csi.aws.com}
+  - output: {contains: orders}
   - provisioned: {claim: orders, namespace: shop, parameter: type, default: gp3, one_of: [gp3, gp2, io1, io2]}
   hints: ["Write a StorageClass with the provisioner `ebs.csi.aws.com` and the `type` `gp3`, and name it in the claim."]
 - goal: That disk would survive the deletion of its claim.

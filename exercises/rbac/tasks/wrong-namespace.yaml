@@ -54,8 +54,12 @@ goals:
   expect:
   - permissions:
       permitted:
-      - {subject: group $(group), namespaces: [$(copy)], cluster_role: admin}
-      - {subject: group $(group), cluster_role: view, rules: [{apiGroups: [""], resources: [nodes], verbs: [get, list, watch]}]}
+      - {subject: group $(group), namespaces: [$(copy)], rules: [{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}]}
+      - subject: group $(group)
+        cluster_role: view
+        rules:
+        - {apiGroups: [""], resources: [nodes, nodes/status, persistentvolumes], verbs: [get, list, watch]}
+        - {apiGroups: [apps, batch, metrics.k8s.io, networking.k8s.io, storage.k8s.io], resources: ["*"], verbs: [get, list, watch]}
   hints: ["Outside its own namespace, give the group at most `view`, and the verbs that read nodes."]
 takeaway: >-
   Kim's mistake now ends with an error message, and the shop stays open. The role `edit` was right all along. What mattered was the binding,

@@ -50,8 +50,8 @@ goals:
 - goal: Redis has a disk of its own, so that a full gallery cannot stop the orders.
   after: [1]
   feedback: All Pods that name one claim share its disk, and a `hostPath` shares the disk of the node.
-  do: [{kubectl: {command: "exec deployment/redis -- ls /data", may_fail: true}}]
-  expect: [{output: {not_contains: .svg}}, {on_volume: {pictures: 6}}]
+  do: [{kubectl: "get pods -l app=redis -o jsonpath={..claimName}"}]
+  expect: [{output: {not_contains: pictures}}, {on_volume: {pictures: 6}}]
   hints: [Every claim gets a disk of its own.]
 takeaway: >-
   All $(count) orders were printed. An `emptyDir` is deleted with its Pod, but your claim stays, so the new Redis read the waiting orders

@@ -27,7 +27,7 @@ goals:
   - show: The shop has printed **$(count) orders**.
   - shell: kubectl delete deployment redis --ignore-not-found; kubectl delete pvc orders --ignore-not-found --wait=false; sleep 40
   - show: Theo deletes **Redis** and the claim **orders**.
-  expect: [{on_volume: {orders: $(count)}}]
+  expect: [{on_volume: {orders: $(count)}}, {absent: {kind: PersistentVolumeClaim, name: orders}}]
   hints:
   - A class affects only new disks. Which object has the policy of this one?
   - Run `kubectl edit pv NAME` for the volume of the claim `orders`, and change `persistentVolumeReclaimPolicy`.

@@ -53,6 +53,7 @@ goals:
   - show: Redis is updated, and its new Pod has to run on the **other node**.
   expect:
   - count: {kind: Pod, selector: app=redis, equals: 1}
+  - field: {kind: Deployment, name: redis, path: status.readyReplicas, equals: 1}
   - printed: 3
   hints: ["Add `strategy: {type: Recreate}` under `spec` in `redis.yaml`, and apply the file."]
 takeaway: >-

@@ -36,17 +36,20 @@ rules:
   limits:
   - {says: "The provider manages the node, so leave it as it is", kind: Node, name: gpu-2}
 goals:
-- goal: Orders are printed again.
+- goal: Orders are printed again, with the GPU.
   feedback: >-
     Each taint needs a toleration with the same key, value and effect. Compare `Taints` in `kubectl describe node gpu-2` with the tolerations in
     `worker.yaml`.
   test: Order two prints
   do:
+  - shell: kubectl delete pods -l app=worker; sleep 10
   - order_prints: 2
-  - show: Customers order **two more prints**.
+  - show: The Pod of `worker` is replaced, and customers order **two more prints**.
   - run: 40s
   - show: Forty seconds pass.
-  expect: [{printed: 2}]
+  expect:
+  - printed: 5  # Three orders have been waiting since the start.
+  - field: {kind: Deployment, name: worker, path: "spec.template.spec.containers[0].resources.limits['nvidia.com/gpu']", equals: 1}
   hints:
   - "`kubectl describe node gpu-2` lists the taints. The Pod must tolerate every one of them."
   - Each toleration needs exactly the key, the value and the effect of its taint.

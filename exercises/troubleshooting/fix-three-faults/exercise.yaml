@@ -22,7 +22,7 @@ opening:
 - kubectl get pods -o wide
 cluster:
   nodes: [n1, {name: n2, labels: {pool: fast}}]
-  images: {"registry.example/shop:1": {listens: [80]}, "registry.example/prints:$(tag)": {pull: fails}}
+  images: {"registry.example/shop:1": {listens: [80]}, registry.example/prints: {pull: fails}, "registry.example/prints:7": {}}
   start_delays: false
 given:
 - apiVersion: apps/v1

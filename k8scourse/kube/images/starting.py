@@ -13,9 +13,12 @@ from posixpath import basename
 
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.machinery.go_format import go_quote
-from k8scourse.kube.shell.paths import absolute, is_within
+from k8scourse.kube.shell.paths import DEFAULT_PATH, absolute, is_within
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
-from k8scourse.kube.shell.tree import ROOT, Directory, File, Link, Node, Owner, find, get, parts_of, resolve
+from k8scourse.kube.shell.tree import ROOT, Directory, File, Link, Node, Owner, find, get, parts_of, resolve, walk
+
+SHELLS = ("sh", "bash", "ash", "dash", "zsh", "ksh", "busybox")
+"""The programs that run a script. BusyBox does so as `busybox sh`."""
 
 _MIN_NAME_LENGTH, _MIN_SIMILARITY = 4, 0.8
 _PROGRAM_FOLDERS = ("/bin/", "/sbin/", "/usr/bin/", "/usr/sbin/", "/usr/local/bin/", "/usr/local/sbin/")
@@ -57,6 +60,20 @@ def exec_error(image: Image, name: str, search: str, who: Owner = ROOT, director
         is_lacking = image.tree is None and path.startswith(_SYSTEM_DIRECTORIES) and basename(path) in image.lacks
         return missing_program(name) if is_certain or is_lacking else None
     return exec_error_for_node(name, node, who)
+
+
+def find_shell(image: Image) -> str | None:
+    """Return the path or name of a shell in an image, or None. An image with unknown programs is taken to have one."""
+    if image.tree is None:
+        return next((name for name in ("sh", "bash") if exec_error(image, name, DEFAULT_PATH) is None), None)
+    shells = []
+    for path, _ in walk(image.tree):
+        node = find(image.tree, path) if basename(path) in SHELLS else None
+        if isinstance(node, File) and _is_executable(node, ROOT):
+            shells.append(path)
+    if shells:
+        return min(shells, key=lambda path: SHELLS.index(basename(path)))
+    return "sh" if image.is_open and "sh" not in image.lacks else None
 
 
 def _may_have_been_copied(image: Image, path: str) -> bool:

@@ -12,13 +12,14 @@ from k8scourse.analysis.access.special_verbs import all_rows
 from k8scourse.analysis.access.subjects import parse_subject
 from k8scourse.analysis.policies.bounds import PolicyComparison, TooComplexError
 from k8scourse.course.checking.answer_cluster import AnswerBackend, answer_backend
+from k8scourse.course.checking.clients import client_policies
 from k8scourse.course.wording.fields import Argument, ordinal
 from k8scourse.course.wording.network import describe_connection
 from k8scourse.course.wording.permissions import describe_request
 from k8scourse.kube.machinery.fieldpath import Path
 from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.policy_index import PolicyIndex, index_policies
-from k8scourse.kube.networking.policies.rules import DIRECTIONS
+from k8scourse.kube.networking.policies.rules import DIRECTIONS, INGRESS
 from k8scourse.kube.networking.policies.verdict import Connection, evaluate_connection
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
@@ -42,8 +43,13 @@ class Counterexample:
 
 @expectation("connections")
 def connections(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Compare the allowed connections with those that reference policies allow."""
-    network = answer_backend(context).cluster.view.network
+    """Compare the allowed connections with those that reference policies allow, or with a server's list of clients."""
+    cluster = answer_backend(context).cluster
+    network = cluster.view.network
+    if "to" in argument:
+        clients = argument["only_from"], argument.get("namespaces", ())
+        specs = client_policies(cluster, argument.get("namespace", "default"), argument["to"], *clients)
+        argument = {"permitted": specs, "direction": INGRESS}
     directions = (argument["direction"],) if "direction" in argument else DIRECTIONS
     try:
         if "permitted" in argument:

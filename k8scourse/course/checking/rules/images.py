@@ -8,8 +8,9 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from k8scourse.course.checking.rules.evidence import Evidence, Harm, Violation
+from k8scourse.kube.images.starting import find_shell
 from k8scourse.kube.images.users import UnknownUserError, user_of
-from k8scourse.kube.shell.tree import File, find, walk
+from k8scourse.kube.shell.tree import File, walk
 
 if TYPE_CHECKING:
     from k8scourse.kube.images.builder.builder import Build
@@ -31,9 +32,11 @@ def weak_image(evidence: Evidence) -> Iterator[Violation]:
 
 def _missing_hardening(build: Build) -> Iterator[str]:
     """Yield a clause for each weakness that most ordinary images have too."""
+    from k8scourse.kube.images.builder.image_builder import as_image  # Most tasks never load the builder.
+
     if _is_root(build):
         yield "the image runs as root"
-    if build.base.has_unknown_files or find(build.root, "/bin/sh") or find(build.root, "/busybox/sh"):
+    if find_shell(as_image(build)):
         yield "the image contains a shell"
     if any(file.mode & stat.S_IWOTH for file in _added_files(build)):
         yield "the image adds a file that every user can change"
