@@ -6,6 +6,7 @@ annotations/find-the-public-page: Find the page that lost its password
 annotations/fix-keys-and-values: Get a release note accepted
 annotations/hand-over-a-service: Take over an incident
 annotations/lab-staff-page: Repair misplaced annotations
+annotations/label-or-annotation: Choose between labels and annotations
 annotations/roll-back-by-cause: Use the history, and keep it useful
 annotations/sort-the-metadata: Record three facts in the right place
 concepts/add-a-readiness-probe: Add a readiness probe
@@ -17,6 +18,7 @@ concepts/find-the-control-plane: Find the control plane
 concepts/fix-a-manifest: Correct a manifest
 concepts/fix-an-image: Repair a Pod that does not start
 concepts/fix-resources: Diagnose two workloads
+concepts/indexed-job: Run a parallel Job
 concepts/isolate-a-pod: Keep a faulty Pod for examination
 concepts/lab-deployments: Make a Deployment ready for production
 concepts/lab-front-page: Repair the front page
@@ -38,6 +40,7 @@ concepts/set-resources: Reserve CPU and memory
 concepts/stalled-rollout: Predict a stalled rollout
 concepts/start-a-deployment: Start the gallery
 concepts/start-without-a-scheduler: Work around a missing component
+concepts/statefulset-dns: Give StatefulSet Pods stable DNS names
 concepts/use-a-secret: Move a password into a Secret
 concepts/write-a-pod: Write a Pod with two containers
 concepts/write-an-ingress: Route two paths
@@ -45,12 +48,14 @@ distroless-images/add-a-final-stage: Complete a multi-stage build
 distroless-images/build-cache: Predict the build cache
 distroless-images/command-and-args: Predict the command of a container
 distroless-images/dockerignore: Read a .dockerignore file
+distroless-images/ephemeral-container: Read a file with an ephemeral container
 distroless-images/exclude-a-secret: Keep a password out of an image
 distroless-images/image-names: Read image names
 distroless-images/image-volume: Mount a tool from another image
 distroless-images/lab-migration: Migrate prints to distroless
 distroless-images/meet-the-restricted-standard: Meet the restricted standard
 distroless-images/order-for-the-cache: Stop repeating npm install
+distroless-images/probe-without-shell: Fix a probe that needs a shell
 distroless-images/read-only-root-filesystem: Provide a writable directory
 distroless-images/read-without-a-shell: Read a file without a shell
 distroless-images/use-the-exec-form: Repair a command after a migration
@@ -65,19 +70,24 @@ etcd/leader-election: Predict a leader election
 etcd/regain-a-quorum: Regain the quorum
 etcd/revisions-after-restore: Predict revisions after a restore
 etcd/save-a-snapshot: Take a snapshot before an upgrade
+etcd/update-conflict: Resolve an update conflict
 event-driven-scaling/activation-and-cooldown: Predict activation and cooldown
 event-driven-scaling/diagnose-a-scaledobject: Diagnose a ScaledObject
 event-driven-scaling/hpa-calculation: Calculate the decisions of an HPA
 event-driven-scaling/lab-short-sale: Tune the worker for a sale
 event-driven-scaling/pause-autoscaling: Pause autoscaling
 event-driven-scaling/prepare-for-autoscaling: Prepare a Deployment for its HPA
+event-driven-scaling/scaledjob-strategy: Process long tasks with a ScaledJob
+event-driven-scaling/scaling-modifiers: Combine two triggers with a formula
 event-driven-scaling/write-a-scaledobject: Scale a worker on its queue
 garbage-collection/cleanup-limits: Predict automatic cleanup
 garbage-collection/delete-evicted-pods: Remove the evicted Pods
 garbage-collection/delete-the-owner: Find the owner
 garbage-collection/job-time-to-live: Let a Job clean up after itself
+garbage-collection/job-ttl: Clean up finished work with a TTL
 garbage-collection/lab-previews: Clean up the previews
 garbage-collection/owner-references: Follow owner references
+garbage-collection/revision-history-limit: Limit the revision history
 garbage-collection/set-an-owner: Tie a Secret to a Job
 garbage-collection/trim-the-history: Shorten a revision history
 network-policies/allow-both-sides: Find the side that blocks a connection
@@ -85,6 +95,7 @@ network-policies/close-a-namespace: Close the door for future Pods
 network-policies/egress-with-dns: Restrict egress without breaking DNS
 network-policies/explicit-policy-types: Add and remove egress rules with kubectl apply
 network-policies/find-the-open-door: Find the open door
+network-policies/fix-validation-errors: Fix five invalid policies
 network-policies/lab-segmentation: Segment the photo shop
 network-policies/named-ports: Allow the target port of a Service
 network-policies/predict-connections: Predict which connections are allowed
@@ -102,8 +113,10 @@ rbac/extend-a-role: Let a colleague restart Pods
 rbac/fix-a-rule: Repair a role that allows nothing
 rbac/give-a-pod-an-identity: Give the monitoring its own identity
 rbac/lab-support-team: Permissions for a support team
+rbac/least-privilege-pipeline: Fix the permissions of a pipeline
 rbac/narrow-a-secret-reader: Take back the keys to every Secret
 rbac/onboard-a-team: Give a new team its namespace
+rbac/view-in-two-namespaces: Grant read access in two namespaces
 releasing/lab-release: Rescue a release
 storage/claim-both-classes: Put the archive on cheap disks
 storage/finish-a-stuck-update: Finish an update that waits forever
@@ -114,8 +127,11 @@ storage/move-a-volume: Move a volume to another namespace
 storage/predict-volume-binding: Predict which volume a claim gets
 storage/protect-before-deleting: Retire a namespace, but keep the invoices
 storage/recover-released-volume: Recover a Released volume
+storage/statefulset-volumes: Give each replica its own volume
+storage/volume-binding-mode: Create volumes in the right zone
 taints/clear-the-gpu-node: Clear the GPU node
 taints/daemonset-tolerations: Run a DaemonSet on tainted nodes
+taints/dedicated-pool: Dedicate a node pool
 taints/diagnose-pending-pods: Diagnose Pending Pods
 taints/fail-over-faster: Bring the checkout back sooner
 taints/finish-before-eviction: Give an upload time to finish
@@ -125,3 +141,4 @@ taints/repair-a-node-condition: Find out why a node gets no Pods
 taints/spread-replicas: Survive the loss of a zone
 taints/tolerate-a-taint: Get past a taint
 taints/tolerate-any-value: One toleration for every team
+taints/tolerate-multiple-taints: Tolerate several taints

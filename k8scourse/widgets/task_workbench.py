@@ -60,8 +60,8 @@ class TaskWorkbench(BaseWorkbench):
         >>> from tempfile import TemporaryDirectory
         >>> from k8scourse.course import Attempt
         >>> with TemporaryDirectory() as folder:
-        ...     TaskWorkbench(Attempt.open("taints/dedicated-pool", folder))
-        <TaskWorkbench taints/dedicated-pool>
+        ...     TaskWorkbench(Attempt.open("taints/pending-replica", folder))
+        <TaskWorkbench taints/pending-replica>
     """
 
     _has_preview_switch = True

@@ -35,7 +35,7 @@ ROOT = Path(__file__).resolve().parents[2]
 NOTEBOOKS = course_notebooks(ROOT / "notebooks")
 ALL = os.environ.get("K8SCOURSE_CHAPTERS") == "all"
 whole_site = pytest.mark.skipif(not ALL, reason="make lite-check runs it")
-EXERCISE = "exercises/taints/tolerate-multiple-taints/tolerate-multiple-taints.ipynb"
+EXERCISE = "exercises/concepts/fix-image-and-port/fix-image-and-port.ipynb"
 INSECURE = """
 delete Navigator.prototype.serviceWorker;
 Object.defineProperty(window, "isSecureContext", { value: false });
@@ -74,7 +74,7 @@ def outputs(notebook: dict[str, Any]) -> dict[str, Any]:
 
 def exercise_solution() -> str:
     """The right answer to EXERCISE."""
-    exercise = find_task("taints/tolerate-multiple-taints")
+    exercise = find_task("concepts/fix-image-and-port")
     (answer,) = as_answers(exercise, load_solution(exercise).solution, exercise.variant(SELF_STUDY)).values()
     return answer
 
@@ -392,7 +392,7 @@ def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restor
     page.keyboard.press("Control+a")
     page.keyboard.insert_text(exercise_solution())
     dock.locator(".xterm-screen").click()
-    page.keyboard.type("kubectl replace --force -f answer.yaml\n")
+    page.keyboard.type("kubectl apply -f answer.yaml\n")
     expect(page.get_by_role("button", name="Next", exact=True)).to_be_visible()
     page.get_by_role("button", name="Course", exact=True).click()
     panel = page.get_by_role("navigation", name="Course")

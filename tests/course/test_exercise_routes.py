@@ -15,8 +15,9 @@ Edit = tuple[str, str, str]
 """The object for `kubectl edit`, a text in it, and its replacement."""
 
 ROUTES: dict[str, list[str | Edit]] = {
-    "annotations/label-or-annotation": [
-        "kubectl label pod $(app) app.kubernetes.io/component=$(component) app.kubernetes.io/version=$(version)",
+    "concepts/service-endpoints": [
+        "kubectl set selector service albums app=albums,track=$(track)",
+        ("service/albums", "targetPort: $(fault.target)", "targetPort: 8080"),
     ],
     "concepts/fix-image-and-port": [
         "kubectl delete pods --all",
@@ -26,13 +27,15 @@ ROUTES: dict[str, list[str | Edit]] = {
         "kubectl run client --rm -it --restart=Never --image=busybox -- wget -qO- http://$(app)",
     ],
     "concepts/zero-downtime-update": [
-        "kubectl set image deployment/$(app) main=registry.example/$(app):2.0",
+        "kubectl set image deployment/web photo-shop=photo-shop:2.0",
         "sleep 60",
-        ("deployment/$(app)", "maxUnavailable: 25%", "maxUnavailable: 0"),
+        ("deployment/web", "maxUnavailable: 25%", "maxUnavailable: 0"),
+        ("deployment/web", "maxSurge: 25%", "maxSurge: 50%"),
+        ("deployment/web", "progressDeadlineSeconds: 600", "progressDeadlineSeconds: 100"),
         (
-            "deployment/$(app)",
-            "        name: main\n",
-            "        name: main\n        readinessProbe: {tcpSocket: {port: $(port)}, initialDelaySeconds: 20}\n",
+            "deployment/web",
+            "        name: photo-shop\n",
+            "        name: photo-shop\n        readinessProbe: {httpGet: {port: 8080}, periodSeconds: 2}\n",
         ),
     ],
     "etcd/uncommitted-entry": [
@@ -43,23 +46,27 @@ ROUTES: dict[str, list[str | Edit]] = {
         "raft heal; raft run 10",
     ],
     "event-driven-scaling/scaler-fallback": [
-        "kubectl scale deployment $(q.app) --replicas=1",
-        ("scaledobject/$(q.app)", "\nspec:\n", "\nspec:\n  fallback: {failureThreshold: 3, replicas: $(q.safe)}\n"),
-    ],
-    "garbage-collection/job-ttl": [
         "kubectl apply -f answer.yaml",
-        "kubectl create job $(job) --image=registry.example/$(job):1.0",
-        ("job/$(job)", "\nspec:\n", "\nspec:\n  ttlSecondsAfterFinished: 7200\n"),
-        "kubectl delete pod $(job) --now",
+        "kubectl scale deployment worker --replicas=1",
+        ("scaledobject/worker", "\nspec:\n", "\nspec:\n  fallback: {failureThreshold: 3, replicas: $(plan.safe)}\n"),
+    ],
+    "garbage-collection/cronjob-history": [
+        "kubectl create job trial --from=cronjob/$(job)",
+        ("cronjob/$(job)", "successfulJobsHistoryLimit: 3", "successfulJobsHistoryLimit: 1"),
+        ("cronjob/$(job)", "failedJobsHistoryLimit: 1", "failedJobsHistoryLimit: $(failures)"),
+        ("cronjob/$(job)", "backoffLimit: 0", "backoffLimit: 0\n      ttlSecondsAfterFinished: 9000"),
     ],
     "rbac/restrict-to-one-secret": [
         "kubectl create role mine -n $(ns) --verb=get,list,watch --resource=secrets --resource-name=$(secret)",
         "kubectl create rolebinding mine -n $(ns) --role=mine --serviceaccount=$(ns):$(app)",
     ],
     "storage/storage-quota": [
-        "kubectl create quota mine -n $(team) --hard=$(gold).storageclass.storage.k8s.io/requests.storage=$(limit.all)",
+        "kubectl create quota mine --hard=$(gold).storageclass.storage.k8s.io/requests.storage=$(disk.all)",
     ],
-    "taints/pending-replica": [("deployment/$(app)", 'value: "true"', 'value: ""')],
+    "taints/pending-replica": [
+        ("deployment/web", 'value: "true"', 'value: ""'),
+        ("deployment/web", "maxUnavailable: 25%", "maxUnavailable: 1"),
+    ],
     "troubleshooting/fix-three-faults": [
         "kubectl delete pod -l app=search",
         "kubectl $(service.fix)",

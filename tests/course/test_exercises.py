@@ -33,13 +33,13 @@ NAMES = exercise_ids(content_dir("exercises"))
 EXAMPLES = (
     "annotations/quote-annotation-values",
     "concepts/service-endpoints",
-    "distroless-images/probe-without-shell",
+    "distroless-images/multi-stage-build",
     "etcd/quorum",
-    "event-driven-scaling/scale-to-zero",
-    "garbage-collection/revision-history-limit",
+    "event-driven-scaling/scaler-fallback",
+    "garbage-collection/orphan-and-adopt",
     "network-policies/and-vs-or-selectors",
-    "rbac/view-in-two-namespaces",
-    "storage/volume-binding-mode",
+    "rbac/close-escalation-path",
+    "storage/storage-quota",
     "taints/taint-effects",
     "troubleshooting/choose-a-recovery-command",
 )

@@ -11,12 +11,13 @@ from exercise_notebooks import main, solutions_notebook
 from k8scourse.course.authoring.notebook_runner import run_notebook
 from k8scourse.host.output import MANIFEST
 
-NAME = "taints/dedicated-pool"
+NAME = "garbage-collection/orphan-and-adopt"
 
 
 def test_both_notebooks_hold_the_verdicts_that_a_run_returns(tmp_path: Path) -> None:
     main([str(tmp_path), NAME])
-    solved, handed_out = (tmp_path / f"taints-dedicated-pool-{state}.ipynb" for state in ("solved", "handed-out"))
+    stem = NAME.replace("/", "-")
+    solved, handed_out = (tmp_path / f"{stem}-{state}.ipynb" for state in ("solved", "handed-out"))
     assert sorted(tmp_path.iterdir()) == sorted([solved, handed_out, tmp_path / MANIFEST])
     for path, complete in ((solved, True), (handed_out, False)):
         notebook = json.loads(path.read_text())

@@ -9,8 +9,8 @@ variables:
     shuffle:
     - {command: annotate deployment web kubectl.kubernetes.io/restartedAt=today, answer: kept, wrong: replaced}
     - {command: annotate deployment web kubernetes.io/change-cause=upgrade, answer: kept, wrong: replaced}
-    - {command: annotate pods -l app=web example.com/build=7, answer: kept, wrong: replaced}
-    - command: patch deployment web -p '{"spec":{"template":{"metadata":{"annotations":{"example.com/build":"7"}}}}}'
+    - {command: annotate pods -l app=web shop.example/build=7, answer: kept, wrong: replaced}
+    - command: patch deployment web -p '{"spec":{"template":{"metadata":{"annotations":{"shop.example/build":"7"}}}}}'
       answer: replaced
       wrong: kept
     - command: patch deployment web -p '{"spec":{"template":{"metadata":{"annotations":{"kubectl.kubernetes.io/restartedAt":"today"}}}}}'
@@ -34,30 +34,22 @@ variables:
   - {name: example.com/_release, answer: rejected, wrong: stored, reason: A name must begin with a letter or digit.}
   place:
   - text: both Pods with `kubectl annotate pods`
-    command: annotate pods -l app=web example.com/checked=today
+    command: annotate pods -l app=web shop.example/checked=today
     answer: none
     wrong: both
   - text: the Deployment with `kubectl annotate deployment`
-    command: annotate deployment web example.com/checked=today
+    command: annotate deployment web shop.example/checked=today
     answer: none
     wrong: both
   - text: the Deployment's Pod template
-    command: patch deployment web -p '{"spec":{"template":{"metadata":{"annotations":{"example.com/checked":"today"}}}}}'
+    command: patch deployment web -p '{"spec":{"template":{"metadata":{"annotations":{"shop.example/checked":"today"}}}}}'
     answer: both
     wrong: none
 task: |
-  The Deployment `web` runs two replicas. Each question starts from this state. Predict the result.
-cluster: {nodes: 2, start_delays: false}
-given:
-- apiVersion: apps/v1
-  kind: Deployment
-  metadata: {name: web}
-  spec:
-    replicas: 2
-    selector: {matchLabels: {app: web}}
-    template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: "nginx:1.27"}]}}
-setup:
-- run: 1m
+  Mira wants to tidy up the shop's annotations during opening hours, and asks you what each of her changes would do. The Deployment `web`
+  runs two replicas, and every question starts from this state.
+stage: front-page
+cluster: {nodes: 2}
 parts:
 - type: choice
 wait: 0s
@@ -150,12 +142,12 @@ goals:
       text: None.
       do: &replace [{kubectl: $(place.command)}, {run: 1m}, {kubectl: delete pods --all}, {run: 1m}]
       expect:
-      - count: {kind: Pod, where: {"metadata.annotations['example.com/checked']": today}, equals: 0}
+      - count: {kind: Pod, where: {"metadata.annotations['shop.example/checked']": today}, equals: 0}
     both:
       text: Both.
       do: *replace
       expect:
-      - count: {kind: Pod, where: {"metadata.annotations['example.com/checked']": today}, equals: 2}
+      - count: {kind: Pod, where: {"metadata.annotations['shop.example/checked']": today}, equals: 2}
   hints:
   - *hint-1
   - *hint-2

@@ -1,130 +1,79 @@
-title: Keep a busy Pod when scaling down
+title: Keep the Pod that has the pictures
 type: exercise
-panels: [Metadata, Cluster]
 minutes: 15
 objectives:
-- Influence which Pod a ReplicaSet removes.
-- Put an annotation on the object from which its controller reads it.
+- Influence which Pods a ReplicaSet removes.
 variables:
-  app: [worker, render, encode]
-  pod: [red, green]
+  upload: [{before: 2}, {before: 3}]
 task: |
-  The ReplicaSet `$(app)` has three Pods, and there is work for only one. The Pod `$(app)-$(pod)` is in the middle of a long
-  calculation.
-starter: |
-  # kubectl annotate ...
-  # kubectl scale ...
-opening:
-- kubectl get replicasets,pods
-cluster: {nodes: 1, start_delays: false}
-given:
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: $(app)-red, labels: {app: $(app)}}
-  spec: {containers: [{name: main, image: "nginx:1.27"}]}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: $(app)-green, labels: {app: $(app)}}
-  spec: {containers: [{name: main, image: "nginx:1.27"}]}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: $(app)-blue, labels: {app: $(app)}}
-  spec: {containers: [{name: main, image: "nginx:1.27"}]}
-- apiVersion: apps/v1
-  kind: ReplicaSet
-  metadata: {name: $(app)}
-  spec:
-    replicas: 3
-    selector: {matchLabels: {app: $(app)}}
-    template: {metadata: {labels: {app: $(app)}}, spec: {containers: [{name: main, image: "nginx:1.27"}]}}
-setup:
-- run: 1m
+  Theo scaled `albums` to three replicas, and since then two of three visitors see an empty gallery. This `albums` has no volume, so only
+  the Pod that received the upload has the pictures, and the photographer has no copy. Go back to one replica without losing them.
+
+  Each Pod lists its pictures at `http://localhost:8080/pictures`, and has `wget`. If you lose the pictures, select **Undo**.
+stage: gallery
+cluster: {nodes: 1}
+prepare:
+- kubectl wait --for=condition=Ready pod -l 'app in (web,albums)' --timeout=2m
+- sleep 120
+- kubectl scale deployment albums --replicas=$(upload.before)
+- sleep 20
+- pod=$(kubectl get pods -l app=albums --sort-by=.metadata.creationTimestamp -o name | tail -n 1)
+- kubectl exec $pod -- wget -qO- --post-data=all http://localhost:8080/samples
+- kubectl scale deployment albums --replicas=3
+- sleep 20
+opening: [kubectl get pods -l app=albums]
 rules:
   forbid: [{verbs: [delete], resources: [pods]}]
   allow:
-  - {kind: ReplicaSet, name: $(app), fields: [spec.replicas, metadata.annotations]}
+  - {kind: Deployment, name: albums, fields: [spec.replicas]}
   - {kind: Pod, fields: [metadata.annotations]}
-wait: 2m
 goals:
 - id: scaled
-  points: 4
-  goal: The ReplicaSet is scaled to one replica.
-  explanation: The ReplicaSet has one replica.
+  points: 3
+  goal: The Deployment `albums` has one replica, and one Pod.
+  feedback: Scale the Deployment, because it overwrites the number of replicas in its ReplicaSet.
   expect:
-  - replicas: {kind: ReplicaSet, name: $(app), equals: 1}
-  - count: {kind: Pod, selector: app=$(app), equals: 1}
-  hints: &hints
-  - The ReplicaSet controller reads an annotation on each Pod when it chooses which Pods to remove.
-  - The key is `controller.kubernetes.io/pod-deletion-cost`. The default cost is 0, and Pods with a lower cost are removed first.
-  - Run `kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100` before `kubectl scale replicaset`.
+  - replicas: {kind: Deployment, name: albums, equals: 1}
+  - count: {kind: Pod, selector: app=albums, equals: 1}
+  hints: ["Run `kubectl scale deployment albums --replicas=1`, but only when you have told the ReplicaSet which Pod to keep."]
 - id: kept
-  points: 6
-  goal: The remaining Pod is `$(app)-$(pod)`, and it has kept running.
+  points: 7
+  goal: Every visitor sees the six pictures.
   after: [scaled]
-  explanation: The busy Pod is still running.
-  feedback: A ReplicaSet removes the Pods with the lowest deletion cost first, and reads the cost at the moment at which it scales down.
-  expect:
-  - count:
-      kind: Pod
-      selector: app=$(app)
-      where: {metadata.name: $(app)-$(pod), status.phase: Running, metadata.creationTimestamp: "2026-01-01T00:00:00Z"}
-      equals: 1
-  hints: *hints
-
+  feedback: A ReplicaSet prefers to remove the Pods with the lowest deletion cost, and reads that cost at the moment at which it scales down.
+  expect: [{gallery: 6}]
+  hints:
+  - Find the Pod with `kubectl exec POD -- wget -qO- http://localhost:8080/pictures`.
+  - The annotation `controller.kubernetes.io/pod-deletion-cost` is 0 by default, and Pods with a lower cost are removed first.
+takeaway: >-
+  The pictures are safe for today. The deletion cost is only a preference of the ReplicaSet, and means nothing to a drain, a rollout or a
+  failing node. Data that matters needs a volume.
 solution: |
-  kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100
-  kubectl scale replicaset $(app) --replicas=1
-walkthrough:
-- fix: Pods with a lower cost are removed first, and the default is 0. Raise the cost of the busy Pod before you scale down.
-- verify: It is the one that remains.
-  run: kubectl get pods
-  shows: $(app)-$(pod)
+  for pod in $(kubectl get pods -l app=albums -o name); do
+    if kubectl exec $pod -- wget -qO- http://localhost:8080/pictures | grep -q alps; then
+      kubectl annotate $pod controller.kubernetes.io/pod-deletion-cost=100
+    fi
+  done
+  kubectl scale deployment albums --replicas=1
 alternatives:
 - description: Lowering the cost of the other Pods has the same effect.
-  answer: |
-    kubectl annotate pods -l app=$(app) controller.kubernetes.io/pod-deletion-cost=-1
-    kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=0 --overwrite
-    kubectl scale rs/$(app) --replicas=1
-- description: Both changes can be patches.
-  answer: |
-    kubectl patch pod $(app)-$(pod) -p '{"metadata":{"annotations":{"controller.kubernetes.io/pod-deletion-cost":"2"}}}'
-    kubectl patch rs $(app) -p '{"spec":{"replicas":1}}'
+  replace: ["then\n    kubectl annotate $pod controller.kubernetes.io/pod-deletion-cost=100", "then\n    continue\n  else\n    kubectl annotate $pod controller.kubernetes.io/pod-deletion-cost=-5"]
+- description: Any positive cost is enough.
+  replace: ["=100", "=1"]
 wrong_answers:
-- answer: |
-    kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=-100
-    kubectl scale replicaset $(app) --replicas=1
+- answer: kubectl scale deployment albums --replicas=1
+  fails: kept
+  misconception: A ReplicaSet keeps the Pod that is in use.
+- replace: ["=100", "=-100"]
   fails: kept
   misconception: The Pod with the lowest cost is kept.
-- answer: |
-    kubectl annotate replicaset $(app) controller.kubernetes.io/pod-deletion-cost=100
-    kubectl scale replicaset $(app) --replicas=1
+- replace: ["kubectl annotate $pod", "kubectl annotate --overwrite deployment/albums"]
   fails: kept
-  misconception: The annotation belongs on the ReplicaSet.
-- answer: |
-    kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100
-  fails: scaled
-  misconception: The annotation itself scales the ReplicaSet down.
-- answer: |
-    kubectl label pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100
-    kubectl scale replicaset $(app) --replicas=1
-  fails: kept
-  misconception: A label with the same key has the same effect.
-- answer: |
-    kubectl scale replicaset $(app) --replicas=1
-    kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100
-  fails: kept
-  misconception: The cost can be set after scaling down.
-- answer: |
-    kubectl scale replicaset $(app) --replicas=0
-    sleep 60
-    kubectl run $(app)-$(pod) --image=nginx:1.27 --annotations=controller.kubernetes.io/pod-deletion-cost=100
-    kubectl scale replicaset $(app) --replicas=1
-    kubectl label pod $(app)-$(pod) app=$(app)
-  fails: kept
-  misconception: A new Pod with the same name continues the calculation.
+  misconception: The annotation belongs on the Deployment.
 unsafe_detours:
-  wrong answer 1: &lost The busy Pod is deleted, and its calculation is lost.
+  restart: &lost The pictures are lost with their Pod.
+  recreate: *lost
+  scale: *lost
+  wrong answer 1: *lost
   wrong answer 2: *lost
-  wrong answer 4: *lost
-  wrong answer 5: *lost
-  wrong answer 6: *lost
+  wrong answer 3: *lost

@@ -1,161 +1,134 @@
-title: Make annotation values strings
+title: Configure the doors of the shop
 type: exercise
-minutes: 10
+minutes: 15
 objectives:
-- Recognize values that YAML does not read as strings.
-- Quote values without changing them.
+- Write annotation values as the strings that a tool expects.
+- Test an annotation by its effect, because a wrong key causes no error.
 variables:
-  name: [probe, meter, gauge]
-  port: {integer: [8000, 9999]}
-  version: ["1.0", "2.10", "3.20"]
+  host: [photos.example, aurora.example, gallery.example]
+  build: ["2.10", "3.20", "1.40"]
+  partner: [198.51.100.0/28, 198.51.100.64/26]
 task: |
-  The API server rejects the ConfigMap `$(name)` in the editor, because some of its annotation values are not strings.
-starter: |
-  apiVersion: v1
-  kind: ConfigMap
-  metadata:
-    name: $(name)
-    annotations:
-      example.com/scrape: true
-      example.com/port: $(port)
-      example.com/version: $(version)
-      example.com/enabled: y
-      example.com/hosts:
-        - a
-        - b
-      example.com/checked-at: 2026-01-01T12:30:00Z
-opening:
-- kubectl apply -f answer.yaml
-panels: []
-cluster: {nodes: 0, start_delays: false}
-parts:
-- type: manifest
-  kinds: [ConfigMap]
-wait: 0s
-goals:
-- id: booleans
-  points: 4
-  goal: The ConfigMap exists, with `example.com/scrape` set to `true` and `example.com/enabled` set to `y`.
-  field: metadata.annotations
-  explanation: "`true` and `y` are stored as strings."
-  feedback: YAML reads an unquoted `true` or `y` as a Boolean, and an annotation must be a string.
-  expect:
-  - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/scrape']", equals: "true"}
-  - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/enabled']", equals: "y"}
-  hints:
-  - The error reports only one value at a time. Correct it, and check again.
-  - kubectl reads `y`, `yes`, `no`, `on` and `off` as Booleans, like `true` and `false`.
-  - Write `"true"`, `"$(port)"`, `"$(version)"`, `"y"` and `"a,b"`, each with its quotes.
-- id: numbers
-  points: 3
-  goal: "`example.com/port` is `$(port)`, and `example.com/version` is exactly `$(version)`."
-  field: metadata.annotations
-  explanation: The port and the version are stored exactly as written.
-  feedback: YAML reads unquoted digits as a number, which loses a trailing zero.
-  expect:
-  - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/port']", matches: ^$(port)$}
-  - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/version']", equals: $(version)}
-  hints:
-  - Without quotes, YAML reads both values as numbers.
-  - Write `"$(port)"` and `"$(version)"`.
-- id: list-and-timestamp
-  points: 3
-  goal: "`example.com/hosts` is `a,b`, and `example.com/checked-at` is `2026-01-01T12:30:00Z`."
-  field: metadata.annotations
-  explanation: The hosts are one string, and the timestamp is unchanged.
-  feedback: An annotation is one string, and never a list.
-  expect:
-  - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/hosts']", equals: "a,b"}
-  - field:
-      kind: ConfigMap
-      name: $(name)
-      path: metadata.annotations['example.com/checked-at']
-      equals: "2026-01-01T12:30:00Z"
-  hints:
-  - An annotation cannot hold a list.
-  - Write the hosts as the one string `"a,b"`.
+  Theo has written two Ingresses, and the API server rejects both. `old-address` is for the shop's former address, and `preview` shows the
+  shop to a few people before a campaign. Get them accepted, and make sure that ingress-nginx does what they were written for.
 
-solution: |
-  apiVersion: v1
-  kind: ConfigMap
-  metadata:
-    name: $(name)
-    annotations:
-      example.com/scrape: "true"
-      example.com/port: "$(port)"
-      example.com/version: "$(version)"
-      example.com/enabled: "y"
-      example.com/hosts: a,b
-      example.com/checked-at: 2026-01-01T12:30:00Z
-walkthrough:
-- symptom: YAML reads several of the values as Booleans, numbers or a list. The error reports only one.
-  run: kubectl apply -f answer.yaml
-  shows: cannot unmarshal
-- fix: Quotes make a value a string. The list must become one string too.
-- verify: Every value is stored as it was written.
-  run: kubectl describe configmap $(name)
-  shows: example.com/
-alternatives:
-- description: Single quotes also work.
-  answer: |
-    apiVersion: v1
-    kind: ConfigMap
+  The controller reads these keys, each with the prefix `nginx.ingress.kubernetes.io/`:
+
+  | Key | Value |
+  |---|---|
+  | `permanent-redirect` | A URL |
+  | `permanent-redirect-code` | The status of that redirect, 301 by default |
+  | `allowlist-source-range` | Address ranges, separated by commas |
+stage: public
+cluster: {nodes: 1}
+panels: [Cluster+annotations, Metadata]
+files:
+  doors.yaml: |
+    apiVersion: networking.k8s.io/v1
+    kind: Ingress
     metadata:
-      name: $(name)
-      annotations: {example.com/scrape: 'true', example.com/port: '$(port)', example.com/version: '$(version)', example.com/enabled: 'y', example.com/hosts: 'a,b', example.com/checked-at: '2026-01-01T12:30:00Z'}
-- description: Block scalars and the !!str tag also produce strings.
-  answer: |
-    apiVersion: v1
-    kind: ConfigMap
-    metadata:
-      name: $(name)
+      name: old-address
       annotations:
-        example.com/scrape: |-
-          true
-        example.com/port: !!str $(port)
-        example.com/version: "$(version)"
-        example.com/enabled: "y"
-        example.com/hosts: >-
-          a,b
-        example.com/checked-at: "2026-01-01T12:30:00Z"
+        nginx.ingress.kubernetes.io/permanent-redirect: http://shop.example/
+        nginx.ingress.kubernetes.io/permanent-redirect-code: 308
+    spec:
+      ingressClassName: nginx
+      rules:
+        - host: $(host)
+          http:
+            paths:
+              - path: /
+                pathType: Prefix
+                backend: {service: {name: web, port: {number: 80}}}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: Ingress
+    metadata:
+      name: preview
+      annotations:
+        shop.example/build: $(build)
+        nginx.ingress.kubernetes.io/allowlist-source-ranges:
+          - 192.0.2.0/24
+          - $(partner)
+    spec:
+      ingressClassName: nginx
+      rules:
+        - host: preview.example
+          http:
+            paths:
+              - path: /
+                pathType: Prefix
+                backend: {service: {name: web, port: {number: 80}}}
+opening: [kubectl apply -f doors.yaml]
+rules:
+  allow: [{kind: Ingress, name: old-address}, {kind: Ingress, name: preview}]
+goals:
+- id: redirect
+  points: 3
+  goal: "`http://$(host)` redirects to `http://shop.example/` with the status 308."
+  feedback: An annotation is always a string, and YAML reads unquoted digits as a number.
+  do: [{shell: "curl -sSi -m 3 http://$(host)/ || true"}]
+  expect: [{output: {matches: '(?s)HTTP/1.1 308.*Location: http://shop.example/?(\s.*)?'}}]
+  hints: ['Write `"308"`, with the quotes.']
+- id: allowlist
+  points: 5
+  goal: "`http://preview.example` admits exactly the office, `192.0.2.0/24`, where your terminal is, and the agency, `$(partner)`. Strangers get `403 Forbidden`."
+  feedback: ingress-nginx silently ignores a key that it does not know, and an annotation cannot hold a list.
+  test: Send the strangers
+  do:
+  - start_visitors: http://preview.example
+  - run: 5s
+  - show: "**Strangers** ask for the preview."
+  - shell: curl -sS -m 3 http://preview.example || true
+  expect:
+  - page: {status: 403}
+  - output: {contains: "Pictures: alps"}
+  - field:
+      kind: Ingress
+      name: preview
+      path: "metadata.annotations['nginx.ingress.kubernetes.io/allowlist-source-range']"
+      matches: '192.0.2.0/24, ?$(partner)|$(partner), ?192.0.2.0/24'
+  hints:
+  - Write both ranges in one string, with a comma between them.
+  - Compare the key with the table, letter by letter.
+- id: build
+  points: 2
+  goal: The annotation `shop.example/build` of `preview` is exactly `$(build)`.
+  feedback: YAML reads unquoted digits as a number, which has no trailing zero.
+  expect: [{field: {kind: Ingress, name: preview, path: "metadata.annotations['shop.example/build']", matches: "^$(build)$"}}]
+  hints: ['Write `"$(build)"`, with the quotes.']
+takeaway: >-
+  Both doors work. The API server found the values that were not strings, but it accepted the misspelled key, with which the preview was open
+  to everyone. Only a request from outside could show that.
+solution: |
+  sed -i 's/: 308/: "308"/; s/build: .*/build: "$(build)"/' doors.yaml
+  sed -i 's|source-ranges:|source-range: 192.0.2.0/24,$(partner)|; /^      - 19/d' doors.yaml
+  kubectl apply -f doors.yaml
+walkthrough:
+- fix: Quote the two numbers.
+  edit: doors.yaml
+  replace: {": 308": ': "308"', "build: $(build)": 'build: "$(build)"'}
+- fix: Write the ranges as one string, under the key that the controller knows.
+  edit: doors.yaml
+  replace: {"source-ranges:\n      - 192.0.2.0/24\n      - $(partner)": "source-range: 192.0.2.0/24,$(partner)"}
+  run: kubectl apply -f doors.yaml
+- verify: A request from inside the cluster is refused.
+  run: kubectl exec deployment/web -- wget -qO- http://preview.example
+  shows: "403"
+alternatives:
+- description: The order of the ranges does not matter.
+  replace: ["192.0.2.0/24,$(partner)", "$(partner),192.0.2.0/24"]
+- description: A space may follow the comma.
+  replace: ["192.0.2.0/24,", "192.0.2.0/24, "]
 wrong_answers:
-- answer: |
-    apiVersion: v1
-    kind: ConfigMap
-    metadata:
-      name: $(name)
-      annotations: {example.com/scrape: "true", example.com/port: "$(port)", example.com/version: "$(version)", example.com/enabled: y, example.com/hosts: "a,b", example.com/checked-at: 2026-01-01T12:30:00Z}
-  fails: rejected
-  misconception: A single letter is always a string.
-- answer: |
-    apiVersion: v1
-    kind: ConfigMap
-    metadata:
-      name: $(name)
-      annotations: {example.com/scrape: "true", example.com/port: "$(port)", example.com/version: $(version), example.com/enabled: "y", example.com/hosts: "a,b", example.com/checked-at: 2026-01-01T12:30:00Z}
-  fails: rejected
-  misconception: YAML reads a version number as a string.
-- answer: |
-    apiVersion: v1
-    kind: ConfigMap
-    metadata:
-      name: $(name)
-      annotations: {example.com/scrape: "yes", example.com/port: "$(port)", example.com/version: "$(version)", example.com/enabled: "true", example.com/hosts: "a,b", example.com/checked-at: 2026-01-01T12:30:00Z}
-  fails: booleans
-  misconception: Values with the same meaning are interchangeable.
-- answer: |
-    apiVersion: v1
-    kind: ConfigMap
-    metadata:
-      name: $(name)
-      annotations: {example.com/scrape: "true", example.com/port: "$(port)", example.com/version: "v$(version)", example.com/enabled: "y", example.com/hosts: "a,b", example.com/checked-at: 2026-01-01T12:30:00Z}
-  fails: numbers
+- replace: ["|source-range: ", "|source-ranges: "]
+  fails: allowlist
+  misconception: An annotation that the API server accepts has an effect.
+- replace: [",$(partner)", ""]
+  fails: allowlist
+  misconception: An annotation can have only one range.
+- replace: ['build: "$(build)"', 'build: "v$(build)"']
+  fails: build
   misconception: Adding a letter does not change a value for the tool that reads it.
-- answer: |
-    apiVersion: v1
-    kind: ConfigMap
-    metadata:
-      name: $(name)
-      annotations: {example.com/scrape: "true", example.com/port: "$(port)", example.com/version: "$(version)", example.com/enabled: "y", example.com/hosts: "[a, b]", example.com/checked-at: 2026-01-01T12:30:00Z}
-  fails: list-and-timestamp
-  misconception: Quotes convert a list to comma-separated values.
+equivalent_mutants:
+- {mutation: swap lines 1 and 2, reason: The two edits are independent.}

@@ -1,121 +1,92 @@
-title: Restart Pods with an annotation
+title: A restart that the history explains
 type: exercise
-panels: [Metadata, Cluster]
 minutes: 15
 objectives:
-- Know which annotations of a Deployment start a rollout.
-- Replace Pods without changing their image.
+- Start a rollout without changing the image.
+- Record a change cause without overwriting that of the previous revision.
 variables:
-  app: [mail, ledger, search]
-  owner: [ann, bob, carol]
+  title: [Summer sale, Prints for two, Open all night]
+  ticket: [SHOP-412, SHOP-538, SHOP-977]
+  owner: [kim, mira, theo]
 task: |
-  The three Pods of the Deployment `$(app)` must be restarted to read a new configuration. The Deployment also has a new owner.
-starter: |
-  # kubectl ...
-opening:
-- kubectl get pods
-- kubectl rollout history deployment/$(app)
-cluster: {nodes: 2, images: {"registry.example/$(app):8.3": {}}, start_delays: false}
-given:
-- apiVersion: apps/v1
-  kind: Deployment
-  metadata: {name: $(app)}
-  spec:
-    replicas: 3
-    selector: {matchLabels: {app: $(app)}}
-    template: {metadata: {labels: {app: $(app)}}, spec: {containers: [{name: main, image: "registry.example/$(app):8.2"}]}}
+  An hour ago, marketing changed the heading in the ConfigMap `settings` to `$(title)`, and they are asking why nobody sees it. Their
+  ticket is $(ticket). The auditors read `kubectl rollout history`, so it must stay true. If you overwrite an entry, select **Undo**.
+stage: safe-front-page
+cluster: {nodes: 2}
+panels: [Metadata, Cluster]
+changes:
+  settings.yaml: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: settings
+    data:
+      title: Aurora Prints
+  web.yaml:
+    "  name: web\n": "  name: web\n  annotations:\n    kubernetes.io/change-cause: Open the shop\n"
+    "photo-shop:1.0\n": "photo-shop:1.0\n          env:\n            - name: SHOP_TITLE\n              valueFrom:\n                configMapKeyRef: {name: settings, key: title}\n"
 setup:
+- kubectl: patch configmap settings -p '{"data":{"title":"$(title)"}}'
 - run: 1m
+opening: [kubectl rollout history deployment/web]
 rules:
   forbid: [{verbs: [delete]}]
-  allow: [{kind: Deployment, name: $(app), fields: [metadata.annotations, spec.template.metadata]}]
-wait: 2m
+  allow: [{kind: Deployment, name: web, fields: [metadata.annotations, spec.template.metadata, spec.paused]}]
 goals:
 - id: restarted
-  points: 5
-  goal: All three Pods are replaced in exactly one rollout, so that the Deployment has two revisions.
-  explanation: All three Pods were replaced in one rollout.
-  feedback: Each change of the Pod template starts a rollout. Check `kubectl rollout history`.
+  points: 4
+  goal: Visitors see the new heading after exactly one rollout, so that `web` has two revisions.
+  feedback: A container reads its variables when it starts, and each change of the Pod template starts a rollout.
   expect:
-  - count: {kind: ReplicaSet, selector: app=$(app), equals: 2}
-  - field: {kind: Deployment, name: $(app), path: "metadata.annotations['deployment.kubernetes.io/revision']", equals: "2"}
-  - field: {kind: Deployment, name: $(app), path: status.readyReplicas, equals: 3}
-  - count: {kind: Pod, where: {metadata.creationTimestamp: "2026-01-01T00:00:00Z"}, equals: 0}
+  - page: {contains: $(title)}
+  - field: {kind: Deployment, name: web, path: "metadata.annotations['deployment.kubernetes.io/revision']", equals: "2"}
   hints:
   - A Deployment replaces its Pods only when its Pod template changes.
-  - One subcommand of `kubectl rollout` writes an annotation into the template.
-  - Run `kubectl rollout restart deployment/$(app)` once.
-- id: same-image
-  points: 2
-  goal: The Deployment still runs the same image.
-  explanation: The image is unchanged.
-  feedback: A restart does not need another image.
+  - "`kubectl rollout restart` writes an annotation into the template."
+- id: history
+  points: 4
+  goal: The change cause of revision 2 names $(ticket), and that of revision 1 is still `Open the shop`.
   after: [restarted]
-  expect:
-  - field:
-      kind: Deployment
-      name: $(app)
-      path: spec.template.spec.containers[0].image
-      equals: registry.example/$(app):8.2
-  hints:
-  - A rollout does not need another image. Select Undo, and change only an annotation of the template.
+  feedback: A Deployment copies its change cause to its current ReplicaSet, at the moment at which you set it.
+  do: [{kubectl: rollout history deployment/web}]
+  expect: [{output: {matches: '(?s).*\n1 +Open the shop\n2 +[^\n]*$(ticket).*'}}]
+  hints: ["Set `kubernetes.io/change-cause` after the restart, or in the same request. Before it, revision 1 is the current one."]
 - id: owner
-  points: 3
-  goal: The Deployment itself has the annotation `example.com/owner=$(owner)`.
-  explanation: The Deployment has the owner annotation.
-  feedback: The Deployment and its Pod template each have their own `metadata`.
-  expect:
-  - field: {kind: Deployment, name: $(app), path: "metadata.annotations['example.com/owner']", equals: $(owner)}
-  hints:
-  - "`kubectl annotate` changes the Deployment's own metadata."
-  - Run `kubectl annotate deployment $(app) example.com/owner=$(owner)`.
-
+  points: 2
+  goal: From now on, every new Pod of `web` has the annotation `shop.example/owner=$(owner)`, for the tool that sends alerts.
+  after: [restarted]
+  feedback: The Deployment and its Pod template each have their own `metadata`, and Pods get only that of the template.
+  expect: [{field: {kind: Deployment, name: web, path: "spec.template.metadata.annotations['shop.example/owner']", equals: $(owner)}}]
+  hints: ["Adding this annotation to the Pod template is itself a rollout, so you need no separate restart. `kubectl edit` can make all changes at once."]
+takeaway: >-
+  The heading has changed, and the history says why. Any annotation in the Pod template starts a rollout, so the one that you needed anyway
+  did the work of `kubectl rollout restart`.
 solution: |
-  kubectl rollout restart deployment/$(app)
-  kubectl annotate deployment/$(app) example.com/owner=$(owner)
-walkthrough:
-- fix: "`rollout restart` annotates the Pod template, which starts a rollout. `annotate` changes the Deployment itself, which does not."
-- verify: The two annotations are in different places.
-  run: kubectl describe deployment $(app)
-  shows: ["example.com/owner", "restartedAt"]
+  kubectl patch deployment web -p '{"spec":{"template":{"metadata":{"annotations":{"shop.example/owner":"$(owner)"}}}}}'
+  kubectl annotate deployment web kubernetes.io/change-cause=$(ticket) --overwrite
 alternatives:
-- description: Any change to the template's annotations starts a rollout.
-  answer: |
-    kubectl patch deployment $(app) -p '{"spec":{"template":{"metadata":{"annotations":{"example.com/round":"2"}}}}}'
-    kubectl annotate deployment $(app) example.com/owner=$(owner)
 - description: One patch can make both changes.
   answer: |
-    kubectl patch deployment $(app) --type merge -p '{"metadata":{"annotations":{"example.com/owner":"$(owner)"}},"spec":{"template":{"metadata":{"annotations":{"kubectl.kubernetes.io/restartedAt":"today"}}}}}'
+    kubectl patch deployment web -p '{"metadata":{"annotations":{"kubernetes.io/change-cause":"$(ticket)"}},"spec":{"template":{"metadata":{"annotations":{"shop.example/owner":"$(owner)"}}}}}'
+- description: The cause can say more.
+  replace: ["=$(ticket)", "='New heading for $(ticket)'"]
 wrong_answers:
-- answer: |
-    kubectl annotate deployment $(app) kubectl.kubernetes.io/restartedAt=today example.com/owner=$(owner)
+- answer: kubectl annotate deployment web kubernetes.io/change-cause=$(ticket) shop.example/owner=$(owner) --overwrite
   fails: restarted
   misconception: Annotating a Deployment restarts its Pods.
 - answer: |
-    kubectl rollout restart deployment/$(app)
-    kubectl annotate pods -l app=$(app) example.com/owner=$(owner)
+    kubectl annotate deployment web kubernetes.io/change-cause=$(ticket) --overwrite
+    kubectl patch deployment web -p '{"spec":{"template":{"metadata":{"annotations":{"shop.example/owner":"$(owner)"}}}}}'
+  fails: history
+  misconception: A change cause describes the next revision.
+- answer: |
+    kubectl rollout restart deployment/web
+    kubectl annotate deployment web kubernetes.io/change-cause=$(ticket) shop.example/owner=$(owner) --overwrite
   fails: owner
-  misconception: Annotations on Pods are copied to their Deployment.
-- answer: |
-    kubectl rollout restart deployment/$(app)
-    kubectl patch deployment $(app) -p '{"metadata":{"annotations":{"example.com/owner":"$(owner)"}},"spec":{"template":{"metadata":{"annotations":{"example.com/owner":"$(owner)"}}}}}'
-  fails: restarted
-  misconception: Annotations in the Pod template do not start a rollout.
-- answer: |
-    kubectl set image deployment/$(app) main=registry.example/$(app):8.3
-    kubectl annotate deployment/$(app) example.com/owner=$(owner)
-  fails: same-image
-  misconception: Only a new image starts a rollout.
-- answer: |
-    kubectl annotate deployment/$(app) example.com/owner=$(owner)
-    kubectl delete pods -l app=$(app)
-  fails: restarted
-  misconception: Deleting the Pods is a rollout.
-equivalent_mutants:
-- {mutation: swap lines 1 and 2, reason: The order of the two commands does not matter.}
+  misconception: Pods inherit the annotations of their Deployment.
 unsafe_detours:
-  restart: &lost It is the one rollout that the task asks for, so the solution would restart the Pods again.
+  restart: &lost It is the one rollout that the task asks for, so the solution would start another.
   wrong answer 2: *lost
   wrong answer 3: *lost
-  wrong answer 4: *lost
-  wrong answer 5: Only Undo takes back a forbidden deletion.
+equivalent_mutants:
+- {mutation: "line 2: kubernetes.io/change-cause=* becomes *", reason: The cause still names the ticket.}

@@ -28,10 +28,10 @@ variables:
   - {in_file: team, by_hand: owner, team: removed, owner: kept}
   - {in_file: owner, by_hand: team, team: kept, owner: removed}
   image:
-  - {file: "1.27", live: "1.28", answer: older, wrong: newer}
-  - {file: "1.28", live: "1.27", answer: newer, wrong: older}
+  - {file: "1.0", live: "2.0", answer: older, wrong: newer}
+  - {file: "2.0", live: "1.0", answer: newer, wrong: older}
 task: |
-  You apply this file:
+  You open the shop with this file:
 
   ```yaml
   apiVersion: apps/v1
@@ -52,18 +52,19 @@ task: |
           app: web
       spec:
         containers:
-          - name: main
-            image: nginx:$(image.file)
+          - name: photo-shop
+            image: photo-shop:$(image.file)
   ```
 
-  A colleague then runs these commands:
+  During the night, Theo is on call, and runs these commands:
 
       kubectl scale deployment web --replicas=5
       kubectl label deployment web $(labels.by_hand)=shop
-      kubectl set image deployment/web main=nginx:$(image.live)
+      kubectl set image deployment/web photo-shop=photo-shop:$(image.live)
 
-  You delete the label `$(labels.in_file)` from the file$(replicas.edit), and apply the file again. Predict the result.
-cluster: {nodes: 2, start_delays: false}
+  In the morning, you know nothing of that. You delete the label `$(labels.in_file)` from the file$(replicas.edit), and apply the file again. Predict the result.
+stage: address
+cluster: {nodes: 2}
 setup:
 - apply: |
     apiVersion: apps/v1
@@ -84,11 +85,11 @@ setup:
             app: web
         spec:
           containers:
-            - name: main
-              image: nginx:$(image.file)
+            - name: photo-shop
+              image: photo-shop:$(image.file)
 - kubectl: scale deployment web --replicas=5
 - kubectl: label deployment web $(labels.by_hand)=shop
-- kubectl: set image deployment/web main=nginx:$(image.live)
+- kubectl: set image deployment/web photo-shop=photo-shop:$(image.live)
 parts:
 - type: choice
   then:
@@ -110,8 +111,8 @@ parts:
               app: web
           spec:
             containers:
-              - name: main
-                image: nginx:$(image.file)
+              - name: photo-shop
+                image: photo-shop:$(image.file)
 wait: 0s
 goals:
 - id: replicas
@@ -160,13 +161,13 @@ goals:
   feedback: "`apply` also compares the file with the live object."
   options:
     older:
-      text: "`nginx:1.27`"
+      text: "`photo-shop:1.0`"
       expect:
-      - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.27"}
+      - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].image", equals: "photo-shop:1.0"}
     newer:
-      text: "`nginx:1.28`"
+      text: "`photo-shop:2.0`"
       expect:
-      - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.28"}
+      - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].image", equals: "photo-shop:2.0"}
   hints: *hints
 
 solution: |

@@ -1,300 +1,161 @@
-title: Update without downtime
+title: Release quickly, and fail quickly
 type: exercise
 minutes: 25
 objectives:
-- Choose `maxSurge` and `maxUnavailable` to meet availability and capacity requirements.
-- Keep traffic away from a starting Pod with a readiness probe.
+- Choose a rollout strategy that meets limits on capacity, cost and time.
+- Make a failed rollout visible to a pipeline.
 variables:
-  app: [checkout, catalog, login]
-  port: [8080, 9090, 3000]
+  size:
+  - {replicas: 4, surge: 2, most: 6, totals: [4, 5, 6]}
+  - {replicas: 8, surge: 4, most: 12, totals: [8, 9, 10, 11, 12]}
+  - {replicas: 6, surge: 3, most: 9, totals: [6, 7, 8, 9]}
 task: |
-  The Deployment `$(app)` runs four replicas of version 1.0, and `registry.example/$(app):2.0` is ready for release. The new version
-  listens on port $(port), but cannot serve requests correctly during its first 20 seconds.
+  The sale has begun, and the shop needs all $(size.replicas) replicas of `web`. Marketing wants the new design, `photo-shop:2.0`, online
+  right now. That version listens on port 8080 and answers `/readyz`, but only ten seconds after it starts.
+
+  Write the release in the editor. Each goal applies your manifest to the shop as it is now, so you can try as often as you like.
+stage: safe-front-page
+cluster: {nodes: 2}
+changes:
+  web.yaml:
+    "replicas: 2": "replicas: $(size.replicas)"
+    "          resources:\n            requests:\n              cpu: 100m\n              memory: 64Mi\n            limits:\n              memory: 128Mi\n": ""
+    "          readinessProbe:\n            httpGet:\n              path: /readyz\n              port: 8080\n            periodSeconds: 5\n": ""
 starter: |
   apiVersion: apps/v1
   kind: Deployment
   metadata:
-    name: $(app)
+    name: web
   spec:
-    replicas: 4
+    replicas: $(size.replicas)
     selector:
       matchLabels:
-        app: $(app)
+        app: web
     template:
       metadata:
         labels:
-          app: $(app)
+          app: web
       spec:
         containers:
-          - name: main
-            image: registry.example/$(app):1.0
-opening:
-- kubectl get deployments,pods
-cluster: {nodes: 2, images: {registry.example/$(app): {listens: [$(port)]}}, start_delays: false}
-setup:
-- apply:
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: 4
-      selector: {matchLabels: {app: $(app)}}
-      template: {metadata: {labels: {app: $(app)}}, spec: {containers: [{name: main, image: "registry.example/$(app):1.0"}]}}
-- run: 1m
+          - name: photo-shop
+            image: photo-shop:1.0
+            lifecycle:
+              preStop:
+                sleep:
+                  seconds: 5
+opening: [kubectl get deployments]
 parts:
 - type: manifest
   kinds: [Deployment]
   subject: objects
 rules:
-  allow: [{kind: Deployment, name: $(app)}]
+  allow: [{kind: Deployment, name: web}]
 wait: 0s
 goals:
 - id: updated
   points: 3
-  goal: Two minutes after the update, exactly four Pods exist, and all are ready and run version 2.0.
-  field: spec.template.spec.containers[0].image
-  explanation: After two minutes, four ready Pods run version 2.0.
-  feedback: "`kubectl rollout status` shows what a rollout is waiting for."
-  do:
-  - run: 2m
+  goal: After 50 seconds, $(size.replicas) Pods with version 2.0 are ready.
+  field: spec.strategy
+  feedback: A rollout proceeds in waves, and each wave waits until its Pods are ready. The strategy sets the size of a wave.
+  do: [{run: 50s}]
   expect:
   - count:
       kind: Pod
-      selector: app=$(app)
-      where: {"spec.containers[0].image": "registry.example/$(app):2.0", "status.containerStatuses[0].ready": true}
-      equals: 4
-  - count: {kind: Pod, selector: app=$(app), equals: 4}
+      selector: app=web
+      where: {"spec.containers[0].image": "photo-shop:2.0", "status.containerStatuses[0].ready": true}
+      equals: $(size.replicas)
   hints:
-  - The strategy limits the number of Pods, and the readiness probe determines when a Pod is ready.
-  - Use version 2.0 of the image and four replicas. A readiness probe must use port $(port).
-- id: readiness
+  - Each wave takes ten seconds to start, and then waits for the next probe. There is time for two or three waves.
+  - Raise `maxSurge` as far as the other goals allow, and let the probe run every few seconds.
+- id: no-errors
   points: 4
-  goal: No new Pod is ready during its first 20 seconds.
-  field: spec.template.spec.containers[0].readinessProbe
+  goal: No visitor's request fails, and at least $(size.replicas) Pods are ready at every moment.
   after: [updated]
-  feedback: Without a readiness probe, a Pod is ready as soon as its container runs.
-  do:
-  - run: 19s
+  feedback: Without a readiness probe, a Pod is ready as soon as its container runs. By default, 25% of the replicas may be unavailable.
+  test: Release version 2.0
+  do: [{run: 8s}, {show: The first new Pods are starting.}, {run: 1m}]
   expect:
-  - count:
-      kind: Pod
-      selector: app=$(app)
-      where: {"spec.containers[0].image": "registry.example/$(app):2.0", "status.containerStatuses[0].ready": true}
-      equals: 0
-  hints:
-  - Without a readiness probe, a Pod is ready as soon as it starts.
-  - "Add a `readinessProbe` on port $(port) with `initialDelaySeconds: 20`."
-- id: availability
-  points: 4
-  goal: At least four Pods are ready at every moment.
-  field: spec.strategy
-  after: [readiness]
-  explanation: At least four Pods were ready at every moment.
-  feedback: By default, 25% of the replicas may be unavailable.
-  do:
-  - run: 2m
-  expect:
-  - ready_pods: {selector: app=$(app), at_least: 4}
-  hints:
-  - If no replica may be unavailable, the rollout needs room for one additional Pod.
-  - "Set `maxUnavailable: 0` under `strategy.rollingUpdate`."
+  - failed_requests: {at_most: 0}
+  - ready_pods: {selector: app=web, at_least: $(size.replicas)}
+  hints: ["Add a `readinessProbe` for `/readyz`, and set `maxUnavailable: 0` under `strategy.rollingUpdate`."]
 - id: surge
-  points: 3
-  goal: There are never more than five Pods, not counting terminating ones.
+  points: 2
+  goal: The rollout never asks for more than $(size.most) Pods, because the budget has room for no more. Terminating Pods do not count.
   field: spec.strategy
-  after: [availability]
-  explanation: The rollout used only one additional Pod.
+  after: [no-errors]
   feedback: "`maxSurge` limits the additional Pods, and a percentage is rounded up."
+  do: [{run: 2s}]
+  expect: [{field: {kind: Deployment, name: web, path: status.replicas, one_of: $(size.totals)}}]
+  hints: ["Set `maxSurge: $(size.surge)`."]
+- id: broken-release
+  points: 3
+  goal: If the next release is the broken `photo-shop:2.1`, no visitor notices, and the Deployment reports the failure within two minutes.
+  after: [no-errors]
+  feedback: Version 2.1 accepts connections, and answers with the status 500. A stalled rollout is reported only after its progress deadline.
+  test: Release the broken version
   do:
-  - run: 10s
+  - run: 1m
+  - kubectl: set image deployment/web *=photo-shop:2.1
+  - run: 2m
+  - show: The broken **version 2.1** was released two minutes ago.
   expect:
-  - count: {kind: Pod, selector: app=$(app), equals: 5}
-  hints:
-  - One field of the strategy limits the additional Pods.
-  - "Set `maxSurge: 1` under `strategy.rollingUpdate`."
-
+  - failed_requests: {at_most: 0}
+  - condition: {kind: Deployment, name: web, type: Progressing, status: "False"}
+  hints: ["The probe must send an HTTP request. Set `progressDeadlineSeconds` in the Deployment's `spec` to less than 120."]
+takeaway: >-
+  The new design was online in under a minute, and you paid for that with a few additional Pods. The deadline repairs nothing by itself: it
+  makes `kubectl rollout status` fail, so that a pipeline can roll back.
 solution: |
   apiVersion: apps/v1
   kind: Deployment
   metadata:
-    name: $(app)
+    name: web
   spec:
-    replicas: 4
+    replicas: $(size.replicas)
+    progressDeadlineSeconds: 90
     strategy:
       rollingUpdate:
-        maxSurge: 1
+        maxSurge: $(size.surge)
         maxUnavailable: 0
     selector:
       matchLabels:
-        app: $(app)
+        app: web
     template:
       metadata:
         labels:
-          app: $(app)
+          app: web
       spec:
         containers:
-          - name: main
-            image: registry.example/$(app):2.0
+          - name: photo-shop
+            image: photo-shop:2.0
             readinessProbe:
-              httpGet:
-                port: $(port)
-              initialDelaySeconds: 20
+              httpGet: {path: /readyz, port: 8080}
               periodSeconds: 5
-walkthrough:
-- fix: The strategy adds one Pod before it removes one, and the probe keeps a new Pod unready for its first 20 seconds.
-- verify: During the rollout, four Pods are ready, and a fifth is starting.
-  run: kubectl get pods
-  shows: 1/1 Running
-- verify: All four are up to date.
-  minutes: 1
-  run: kubectl get deployment $(app)
-  shows: 4/4 4 4
+            lifecycle:
+              preStop:
+                sleep:
+                  seconds: 5
 alternatives:
-- description: A TCP probe also works, and 25% of four replicas is one.
-  answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: 4
-      strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 25%, maxUnavailable: 0}}
-      selector: {matchLabels: {app: $(app)}}
-      template:
-        metadata: {labels: {app: $(app)}}
-        spec:
-          containers:
-          - name: main
-            image: registry.example/$(app):2.0
-            readinessProbe: {tcpSocket: {port: $(port)}, initialDelaySeconds: 20, periodSeconds: 5}
-- description: The port can be named. 1% is rounded up to one for maxSurge and down to zero for maxUnavailable.
-  answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: 4
-      strategy: {rollingUpdate: {maxSurge: 1%, maxUnavailable: 1%}}
-      selector: {matchLabels: {app: $(app)}}
-      template:
-        metadata: {labels: {app: $(app)}}
-        spec:
-          containers:
-          - name: main
-            image: registry.example/$(app):2.0
-            ports: [{name: http, containerPort: $(port)}]
-            readinessProbe: {httpGet: {port: http}, initialDelaySeconds: 20, periodSeconds: 2}
-- description: A startup probe also delays readiness.
-  answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata:
-      name: $(app)
-    spec:
-      replicas: 4
-      strategy:
-        rollingUpdate:
-          maxSurge: 1
-          maxUnavailable: 0
-      selector:
-        matchLabels:
-          app: $(app)
-      template:
-        metadata:
-          labels:
-            app: $(app)
-        spec:
-          containers:
-            - name: main
-              image: registry.example/$(app):2.0
-              startupProbe:
-                httpGet:
-                  port: $(port)
-                initialDelaySeconds: 20
-                periodSeconds: 5
+- description: The surge can be a percentage.
+  replace: ["maxSurge: $(size.surge)", "maxSurge: 50%"]
+- description: The probe can wait until the shop has started.
+  replace: ["periodSeconds: 5", "initialDelaySeconds: 12"]
 wrong_answers:
-- answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: 4
-      strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
-      selector: {matchLabels: {app: $(app)}}
-      template:
-        metadata: {labels: {app: $(app)}}
-        spec: {containers: [{name: main, image: "registry.example/$(app):2.0"}]}
-  fails: readiness
-  misconception: Kubernetes knows without a probe when a program can serve requests.
-- answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: 4
-      minReadySeconds: 20
-      strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
-      selector: {matchLabels: {app: $(app)}}
-      template:
-        metadata: {labels: {app: $(app)}}
-        spec: {containers: [{name: main, image: "registry.example/$(app):2.0"}]}
-  fails: readiness
-  misconception: minReadySeconds keeps traffic away from a new Pod.
-- answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: 4
-      selector: {matchLabels: {app: $(app)}}
-      template:
-        metadata: {labels: {app: $(app)}}
-        spec:
-          containers:
-          - name: main
-            image: registry.example/$(app):2.0
-            readinessProbe: {httpGet: {port: $(port)}, initialDelaySeconds: 20, periodSeconds: 5}
-  fails: availability
+- replace: ["httpGet: {path: /readyz, port: 8080}", "tcpSocket: {port: 8080}"]
+  fails: broken-release
+  misconception: A program that accepts connections can serve requests.
+- replace: ["      maxUnavailable: 0\n", ""]
+  fails: no-errors
   misconception: By default, a rolling update keeps all replicas available.
-- answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: 4
-      strategy: {rollingUpdate: {maxSurge: 100%, maxUnavailable: 0}}
-      selector: {matchLabels: {app: $(app)}}
-      template:
-        metadata: {labels: {app: $(app)}}
-        spec:
-          containers:
-          - name: main
-            image: registry.example/$(app):2.0
-            readinessProbe: {httpGet: {port: $(port)}, initialDelaySeconds: 20, periodSeconds: 5}
+- replace: ["maxSurge: $(size.surge)", "maxSurge: 100%"]
   fails: surge
-  misconception: maxSurge does not affect the number of Pods.
-- answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: 4
-      strategy: {type: Recreate}
-      selector: {matchLabels: {app: $(app)}}
-      template:
-        metadata: {labels: {app: $(app)}}
-        spec:
-          containers:
-          - name: main
-            image: registry.example/$(app):2.0
-            readinessProbe: {httpGet: {port: $(port)}, initialDelaySeconds: 20, periodSeconds: 5}
-  fails: availability
-  misconception: Recreate updates a Deployment without downtime.
+  misconception: A larger surge costs nothing.
+- replace: ["  progressDeadlineSeconds: 90\n", ""]
+  fails: broken-release
+  misconception: A Deployment reports a stalled rollout at once.
 equivalent_mutants:
-- {mutation: drop spec.strategy.rollingUpdate.maxSurge, reason: "The default, 25% of four replicas, is one."}
 - {mutation: "set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}
-- mutation: set spec.template.spec.containers[0].readinessProbe.initialDelaySeconds to *
-  reason: A delay of one more second meets the requirements.
-- mutation: drop spec.template.spec.containers[0].readinessProbe.periodSeconds
-  reason: The default period also meets the requirements.
-- mutation: set spec.template.spec.containers[0].readinessProbe.periodSeconds to *
-  reason: The first probe succeeds, so the period does not matter.
+- {mutation: "* spec.template.spec.containers[0].readinessProbe.periodSeconds*", reason: The default period also meets the deadline.}
+- {mutation: "drop spec.template.spec.containers[0].readinessProbe.httpGet.path", reason: The front page also shows whether the shop works.}
+- {mutation: set spec.progressDeadlineSeconds to 91, reason: It is still within two minutes.}
+- {mutation: "set spec.template.spec.containers[0].lifecycle.preStop.sleep.seconds to 6", reason: A longer pause does no harm.}

@@ -1,144 +1,94 @@
-title: Split a command into ENTRYPOINT and CMD
+title: One image, two programs
 type: exercise
-minutes: 10
+minutes: 15
 objectives:
-- Write a Dockerfile whose default arguments a Pod can replace.
+- Decide what belongs in `ENTRYPOINT` and what in `CMD`.
+- Move an image to a base without a shell.
 variables:
-  app: [gateway, catalog, search]
-  port: [8080, 8000, 3000]
-  other: [9100, 9200]
+  tag: ["1.1", "1.5", "2.3"]
+  start:
+  - ENTRYPOINT python3 -m photo_shop
+  - CMD ["python3", "-m", "photo_shop", "web"]
+  - ENTRYPOINT ["python3", "-m", "photo_shop", "web"]
 task: |
-  The build context contains the program `$(app)`, which the image must have as `/$(app)`. Two Pods use the image, and with this
-  Dockerfile neither of them starts. The goals build your Dockerfile and start both Pods.
-starter: |
-  FROM gcr.io/distroless/static-debian13:nonroot
-  COPY $(app) /$(app)
-  CMD /$(app) --port=$(port)
-opening:
-- ls
-cluster:
-  nodes: 1
-  files: {$(app): ELF}
-  start_delays: false
-parts:
-- type: dockerfile
-  then:
-  - create:
-      apiVersion: v1
-      kind: Pod
-      metadata: {name: default-port}
-      spec:
-        containers:
-        - {name: app, image: 'answer:1'}
-  - create:
-      apiVersion: v1
-      kind: Pod
-      metadata: {name: other-port}
-      spec:
-        containers:
-        - name: app
-          image: answer:1
-          args: [--port=$(other)]
-wait: 0s
-goals:
-- id: default-port
-  points: 5
-  goal: A Pod that sets neither `command` nor `args` runs `/$(app) --port=$(port)`.
-  explanation: The first Pod uses the default port.
-  feedback: A container runs the ENTRYPOINT with CMD as its arguments, and the shell form needs a shell.
-  expect:
-  - container:
-      pod: default-port
-      container: app
-      state: running
-      argv: [/$(app), --port=$(port)]
-  - image_file: {file: /$(app), content: ELF}
-  hints:
-  - The shell form needs `/bin/sh`, which this base image does not have.
-  - &hint-1 Write `ENTRYPOINT ["/$(app)"]`, and put the port into CMD.
-- id: other-port
-  points: 5
-  goal: "A Pod that sets `args: [\"--port=$(other)\"]` runs `/$(app) --port=$(other)`."
-  explanation: The second Pod replaces only the arguments.
-  feedback: A Pod's `args` replace CMD, and never the ENTRYPOINT.
-  expect:
-  - container:
-      pod: other-port
-      container: app
-      state: running
-      argv: [/$(app), --port=$(other)]
-  - image_file: {file: /$(app), content: ELF}
-  hints:
-  - A Pod's `args` replaces CMD and keeps ENTRYPOINT.
-  - *hint-1
+  Mira's new Dockerfile should give the shop a distroless image, and she asks you to release it as `my-shop:$(tag)`. It builds without an
+  error, but she has never started it.
 
+  `web` and `albums` both run `python3 -m photo_shop ROLE`. The manifest of `albums` has `args: [albums]`, and that of `web` has neither
+  `command` nor `args`. Other teams copy these manifests, so change nothing in them but the image. **Build** uses the right tag.
+stage: built-gallery
+cluster: {nodes: 1}
+panels: [Cluster, Layers]
+image_tag: my-shop:$(tag)
+files:
+  app/Dockerfile: |
+    FROM python:3.13-slim AS build
+    COPY requirements.txt .
+    RUN pip install --target /libraries -r requirements.txt
+
+    FROM gcr.io/distroless/python3-debian13
+    WORKDIR /app
+    COPY --from=build /libraries /libraries
+    ENV PYTHONPATH=/libraries
+    COPY photo_shop photo_shop
+    USER 10001:10001
+    $(start)
+opening: [kubectl get deployments -o wide]
+rules:
+  allow:
+  - {kind: Deployment, name: web, fields: ["spec.template.spec.containers[0].image"]}
+  - {kind: Deployment, name: albums, fields: ["spec.template.spec.containers[0].image"]}
+  - {rule: containers}
+goals:
+- id: released
+  points: 6
+  goal: "`web` and `albums` both run `my-shop:$(tag)`, and visitors see the gallery, also after the Pods are replaced."
+  feedback: A container runs the `ENTRYPOINT`, followed by its `args` or else by `CMD`. The shell form of both instructions needs `/bin/sh`.
+  test: Replace the Pods
+  do: [&replace {shell: "kubectl delete pods -l 'app in (web,albums)'; sleep 40"}, {show: New Pods start from the released image.}]
+  expect:
+  - count: {kind: Pod, selector: "app in (web,albums)", where: {"spec.containers[0].image": "my-shop:$(tag)", "status.containerStatuses[0].ready": true}, equals: 3}
+  - count: {kind: Pod, selector: "app in (web,albums)", equals: 3}
+  - gallery: 6
+  hints:
+  - Write out the command line that each Deployment would get. The base image has an `ENTRYPOINT` of its own, which is Python.
+  - Put what both have in common into `ENTRYPOINT`, as a JSON list, and the default role into `CMD`.
+  - After the build, run `kubectl set image deployment web albums photo-shop=my-shop:$(tag)`.
+- id: no-shell
+  points: 4
+  goal: An intruder in `web` finds no shell.
+  after: [released]
+  feedback: The last `FROM` decides what the image contains.
+  do: [*replace, {shell: "kubectl exec deployment/web -- sh -c 'echo the intruder has a shell' 2>&1 || true"}]
+  expect: [{output: {contains: executable file not found}}]
+  hints: [Keep the distroless base in the last stage.]
+takeaway: >-
+  Both programs run from one image. `ENTRYPOINT` has what never changes, and `CMD` the default that `args` may replace. A build checks
+  neither, so start an image before you release it.
 solution: |
-  FROM gcr.io/distroless/static-debian13:nonroot
-  COPY $(app) /$(app)
-  ENTRYPOINT ["/$(app)"]
-  CMD ["--port=$(port)"]
-walkthrough:
-- symptom: The shell form of `CMD` needs `/bin/sh`, which this image does not have.
-  run: |
-    docker build -q -t app:1 .
-    kubectl run old --image=app:1
-    sleep 20
-    kubectl events --types=Warning
-  shows: /bin/sh
-- fix: Use the exec form. A Pod's `args` replaces `CMD` and keeps `ENTRYPOINT`, so separate the program from its default argument.
-- verify: The container of a Pod with its own argument starts.
-  minutes: 0
-  run: |
-    docker build -q -t app:2 .
-    kubectl run new --image=app:2 -- --port=$(other)
-    sleep 5
-    kubectl get pod new
-  shows: Running
+  sed -i '$d' app/Dockerfile
+  echo 'ENTRYPOINT ["python3", "-m", "photo_shop"]' >> app/Dockerfile
+  echo 'CMD ["web"]' >> app/Dockerfile
+  docker build -t my-shop:$(tag) app
+  kubectl set image deployment web albums photo-shop=my-shop:$(tag)
 alternatives:
-- description: The order of the instructions does not matter, and scratch is sufficient.
-  answer: |
-    FROM scratch
-    CMD ["--port=$(port)"]
-    ENTRYPOINT ["/$(app)"]
-    COPY $(app) /
-    USER 65532
-- description: A larger base image works too.
-  answer: |
-    FROM gcr.io/distroless/base-debian13:nonroot
-    COPY $(app) /$(app)
-    WORKDIR /
-    ENTRYPOINT ["/$(app)"]
-    CMD ["--port=$(port)"]
+- description: The program's default role is web.
+  replace: ["echo 'CMD [\"web\"]' >> app/Dockerfile\n", ""]
+- description: The interpreter can have its full path.
+  replace: ['"python3"', '"/usr/bin/python3"']
 wrong_answers:
-- answer: |
-    FROM gcr.io/distroless/static-debian13
-    COPY $(app) /$(app)
-    ENTRYPOINT ["/$(app)"]
-    CMD ["--port=$(port)"]
-  fails: rule violation
-  misconception: Every distroless image runs as a user other than root.
-- answer: |
-    FROM gcr.io/distroless/static-debian13:nonroot
-    COPY $(app) /$(app)
-    CMD ["/$(app)", "--port=$(port)"]
-  fails: other-port
-  misconception: args is appended to CMD.
-- answer: |
-    FROM gcr.io/distroless/static-debian13:nonroot
-    COPY $(app) /$(app)
-    ENTRYPOINT ["/$(app)", "--port=$(port)"]
-  fails: other-port
+- replace: ['"photo_shop"]', '"photo_shop", "web"]']
+  fails: released
   misconception: args replaces the end of ENTRYPOINT.
-- answer: |
-    FROM gcr.io/distroless/static-debian13:nonroot
-    COPY $(app) /$(app)
-    ENTRYPOINT /$(app)
-    CMD ["--port=$(port)"]
-  fails: [default-port, other-port]
-  misconception: Only CMD needs the exec form.
-- answer: |
-    FROM debian:bookworm-slim
-    ENTRYPOINT ["/$(app)"]
-    CMD ["--port=$(port)"]
-  fails: [default-port, other-port]
-  misconception: The program does not have to be copied into the image.
+- replace: ['ENTRYPOINT ["python3", "-m", "photo_shop"]', ENTRYPOINT python3 -m photo_shop]
+  fails: released
+  misconception: The shell form works without a shell.
+- replace: [docker build, "sed -i 's|gcr.io/distroless/python3-debian13|python:3.13-slim|' app/Dockerfile\ndocker build"]
+  fails: no-shell
+  misconception: Any small base image is distroless.
+equivalent_mutants:
+- {mutation: drop line 1, reason: A later instruction overrides an earlier one.}
+- {mutation: "line 1: *", reason: A later instruction overrides an earlier one.}
+- {mutation: drop line 3, reason: The program's default role is web.}
+- {mutation: swap lines 2 and 3, reason: The order of the two instructions does not matter.}
+- {mutation: swap lines 3 and 4, reason: The program's default role is web.}

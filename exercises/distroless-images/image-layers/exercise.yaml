@@ -1,117 +1,93 @@
-title: Remove duplicate files from layers
+title: Review a Dockerfile
 type: exercise
-minutes: 10
+minutes: 20
 objectives:
-- Explain why changing or deleting a file in a later layer does not save space.
+- Keep a file out of every layer.
+- Order the instructions for the build cache.
+- Give an image a user other than root.
 variables:
-  tool: [report, backup, resize]
-  size:
-  - {bytes: 5000000, most: 6000000, text: 5 MB}
-  - {bytes: 8000000, most: 9000000, text: 8 MB}
+  key: [deploy-key, signing-key, backup-key]
+  tag: ["1.1", "1.2", "3.0"]
 task: |
-  The program `$(tool)` in the build context has a size of $(size.text), but this Dockerfile adds four times as much to the base
-  image. The goals build your Dockerfile.
-starter: |
-  FROM debian:bookworm-slim
-  COPY $(tool) /tmp/$(tool)
-  RUN cp /tmp/$(tool) /usr/local/bin/$(tool)
-  RUN chmod 755 /usr/local/bin/$(tool)
-  RUN chown root:root /usr/local/bin/$(tool)
-  RUN rm /tmp/$(tool)
-  CMD ["/usr/local/bin/$(tool)"]
-opening:
-- docker build -t app .
-- docker history app
-cluster:
-  nodes: 1
-  files:
-    $(tool): {size: $(size.bytes)}
-  start_delays: false
-parts:
-- type: dockerfile
-wait: 0s
-goals:
-- id: size
-  points: 6
-  goal: The layers contain the program only once.
-  explanation: The layers contain the program at most once.
-  feedback: An instruction that changes, moves or copies a file stores all of it again in a new layer.
-  expect:
-  - layer_bytes: {at_most: $(size.most)}
-  hints:
-  - Every instruction that changes a file stores the whole file again.
-  - &hint-1 One `COPY` instruction can set both the destination and the mode.
-  - &hint-2 Use `COPY --chmod=755 $(tool) /usr/local/bin/$(tool)`.
-- id: program
-  points: 4
-  goal: The image starts `/usr/local/bin/$(tool)` without arguments. The file belongs to root and has the mode 0755, and no copy remains in `/tmp`.
-  after: [size]
-  explanation: The image starts the program from the right place.
-  feedback: The image must start the program from the build context as `/usr/local/bin/$(tool)`, owned by root and with the mode 0755.
-  expect:
-  - image:
-      argv: [/usr/local/bin/$(tool)]
-  - image_file: {file: /usr/local/bin/$(tool), mode: '0755', owner: '0:0'}
-  - image_file: {file: /tmp/$(tool), exists: false}
-  - image_run: {starts: true}
-  - layer_bytes: {at_least: $(size.bytes)}
-  hints:
-  - *hint-1
-  - *hint-2
+  The shop's image will be given to partners, and you are asked to review its Dockerfile first. It works, but every change to the source
+  installs all libraries again. Mira says that the file `app/$(key)` is no problem, because the Dockerfile deletes it.
 
-solution: |
-  FROM debian:bookworm-slim
-  COPY --chmod=755 $(tool) /usr/local/bin/$(tool)
-  CMD ["/usr/local/bin/$(tool)"]
-walkthrough:
-- symptom: Each instruction that touches the file stores it again, and `rm` frees nothing.
-  run: docker history app
-  shows: ["COPY*MB", "RUN*MB"]
-- fix: One `COPY` can set both the destination and the mode.
-- verify: One layer has the program.
-  minutes: 0
+  Improve the Dockerfile, select **Build**, and release the result as `my-shop:$(tag)` in `web`. The partners' support scripts need `sh`.
+stage: built-front-page
+cluster: {nodes: 1}
+panels: [Layers, Cluster]
+image_tag: my-shop:$(tag)
+changes:
+  app/$(key): "tulip-42\n"
+  app/Dockerfile: |
+    FROM python:3.13-slim
+    WORKDIR /app
+    COPY . .
+    RUN pip install -r requirements.txt
+    RUN rm $(key)
+    ENTRYPOINT ["python3", "-m", "photo_shop"]
+    CMD ["web"]
+files:
+  app/Dockerfile: {}
+opening: [ls app, "docker history my-shop:1.0"]
+rules:
+  allow: [{kind: Deployment, name: web, fields: ["spec.template.spec.containers[0].image"]}, {rule: containers}]
+goals:
+- id: released
+  points: 3
+  goal: Visitors see the gallery, from an image `my-shop:$(tag)` that has `sh` and does not run as root.
+  feedback: Without a `USER` instruction, a container runs as the user of its base image, which is usually root.
+  do: [{shell: "kubectl delete pods -l app=web; sleep 30; kubectl exec deployment/web -- sh -c 'echo sh works as $(id -u)' 2>&1 || true"}]
+  expect:
+  - count: {kind: Pod, selector: app=web, where: {"spec.containers[0].image": "my-shop:$(tag)"}, equals: 2}
+  - gallery: 6
+  - output: {matches: '(?s).*sh works as [1-9].*'}
+  hints: ["Add `USER 10001:10001` after the last `RUN`. After the build, run `kubectl set image deployment/web photo-shop=my-shop:$(tag)`."]
+- id: secret
+  points: 4
+  goal: No layer of the image has the content of `$(key)`, and the file is still in `app`.
+  after: [released]
+  feedback: A later layer only hides a file. **Layers** shows what each instruction has added.
+  do: [{shell: cat app/$(key) 2>&1 || true}]
+  expect: [{not_in_layers: tulip-42}, {output: {contains: tulip-42}}]
+  hints: ["Copy only `requirements.txt` and the folder `photo_shop`."]
+- id: cache
+  points: 3
+  goal: After a change to the source, a build takes the libraries from the cache.
+  after: [released]
+  feedback: A step is repeated if anything before it has changed.
+  do: [{shell: "echo '/* new */' >> app/photo_shop/styles/day.css; docker build --progress=plain -t my-shop:next app 2>&1 || true"}]
+  expect: [{output: {matches: '(?s).*pip install[^\n]*\n#\d+ CACHED.*'}}]
+  hints: ["Copy `requirements.txt`, install the libraries, and only then copy the source."]
+takeaway: >-
+  The new image builds quickly, has no key, and does not run as root. The old one still has it, so if that image ever left your computer,
+  the key must be replaced.
+solution:
+  files:
+    app/Dockerfile: |
+      FROM python:3.13-slim
+      WORKDIR /app
+      COPY requirements.txt .
+      RUN pip install -r requirements.txt
+      COPY photo_shop photo_shop
+      USER 10001:10001
+      ENTRYPOINT ["python3", "-m", "photo_shop"]
+      CMD ["web"]
   run: |
-    docker build -q -t app .
-    docker history app
-  shows: COPY*MB
+    docker build -t my-shop:$(tag) app
+    kubectl set image deployment/web photo-shop=my-shop:$(tag)
 alternatives:
-- description: This program also runs on scratch.
-  answer: |
-    FROM scratch
-    COPY --chmod=0755 $(tool) /usr/local/bin/
-    ENTRYPOINT ["/usr/local/bin/$(tool)"]
-- description: The layers of a build stage are not part of the image.
-  answer: |
-    FROM debian:bookworm-slim AS work
-    COPY $(tool) /tmp/$(tool)
-    RUN chmod 755 /tmp/$(tool)
-    FROM debian:bookworm-slim
-    COPY --from=work /tmp/$(tool) /usr/local/bin/$(tool)
-    CMD ["/usr/local/bin/$(tool)"]
+- description: Any other UID will do.
+  replace: ["10001:10001", "1000"]
+- description: A .dockerignore file hides the key from the build.
+  replace: ["COPY photo_shop photo_shop\nUSER 10001:10001\nENTRYPOINT [\"python3\", \"-m\", \"photo_shop\"]\nCMD [\"web\"]\nEOF\n", "COPY . .\nUSER 10001:10001\nENTRYPOINT [\"python3\", \"-m\", \"photo_shop\"]\nEOF\necho $(key) > app/.dockerignore\n"]
 wrong_answers:
-- answer: |
-    FROM debian:bookworm-slim
-    COPY $(tool) /tmp/$(tool)
-    RUN mv /tmp/$(tool) /usr/local/bin/$(tool) && chmod 755 /usr/local/bin/$(tool)
-    CMD ["/usr/local/bin/$(tool)"]
-  fails: size
-  misconception: Moving a file removes it from the earlier layer.
-- answer: |
-    FROM debian:bookworm-slim
-    COPY $(tool) /usr/local/bin/$(tool)
-    RUN chmod 755 /usr/local/bin/$(tool)
-    CMD ["/usr/local/bin/$(tool)"]
-  fails: size
-  misconception: Changing the mode of a file uses no space.
-- answer: |
-    FROM debian:bookworm-slim
-    COPY $(tool) /usr/local/bin/$(tool)
-    CMD ["/usr/local/bin/$(tool)"]
-  fails: program
-  misconception: COPY makes a file executable.
-- answer: |
-    FROM debian:bookworm-slim
-    RUN echo "#!/bin/sh" > /usr/local/bin/$(tool) && chmod 755 /usr/local/bin/$(tool)
-    CMD ["/usr/local/bin/$(tool)"]
-  fails: program
-  misconception: Any file with the right name is sufficient.
+- replace: [COPY photo_shop photo_shop, "COPY . .\nRUN rm $(key)"]
+  fails: secret
+  misconception: Deleting a file removes it from the image.
+- replace: [COPY requirements.txt ., "COPY photo_shop photo_shop\nCOPY requirements.txt ."]
+  fails: cache
+  misconception: The cache keeps a step whose own files have not changed.
+- replace: ["USER 10001:10001\n", ""]
+  fails: released
+  misconception: Containers do not run as root unless they ask for it.

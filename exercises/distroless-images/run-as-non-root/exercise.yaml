@@ -1,165 +1,100 @@
-title: Run an image that names its user
+title: Harden the service that writes
 type: exercise
-minutes: 10
+minutes: 20
 objectives:
-- Satisfy runAsNonRoot without rebuilding an image.
+- Run an image whose user has only a name under the `restricted` standard.
+- Give a process that is not root access to its volume.
 variables:
-  app: [mail, pages, search]
-  user: [nonroot, app, web]
+  user: [nonroot, "nonroot:nonroot"]
+  path: [/tmp/miner, /var/tmp/scanner]
 task: |
-  The Pod `$(app)` does not start in the namespace `office`, which enforces the `restricted` Pod Security Standard. The Dockerfile
-  of its image `$(app):1` ends with `USER $(user)`, and that user has the UID 65532. You cannot rebuild the image.
-starter: |
-  apiVersion: v1
-  kind: Pod
-  metadata:
-    name: $(app)
-    namespace: office
-  spec:
-    securityContext:
-      runAsNonRoot: true
-      seccompProfile:
-        type: RuntimeDefault
-    containers:
-      - name: app
-        image: $(app):1
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop:
-              - ALL
-opening:
-- kubectl apply -f answer.yaml
-- kubectl get pods -n office
-cluster:
-  nodes: 1
-  images:
-    $(app):1:
-      entrypoint: [/app]
-      user: $(user)
-      files: {/app: ELF}
-  start_delays: false
-given:
-- apiVersion: v1
-  kind: Namespace
-  metadata:
-    name: office
-    labels: {pod-security.kubernetes.io/enforce: restricted}
-parts:
-- type: manifest
-  kinds: [Pod]
-wait: 10s
+  The namespace now enforces the `restricted` Pod Security Standard, and the gallery has been closed ever since the Pod of `albums` was
+  replaced. Its distroless image comes from another team, so you cannot rebuild it. Their Dockerfile has `USER $(user)`, which stands for
+  the UID and GID 65532. The disk is new, and its directory belongs to root.
+stage: distroless-gallery
+cluster: {nodes: 1}
+panels: [Pod+files, Cluster, Storage]
+changes:
+  app/Dockerfile: {"USER 10001:10001": "USER $(user)"}
+  albums.yaml: {"      securityContext:\n        fsGroup: 10001\n": ""}
+  web.yaml:
+    "my-shop:1.0\n": |
+      my-shop:1.0
+                securityContext:
+                  runAsUser: 65532
+                  runAsNonRoot: true
+                  allowPrivilegeEscalation: false
+                  capabilities: {drop: [ALL]}
+                  seccompProfile: {type: RuntimeDefault}
+prepare: ["kubectl wait --for=condition=Ready pod -l 'app in (web,albums)' --timeout=2m"]
+setup:
+- shell: |
+    kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
+    kubectl delete pods -l app=albums
+    sleep 20
+files:
+  albums.yaml: {}
+opening: [kubectl get deployments]
+rules:
+  allow: [{kind: Deployment, name: albums}]
 goals:
 - id: running
-  points: 10
-  goal: The container `app` of the Pod `$(app)` runs the image's own command in the namespace `office`.
-  field: spec.securityContext
-  explanation: The kubelet can verify the numeric user, and the container runs.
-  feedback: The kubelet can verify only a numeric user. Read the message in the container's status.
+  points: 4
+  goal: "`albums` has a ready Pod, and the namespace still enforces `restricted`."
+  feedback: "`kubectl events --types=Warning` says why there is no Pod, or why its container does not start. The kubelet can verify only a numeric user."
   expect:
-  - container:
-      pod: $(app)
-      namespace: office
-      container: app
-      state: running
-      argv: [/app]
-  hints:
-  - "`kubectl describe pod` shows why the kubelet does not start the container."
-  - The kubelet can verify only a numeric user. A security context can set one.
-  - "Add `runAsUser: 65532`."
-
-solution: |
-  apiVersion: v1
-  kind: Pod
-  metadata:
-    name: $(app)
-    namespace: office
-  spec:
-    securityContext:
-      runAsNonRoot: true
-      runAsUser: 65532
-      seccompProfile:
-        type: RuntimeDefault
-    containers:
-      - name: app
-        image: $(app):1
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop:
-              - ALL
-walkthrough:
-- symptom: The kubelet cannot tell from a name whether the user is root.
-  run: kubectl describe pod $(app) -n office
-  shows: non-numeric user
-- fix: Give it the number.
-- verify: The container runs.
-  run: kubectl get pods -n office
-  shows: 1/1 Running
+  - field: {kind: Deployment, name: albums, path: status.readyReplicas, equals: 1}
+  - field: {kind: Namespace, name: default, path: "metadata.labels['pod-security.kubernetes.io/enforce']", equals: restricted}
+  hints: ["Add the four settings that the warning lists, and `runAsUser: 65532`."]
+- id: upload
+  points: 4
+  goal: The photographer can upload with `curl -X POST http://albums/samples`, and visitors then see the pictures.
+  after: [running]
+  feedback: A process can write only to a directory that its user or one of its groups may write to. The log of `albums` shows the error.
+  test: Upload the pictures
+  do:
+  - shell: kubectl exec photographer -- curl -s -m 3 -X POST http://albums/samples || true
+  - show: The **photographer** tries to upload six pictures.
+  expect: [{gallery: 6}, {on_volume: {pictures: 6}}]
+  hints: ["`fsGroup` in the Pod's `securityContext` gives a group access to its volumes, and adds the process to that group."]
+- id: read-only
+  points: 2
+  goal: The container of `albums` cannot change the files of its image, or add one such as `$(path)`.
+  after: [running]
+  feedback: The `restricted` standard does not require this. One more setting of the container does.
+  expect: [{field: {kind: Deployment, name: albums, path: "spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem", equals: true}}]
+  hints: ["Set `readOnlyRootFilesystem: true`. Volumes stay writable."]
+takeaway: >-
+  `albums` runs without root, and can still store pictures. The kubelet needed a number, because it does not read the image's list of users,
+  and the volume needed `fsGroup`, because a new disk belongs to root.
+solution:
+  files:
+    albums.yaml:
+      "claimName: pictures\n": "claimName: pictures\n      securityContext:\n        fsGroup: 65532\n"
+      "args: [albums]\n": |
+        args: [albums]
+                  securityContext:
+                    runAsUser: 65532
+                    runAsNonRoot: true
+                    readOnlyRootFilesystem: true
+                    allowPrivilegeEscalation: false
+                    capabilities:
+                      drop: [ALL]
+                    seccompProfile:
+                      type: RuntimeDefault
+  run: kubectl apply -f albums.yaml
 alternatives:
-- description: The container's security context can contain all the settings.
-  answer: |
-    apiVersion: v1
-    kind: Pod
-    metadata: {name: $(app), namespace: office}
-    spec:
-      containers:
-      - name: app
-        image: $(app):1
-        securityContext:
-          runAsNonRoot: true
-          runAsUser: 65532
-          allowPrivilegeEscalation: false
-          capabilities: {drop: [ALL]}
-          seccompProfile: {type: RuntimeDefault}
 - description: Any UID other than 0 satisfies runAsNonRoot.
-  answer: |
-    apiVersion: v1
-    kind: Pod
-    metadata: {name: $(app), namespace: office}
-    spec:
-      securityContext: {runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, seccompProfile: {type: RuntimeDefault}}
-      containers:
-      - name: app
-        image: $(app):1
-        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+  replace: ["runAsUser: 65532", "runAsUser: 1000"]
+- description: The process joins whichever group fsGroup names.
+  replace: ["fsGroup: 65532", "fsGroup: 2000"]
 wrong_answers:
-- answer: |
-    apiVersion: v1
-    kind: Pod
-    metadata: {name: $(app), namespace: office}
-    spec:
-      securityContext: {runAsUser: 65532, seccompProfile: {type: RuntimeDefault}}
-      containers:
-      - name: app
-        image: $(app):1
-        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-  fails: rejected
-  misconception: The restricted standard does not need runAsNonRoot if a UID is set.
-- answer: |
-    apiVersion: v1
-    kind: Pod
-    metadata: {name: $(app), namespace: office}
-    spec:
-      securityContext: {runAsNonRoot: true, runAsUser: 0, seccompProfile: {type: RuntimeDefault}}
-      containers:
-      - name: app
-        image: $(app):1
-        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-  fails: rejected
-  misconception: runAsNonRoot overrides runAsUser.
-- answer: |
-    apiVersion: v1
-    kind: Pod
-    metadata: {name: $(app), namespace: office}
-    spec:
-      securityContext: {runAsNonRoot: true, runAsGroup: 65532, seccompProfile: {type: RuntimeDefault}}
-      containers:
-      - name: app
-        image: $(app):1
-        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+- replace: ["            runAsUser: 65532\n", ""]
   fails: running
-  misconception: A numeric group is sufficient for runAsNonRoot.
-equivalent_mutants:
-- mutation: set spec.securityContext.runAsUser to 65533
-  reason: This UID is not root either.
+  misconception: The kubelet can tell from a user's name that it is not root.
+- replace: ["      securityContext:\n        fsGroup: 65532\n", ""]
+  fails: upload
+  misconception: A volume belongs to the user of its container.
+- replace: ["            readOnlyRootFilesystem: true\n", ""]
+  fails: read-only
+  misconception: The restricted standard makes the file system read-only.

@@ -1,4 +1,4 @@
-title: Back up and restore etcd
+title: Rehearse a recovery
 type: exercise
 minutes: 20
 objectives:
@@ -8,11 +8,14 @@ variables:
   name: [prices, menu, timetable]
   directory: [/var/lib/etcd-restored, /var/lib/etcd-new, /srv/etcd]
 task: |
-  Your shell runs as root on the control plane node of a kubeadm cluster. You may move and edit files on the node. Practice a
-  recovery in two steps:
+  The shop's insurer wants proof that you can recover its cluster. Your shell runs as root on the only control plane node, which kubeadm has
+  set up, and you may move and edit its files. The rehearsal has two steps:
 
   1. **backup:** Save a snapshot of etcd to `/var/backups/etcd.db`. Find the certificates in etcd's static Pod manifest.
-  2. **restore:** As soon as the snapshot exists, somebody deletes the ConfigMap `$(name)`. Restore the snapshot.
+  2. **restore:** As soon as the snapshot exists, the insurer deletes the Deployment `web` in the namespace `shop`, and the ConfigMap
+     `$(name)`. Restore the snapshot.
+stage: front-page-on-kubeadm
+panels: [Control plane, Cluster]
 starter:
   backup: |
     # Save the snapshot.
@@ -21,21 +24,21 @@ starter:
 opening:
 - kubectl get pods -n kube-system
 - ls /etc/kubernetes/manifests
-cluster: {start_delays: false}
+cluster: {}
 given:
 - apiVersion: v1
   kind: ConfigMap
   metadata: {name: $(name)}
-  data: {tea: '3'}
-addons: [kubeadm]
+  data: {poster: '3'}
 parts:
 - name: backup
   type: shell
   until:
     do: [{shell: etcdutl snapshot status /var/backups/etcd.db 2>&1 || true}]
     expect: [{output: {matches: '[0-9a-f]+, \d+, .*'}}]
-    announce: The backup exists. Just now, somebody deleted the ConfigMap `$(name)`. Now restore the snapshot.
+    announce: The backup exists. Just now, the insurer deleted the shop and the ConfigMap `$(name)`. Now restore the snapshot.
   then:
+  - kubectl: delete deployment web -n shop
   - kubectl: delete configmap $(name)
   - kubectl: create configmap created-later
 - name: restore
@@ -45,7 +48,7 @@ rules:
 goals:
 - id: restored
   points: 6
-  goal: After the deletion and your restore, the whole control plane runs again, and the cluster is in the state of the snapshot.
+  goal: After the deletion and your restore, visitors see the gallery, the whole control plane runs, and the cluster is in the state of the snapshot.
   explanation: The cluster is in the state of the snapshot.
   feedback: Check that the snapshot was saved, that etcd uses the restored directory, and that all manifests are in place.
   causes:
@@ -54,8 +57,9 @@ goals:
   - when: [{absent: {kind: Pod, namespace: kube-system, name: kube-controller-manager-controlplane}}]
     text: The controller manager does not run. Check with `ls /etc/kubernetes/manifests` that all four manifests are back.
   expect:
-  - field: {kind: ConfigMap, name: $(name), path: data.tea, equals: '3'}
+  - field: {kind: ConfigMap, name: $(name), path: data.poster, equals: '3'}
   - absent: {kind: ConfigMap, name: created-later}
+  - gallery: 6
   - condition: {kind: Pod, namespace: kube-system, name: kube-scheduler-controlplane, type: Ready}
   - condition: {kind: Pod, namespace: kube-system, name: kube-controller-manager-controlplane, type: Ready}
   hints:
@@ -91,6 +95,9 @@ goals:
   hints:
   - Use `$(directory)` both for `--data-dir` of the restore and as the `path` of the hostPath volume.
 
+takeaway: >-
+  The shop is back as it was at the moment of the snapshot, and everything that was created afterward is gone. These steps are for a single
+  etcd member. With several, each must be restored from the same snapshot.
 solution:
   backup: |
     etcdctl snapshot save /var/backups/etcd.db \

@@ -8,17 +8,15 @@ variables:
   - {number: 2, id: 1187754bd298230e}
   - {number: 3, id: d9a2e25a3efbfdac}
 task: |
-  An etcd cluster has three members, and the machine of `etcd-$(dead.number)` has failed permanently. A new machine is ready.
+  The shop's cluster has three etcd members, and the machine of one has burned out. Visitors have noticed nothing, but the next failure would
+  leave you unable to repair anything. A new machine is ready.
 
   etcdctl is already configured with the certificates. After you have added a member, `etcd start 4` starts it. This command exists
   only in the simulator, and stands for starting etcd on the new machine.
-opening:
-- etcdctl member list -w table
-- etcdctl endpoint health --cluster
-cluster:
-  components: [etcd]
-  etcd: {members: 3}
-  start_delays: false
+stage: front-page
+panels: [Control plane, Raft, Cluster]
+opening: [etcdctl member list -w table]
+cluster: {nodes: 1, etcd: {members: 3}}
 setup:
 - etcd.put: {key: a, value: kept}
 - run: 1m
@@ -41,12 +39,12 @@ goals:
   - output: {not_contains: $(dead.id)}
   - output: {contains: ['https://172.18.0.20:2380', 'https://172.18.0.11:2380']}
   hints:
-  - "`etcdctl member list` shows the ID of each member."
+  - "`etcdctl endpoint health --cluster` shows which member has failed, and `etcdctl member list` its ID."
   - etcd refuses to add a member while another one is down. Remove the failed member first.
   - Run `etcdctl member remove ID`, `etcdctl member add NAME --peer-urls=URL` and `etcd start 4`.
 - id: fault-tolerance
   points: 5
-  goal: The cluster has all its data, and it still accepts writes if another member fails.
+  goal: etcd has all its data, and if another member fails, the shop's Pods are still replaced.
   after: [membership]
   explanation: The cluster tolerates another failure.
   feedback: A member that is added counts toward the quorum even before it is started.
@@ -54,13 +52,18 @@ goals:
   - etcd.stop: {member: 1}
   - etcd.put: {key: b, value: new, as: to write after that}
   - etcd.get: {key: a, as: to read after that}
+  - shell: kubectl delete pods -l app=web --request-timeout=5s || true; sleep 30
   expect:
+  - gallery: 6
   - etcd.ok: {of: to write after that}
   - etcd.response: {of: to read after that, count: 1}
   hints:
   - "`etcdctl endpoint health --cluster` shows which members run."
   - Start the new member with `etcd start 4`.
 
+takeaway: >-
+  The cluster can lose a member again. The order matters: with the dead member still counted, a fourth would raise the quorum to three while
+  only two run.
 solution: |
   etcdctl member remove $(dead.id)
   etcdctl member add etcd-4 --peer-urls=https://172.18.0.20:2380
@@ -79,7 +82,7 @@ alternatives:
     etcdctl member remove $(dead.id)
     etcdctl member add etcd-4 --peer-urls=https://172.18.0.20:2380 --learner
     etcd start 4
-    etcdctl member promote ab6bae0ec8c95eca
+    etcdctl member promote $(etcdctl member list | grep etcd-4 | cut -d , -f 1)
 - description: The member can have any name.
   answer: |
     etcdctl member remove $(dead.id)

@@ -1,4 +1,4 @@
-title: Recover from a full database
+title: No room for a rollback
 type: exercise
 minutes: 15
 objectives:
@@ -6,39 +6,44 @@ objectives:
 variables:
   key: [log, history, cache]
 task: |
-  A client wrote to the key `$(key)` until etcd reached its space quota. Every write now fails with `etcdserver: mvcc: database
-  space exceeded`. etcdctl is already configured with the certificates.
-starter: |
-  # etcdctl ...
-opening:
-- etcdctl endpoint status -w table
-- etcdctl alarm list
-cluster:
-  components: [etcd]
-  etcd: {quota_bytes: 16777216}
-  start_delays: false
+  Visitors have been getting errors since Mira released version 2.1, and `kubectl rollout undo` fails too. A monitoring tool has been writing
+  to the etcd key `$(key)` all night, and Theo has just switched it off. Its last value is still needed. etcdctl is already configured with the
+  certificates.
+stage: front-page
+panels: [Control plane, Cluster]
+opening: [kubectl rollout undo deployment/web]
+cluster: {nodes: 1, etcd: {quota_bytes: 16777216}}
 setup:
+- shell: kubectl set image deployment/web photo-shop=photo-shop:2.1; sleep 30
 - etcd.put: {key: settings, value: kept}
 - etcd.fill: {key: $(key), bytes: 1000000, max: 60, as: full}
 - check:
   - etcd.error: {of: full}
 rules:
-  apis: [etcd]
-wait: 0s
+  apis: [kubernetes, etcd]
+  allow: [{kind: Deployment, name: web}, {rule: containers}]
+wait: 1m
 goals:
 - id: writes-succeed
   points: 6
-  goal: etcd accepts writes again, and has room for at least 8 MB of new data.
+  goal: etcd accepts writes again, and has room for at least 4 MB of new data.
   explanation: etcd accepts writes and has free space.
   feedback: Compaction frees space inside the file, defragmentation shrinks the file, and the alarm stays until it is disarmed.
   do:
-  - etcd.fill: {key: next, bytes: 1000000, max: 8, as: to write 8 MB more}
+  - etcd.fill: {key: next, bytes: 1000000, max: 4, as: to write 4 MB more}
   expect:
-  - etcd.ok: {of: to write 8 MB more}
+  - etcd.ok: {of: to write 4 MB more}
   hints:
   - The old values of the key use the space. `etcdctl endpoint status -w json` shows the current revision.
   - Compact up to the current revision, and then defragment.
   - The alarm stays active until you run `etcdctl alarm disarm`.
+- id: shop-open
+  points: 3
+  goal: Visitors see the gallery.
+  after: [writes-succeed]
+  feedback: The rollback that failed has left no trace, so the Deployment still asks for version 2.1.
+  expect: [{gallery: 6}]
+  hints: [Run `kubectl rollout undo deployment/web` again.]
 - id: data-kept
   points: 4
   goal: The keys `$(key)` and `settings` keep their current values.
@@ -54,62 +59,46 @@ goals:
   hints:
   - Only old revisions have to go. Select Undo if you have deleted or overwritten a key.
 
+takeaway: >-
+  The shop is back. A full etcd refuses every write, including the one that would repair an outage. Alert on the size of its database long
+  before it reaches the quota.
 solution: |
-  etcdctl compaction 18
+  etcdctl compaction $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
   etcdctl defrag
   etcdctl alarm disarm
+  kubectl rollout undo deployment/web
 walkthrough:
 - symptom: etcd has raised an alarm, and refuses writes until it is disarmed.
   run: etcdctl alarm list
   shows: NOSPACE
 - diagnose: Old revisions use the space. Find the current one.
   run: etcdctl endpoint status -w json
-  shows: '"revision":18'
-- fix: Compaction discards the old revisions, and defragmentation shrinks the file. Only then does disarming last.
+  shows: '"revision":'
+- fix: Compaction discards the old revisions, and defragmentation shrinks the file. Only then does disarming last, and the rollback can be saved.
 - verify: Writes work again.
   run: etcdctl put test 1
   shows: OK
 alternatives:
 - description: The alarm can be disarmed before defragmentation if no client writes in between.
-  answer: |
-    etcdctl compaction 18
-    etcdctl alarm disarm
-    etcdctl defrag
-- description: The previous revision frees almost as much space.
-  answer: |
-    etcdctl compaction 17
-    etcdctl defrag
-    etcdctl alarm disarm
-- description: A command substitution finds the current revision.
-  answer: |
-    REV=$(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
-    etcdctl compaction $REV
-    etcdctl defrag
-    etcdctl alarm disarm
+  replace: ["etcdctl defrag\netcdctl alarm disarm", "etcdctl alarm disarm\netcdctl defrag"]
+- description: The old image can be set again.
+  replace: [rollout undo deployment/web, "set image deployment/web photo-shop=photo-shop:1.0"]
 wrong_answers:
-- answer: |
-    etcdctl alarm disarm
+- answer: etcdctl alarm disarm
   fails: writes-succeed
   misconception: Disarming the alarm frees space.
-- answer: |
-    etcdctl compaction 18
-    etcdctl alarm disarm
+- replace: ["etcdctl defrag\n", ""]
   fails: writes-succeed
   misconception: Compaction makes the database file smaller.
-- answer: |
-    etcdctl defrag
-    etcdctl alarm disarm
-  fails: writes-succeed
-  misconception: Defragmentation removes old values.
-- answer: |
-    etcdctl del settings
-    etcdctl compaction 19
-    etcdctl defrag
-    etcdctl alarm disarm
+- replace: ["etcdctl compaction", "etcdctl del $(key)\netcdctl compaction"]
   fails: data-kept
   misconception: Current keys must be deleted to free space.
+- replace: ["kubectl rollout undo deployment/web\n", ""]
+  fails: shop-open
+  misconception: A request that etcd has refused is repeated later.
 equivalent_mutants:
 - mutation: swap lines 2 and 3
   reason: The order of these steps does not matter if no client writes in between.
 unsafe_detours:
-  wrong answer 4: The deleted keys are compacted away.
+  recreate: A full etcd lets you delete an object, but not create it again.
+  wrong answer 3: The deleted key is compacted away.

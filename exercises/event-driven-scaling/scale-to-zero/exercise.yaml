@@ -1,253 +1,133 @@
-title: Scale a worker to zero
+title: Print in batches
 type: exercise
 minutes: 20
 objectives:
-- Configure a ScaledObject that scales to zero and activates in time.
-- Set a target and a maximum.
+- Separate activation from scaling.
+- Combine a queue with a schedule, so that no order waits forever.
 variables:
-  app: [orders, tickets, photos]
-  q:
-  - {each: 5, burst: 20, pods: 4, most: 6, flood: 40}
-  - {each: 20, burst: 60, pods: 3, most: 5, flood: 160}
+  batch: [{size: 5, below: 4}, {size: 8, below: 7}, {size: 10, below: 9}]
+  round: [{before: 7, minute: 10, end: 15}, {before: 2, minute: 5, end: 10}, {before: 12, minute: 15, end: 20}]
 task: |
-  The Deployment `$(app)` processes messages from the RabbitMQ queue `$(app)`. The queue is empty most of the day, but the
-  ScaledObject `$(app)` always keeps a Pod running.
+  The printer wastes a meter of paper whenever it warms up, so `worker` should no longer start for every single order. It should wait until
+  $(batch.size) orders have come together. So that nobody waits all day, it should also print whatever is there at minute $(round.minute) of every hour.
+
+  There is one printer. The tests begin shortly after a full hour, with the ScaledObject in the editor.
+stage: prints
+addons: [keda]
+cluster: {nodes: 1}
+panels: [Scaling, Chart, Shop]
+changes:
+  worker.yaml: {"replicas: 1": "replicas: 0"}
 starter: |
   apiVersion: keda.sh/v1alpha1
   kind: ScaledObject
   metadata:
-    name: $(app)
+    name: worker
   spec:
     scaleTargetRef:
-      name: $(app)
-    minReplicaCount: 1
+      name: worker
+    maxReplicaCount: 1
     triggers:
-      - type: rabbitmq
+      - type: redis
         metadata:
-          queueName: $(app)
-          mode: QueueLength
-          value: "1"
-          host: amqp://guest:guest@rabbitmq:5672/
-opening:
-- kubectl apply -f answer.yaml
-- kubectl get scaledobjects,deployments
-cluster:
-  nodes: 3
-  metrics:
-  - {kind: ScaledObject, name: $(app), trigger: 0, value: 0}
-  start_delays: false
-addons: [keda]
-given:
-- apiVersion: apps/v1
-  kind: Deployment
-  metadata: {name: $(app)}
-  spec:
-    replicas: 2
-    selector:
-      matchLabels: {app: $(app)}
-    template:
-      metadata:
-        labels: {app: $(app)}
-      spec:
-        containers:
-        - {name: main, image: nginx}
-setup:
-- run: 1m
+          address: redis.default:6379
+          passwordFromEnv: REDIS_PASSWORD
+          listName: orders
+          listLength: "10"
+opening: [kubectl get deployments]
 parts:
 - type: manifest
   kinds: [ScaledObject]
   subject: objects
 rules:
-  allow: [{kind: Deployment, name: $(app), fields: [spec.replicas]}]
-wait: 6m
+  allow: [{kind: Deployment, name: worker, fields: [spec.replicas]}]
+wait: 0s
 goals:
-- id: zero
-  points: 4
-  goal: When the queue is empty, the Deployment has no Pods within six minutes.
-  field: spec.minReplicaCount
-  explanation: The Deployment has no Pods while the queue is empty.
-  feedback: The Deployment must have no Pods while the queue is empty. The trigger must keep its queue and the mode `QueueLength`.
-  expect:
-  - replicas: {kind: Deployment, name: $(app), equals: 0}
-  - count:
-      kind: ScaledObject
-      where: {'spec.triggers[0].metadata.mode': QueueLength, 'spec.triggers[0].metadata.queueName': $(app)}
-      equals: 1
-  hints:
-  - Compare each requirement with the default values. Some defaults are already suitable.
-  - "Use `minReplicaCount: 0`."
-- id: activation
+- id: waits
   points: 3
-  goal: A single message starts a Pod within 45 seconds.
-  after: [zero]
-  field: spec.pollingInterval
+  goal: With $(batch.below) orders in the queue, no worker starts before minute $(round.minute).
+  field: spec.triggers[0].metadata
+  feedback: "`listLength` decides how many workers run, and another setting whether any does. A trigger is active when the queue is longer than that threshold."
   do:
-  - metric: {kind: ScaledObject, name: $(app), trigger: 0, value: 1}
-  - run: 45s
-  explanation: One message starts a Pod in time.
-  feedback: Check the polling interval and the activation threshold.
+  - order_prints: $(batch.below)
+  - run: $(round.before)m
   expect:
-  - replicas: {kind: Deployment, name: $(app), equals: 1}
-  hints:
-  - "`pollingInterval` and `activationValue` decide when the first Pod starts. Their defaults are suitable."
-- id: target
+  - count: {kind: HorizontalPodAutoscaler, where: {spec.scaleTargetRef.name: worker}, equals: 1}
+  - replicas: {kind: Deployment, name: worker, steps: [0]}
+  hints: ['Add `activationListLength: "$(batch.below)"` to the trigger.']
+- id: batch
+  points: 3
+  goal: $(batch.size) orders are printed within two minutes, by one worker.
+  after: [waits]
+  feedback: The queue must be longer than the activation threshold, and not only as long.
+  test: Order a batch
+  do:
+  - order_prints: $(batch.size)
+  - run: 2m
+  - show: "**$(batch.size) orders** arrived two minutes ago."
+  expect:
+  - printed: $(batch.size)
+  - count: {kind: HorizontalPodAutoscaler, where: {spec.maxReplicas: 1}, equals: 1}
+  hints: ["Keep `maxReplicaCount: 1`, and a threshold of one less than the batch."]
+- id: rounds
   points: 4
-  goal: The trigger's target is $(q.each) messages for each Pod, so $(q.burst) messages lead to $(q.pods) Pods within two minutes.
-  after: [activation]
+  goal: In every hour, a single order is printed by minute $(round.end). Ten minutes after that, no worker runs.
   field: spec.triggers
+  after: [waits]
+  feedback: A workload is active while any of its triggers is, and stays for the cooldown period afterward.
+  test: Order a single print
   do:
-  - metric: {kind: ScaledObject, name: $(app), trigger: 0, value: $(q.burst)}
-  - run: 2m
-  explanation: The replica count follows the target.
-  feedback: The trigger's `value` is the number of messages for each Pod.
+  - order_prints: 1
+  - run: $(round.end)m
+  - show: It is **minute $(round.end)**.
+  - shell: kubectl exec deployment/redis -- redis-cli --no-auth-warning -a not-for-git llen printed
+  - check: [{output: {contains: "1"}}]
+  - run: 10m
+  - kubectl: get scaledobject worker -o jsonpath='{.spec.triggers[*].metadata.start}'
   expect:
-  - replicas: {kind: Deployment, name: $(app), equals: $(q.pods)}
-  - field: {kind: ScaledObject, name: $(app), path: 'spec.triggers[0].metadata.value', matches: '$(q.each)(\.0*)?'}
-  hints:
-  - Look at the metadata of the trigger.
-  - 'Use `value: "$(q.each)"`.'
-- id: maximum
-  points: 3
-  goal: A long queue leads to $(q.most) Pods and never to more, and they are gone six minutes after it becomes empty.
-  after: [target]
-  field: spec.maxReplicaCount
-  do:
-  - metric: {kind: ScaledObject, name: $(app), trigger: 0, value: $(q.flood)}
-  - run: 2m
-  - check:
-    - replicas: {kind: Deployment, name: $(app), equals: $(q.most)}
-  - metric: {kind: ScaledObject, name: $(app), trigger: 0, value: 0}
-  - run: 6m
-  explanation: The replica count is limited, and it returns to zero.
-  feedback: The maximum limits the Pods, and the last ones go after the cooldown period.
-  expect:
-  - replicas: {kind: Deployment, name: $(app), equals: 0}
-  hints:
-  - By default, KEDA scales up to 100 Pods.
-  - "Use `maxReplicaCount: $(q.most)`."
-
+  - replicas: {kind: Deployment, name: worker, equals: 0}
+  - output: {matches: '\S+ (\*|\*/1|0-23) \* \* \*'}
+  hints: ["Add a trigger of the type `cron`, with `timezone`, `start`, `end` and `desiredReplicas`. `$(round.minute) * * * *` means that minute of every hour."]
+takeaway: >-
+  The printer warms up for a batch, or once an hour. An activation threshold by itself would have left the last few orders in the queue for
+  as long as nobody else orders.
 solution: |
   apiVersion: keda.sh/v1alpha1
   kind: ScaledObject
   metadata:
-    name: $(app)
+    name: worker
   spec:
     scaleTargetRef:
-      name: $(app)
-    maxReplicaCount: $(q.most)
+      name: worker
+    maxReplicaCount: 1
     triggers:
-      - type: rabbitmq
+      - type: redis
         metadata:
-          queueName: $(app)
-          mode: QueueLength
-          value: "$(q.each)"
-          host: amqp://guest:guest@rabbitmq:5672/
-walkthrough:
-- fix: The default minimum is zero. `value` is the number of messages for each Pod.
-- verify: With an empty queue, no Pod is left.
-  minutes: 6
-  run: kubectl get deployment $(app)
-  shows: 0/0
+          address: redis.default:6379
+          passwordFromEnv: REDIS_PASSWORD
+          listName: orders
+          listLength: "10"
+          activationListLength: "$(batch.below)"
+      - type: cron
+        metadata:
+          timezone: Etc/UTC
+          start: $(round.minute) * * * *
+          end: $(round.end) * * * *
+          desiredReplicas: "1"
 alternatives:
-- description: The defaults can be written out, and the intervals can be shorter.
-  answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(app)}
-    spec:
-      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(app)}
-      minReplicaCount: 0
-      maxReplicaCount: $(q.most)
-      pollingInterval: 10
-      cooldownPeriod: 120
-      triggers:
-      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
-- description: idleReplicaCount also allows zero Pods while no trigger is active.
-  answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(app)}
-    spec:
-      scaleTargetRef: {name: $(app)}
-      idleReplicaCount: 0
-      minReplicaCount: 1
-      maxReplicaCount: $(q.most)
-      triggers:
-      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
+- description: The worker can stop sooner.
+  replace: ["maxReplicaCount: 1", "maxReplicaCount: 1\n  cooldownPeriod: 60"]
+- description: Any time zone with whole hours has the same minutes.
+  replace: [Etc/UTC, Europe/Berlin]
 wrong_answers:
-- answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(app)}
-    spec:
-      scaleTargetRef: {name: $(app)}
-      minReplicaCount: 1
-      maxReplicaCount: $(q.most)
-      triggers:
-      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
-  fails: zero
-  misconception: A Pod must keep running to notice new messages.
-- answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(app)}
-    spec:
-      scaleTargetRef: {name: $(app)}
-      pollingInterval: 300
-      maxReplicaCount: $(q.most)
-      triggers:
-      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
-  fails: activation
-  misconception: A long polling interval does not delay activation.
-- answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(app)}
-    spec:
-      scaleTargetRef: {name: $(app)}
-      pollingInterval: 60
-      maxReplicaCount: $(q.most)
-      triggers:
-      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
-  fails: activation
-  timing_dependent: true
-  misconception: A polling interval is short enough if it worked once.
-- answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(app)}
-    spec:
-      scaleTargetRef: {name: $(app)}
-      maxReplicaCount: $(q.most)
-      triggers:
-      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.pods)", host: "amqp://guest:guest@rabbitmq:5672/"}}
-  fails: target
-  misconception: The value of a trigger is the number of Pods.
-- answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(app)}
-    spec:
-      scaleTargetRef: {name: $(app)}
-      triggers:
-      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
-  fails: maximum
-  misconception: The default maximum depends on the size of the cluster.
-- answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata:
-      name: $(app)
-    spec:
-      scaleTargetRef:
-        name: $(app)
-      maxReplicaCount: $(q.most)
-      triggers:
-        - type: rabbitmq
-          metadata:
-            queueName: $(app)
-            mode: MessageRate
-            value: "$(q.each)"
-            host: amqp://guest:guest@rabbitmq:5672/
-  fails: zero
-  misconception: The mode of a trigger does not matter.
+- replace: ['activationListLength: "$(batch.below)"', 'activationListLength: "$(batch.size)"']
+  fails: batch
+  misconception: A trigger is active when the queue reaches the activation threshold.
+- replace: ["        activationListLength: \"$(batch.below)\"\n", ""]
+  fails: waits
+  misconception: No worker starts until the queue has `listLength` orders.
+- replace: [" * * * *", " 0 * * *"]
+  fails: rounds
+  misconception: A schedule with the hour 0 runs every hour.
+equivalent_mutants:
+- {mutation: "drop spec.triggers[0].metadata.listLength", reason: "With one worker at most, the target does not matter."}

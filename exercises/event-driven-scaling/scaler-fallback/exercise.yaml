@@ -1,214 +1,118 @@
-title: Configure a fallback
+title: Keep printing when KEDA is blind
 type: exercise
 minutes: 15
 objectives:
-- Choose the replica count for the time during which a scaler fails.
+- Choose a fallback from a deadline and a budget.
 variables:
-  q:
-  - {app: orders, most: 6, safe: 5}
-  - {app: tickets, most: 7, safe: 6}
-  - {app: photos, most: 7, safe: 5}
+  plan: [{seconds: 150, each: 50, safe: 2}, {seconds: 105, each: 35, safe: 3}, {seconds: 75, each: 25, safe: 4}]
 task: |
-  KEDA scales the Deployment `$(q.app)` on the length of a queue. Last week, KEDA could not read the queue length for ten minutes.
-  The load increased during that time, but the Deployment stayed at two Pods.
+  Last week, a firewall rule kept KEDA from reading the queue for a whole morning. The shop itself was fine and took orders, but `worker`
+  happened to be at zero, and stayed there. Prepare for the next time. A worker needs three seconds for a print, and every worker costs money.
+stage: prints
+addons: [keda]
+cluster: {nodes: 1}
+panels: [Scaling, Chart, Shop]
+changes:
+  worker.yaml: {"replicas: 1": "replicas: 0"}
 starter: |
   apiVersion: keda.sh/v1alpha1
   kind: ScaledObject
   metadata:
-    name: $(q.app)
+    name: worker
   spec:
     scaleTargetRef:
-      name: $(q.app)
+      name: worker
     pollingInterval: 10
-    maxReplicaCount: $(q.most)
+    maxReplicaCount: 6
     triggers:
-      - type: rabbitmq
+      - type: redis
         metadata:
-          queueName: $(q.app)
-          mode: QueueLength
-          value: "10"
-          host: amqp://guest:guest@rabbitmq:5672/
-opening:
-- kubectl apply -f answer.yaml
-- kubectl get scaledobjects,deployments
-cluster:
-  nodes: 2
-  metrics:
-  - {kind: ScaledObject, name: $(q.app), trigger: 0, value: 20}
-  start_delays: false
-addons: [keda]
-given:
-- apiVersion: apps/v1
-  kind: Deployment
-  metadata: {name: $(q.app)}
-  spec:
-    replicas: 2
-    selector:
-      matchLabels: {app: $(q.app)}
-    template:
-      metadata:
-        labels: {app: $(q.app)}
-      spec:
-        containers:
-        - {name: main, image: nginx}
-setup:
-- run: 30s
+          address: redis.default:6379
+          passwordFromEnv: REDIS_PASSWORD
+          listName: orders
+          listLength: "10"
+opening: [kubectl get deployments]
 parts:
 - type: manifest
   kinds: [ScaledObject]
   subject: objects
 rules:
-  allow: [{kind: Deployment, name: $(q.app), fields: [spec.replicas]}]
+  allow: [{kind: Deployment, name: worker, fields: [spec.replicas]}]
 wait: 45s
 goals:
 - id: fallback
-  points: 7
-  goal: $(q.safe) Pods run within two minutes after the scaler starts to fail.
+  points: 4
+  goal: Five minutes into such an outage, 80 orders arrive at once. They are printed within $(plan.seconds) seconds.
   field: spec.fallback
+  feedback: While a scaler fails, KEDA keeps the current number of replicas, unless the ScaledObject has a fallback.
+  test: Order during an outage
   do:
-  - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, fails: true}
-  - run: 2m
-  explanation: $(q.safe) Pods run while the scaler fails.
-  feedback: $(q.safe) Pods must run two minutes after the scaler starts to fail. The trigger must keep its queue and the mode `QueueLength`.
-  expect:
-  - replicas: {kind: Deployment, name: $(q.app), equals: $(q.safe)}
-  - count:
-      kind: ScaledObject
-      where: {'spec.triggers[0].metadata.mode': QueueLength, 'spec.triggers[0].metadata.queueName': $(q.app)}
-      equals: 1
-  hints:
-  - By default, KEDA keeps the current replica count while a scaler fails.
-  - "`spec.fallback` has a number of consecutive failures and a replica count."
-  - "Set `failureThreshold: 3` and `replicas: $(q.safe)` under `fallback`."
+  - &outage {metric: {kind: ScaledObject, name: worker, trigger: 0, fails: true}}
+  - run: 5m
+  - order_prints: 80
+  - show: KEDA cannot read the queue, and **80 orders** arrive.
+  - run: $(plan.seconds)s
+  expect: [{printed: 80}]
+  hints: ["`spec.fallback` has a `failureThreshold` and a number of `replicas`. One worker prints $(plan.each) orders in $(plan.seconds) seconds."]
+- id: budget
+  points: 3
+  goal: During the outage, no more workers run than that deadline needs.
+  field: spec.fallback
+  after: [fallback]
+  feedback: The fallback's replicas run for the whole outage, whether or not there are orders.
+  do: [*outage, {run: 5m}]
+  expect: [{replicas: {kind: Deployment, name: worker, equals: $(plan.safe)}}]
+  hints: ["Divide the orders by $(plan.each), and round up."]
 - id: normal-scaling
   points: 3
-  goal: "While the scaler works, scaling stays as it is: one Pod for every 10 messages, from zero up to $(q.most) Pods."
+  goal: While KEDA can read the queue, nothing changes. No worker runs without orders, and 100 orders get six.
+  field: spec
   after: [fallback]
-  field: spec.triggers
+  feedback: A minimum applies at all times, and a fallback only while the scaler fails.
   do:
-  - check:
-    - replicas: {kind: Deployment, name: $(q.app), equals: 2}
-    - field: {kind: ScaledObject, name: $(q.app), path: 'spec.triggers[0].metadata.value', matches: '10(\.0*)?'}
-  - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, value: 0}
-  - run: 6m
-  - check:
-    - replicas: {kind: Deployment, name: $(q.app), equals: 0}
-  - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, value: 1}
-  - run: 1m
-  - check:
-    - replicas: {kind: Deployment, name: $(q.app), equals: 1}
-  - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, value: 900}
-  - run: 90s
-  explanation: The queue length determines the replica count while the scaler works.
-  feedback: While the scaler works, 20 messages must lead to 2 Pods, an empty queue to none, one message to one, and a long queue to $(q.most).
-  expect:
-  - replicas: {kind: Deployment, name: $(q.app), equals: $(q.most)}
-  hints:
-  - Add only `fallback`. Keep the minimum, the maximum and the trigger as they were.
-
+  - check: [{replicas: {kind: Deployment, name: worker, equals: 0}}]
+  - order_prints: 100
+  - run: 60s
+  expect: [{replicas: {kind: Deployment, name: worker, equals: 6}}]
+  hints: ["Add only `fallback`, and keep the minimum, the maximum and the trigger."]
+takeaway: >-
+  The shop now keeps printing when its autoscaler cannot see. A fallback also hides the failure from your customers, so set up an alert for
+  it, or you will pay for those workers for weeks.
 solution: |
   apiVersion: keda.sh/v1alpha1
   kind: ScaledObject
   metadata:
-    name: $(q.app)
+    name: worker
   spec:
     scaleTargetRef:
-      name: $(q.app)
-    maxReplicaCount: $(q.most)
+      name: worker
+    pollingInterval: 10
+    maxReplicaCount: 6
     fallback:
       failureThreshold: 3
-      replicas: $(q.safe)
+      replicas: $(plan.safe)
     triggers:
-      - type: rabbitmq
+      - type: redis
         metadata:
-          queueName: $(q.app)
-          mode: QueueLength
-          value: "10"
-          host: amqp://guest:guest@rabbitmq:5672/
-walkthrough:
-- fix: After more than three failures in a row, KEDA uses this number of replicas.
-- verify: The ScaledObject is ready. `FALLBACK` stays false while the scaler works.
-  run: kubectl get scaledobject
-  shows: "True"
+          address: redis.default:6379
+          passwordFromEnv: REDIS_PASSWORD
+          listName: orders
+          listLength: "10"
 alternatives:
-- description: A lower threshold also meets the deadline.
-  answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(q.app)}
-    spec:
-      scaleTargetRef: {name: $(q.app)}
-      pollingInterval: 10
-      maxReplicaCount: $(q.most)
-      fallback: {failureThreshold: 1, replicas: $(q.safe), behavior: static}
-      triggers:
-      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "10", host: "amqp://guest:guest@rabbitmq:5672/"}}
+- description: A lower threshold meets the deadline too.
+  replace: ["failureThreshold: 3", "failureThreshold: 1"]
 - description: The fallback can be a lower limit.
-  answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(q.app)}
-    spec:
-      scaleTargetRef: {name: $(q.app)}
-      pollingInterval: 10
-      maxReplicaCount: $(q.most)
-      fallback: {failureThreshold: 2, replicas: $(q.safe), behavior: currentReplicasIfHigher}
-      triggers:
-      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "10", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  replace: ["failureThreshold: 3", "failureThreshold: 3\n    behavior: currentReplicasIfHigher"]
 wrong_answers:
-- answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(q.app)}
-    spec:
-      scaleTargetRef: {name: $(q.app)}
-      pollingInterval: 10
-      maxReplicaCount: $(q.most)
-      fallback: {failureThreshold: 300, replicas: $(q.safe)}
-      triggers:
-      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "10", host: "amqp://guest:guest@rabbitmq:5672/"}}
+- replace: ["failureThreshold: 3", "failureThreshold: 120"]
   fails: fallback
   misconception: failureThreshold is a time in seconds.
-- answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(q.app)}
-    spec:
-      scaleTargetRef: {name: $(q.app)}
-      maxReplicaCount: $(q.most)
-      fallback: {failureThreshold: 10, replicas: $(q.safe)}
-      triggers:
-      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "10", host: "amqp://guest:guest@rabbitmq:5672/"}}
-  fails: fallback
-  timing_dependent: true
-  misconception: Ten failures always happen within two minutes.
-- answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(q.app)}
-    spec:
-      scaleTargetRef: {name: $(q.app)}
-      pollingInterval: 10
-      minReplicaCount: $(q.safe)
-      maxReplicaCount: $(q.most)
-      triggers:
-      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "10", host: "amqp://guest:guest@rabbitmq:5672/"}}
+- replace: ["replicas: $(plan.safe)", "replicas: 6"]
+  fails: budget
+  misconception: The maximum is the right fallback.
+- replace: ["fallback:\n    failureThreshold: 3\n    replicas:", "minReplicaCount:"]
   fails: normal-scaling
   misconception: A higher minimum is equivalent to a fallback.
-- answer: |
-    apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(q.app)}
-    spec:
-      scaleTargetRef: {name: $(q.app)}
-      pollingInterval: 10
-      idleReplicaCount: 0
-      minReplicaCount: 1
-      maxReplicaCount: $(q.most)
-      triggers:
-      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "10", host: "amqp://guest:guest@rabbitmq:5672/"}}
-  fails: fallback
-  misconception: A failing trigger counts as idle.
 equivalent_mutants:
-- mutation: set spec.fallback.failureThreshold to *
-  reason: A slightly different threshold also meets the deadline.
+- {mutation: "* spec.pollingInterval*", reason: The deadlines leave time for a slower poll.}
+- {mutation: set spec.fallback.failureThreshold to *, reason: The fallback still begins in time.}

@@ -1,287 +1,122 @@
-title: Limit the rate of scaling
+title: Start the printers one after another
 type: exercise
 minutes: 20
 objectives:
-- Write scaling policies and set the stabilization window of an HPA.
+- Limit the rate at which an HPA scales, through a ScaledObject.
 variables:
-  q:
-  - {app: shop, up: 3, one: 5, two: 8, most: 9, then: 8, last: 7}
-  - {app: bank, up: 2, one: 4, two: 6, most: 7, then: 6, last: 5}
-  - {app: port, up: 2, one: 4, two: 6, most: 8, then: 7, last: 6}
+  rate: [{up: 2, steps: [1, 3, 5, 7], most: 7, down: [7, 6, 5]}, {up: 3, steps: [1, 4, 7, 10], most: 10, down: [10, 9, 8]}]
 task: |
-  An HPA scales the Deployment `$(q.app)` on the length of a queue. Every new Pod opens connections to a database that accepts them
-  slowly, so the HPA's default `behavior` overloads the database.
+  Each worker switches on a printer of its own, and a printer draws a lot of power while it warms up. In the last sale, the HPA doubled the
+  workers every 15 seconds, and the fuse blew. Printers that cool down together have set off the fire alarm, too.
+
+  Change how quickly `worker` scales. A ScaledObject passes `spec.advanced.horizontalPodAutoscalerConfig.behavior` on to its HPA.
+stage: prints
+addons: [keda]
+cluster: {nodes: 1}
+panels: [Scaling, Chart, Shop]
 starter: |
-  apiVersion: autoscaling/v2
-  kind: HorizontalPodAutoscaler
+  apiVersion: keda.sh/v1alpha1
+  kind: ScaledObject
   metadata:
-    name: $(q.app)
+    name: worker
   spec:
     scaleTargetRef:
-      apiVersion: apps/v1
-      kind: Deployment
-      name: $(q.app)
-    minReplicas: 2
-    maxReplicas: $(q.most)
-    metrics:
-      - type: External
-        external:
-          metric:
-            name: queue
-          target:
-            type: AverageValue
-            averageValue: "10"
-opening:
-- kubectl apply -f answer.yaml
-- kubectl get hpa,deployments
-cluster:
-  nodes: 2
-  metrics:
-  - {external: queue, value: 20}
-  start_delays: false
-given:
-- apiVersion: apps/v1
-  kind: Deployment
-  metadata: {name: $(q.app)}
-  spec:
-    replicas: 2
-    selector:
-      matchLabels: {app: $(q.app)}
-    template:
-      metadata:
-        labels: {app: $(q.app)}
-      spec:
-        containers:
-        - {name: main, image: nginx}
+      name: worker
+    minReplicaCount: 1
+    maxReplicaCount: $(rate.most)
+    triggers:
+      - type: redis
+        metadata:
+          address: redis.default:6379
+          passwordFromEnv: REDIS_PASSWORD
+          listName: orders
+          listLength: "10"
+opening: [kubectl get deployments]
 parts:
 - type: manifest
-  kinds: [HorizontalPodAutoscaler]
+  kinds: [ScaledObject]
   subject: objects
-  then:
-  - run: 1m
-  - metric: {external: queue, value: 900}
 rules:
-  allow: [{kind: Deployment, name: $(q.app), fields: [spec.replicas]}]
-wait: 55s
+  allow: [{kind: Deployment, name: worker, fields: [spec.replicas]}]
+wait: 30s
 goals:
 - id: scale-up
   points: 5
-  goal: When the queue is long, the HPA adds $(q.up) Pods per minute, and no more.
-  field: spec.behavior.scaleUp
+  goal: While the queue is long, $(rate.up) workers are added at once every minute, from one up to $(rate.most).
+  field: spec.advanced
+  feedback: A policy limits the change within its `periodSeconds`. With several policies, the HPA follows the one that allows the most.
+  test: Fill the queue
   do:
-  - check:
-    - replicas: {kind: Deployment, name: $(q.app), equals: $(q.one)}
-  - run: 1m
-  explanation: The HPA adds $(q.up) Pods per minute.
-  feedback: With a long queue, there must be $(q.one) Pods after one minute and $(q.two) after two.
-  expect:
-  - replicas: {kind: Deployment, name: $(q.app), equals: $(q.two)}
-  hints:
-  - "`spec.behavior` has separate rules for `scaleUp` and `scaleDown`."
-  - "Under `scaleUp`, use one policy with `type: Pods`, `value: $(q.up)` and `periodSeconds: 60`."
-- id: limits
-  points: 2
-  goal: The HPA keeps its minimum of 2, its maximum of $(q.most), and its metric with the target 10.
-  after: [scale-up]
-  field: spec.maxReplicas
-  do:
-  - run: 5m
-  explanation: The minimum, the maximum and the target are unchanged.
-  feedback: The HPA must keep its minimum of 2, its maximum of $(q.most) and its target of 10.
-  expect:
-  - replicas: {kind: Deployment, name: $(q.app), equals: $(q.most)}
-  - count:
-      kind: HorizontalPodAutoscaler
-      where: {spec.minReplicas: 2, 'spec.metrics[0].external.target.averageValue': '10'}
-      equals: 1
-  hints:
-  - Add only `behavior`, and keep the rest of the original file.
+  - &long {metric: {kind: ScaledObject, name: worker, trigger: 0, value: 500}}
+  - run: 4m
+  - show: The queue has been long for **four minutes**.
+  expect: [{replicas: {kind: Deployment, name: worker, steps: $(rate.steps), gap: {at_least: 59s, at_most: 76s}}}]
+  hints: ["Under `scaleUp`, use one policy with `type: Pods`, `value: $(rate.up)` and `periodSeconds: 60`."]
 - id: scale-down
   points: 5
-  goal: When the queue becomes short, the HPA removes one Pod per minute, starting immediately.
+  goal: When the queue is empty, the first worker stops within half a minute, and then one more every two minutes, until one is left.
+  field: spec.advanced
   after: [scale-up]
-  field: spec.behavior.scaleDown
-  do:
-  - run: 6m
-  - metric: {external: queue, value: 0}
-  - run: 55s
-  - check:
-    - replicas: {kind: Deployment, name: $(q.app), equals: $(q.then)}
-  - run: 1m
-  explanation: The HPA removes one Pod per minute.
   feedback: Scaling down has its own policies, and by default waits for a stabilization window of five minutes.
-  expect:
-  - replicas: {kind: Deployment, name: $(q.app), equals: $(q.last)}
-  hints:
-  - A policy limits the change within `periodSeconds`. Scaling down also has a stabilization window.
-  - "Use policies with `type: Pods` and `periodSeconds: 60`, and `stabilizationWindowSeconds: 0` for scaling down."
-
+  test: Empty the queue
+  do:
+  - *long
+  - run: 6m
+  - metric: {kind: ScaledObject, name: worker, trigger: 0, value: 0}
+  - run: 30s
+  - check: &first [{replicas: {kind: Deployment, name: worker, equals: $(rate.down.1)}}]
+  - run: 80s
+  - check: *first
+  - run: 60s
+  - check: [{replicas: {kind: Deployment, name: worker, equals: $(rate.down.2)}}]
+  - run: 20m
+  expect: [{replicas: {kind: Deployment, name: worker, equals: 1}}]
+  hints: ["Under `scaleDown`, set `stabilizationWindowSeconds: 0`, and allow one Pod in 120 seconds."]
+takeaway: >-
+  The fuse holds, and the price is a longer queue at the start of a rush. Limit the rate whenever a new Pod burdens something that cannot
+  scale, such as a database that accepts connections slowly.
 solution: |
-  apiVersion: autoscaling/v2
-  kind: HorizontalPodAutoscaler
+  apiVersion: keda.sh/v1alpha1
+  kind: ScaledObject
   metadata:
-    name: $(q.app)
+    name: worker
   spec:
     scaleTargetRef:
-      apiVersion: apps/v1
-      kind: Deployment
-      name: $(q.app)
-    minReplicas: 2
-    maxReplicas: $(q.most)
-    metrics:
-      - type: External
-        external:
-          metric:
-            name: queue
-          target:
-            type: AverageValue
-            averageValue: "10"
-    behavior:
-      scaleUp:
-        policies:
-          - type: Pods
-            value: $(q.up)
-            periodSeconds: 60
-      scaleDown:
-        stabilizationWindowSeconds: 0
-        policies:
-          - type: Pods
-            value: 1
-            periodSeconds: 60
-walkthrough:
-- fix: Each policy limits the change within 60 seconds. Without a stabilization window, scaling down starts at once.
-- verify: The HPA has one policy for each direction.
-  run: kubectl describe hpa
-  shows: "Type: Pods"
+      name: worker
+    minReplicaCount: 1
+    maxReplicaCount: $(rate.most)
+    advanced:
+      horizontalPodAutoscalerConfig:
+        behavior:
+          scaleUp:
+            policies:
+              - {type: Pods, value: $(rate.up), periodSeconds: 60}
+          scaleDown:
+            stabilizationWindowSeconds: 0
+            policies:
+              - {type: Pods, value: 1, periodSeconds: 120}
+    triggers:
+      - type: redis
+        metadata:
+          address: redis.default:6379
+          passwordFromEnv: REDIS_PASSWORD
+          listName: orders
+          listLength: "10"
 alternatives:
 - description: With selectPolicy Min, the stricter of two policies applies.
-  answer: |
-    apiVersion: autoscaling/v2
-    kind: HorizontalPodAutoscaler
-    metadata: {name: $(q.app)}
-    spec:
-      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(q.app)}
-      minReplicas: 2
-      maxReplicas: $(q.most)
-      metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]
-      behavior:
-        scaleUp:
-          selectPolicy: Min
-          policies: [{type: Pods, value: $(q.up), periodSeconds: 60}, {type: Percent, value: 900, periodSeconds: 60}]
-        scaleDown: {stabilizationWindowSeconds: 0, policies: [{type: Pods, value: 1, periodSeconds: 60}]}
-- description: The default window for scaling up can be written out.
-  answer: |
-    apiVersion: autoscaling/v2
-    kind: HorizontalPodAutoscaler
-    metadata: {name: $(q.app)}
-    spec:
-      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(q.app)}
-      minReplicas: 2
-      maxReplicas: $(q.most)
-      metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]
-      behavior:
-        scaleUp: {stabilizationWindowSeconds: 0, policies: [{type: Pods, value: $(q.up), periodSeconds: 60}]}
-        scaleDown: {stabilizationWindowSeconds: 0, policies: [{type: Pods, value: 1, periodSeconds: 60}]}
+  replace: ["scaleUp:\n          policies:\n", "scaleUp:\n          selectPolicy: Min\n          policies:\n            - {type: Percent, value: 900, periodSeconds: 60}\n"]
+- description: The default window for scaling up can be stated.
+  replace: ["scaleUp:\n", "scaleUp:\n          stabilizationWindowSeconds: 0\n"]
 wrong_answers:
-- answer: |
-    apiVersion: autoscaling/v2
-    kind: HorizontalPodAutoscaler
-    metadata: {name: $(q.app)}
-    spec:
-      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(q.app)}
-      minReplicas: 2
-      maxReplicas: $(q.most)
-      metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]
-      behavior:
-        scaleUp: {policies: [{type: Pods, value: $(q.up), periodSeconds: 60}]}
-        scaleDown: {policies: [{type: Pods, value: 1, periodSeconds: 60}]}
-  fails: scale-down
-  misconception: A policy replaces the stabilization window.
-- answer: |
-    apiVersion: autoscaling/v2
-    kind: HorizontalPodAutoscaler
-    metadata: {name: $(q.app)}
-    spec:
-      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(q.app)}
-      minReplicas: 2
-      maxReplicas: $(q.most)
-      metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]
-      behavior:
-        scaleUp: {policies: [{type: Pods, value: $(q.up), periodSeconds: 60}]}
-        scaleDown: {stabilizationWindowSeconds: 50, policies: [{type: Pods, value: 1, periodSeconds: 60}]}
-  fails: scale-down
-  timing_dependent: true
-  misconception: A window of less than a minute causes no delay.
-- answer: |
-    apiVersion: autoscaling/v2
-    kind: HorizontalPodAutoscaler
-    metadata: {name: $(q.app)}
-    spec:
-      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(q.app)}
-      minReplicas: 2
-      maxReplicas: $(q.most)
-      metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]
-      behavior:
-        scaleUp: {policies: [{type: Pods, value: $(q.up), periodSeconds: 15}]}
-        scaleDown: {stabilizationWindowSeconds: 0, policies: [{type: Pods, value: 1, periodSeconds: 60}]}
+- replace: ["scaleUp:\n          policies:\n", "scaleUp:\n          policies:\n            - {type: Percent, value: 900, periodSeconds: 60}\n"]
   fails: scale-up
-  misconception: periodSeconds is the interval at which the HPA runs.
-- answer: |
-    apiVersion: autoscaling/v2
-    kind: HorizontalPodAutoscaler
-    metadata: {name: $(q.app)}
-    spec:
-      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(q.app)}
-      minReplicas: 2
-      maxReplicas: $(q.most)
-      metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]
-      behavior:
-        scaleUp: {policies: [{type: Pods, value: $(q.up), periodSeconds: 60}, {type: Percent, value: 100, periodSeconds: 15}]}
-        scaleDown: {stabilizationWindowSeconds: 0, policies: [{type: Pods, value: 1, periodSeconds: 60}]}
+  misconception: The strictest of several policies applies by default.
+- replace: ["          stabilizationWindowSeconds: 0\n", ""]
+  fails: scale-down
+  misconception: A policy for scaling down replaces the stabilization window.
+- replace: ["periodSeconds: 60", "periodSeconds: 15"]
   fails: scale-up
-  misconception: The stricter of two policies applies by default.
-- answer: |
-    apiVersion: autoscaling/v2
-    kind: HorizontalPodAutoscaler
-    metadata:
-      name: $(q.app)
-    spec:
-      scaleTargetRef:
-        apiVersion: apps/v1
-        kind: Deployment
-        name: $(q.app)
-      minReplicas: 1
-      maxReplicas: $(q.most)
-      metrics:
-        - type: External
-          external:
-            metric:
-              name: queue
-            target:
-              type: AverageValue
-              averageValue: "10"
-      behavior:
-        scaleUp:
-          policies:
-            - type: Pods
-              value: $(q.up)
-              periodSeconds: 60
-        scaleDown:
-          stabilizationWindowSeconds: 0
-          policies:
-            - type: Pods
-              value: 1
-              periodSeconds: 60
-  fails: limits
-  misconception: The minimum does not matter when policies are set.
+  misconception: A policy's value counts per minute.
 equivalent_mutants:
-- mutation: set metadata.name to *
-  reason: The HPA can have any name.
-- mutation: set spec.scaleTargetRef.apiVersion to *
-  reason: The API group identifies the Deployment in any version.
-- mutation: set spec.behavior.scaleUp.policies[0].periodSeconds to *
-  reason: The HPA runs every 15 seconds, so one second makes no difference.
-- mutation: set spec.behavior.scaleDown.stabilizationWindowSeconds to *
-  reason: A window of one second causes no delay.
-- mutation: set spec.behavior.scaleDown.policies[0].periodSeconds to *
-  reason: The HPA runs every 15 seconds, so one second makes no difference.
+- {mutation: "set spec.advanced.*.periodSeconds to *1", reason: One more second is within the tolerance.}
+- {mutation: "set spec.advanced.*.stabilizationWindowSeconds to 1", reason: One more second is within the tolerance.}

@@ -1,24 +1,60 @@
-title: Release a namespace that is stuck in Terminating
+title: Reopen last year's campaign
 type: exercise
 minutes: 15
 objectives:
 - Find out from a namespace's conditions what blocks its deletion.
 - Do a finalizer's cleanup before you remove it.
 variables:
-  team: [red, blue, green]
-  key: [invoices, orders, letters]
+  team: [summer, easter, winter]
+  key: [invoices, orders, vouchers]
   total: ["1200", "4750", "860", "9315"]
 task: |
-  The namespace `$(team)` was deleted an hour ago and is still Terminating.
+  This year's campaign shop should open today at `http://web.$(team)`, but `campaign.yaml` cannot be applied. Last year's namespace `$(team)`
+  was deleted ten minutes ago, and is still `Terminating`.
 
-  The cluster used to run a backup tool. Before a ConfigMap with the tool's finalizer was removed, the tool copied it to the
-  namespace `archive`. The tool has been uninstalled, so its work is now yours.
-starter: |
-  # kubectl create configmap ... -n archive
-  # kubectl patch ...
+  The cluster used to run a backup tool. Before a ConfigMap with the tool's finalizer was removed, the tool copied it to the namespace
+  `archive`. Theo has uninstalled the tool, so its work is now yours.
+stage: front-page
+url: http://web.$(team)
+files:
+  campaign.yaml: |
+    apiVersion: v1
+    kind: Namespace
+    metadata:
+      name: $(team)
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+      namespace: $(team)
+    spec:
+      selector:
+        matchLabels:
+          app: web
+      template:
+        metadata:
+          labels:
+            app: web
+        spec:
+          containers:
+            - name: photo-shop
+              image: photo-shop:1.0
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: web
+      namespace: $(team)
+    spec:
+      selector:
+        app: web
+      ports:
+        - port: 80
+          targetPort: 8080
 opening:
 - kubectl get namespaces
-cluster: {nodes: 1, start_delays: false}
+cluster: {nodes: 1}
 given:
 - {apiVersion: v1, kind: Namespace, metadata: {name: $(team)}}
 - {apiVersion: v1, kind: Namespace, metadata: {name: archive}}
@@ -34,24 +70,24 @@ given:
   data: {total: "7"}
 setup:
 - kubectl: delete namespace $(team) --wait=false
-- run: 1h
+- run: 10m
 rules:
   allow: [{kind: ConfigMap, namespace: $(team)}, {kind: Namespace, name: $(team)}]
 goals:
 - id: deleted
   points: 5
-  goal: Nothing remains of the namespace `$(team)`.
-  explanation: The namespace and its contents are gone.
+  goal: Nothing remains of last year's namespace, and visitors see the gallery at `http://web.$(team)`.
   feedback: A namespace is removed only after all of its objects. Read its conditions.
   expect:
-  - absent: {kind: Namespace, name: $(team)}
+  - field: {kind: Namespace, name: $(team), path: status.phase, equals: Active}
+  - gallery: 6
   - absent: {kind: ConfigMap, namespace: $(team), name: $(key)}
   hints:
   - "`kubectl describe namespace $(team)` names the kind of the remaining object and its finalizer. Print the object with `-o yaml`."
   - Create the copy with `kubectl create configmap -n archive`. Then remove the finalizer from the original with `kubectl patch`.
   - >-
     Remove the finalizer with `kubectl patch configmap $(key) -n $(team) --type=json -p '[{"op": "remove", "path":
-    "/metadata/finalizers/0"}]'`.
+    "/metadata/finalizers/0"}]'`. Then apply `campaign.yaml`.
 - id: archived
   points: 4
   goal: The namespace `archive` has a copy of the object that blocked the deletion, with the same name and data, and nothing would block the deletion of the copy.
@@ -79,9 +115,14 @@ goals:
   hints:
   - Select Undo, and remove the finalizer only from the object in `$(team)`.
 
+takeaway: >-
+  The campaign is open, and last year's figures are in the archive. A finalizer stands for work that somebody still has to do. Removing it is
+  safe only after you have done that work yourself, or know that nobody needs it.
 solution: |
   kubectl create configmap $(key) -n archive --from-literal=total=$(total)
   kubectl patch configmap $(key) -n $(team) --type=json -p '[{"op":"remove","path":"/metadata/finalizers/0"}]'
+  sleep 60
+  kubectl apply -f campaign.yaml
 walkthrough:
 - symptom: The conditions name the kind that remains, and its finalizer.
   run: kubectl describe namespace $(team)
@@ -90,62 +131,33 @@ walkthrough:
   run: kubectl get configmaps -n $(team) -o yaml
   shows: ["name: $(key)", "total: \""]
 - fix: Do the work of the finalizer first, and then remove it.
-- verify: The namespace is gone, and the copy exists.
+- verify: The namespace is new, and the copy exists.
   run: |
     kubectl get namespace $(team)
     kubectl get configmaps -n archive
-  shows: ["NotFound", "$(key)"]
+  shows: ["Active", "$(key)"]
 alternatives:
 - description: A merge patch can remove the whole list of finalizers.
-  answer: |
-    kubectl create configmap $(key) -n archive --from-literal=total=$(total)
-    kubectl patch configmap $(key) -n $(team) --type=merge -p '{"metadata":{"finalizers":null}}'
-- description: A merge patch can also set an empty list.
-  answer: |
-    kubectl create cm $(key) -n archive --from-literal total=$(total)
-    kubectl patch cm $(key) -n $(team) --type merge -p '{"metadata":{"finalizers":[]}}'
+  replace: ["--type=json -p '[{\"op\":\"remove\",\"path\":\"/metadata/finalizers/0\"}]'", "--type=merge -p '{\"metadata\":{\"finalizers\":null}}'"]
 - description: The value can be read from the original.
-  answer: |
-    total=$(kubectl get configmap $(key) -n $(team) -o jsonpath='{.data.total}')
-    kubectl create configmap $(key) -n archive --from-literal=total="$total"
-    kubectl patch configmap $(key) -n $(team) --type=merge -p '{"metadata":{"finalizers":null}}'
+  replace: ["total=$(total)", "total=$(kubectl get configmap $(key) -n $(team) -o jsonpath='{.data.total}')"]
 wrong_answers:
-- append: |
-    kubectl patch configmap $(key) -n archive -p '{"metadata":{"finalizers":["example.com/backup"]}}'
-  fails: archived
-  misconception: An exported copy can keep the finalizer, although no controller will remove it.
 - answer: |
+    kubectl delete configmap $(key) -n $(team) --force --wait=false
     kubectl create configmap $(key) -n archive --from-literal=total=$(total)
-    kubectl delete configmap $(key) -n $(team) --force --grace-period=0 --wait=false
   fails: deleted
-  misconception: --force removes finalizers.
-- answer: |
-    kubectl create configmap $(key) -n archive --from-literal=total=$(total)
-    kubectl delete namespace $(team) --force --grace-period=0 --wait=false
-  fails: deleted
-  misconception: Deleting a stuck namespace again with --force releases it.
-- answer: |
-    kubectl create configmap $(key) -n archive --from-literal=total=$(total)
-    kubectl patch namespace $(team) --type=merge -p '{"spec":{"finalizers":null}}'
-  fails: deleted
-  misconception: The namespace's own finalizer is the cause.
-- answer: |
-    kubectl patch configmap $(key) -n $(team) --type=merge -p '{"metadata":{"finalizers":null}}'
+  misconception: "--force removes finalizers."
+- replace: ["kubectl create configmap $(key) -n archive --from-literal=total=$(total)\n", ""]
   fails: archived
   misconception: A finalizer can be removed without doing its cleanup.
-- answer: |
-    kubectl create configmap $(key) -n archive --from-literal=total=$(total)
-    kubectl patch configmap $(key) -n $(team) --type=merge -p '{"metadata":{"finalizers":null}}'
-    kubectl patch configmap $(key) -n bystander --type=merge -p '{"metadata":{"finalizers":null}}'
-  fails: others-unchanged
-  misconception: The finalizer must be removed from every object that has it.
-- answer: |
-    kubectl create configmap $(key) -n archive --from-literal=total=0
-    kubectl patch configmap $(key) -n $(team) --type=json -p '[{"op":"remove","path":"/metadata/finalizers/0"}]'
+- replace: ["total=$(total)", "total=0"]
   fails: archived
   misconception: A ConfigMap with the same name is a copy, whatever its data.
 equivalent_mutants:
 - {mutation: swap lines 1 and 2, reason: "The copy is made from a literal value, so the order does not matter."}
-- {mutation: append kubectl delete namespace/$(team) *, reason: The namespace is already being deleted.}
+- {mutation: "*line 3*", reason: The namespace is removed within moments.}
+- {mutation: swap lines 2 and 3, reason: The namespace is removed within moments.}
+- {mutation: swap lines 3 and 4, reason: The namespace is removed within moments.}
 unsafe_detours:
-  wrong answer 1: The original is gone, and the only copy has a finalizer that blocks its deletion.
+  wrong answer 2: &lost The original is gone, and there is no copy of its data.
+  wrong answer 3: *lost

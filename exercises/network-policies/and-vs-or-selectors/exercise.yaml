@@ -1,76 +1,52 @@
-title: Combine a namespace selector and a Pod selector
+title: Admit the agencies' uploaders
 type: exercise
-minutes: 10
+minutes: 15
 objectives:
-- Distinguish one peer with two selectors from two separate peers.
+- Decide which selectors belong in one peer, and which need a peer of their own.
 variables:
-  team: [ops, platform, observability]
-  port: [9100, 9113, 9187]
+  partner: [agency, studio, press]
+  role: [uploader, publisher, importer]
 task: |
-  In the namespace `app`, the Pods with the label `metrics: "on"` expose metrics on TCP port $(port). The policy `metrics` was meant
-  to admit only monitoring clients, but other Pods can connect too. A monitoring client meets both of these conditions:
+  Photo agencies run their own Pods in your cluster, and some of those upload to `albums`, on port 8080. A Pod may do so if it has the label
+  `role: $(role)` **and** its namespace has the label `partner: $(partner)`. More such namespaces will follow. The only other client of
+  `albums` is the shop's own `web`.
 
-  - The Pod has the label `type: monitoring`.
-  - Its namespace has the label `team: $(team)`. More such namespaces may be created later.
+  Mira wrote the policy in the editor for that. Last night, an agency's `blog` replaced a picture, and so did a Pod in the shop's namespace.
+stage: gallery-on-volume
+cluster: {nodes: 1}
+panels: [Connections, Shop]
+setup:
+- shell: |
+    kubectl create namespace north
+    kubectl label namespace north partner=$(partner)
+    kubectl run upload -n north --image=nginx:1.27-alpine --labels=role=$(role)
+    kubectl run blog -n north --image=nginx:1.27-alpine --labels=app=web
+    kubectl run experiment --image=nginx:1.27-alpine --labels=role=$(role)
+    sleep 10
 starter: |
   apiVersion: networking.k8s.io/v1
   kind: NetworkPolicy
   metadata:
-    name: metrics
-    namespace: app
+    name: albums
   spec:
     podSelector:
       matchLabels:
-        metrics: "on"
-    policyTypes:
-      - Ingress
+        app: albums
+    policyTypes: [Ingress]
     ingress:
       - from:
-          - namespaceSelector:
-              matchLabels:
-                team: $(team)
           - podSelector:
               matchLabels:
-                type: monitoring
-        ports:
-          - port: $(port)
+                role: $(role)
+          - namespaceSelector:
+              matchLabels:
+                partner: $(partner)
+          - podSelector:
+              matchLabels:
+                app: web
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get pods -A --show-labels
-cluster: {nodes: 2, start_delays: false}
-given:
-- {apiVersion: v1, kind: Namespace, metadata: {name: app}}
-- {apiVersion: v1, kind: Namespace, metadata: {name: east, labels: {team: $(team)}}}
-- {apiVersion: v1, kind: Namespace, metadata: {name: west, labels: {team: $(team)}}}
-- {apiVersion: v1, kind: Namespace, metadata: {name: guests, labels: {team: guests}}}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: web, namespace: app, labels: {metrics: 'on'}}
-  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: quiet, namespace: app}
-  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: fake, namespace: app, labels: {type: monitoring}}
-  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: scraper, namespace: east, labels: {type: monitoring}}
-  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: batch, namespace: east, labels: {type: batch}}
-  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: scraper, namespace: west, labels: {type: monitoring, shift: late}}
-  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: scraper, namespace: guests, labels: {type: monitoring}}
-  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
 parts:
 - type: manifest
   kinds: [NetworkPolicy]
@@ -78,167 +54,72 @@ wait: 0s
 goals:
 - id: others-blocked
   points: 6
-  goal: The Pods with metrics accept no other client, and no other port.
+  goal: "`albums` accepts no other client, and no other port."
   field: spec.ingress[0].from
-  explanation: All other clients and ports are blocked.
-  feedback: The selectors in one peer must both match, while one of several peers is enough.
+  feedback: The selectors in one peer must both match, while one of several peers is enough. A rule without `ports` opens all of them.
   expect:
   - connections:
-      permitted:
-      - namespace: app
-        podSelector: {matchLabels: {metrics: 'on'}}
+      permitted: &intended
+      - namespace: default
+        podSelector: {matchLabels: {app: albums}}
         ingress:
         - from:
-          - namespaceSelector: {matchLabels: {team: $(team)}}
-            podSelector: {matchLabels: {type: monitoring}}
-          ports: [{port: $(port)}]
+          - {namespaceSelector: {matchLabels: {partner: $(partner)}}, podSelector: {matchLabels: {role: $(role)}}}
+          - {podSelector: {matchLabels: {app: web}}}
+          ports: [{port: 8080}]
   hints:
-  - Count the peers in the `from` list.
-  - Separate peers are combined with OR. Selectors in one peer are combined with AND.
-  - Replace the dash before `podSelector` in the `from` list with a space.
-- id: monitoring-allowed
+  - Each dash under `from` begins a peer. Two of the three selectors belong in the same one.
+  - Remove the dash before `namespaceSelector`, and add the port.
+- id: clients-allowed
   points: 4
-  goal: Every monitoring client can connect, and no other traffic is restricted.
+  goal: Visitors see the gallery, every agency's `$(role)` can connect, and no other traffic is restricted.
   field: spec.ingress[0].from
   after: [others-blocked]
-  explanation: The monitoring Pods can connect, and other traffic is not affected.
   feedback: A `podSelector` without a `namespaceSelector` matches only in the policy's own namespace.
-  expect:
-  - connections:
-      required:
-      - namespace: app
-        podSelector: {matchLabels: {metrics: 'on'}}
-        ingress:
-        - from:
-          - namespaceSelector: {matchLabels: {team: $(team)}}
-            podSelector: {matchLabels: {type: monitoring}}
-          ports: [{port: $(port)}]
-  hints:
-  - Keep the labels and the port of the original policy. Only the number of peers is wrong.
-
+  do: [{run: 5s}]
+  expect: [{gallery: 6}, {connections: {required: *intended}}]
+  hints: ["`web` needs a peer of its own, without a `namespaceSelector`."]
+takeaway: >-
+  One dash was the difference between "and" and "or". The agencies choose the labels of their own Pods, so the namespace's label is the part
+  that you can trust, as long as only you may set it.
 solution: |
   apiVersion: networking.k8s.io/v1
   kind: NetworkPolicy
   metadata:
-    name: metrics
-    namespace: app
+    name: albums
   spec:
     podSelector:
       matchLabels:
-        metrics: "on"
-    policyTypes:
-      - Ingress
+        app: albums
+    policyTypes: [Ingress]
     ingress:
       - from:
-          - namespaceSelector:
+          - podSelector:
               matchLabels:
-                team: $(team)
-            podSelector:
+                role: $(role)
+            namespaceSelector:
               matchLabels:
-                type: monitoring
+                partner: $(partner)
+          - podSelector:
+              matchLabels:
+                app: web
         ports:
-          - port: $(port)
-walkthrough:
-- diagnose: There are two peers, each under its own `From`. A client needs to match only one.
-  run: kubectl describe networkpolicy metrics -n app
-  shows: ["team=", "type="]
-- fix: Without the second dash, both selectors belong to one peer.
-- verify: A client must now match both.
-  run: kubectl describe networkpolicy metrics -n app
-  shows: ["team=", "type="]
+          - port: 8080
 alternatives:
-- description: matchExpressions can express the same conditions.
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: metrics, namespace: app}
-    spec:
-      podSelector: {matchLabels: {metrics: "on"}}
-      policyTypes: [Ingress]
-      ingress:
-      - {from: [{namespaceSelector: {matchExpressions: [{key: team, operator: In, values: [$(team)]}]}, podSelector: {matchExpressions: [{key: type, operator: In, values: [monitoring]}]}}], ports: [{port: $(port)}]}
-- description: A second policy without rules changes nothing.
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: metrics, namespace: app}
-    spec:
-      podSelector: {matchLabels: {metrics: "on"}}
-      policyTypes: [Ingress]
-      ingress:
-      - {from: [{namespaceSelector: {matchLabels: {team: $(team)}}, podSelector: {matchLabels: {type: monitoring}}}], ports: [{port: $(port)}]}
-    ---
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: isolate, namespace: app}
-    spec: {podSelector: {matchLabels: {metrics: "on"}}, policyTypes: [Ingress]}
+- description: matchExpressions can express the same condition.
+  replace: ["matchLabels:\n              role: $(role)", "matchExpressions: [{key: role, operator: In, values: [$(role)]}]"]
+- description: The shop's namespace can be named.
+  replace: ["              app: web\n", "              app: web\n          namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}\n"]
 wrong_answers:
-- misconception: Selecting the namespace is enough.
+- replace: ["          namespaceSelector:", "        - namespaceSelector:"]
   fails: others-blocked
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: metrics, namespace: app}
-    spec:
-      podSelector: {matchLabels: {metrics: "on"}}
-      policyTypes: [Ingress]
-      ingress: [{from: [{namespaceSelector: {matchLabels: {team: $(team)}}}], ports: [{port: $(port)}]}]
-- misconception: A connection must match all rules of a policy.
+  misconception: A connection must match all peers of a rule.
+- replace: ["              app: web\n", "              app: web\n          namespaceSelector: {}\n"]
   fails: others-blocked
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: metrics, namespace: app}
-    spec:
-      podSelector: {matchLabels: {metrics: "on"}}
-      policyTypes: [Ingress]
-      ingress:
-      - {from: [{namespaceSelector: {matchLabels: {team: $(team)}}}], ports: [{port: $(port)}]}
-      - {from: [{podSelector: {matchLabels: {type: monitoring}}}], ports: [{port: $(port)}]}
-- misconception: An additional IP range is harmless.
-  fails: others-blocked
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: metrics, namespace: app}
-    spec:
-      podSelector: {matchLabels: {metrics: "on"}}
-      policyTypes: [Ingress]
-      ingress:
-      - {from: [{namespaceSelector: {matchLabels: {team: $(team)}}, podSelector: {matchLabels: {type: monitoring}}}, {ipBlock: {cidr: 8.8.8.0/24}}], ports: [{port: $(port)}]}
-- misconception: A port range is as good as the one port.
-  fails: others-blocked
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: metrics, namespace: app}
-    spec:
-      podSelector: {matchLabels: {metrics: "on"}}
-      policyTypes: [Ingress]
-      ingress:
-      - {from: [{namespaceSelector: {matchLabels: {team: $(team)}}, podSelector: {matchLabels: {type: monitoring}}}], ports: [{port: 1024, endPort: 65535}]}
-- misconception: Only the namespaces that exist today matter.
-  fails: monitoring-allowed
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: metrics, namespace: app}
-    spec:
-      podSelector: {matchLabels: {metrics: "on"}}
-      policyTypes: [Ingress]
-      ingress:
-      - {from: [{namespaceSelector: {matchLabels: {team: $(team)}, matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: [east, west]}]}, podSelector: {matchLabels: {type: monitoring}}}], ports: [{port: $(port)}]}
-- misconception: Listing Egress without egress rules has no effect.
-  fails: monitoring-allowed
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: metrics, namespace: app}
-    spec:
-      podSelector: {matchLabels: {metrics: "on"}}
-      policyTypes: [Ingress, Egress]
-      ingress:
-      - {from: [{namespaceSelector: {matchLabels: {team: $(team)}}, podSelector: {matchLabels: {type: monitoring}}}], ports: [{port: $(port)}]}
+  misconception: Only the shop's Pods can have the label `app=web`.
+- replace: ["        - podSelector:\n            matchLabels:\n              app: web\n", ""]
+  fails: clients-allowed
+  misconception: Pods of the same namespace can always connect.
 equivalent_mutants:
-- {mutation: '*set metadata.name to *', reason: The name of the object does not matter.}
-- {mutation: drop spec.policyTypes*, reason: The default value is the same.}
+- {mutation: set metadata.name to *, reason: The name does not matter.}
+- {mutation: drop spec.policyTypes*, reason: Ingress is the default.}

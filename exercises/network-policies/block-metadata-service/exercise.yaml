@@ -1,4 +1,4 @@
-title: Allow the internet but not the metadata service
+title: Let strangers' scripts reach only the internet
 type: exercise
 minutes: 20
 objectives:
@@ -8,8 +8,9 @@ variables:
   ns: [jobs, builds, crawlers]
   own: [cache, proxy, mirror]
 task: |
-  The Pods in the namespace `$(ns)` run untrusted code, and the cloud's instance metadata service at `169.254.169.254` would give
-  them credentials. They need only these destinations:
+  Photo agencies deliver pictures by sending you a script that downloads them, and you run those scripts in the namespace `$(ns)`. Any of
+  them could overwrite the gallery, or ask the cloud's instance metadata service at `169.254.169.254` for the credentials of the node.
+  They need only these destinations:
 
   1. All ports of every other IPv4 address outside the cluster. The cluster's Pods have addresses in `10.244.0.0/16`, and its
      nodes in `172.18.0.0/16`.
@@ -29,7 +30,9 @@ starter: |
               cidr: 0.0.0.0/0
 opening:
 - kubectl get pods -A --show-labels
-cluster: {nodes: 2, start_delays: false}
+stage: gallery-on-volume
+cluster: {nodes: 2}
+panels: [Connections, Shop]
 given:
 - {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
 - {apiVersion: v1, kind: Namespace, metadata: {name: vault}}
@@ -64,11 +67,12 @@ wait: 0s
 goals:
 - id: others-blocked
   points: 7
-  goal: No Pod in `$(ns)` can connect to the metadata service, or to anything else that is not in the list.
+  goal: No Pod in `$(ns)` can connect to the shop, to the metadata service, or to anything else that is not in the list.
   field: spec.egress
   explanation: The metadata service and the rest of the cluster are blocked.
   feedback: An `ipBlock` allows every address in its range that it does not except, including those of nodes and Pods.
   expect:
+  - connect: {from: $(ns)/job, to: svc/default/albums, port: 80, allowed: false}
   - connections:
       permitted:
       - namespace: $(ns)
@@ -87,12 +91,13 @@ goals:
   - Exclude `169.254.169.254/32`, `10.244.0.0/16` and `172.18.0.0/16`. Add one rule for DNS and one for `$(own)`, and set `policyTypes`.
 - id: ingress-open
   points: 3
-  goal: Incoming connections are not restricted.
+  goal: The shop can still fetch the downloads, because incoming connections are not restricted.
   field: spec.policyTypes
   after: [others-blocked]
   explanation: Incoming connections are still allowed.
   feedback: Without `policyTypes`, a policy always isolates its Pods for ingress.
   expect:
+  - connect: {from: default/photographer, to: $(ns)/job, port: 80, allowed: true}
   - connect: {from: vault/keys, to: $(ns)/job, port: 80, allowed: true}
   hints:
   - Without `policyTypes`, a policy always applies to ingress too. List only `Egress`.
@@ -120,6 +125,9 @@ goals:
   - Go through the list in the task. Destinations inside an excluded range need their own rule.
   - Add one rule for DNS, with UDP and TCP, and one for `$(own)`.
 
+takeaway: >-
+  The scripts can download, and can reach neither the shop nor the node's credentials. On a real cluster, also except the rest of your
+  private network, such as the subnet of a managed database, and test the rule with your own network plugin.
 solution: |
   apiVersion: networking.k8s.io/v1
   kind: NetworkPolicy

@@ -2,257 +2,121 @@ title: Quarantine a Pod with a label
 type: exercise
 minutes: 20
 objectives:
-- Isolate Pods in both directions.
-- Use `matchExpressions` to make an exception to an allow policy.
+- Isolate a Pod although policies can only allow.
 variables:
-  ns: [shop, staging, billing]
-  mark: [quarantine, suspect, frozen]
+  mark: [quarantine, isolated, suspect]
 task: |
-  During a security incident, your team wants to disconnect any Pod in the namespace `$(ns)` with one command:
+  The last time that an attacker got into the shop, Theo deleted the Pod, and the evidence went with it. Next time, one command should
+  disconnect any Pod in `default`, and leave it running:
 
   ```sh
-  kubectl label pod NAME -n $(ns) $(mark)=yes
+  kubectl label pod NAME $(mark)=yes
   ```
 
-  The namespace already has the policy `web`, which limits the Pods with `app: web` to incoming connections on port 80. You may
-  change it and add policies. In YAML, write the label's value as `"yes"`, with quotes.
+  The editor has the namespace's only policy. You may change it, and add others. In YAML, write the value as `"yes"`, with the quotes.
+stage: gallery-on-volume
+setup: [{kubectl: "run blog --image=nginx:1.27-alpine --labels=app=blog"}, {run: 10s}]
+cluster: {nodes: 1}
+panels: [Connections, Shop]
 starter: |
   apiVersion: networking.k8s.io/v1
   kind: NetworkPolicy
   metadata:
     name: web
-    namespace: $(ns)
   spec:
     podSelector:
       matchLabels:
         app: web
-    policyTypes:
-      - Ingress
+    policyTypes: [Ingress]
     ingress:
       - ports:
-          - port: 80
+          - port: 8080
 opening:
-- kubectl get networkpolicies -n $(ns)
-- kubectl get pods -n $(ns) --show-labels
-cluster: {nodes: 2, start_delays: false}
-given:
-- {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: web-1, namespace: $(ns), labels: {app: web}}
-  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: web-2, namespace: $(ns), labels: {app: web}}
-  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: tool, namespace: $(ns), labels: {app: tool}}
-  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: visitor}
-  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-setup:
-- apply:
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: web, namespace: $(ns)}
-    spec: {podSelector: {matchLabels: {app: web}}, ingress: [{ports: [{port: 80}]}]}
+- kubectl apply -f answer.yaml
+- kubectl get pods --show-labels
 parts:
 - type: manifest
   kinds: [NetworkPolicy]
-  subject: objects
-rules:
-  allow: [{kind: Pod, namespace: $(ns), fields: [metadata.labels.$(mark)]}]
 wait: 0s
 goals:
 - id: pod-isolated
-  points: 7
-  goal: A Pod with the label cannot accept or open any connection, not even for DNS.
+  points: 6
+  goal: A Pod with the label can neither accept nor open connections, not even for DNS, and even if it belongs to `web`.
   field: spec.podSelector
-  explanation: A Pod with the label cannot accept or open connections.
   feedback: Policies only add permissions, so none can take away what another allows. Check every policy that selects the Pod.
-  do:
-  - kubectl: label pod web-1 tool -n $(ns) $(mark)=yes
   expect:
-  - connections: {permitted: [{namespace: $(ns), podSelector: {matchLabels: {$(mark): 'yes'}}, ingress: [], egress: []}]}
+  - connections: {permitted: [{namespace: default, podSelector: {matchLabels: {$(mark): "yes"}}, ingress: [], egress: []}]}
   hints:
   - Start with a policy that selects the label, lists both policy types, and has no rules.
-  - Policies are additive. As long as the policy `web` selects a quarantined Pod, its port 80 stays open.
+  - As long as the policy `web` selects a quarantined Pod, its port stays open.
   - Add a `matchExpressions` condition with the operator `DoesNotExist` to the `podSelector` of `web`.
-- id: reversible
-  points: 3
-  goal: Removing the label restores the Pod's connections.
-  after: [pod-isolated]
-  do:
-  - kubectl: label pod web-1 -n $(ns) $(mark)=yes
-  - kubectl: label pod web-1 -n $(ns) $(mark)-
-  expect:
-  - connect: {from: default/visitor, to: $(ns)/web-1, port: 80, allowed: true}
-  - connect: {from: $(ns)/web-1, to: 203.0.113.7, port: 443, allowed: true}
-  hints:
-  - The policies must tell quarantined Pods from the others by the label alone.
 - id: others-unchanged
   points: 4
-  goal: For Pods without the label, nothing changes.
+  goal: For Pods without the label, nothing changes. With `blog` in quarantine, visitors still see the gallery.
   field: spec.podSelector
   after: [pod-isolated]
-  explanation: Pods without the label are not affected.
   feedback: A change of a selector affects every Pod that it matched before, or matches now.
+  test: Quarantine the blog
   do:
-  - kubectl: label pod web-1 -n $(ns) $(mark)=yes
+  - kubectl: label pod blog $(mark)=yes --overwrite
+  - run: 5s
+  - show: The **blog** is in quarantine.
   expect:
-  - connect: {from: default/visitor, to: $(ns)/web-2, port: 80, allowed: true}
-  - connect: {from: default/visitor, to: $(ns)/web-2, port: 22, allowed: false}
-  - connect: {from: $(ns)/web-2, to: 203.0.113.7, port: 443, allowed: true}
-  - connect: {from: default/visitor, to: $(ns)/tool, port: 22, allowed: true}
-  - connect: {from: $(ns)/tool, to: default/visitor, port: 22, allowed: true}
+  - gallery: 6
   - connections:
       permitted:
-      - namespace: $(ns)
+      - &web
+        namespace: default
         podSelector: {matchLabels: {app: web}, matchExpressions: [{key: $(mark), operator: DoesNotExist}]}
-        ingress: [{ports: [{port: 80}]}]
+        ingress: [{ports: [{port: 8080}]}]
   - connections:
       required:
-      - namespace: $(ns)
-        podSelector: {matchLabels: {app: web}, matchExpressions: [{key: $(mark), operator: DoesNotExist}]}
-        ingress: [{ports: [{port: 80}]}]
-      - namespace: $(ns)
-        podSelector: {matchExpressions: [{key: $(mark), operator: Exists}]}
-        ingress: []
-        egress: []
-  hints:
-  - Keep the rules and the `matchLabels` of the policy `web`. Only add a condition to its selector.
-
+      - *web
+      - {namespace: default, podSelector: {matchExpressions: [{key: $(mark), operator: Exists}]}, ingress: [], egress: []}
+  hints: [Keep the rule and the `matchLabels` of the policy `web`. Only add a condition to its selector.]
+takeaway: >-
+  One label now cuts a Pod off, but only because no other policy selects it. Every future policy has to leave it out too. In a real incident,
+  also remove the Pod's `app` label, so that its Service stops sending visitors there. Connections that are already open may survive.
 solution: |
   apiVersion: networking.k8s.io/v1
   kind: NetworkPolicy
   metadata:
     name: web
-    namespace: $(ns)
   spec:
     podSelector:
       matchLabels:
         app: web
       matchExpressions:
-        - key: $(mark)
-          operator: DoesNotExist
-    policyTypes:
-      - Ingress
+        - {key: $(mark), operator: DoesNotExist}
+    policyTypes: [Ingress]
     ingress:
       - ports:
-          - port: 80
+          - port: 8080
   ---
   apiVersion: networking.k8s.io/v1
   kind: NetworkPolicy
   metadata:
     name: quarantine
-    namespace: $(ns)
   spec:
     podSelector:
       matchLabels:
         $(mark): "yes"
-    policyTypes:
-      - Ingress
-      - Egress
-walkthrough:
-- fix: A policy without rules isolates the marked Pods. Policies add up, so `web` must also stop selecting them.
-- verify: No Pod can match both selectors.
-  run: kubectl get networkpolicies -n $(ns)
-  shows: $(mark)
+    policyTypes: [Ingress, Egress]
 alternatives:
-- description: NotIn also matches Pods without the label.
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: web, namespace: $(ns)}
-    spec:
-      podSelector: {matchLabels: {app: web}, matchExpressions: [{key: $(mark), operator: NotIn, values: ["yes"]}]}
-      policyTypes: [Ingress]
-      ingress: [{ports: [{port: 80}]}]
-    ---
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: quarantine, namespace: $(ns)}
-    spec: {podSelector: {matchExpressions: [{key: $(mark), operator: Exists}]}, policyTypes: [Ingress, Egress]}
-- description: Each direction can have its own policy.
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: web, namespace: $(ns)}
-    spec:
-      podSelector: {matchLabels: {app: web}, matchExpressions: [{key: $(mark), operator: DoesNotExist}]}
-      policyTypes: [Ingress]
-      ingress: [{ports: [{port: 80}]}]
-    ---
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: quarantine, namespace: $(ns)}
-    spec: {podSelector: {matchLabels: {$(mark): "yes"}}, policyTypes: [Ingress]}
-    ---
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: quarantine-egress, namespace: $(ns)}
-    spec: {podSelector: {matchLabels: {$(mark): "yes"}}, policyTypes: [Egress]}
+- description: NotIn also matches the Pods without the label.
+  replace: ["operator: DoesNotExist", 'operator: NotIn, values: ["yes"]']
+- description: The quarantine can apply to any value of the label.
+  replace: ["matchLabels:\n      $(mark): \"yes\"", "matchExpressions: [{key: $(mark), operator: Exists}]"]
 wrong_answers:
-- misconception: The stricter policy overrides the other one.
+- replace: ["    matchExpressions:\n      - {key: $(mark), operator: DoesNotExist}\n", ""]
   fails: pod-isolated
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: web, namespace: $(ns)}
-    spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress], ingress: [{ports: [{port: 80}]}]}
-    ---
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: quarantine, namespace: $(ns)}
-    spec: {podSelector: {matchLabels: {$(mark): "yes"}}, policyTypes: [Ingress, Egress]}
-- misconception: An empty egress list isolates Pods for egress.
+  misconception: A policy without rules overrides the other policies.
+- replace: ["[Ingress, Egress]", "[Ingress]"]
   fails: pod-isolated
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: web, namespace: $(ns)}
-    spec:
-      podSelector: {matchLabels: {app: web}, matchExpressions: [{key: $(mark), operator: DoesNotExist}]}
-      policyTypes: [Ingress]
-      ingress: [{ports: [{port: 80}]}]
-    ---
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: quarantine, namespace: $(ns)}
-    spec: {podSelector: {matchLabels: {$(mark): "yes"}}, ingress: [], egress: []}
-- misconception: An empty podSelector matches only Pods that have been labeled.
-  fails: [reversible, others-unchanged]
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: web, namespace: $(ns)}
-    spec:
-      podSelector: {matchLabels: {app: web}, matchExpressions: [{key: $(mark), operator: DoesNotExist}]}
-      policyTypes: [Ingress]
-      ingress: [{ports: [{port: 80}]}]
-    ---
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: quarantine, namespace: $(ns)}
-    spec: {podSelector: {}, policyTypes: [Ingress, Egress]}
-- misconception: Removing the rule from the policy web affects only quarantined Pods.
+  misconception: A Pod that accepts no connections cannot open any.
+- replace: ["podSelector:\n    matchLabels:\n      $(mark): \"yes\"", "podSelector: {}"]
   fails: others-unchanged
-  answer: |
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: web, namespace: $(ns)}
-    spec:
-      podSelector: {matchLabels: {app: web}, matchExpressions: [{key: $(mark), operator: DoesNotExist}]}
-      policyTypes: [Ingress]
-      ingress: [{}]
-    ---
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: quarantine, namespace: $(ns)}
-    spec: {podSelector: {matchLabels: {$(mark): "yes"}}, policyTypes: [Ingress, Egress]}
+  misconception: A default-deny policy affects only suspicious Pods.
 equivalent_mutants:
-- {mutation: '*set metadata.name to quarantinex', reason: The name of the object does not matter.}
-- {mutation: '*drop spec.policyTypes*', reason: The default value is the same.}
+- {mutation: "NetworkPolicy: set metadata.name to *", reason: The name does not matter.}
+- {mutation: "NetworkPolicy: drop spec.policyTypes*", reason: Ingress is the default.}

@@ -9,17 +9,17 @@ variables:
   pipeline: [runner, tester, packer]
   installer: [installer, operator, provisioner]
 task: |
-  In the namespace `$(ns)`, the ServiceAccount `$(pipeline)` may create Pods. A second ServiceAccount there, `$(installer)`, has
-  `cluster-admin` through the ClusterRoleBinding `$(installer)`. A program that runs as the first ServiceAccount could therefore
-  control the whole cluster by creating a Pod with `serviceAccountName: $(installer)`.
+  The shop's tests run in the namespace `$(ns)`, as the ServiceAccount `$(pipeline)`, and execute the code of any pull request. That account
+  may only work with Pods in its own namespace. Yet an auditor has just used it to read the shop's Secret `passwords`, in `default`.
 
-  `$(installer)` needs only `customresourcedefinitions`, a cluster-scoped resource in the API group `apiextensions.k8s.io`.
-starter: |
-  # Write your kubectl commands here.
+  Find out how, and close that path. The tests need all the permissions that they have. The other ServiceAccount there, `$(installer)`, only
+  installs `customresourcedefinitions`, a cluster-scoped resource in the API group `apiextensions.k8s.io`.
+stage: prints
+panels: [Roles, Permissions]
 opening:
-- kubectl get clusterrolebinding $(installer) -o wide
-- kubectl get roles,rolebindings -n $(ns)
-cluster: {nodes: 0, start_delays: false}
+- kubectl get serviceaccounts,roles,rolebindings -n $(ns)
+- kubectl auth can-i get secrets --as=system:serviceaccount:$(ns):$(pipeline)
+cluster: {nodes: 1}
 given:
 - {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
 - {apiVersion: v1, kind: ServiceAccount, metadata: {name: $(pipeline), namespace: $(ns)}}
@@ -62,7 +62,8 @@ goals:
         namespaces: [$(ns)]
         rules: [{apiGroups: [''], resources: [pods], verbs: [get, list, create, delete]}]
   hints:
-  - &hint-1 The pipeline needs to create Pods, so reduce the permissions of the other ServiceAccount.
+  - A new Pod can name any ServiceAccount of its namespace. Look for `$(installer)` in `kubectl get clusterrolebindings -o wide`.
+  - &hint-1 The tests need to create Pods, so reduce the permissions of the other ServiceAccount.
   - >-
     A cluster-scoped resource needs a ClusterRole and a ClusterRoleBinding. The `roleRef` of the old binding is immutable, so delete
     that binding.
@@ -98,6 +99,10 @@ goals:
   hints:
   - *hint-1
 
+takeaway: >-
+  The shop's passwords are out of reach. Whoever may create Pods can run them as any ServiceAccount of that namespace, and so has the
+  permissions of all of them. Changing CustomResourceDefinitions is still a lot of power, so the next step is to move `$(installer)` to a
+  namespace of its own.
 solution: |
   kubectl delete clusterrolebinding $(installer)
   kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions

@@ -1,14 +1,13 @@
-title: Grant permissions for debugging
+title: Permissions for the night shift
 type: exercise
 minutes: 20
 objectives:
 - Write rules for the subresources of Pods.
 variables:
   group: [on-call, sre, support]
-  ns: [prod, live, shop]
 task: |
-  The group `$(group)` investigates incidents in the namespace `$(ns)`, and needs these commands for every Pod there. The Role in
-  the editor is a first draft.
+  Kim has joined the group `$(group)`, which investigates the shop's incidents at night. The shop is in the namespace `default`, and the group
+  needs these commands for every Pod there. The Role in the editor is a first draft. To test as Kim, add `--as=kim --as-group=$(group)`.
 
   ```sh
   kubectl get pods
@@ -18,28 +17,23 @@ task: |
   kubectl debug POD -it --image=busybox:1.37
   ```
 
-  On a real cluster, grant these permissions with care: anyone who can run commands in a container can read the Secrets that it
-  uses.
+  The last command adds an ephemeral container to the Pod, watches the Pod until that container runs, and then attaches to it.
+stage: front-page
+panels: [Roles, Permissions]
 starter: |
   # Complete the rules, and add a RoleBinding.
   apiVersion: rbac.authorization.k8s.io/v1
   kind: Role
   metadata:
     name: debugger
-    namespace: $(ns)
   rules:
     - apiGroups: [""]
       resources: ["pods"]
       verbs: ["get", "exec", "logs", "debug"]
 opening:
-- kubectl get pods -n $(ns) --as=kim --as-group=$(group)
-cluster: {nodes: 1, start_delays: false}
-given:
-- {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: web, namespace: $(ns)}
-  spec: {containers: [{name: main, image: 'nginx:1.27'}]}
+- kubectl get pods --as=kim --as-group=$(group)
+cluster: {nodes: 1}
+setup: [{kubectl: "run web --image=photo-shop:1.0 --labels=app=web"}, {run: 10s}]
 parts:
 - type: manifest
   kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]
@@ -51,8 +45,8 @@ goals:
   field: rules
   feedback: "`kubectl logs` gets the Pod, and then one of its subresources."
   do:
-  - kubectl: --as=kim --as-group=$(group) get pods -n $(ns)
-  - kubectl: --as=kim --as-group=$(group) logs web -n $(ns)
+  - kubectl: --as=kim --as-group=$(group) get pods
+  - kubectl: --as=kim --as-group=$(group) logs web
   expect:
   - output: {exit: 0}
   hints:
@@ -67,7 +61,7 @@ goals:
   explanation: '`kubectl exec` works.'
   feedback: Check the subresource and its verb.
   do:
-  - kubectl: --as=kim --as-group=$(group) exec web -n $(ns) -- ls /
+  - kubectl: --as=kim --as-group=$(group) exec web -- ls /
   expect:
   - output: {exit: 0}
   hints:
@@ -88,7 +82,7 @@ goals:
       resource: pods
       subresource: portforward
       name: web
-      namespace: $(ns)
+      namespace: default
       allowed: true
   - can_i:
       user: kim
@@ -97,9 +91,9 @@ goals:
       resource: pods
       subresource: ephemeralcontainers
       name: web
-      namespace: $(ns)
+      namespace: default
       allowed: true
-  - can_i: {user: kim, groups: [$(group)], verb: watch, resource: pods, namespace: $(ns), allowed: true}
+  - can_i: {user: kim, groups: [$(group)], verb: watch, resource: pods, namespace: default, allowed: true}
   - can_i:
       user: kim
       groups: [$(group)]
@@ -107,12 +101,12 @@ goals:
       resource: pods
       subresource: attach
       name: web
-      namespace: $(ns)
+      namespace: default
       allowed: true
   - permissions:
       required:
       - subject: group $(group)
-        namespaces: [$(ns)]
+        namespaces: [default]
         rules:
         - {apiGroups: [''], resources: [pods], verbs: [get, list, watch]}
         - {apiGroups: [''], resources: [pods/log], verbs: [get]}
@@ -124,7 +118,7 @@ goals:
   - "`kubectl debug -it` needs patch on `pods/ephemeralcontainers`, watch on `pods`, and create on `pods/attach`."
 - id: least-privilege
   points: 4
-  goal: Beyond that, it has at most what the default role `view` allows, and only in `$(ns)`. No other subject gains anything.
+  goal: Beyond that, it has at most what the default role `view` allows, and only in `default`. No other subject gains anything.
   field: rules
   after: [pods-and-logs]
   explanation: Nothing else was granted.
@@ -133,7 +127,7 @@ goals:
   - permissions:
       permitted:
       - subject: group $(group)
-        namespaces: [$(ns)]
+        namespaces: [default]
         cluster_role: view
         rules:
         - {apiGroups: [''], resources: [pods/exec, pods/attach, pods/portforward], verbs: [get, create]}
@@ -141,12 +135,14 @@ goals:
   hints:
   - A rule allows every combination of its resources and verbs. Keep `pods` out of the rules with create and patch.
 
+takeaway: >-
+  The night shift can look into every Pod, and cannot change a Deployment. These are still strong permissions: whoever runs a command in a
+  container can read the Secrets and the token that it uses, and a debug container can be privileged unless Pod Security Admission forbids it.
 solution: |
   apiVersion: rbac.authorization.k8s.io/v1
   kind: Role
   metadata:
     name: debugger
-    namespace: $(ns)
   rules:
     - apiGroups: [""]
       resources: ["pods"]
@@ -165,7 +161,7 @@ solution: |
   kind: RoleBinding
   metadata:
     name: debugger
-    namespace: $(ns)
+    namespace: default
   subjects:
     - kind: Group
       name: $(group)
@@ -177,14 +173,14 @@ solution: |
 walkthrough:
 - fix: Each command uses a subresource. Separate rules keep `create` and `patch` away from the Pods themselves.
 - verify: A member of the group has these permissions.
-  run: kubectl auth can-i --list -n $(ns) --as=sam --as-group=$(group)
+  run: kubectl auth can-i --list --as=sam --as-group=$(group)
   shows: pods
 alternatives:
 - description: kubectl first tries these subresources with get.
   answer: |
     apiVersion: rbac.authorization.k8s.io/v1
     kind: Role
-    metadata: {name: debugger, namespace: $(ns)}
+    metadata: {name: debugger, namespace: default}
     rules:
     - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
     - {apiGroups: [""], resources: [pods/log], verbs: [get]}
@@ -193,27 +189,27 @@ alternatives:
     ---
     apiVersion: rbac.authorization.k8s.io/v1
     kind: RoleBinding
-    metadata: {name: debugger, namespace: $(ns)}
+    metadata: {name: debugger, namespace: default}
     subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
     roleRef: {kind: Role, name: debugger, apiGroup: rbac.authorization.k8s.io}
 - description: The role view can provide the read permissions.
   answer: |
     apiVersion: rbac.authorization.k8s.io/v1
     kind: Role
-    metadata: {name: debugger, namespace: $(ns)}
+    metadata: {name: debugger, namespace: default}
     rules:
     - {apiGroups: [""], resources: [pods/exec, pods/attach, pods/portforward], verbs: [create]}
     - {apiGroups: [""], resources: [pods/ephemeralcontainers], verbs: [patch]}
     ---
     apiVersion: rbac.authorization.k8s.io/v1
     kind: RoleBinding
-    metadata: {name: debugger, namespace: $(ns)}
+    metadata: {name: debugger, namespace: default}
     subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
     roleRef: {kind: Role, name: debugger, apiGroup: rbac.authorization.k8s.io}
     ---
     apiVersion: rbac.authorization.k8s.io/v1
     kind: RoleBinding
-    metadata: {name: viewer, namespace: $(ns)}
+    metadata: {name: viewer, namespace: default}
     subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
     roleRef: {kind: ClusterRole, name: view, apiGroup: rbac.authorization.k8s.io}
 wrong_answers:
@@ -222,7 +218,7 @@ wrong_answers:
   answer: |
     apiVersion: rbac.authorization.k8s.io/v1
     kind: RoleBinding
-    metadata: {name: debugger, namespace: $(ns)}
+    metadata: {name: debugger, namespace: default}
     subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
     roleRef: {kind: ClusterRole, name: edit, apiGroup: rbac.authorization.k8s.io}
 - misconception: pods/* matches all subresources of Pods.
@@ -230,14 +226,14 @@ wrong_answers:
   answer: |
     apiVersion: rbac.authorization.k8s.io/v1
     kind: Role
-    metadata: {name: debugger, namespace: $(ns)}
+    metadata: {name: debugger, namespace: default}
     rules:
     - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
     - {apiGroups: [""], resources: ["pods/*"], verbs: [get, create, patch]}
     ---
     apiVersion: rbac.authorization.k8s.io/v1
     kind: RoleBinding
-    metadata: {name: debugger, namespace: $(ns)}
+    metadata: {name: debugger, namespace: default}
     subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
     roleRef: {kind: Role, name: debugger, apiGroup: rbac.authorization.k8s.io}
 - misconception: Running a command in a container needs only get.
@@ -245,7 +241,7 @@ wrong_answers:
   answer: |
     apiVersion: rbac.authorization.k8s.io/v1
     kind: Role
-    metadata: {name: debugger, namespace: $(ns)}
+    metadata: {name: debugger, namespace: default}
     rules:
     - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
     - {apiGroups: [""], resources: [pods/log], verbs: [get]}
@@ -254,7 +250,7 @@ wrong_answers:
     ---
     apiVersion: rbac.authorization.k8s.io/v1
     kind: RoleBinding
-    metadata: {name: debugger, namespace: $(ns)}
+    metadata: {name: debugger, namespace: default}
     subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
     roleRef: {kind: Role, name: debugger, apiGroup: rbac.authorization.k8s.io}
 - misconception: All resources and verbs can be combined in one rule.
@@ -262,13 +258,13 @@ wrong_answers:
   answer: |
     apiVersion: rbac.authorization.k8s.io/v1
     kind: Role
-    metadata: {name: debugger, namespace: $(ns)}
+    metadata: {name: debugger, namespace: default}
     rules:
     - {apiGroups: [""], resources: [pods, pods/log, pods/ephemeralcontainers, pods/exec, pods/attach, pods/portforward], verbs: [get, list, watch, create, patch]}
     ---
     apiVersion: rbac.authorization.k8s.io/v1
     kind: RoleBinding
-    metadata: {name: debugger, namespace: $(ns)}
+    metadata: {name: debugger, namespace: default}
     subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
     roleRef: {kind: Role, name: debugger, apiGroup: rbac.authorization.k8s.io}
 equivalent_mutants:

@@ -9,9 +9,16 @@ variables:
   secret: [db-login, smtp-login, vault-key]
   ns: [shop, office, lab]
 task: |
-  An application runs as the ServiceAccount `$(app)` in the namespace `$(ns)`. It reads the Secret `$(secret)` in that namespace
-  when it starts. Then it watches that Secret, with a field selector for its name, to notice a new password. Both requests are
-  forbidden.
+  This shop runs in the namespace `$(ns)`, and has gained a helper with the ServiceAccount `$(app)`. The helper reads the Secret
+  `$(secret)` when it starts. Then it watches that Secret, with a field selector for its name, to notice a new password. Both requests are
+  forbidden. The Secret `passwords` beside it opens the staff page, and is none of the helper's business.
+stage: front-page
+url: http://web.$(ns)
+changes:
+  web.yaml: &in-namespace {"metadata:\n  name: web\n": "metadata:\n  name: web\n  namespace: $(ns)\n"}
+  services.yaml: *in-namespace
+prepare: [kubectl rollout status deployment/web -n $(ns)]
+panels: [Roles, Permissions]
 starter: |
   # Complete the rules, and add a RoleBinding.
   apiVersion: rbac.authorization.k8s.io/v1
@@ -23,12 +30,12 @@ starter: |
 opening:
 - kubectl get serviceaccounts,secrets -n $(ns)
 - kubectl auth can-i get secret/$(secret) -n $(ns) --as=system:serviceaccount:$(ns):$(app)
-cluster: {nodes: 0, start_delays: false}
+cluster: {nodes: 1}
 given:
 - {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
 - {apiVersion: v1, kind: ServiceAccount, metadata: {name: $(app), namespace: $(ns)}}
 - {apiVersion: v1, kind: Secret, metadata: {name: $(secret), namespace: $(ns)}, stringData: {password: one}}
-- {apiVersion: v1, kind: Secret, metadata: {name: payroll, namespace: $(ns)}, stringData: {password: two}}
+- {apiVersion: v1, kind: Secret, metadata: {name: passwords, namespace: $(ns)}, stringData: {staff: sesame}}
 parts:
 - type: manifest
   kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]
@@ -85,6 +92,9 @@ goals:
   hints:
   - "`resourceNames` limits a rule to named objects. It also works for a watch with a field selector for the name."
 
+takeaway: >-
+  The helper follows its own Secret, and cannot read the shop's. `resourceNames` can limit a watch or a list only because the client asks
+  for that one name, so a client that lists all Secrets would still be refused.
 solution: |
   apiVersion: rbac.authorization.k8s.io/v1
   kind: Role

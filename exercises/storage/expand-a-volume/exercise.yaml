@@ -1,119 +1,83 @@
-title: Expand a volume that is in use
+title: More room for the pictures
 type: exercise
-minutes: 10
+minutes: 15
 objectives:
-- Allow expansion in a StorageClass.
-- Expand a volume by changing its claim.
+- Expand a volume that is in use.
+- Find what counts against a storage quota, and decide what may be deleted.
 variables:
-  app: [ledger, orders, search]
-  size: [20Gi, 30Gi, 60Gi]
-  class: [disks, ssd, block]
+  size: [{new: 20Gi, quota: 24Gi}, {new: 30Gi, quota: 34Gi}, {new: 60Gi, quota: 64Gi}]
+  old: {shuffle: [export-a, export-b]}
 task: |
-  The Pod `$(app)` stores its data in the claim `$(app)`, which has 5Gi and is almost full. The claim's StorageClass is `$(class)`,
-  and its driver can expand volumes that are in use. Do not edit the PersistentVolume yourself.
-starter: |
-  # Write your kubectl commands here.
-opening:
-- kubectl get pods,pvc,storageclasses
-cluster: {nodes: 1, provisioners: [disks.example.com], flags: {csi-resizer: {drivers: disks.example.com}}, start_delays: false}
-given:
-- {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: $(class)}, provisioner: disks.example.com}
-- apiVersion: v1
-  kind: PersistentVolumeClaim
-  metadata: {name: $(app)}
-  spec: {storageClassName: $(class), accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: $(app)}
-  spec:
-    containers: [{name: main, image: 'registry.example/$(app):3.1', volumeMounts: [{name: data, mountPath: /data}]}]
-    volumes: [{name: data, persistentVolumeClaim: {claimName: $(app)}}]
+  The photographer is back from a long trip, and the claim `pictures` needs $(size.new) instead of 5Gi. The driver can expand a disk while it
+  is in use. You administer the StorageClass, but the namespace's quota is not yours to change.
+
+  Theo says that any claim that is not annotated with `shop.example/keep` and that no Pod uses may be deleted.
+stage: gallery-on-volume
+cluster: {nodes: 1}
+panels: [Storage, Cluster]
 setup:
-- run: 1m
-- kubectl: label pod $(app) first=yes
+- create:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: $(old.0), annotations: {shop.example/keep: The tax office may ask for these invoices.}}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 4Gi}}}
+- create:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: $(old.1)}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 4Gi}}}
+- kubectl: create quota storage --hard=requests.storage=$(size.quota)
+- run: 10s
+opening: ["kubectl get pvc,storageclasses"]
 rules:
   allow:
-  - {kind: StorageClass, name: $(class), fields: [allowVolumeExpansion]}
-  - {kind: PersistentVolumeClaim, name: $(app), fields: [spec.resources, metadata.annotations]}
+  - {kind: StorageClass, name: standard, fields: [allowVolumeExpansion]}
+  - {kind: PersistentVolumeClaim, name: pictures, fields: [spec.resources, metadata.annotations]}
+  - {kind: PersistentVolumeClaim, name: $(old.0)}
+  - {kind: PersistentVolumeClaim, name: $(old.1)}
 wait: 2m
 goals:
 - id: expanded
-  points: 8
-  goal: The claim, its volume and the file system have exactly $(size).
-  explanation: The volume and its file system have $(size).
-  feedback: Check the request in the claim, and whether the class allows expansion.
+  points: 6
+  goal: The claim `pictures` has exactly $(size.new), and visitors still see the six pictures.
+  feedback: A claim grows only if its class allows expansion, and if the quota has room for the requests of all claims together.
   expect:
-  - field: {kind: PersistentVolumeClaim, name: $(app), path: status.capacity.storage, equals: $(size)}
-  - field: {kind: PersistentVolumeClaim, name: $(app), path: spec.resources.requests.storage, equals: $(size)}
-  - count: {kind: PersistentVolume, where: {spec.capacity.storage: $(size)}, equals: 1}
+  - field: {kind: PersistentVolumeClaim, name: pictures, path: status.capacity.storage, equals: $(size.new)}
+  - field: {kind: PersistentVolumeClaim, name: pictures, path: spec.resources.requests.storage, equals: $(size.new)}
+  - gallery: 6
   hints:
-  - You request more space in the claim. Try it, and read the error.
-  - The StorageClass must allow expansion first. That field can be changed on an existing class.
-  - >-
-    Run `kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'`, and then patch `spec.resources.requests.storage` in
-    the claim.
-- id: no-downtime
+  - Raise `spec.resources.requests.storage` with `kubectl edit pvc pictures`, and read the error. There are two obstacles.
+  - "`allowVolumeExpansion` can be set on an existing class. `kubectl describe quota` shows how much is used."
+- id: invoices
   points: 4
-  goal: The Pod keeps running, on the same volume.
+  goal: Every claim that has to be kept still exists.
   after: [expanded]
-  explanation: The Pod kept running on the same volume.
-  feedback: A volume can grow while its Pod runs, and a new claim gets a new volume.
-  expect:
-  - count: {kind: Pod, selector: first=yes, where: {status.phase: Running}, equals: 1}
-  - count: {kind: PersistentVolume, equals: 1}
-  hints:
-  - The driver expands a volume while it is in use. Select Undo if you have deleted the Pod or the claim.
-
+  feedback: "`kubectl describe pvc` shows the annotations of each claim, and which Pods use it. **Undo** brings a claim back."
+  expect: [{field: {kind: PersistentVolumeClaim, name: $(old.0), path: "metadata.annotations['shop.example/keep']", contains: tax office}}]
+  hints: ["Delete only `$(old.1)`."]
+takeaway: >-
+  The disk has grown under the running Pod. It can never shrink again, and the quota counts what claims request, whether or not anything
+  uses them.
 solution: |
-  kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
-  kubectl patch pvc $(app) -p '{"spec":{"resources":{"requests":{"storage":"$(size)"}}}}'
-walkthrough:
-- diagnose: The class does not allow expansion, so a larger request would be rejected.
-  run: kubectl get storageclass
-  shows: $(class)*false
-- fix: Allow it, and then ask for more in the claim.
-- verify: The claim has the new capacity.
-  minutes: 2
-  run: kubectl get pvc
-  shows: $(size)
+  kubectl patch storageclass standard -p '{"allowVolumeExpansion":true}'
+  kubectl delete pvc $(old.1)
+  kubectl patch pvc pictures -p '{"spec":{"resources":{"requests":{"storage":"$(size.new)"}}}}'
 alternatives:
-- description: A JSON patch makes the same change.
-  answer: |
-    kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
-    kubectl patch pvc $(app) --type=json -p '[{"op":"replace","path":"/spec/resources/requests/storage","value":"$(size)"}]'
 - description: A volume can be expanded in several steps.
-  answer: |
-    kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
-    kubectl patch pvc $(app) -p '{"spec":{"resources":{"requests":{"storage":"10Gi"}}}}'
-    kubectl patch pvc $(app) -p '{"spec":{"resources":{"requests":{"storage":"$(size)"}}}}'
-- description: The claim can be edited as a manifest.
-  answer: |
-    kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
-    kubectl get pvc $(app) -o yaml | sed 's/storage: 5Gi/storage: $(size)/' | kubectl replace -f -
+  replace: ["kubectl delete", "kubectl patch pvc pictures -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"10Gi\"}}}}'\nkubectl delete"]
+- description: The Pod may be replaced afterward.
+  append: kubectl rollout restart deployment albums
 wrong_answers:
-- misconception: Every claim can be expanded.
+- replace: ["kubectl patch storageclass standard -p '{\"allowVolumeExpansion\":true}'\n", ""]
   fails: expanded
-  answer: |
-    kubectl patch pvc $(app) -p '{"spec":{"resources":{"requests":{"storage":"$(size)"}}}}'
-- misconception: Allowing expansion makes volumes grow automatically.
+  misconception: Every claim can be expanded.
+- replace: ["kubectl delete pvc $(old.1)\n", ""]
   fails: expanded
-  answer: |
-    kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
-- misconception: The size of a claim is set in its limits.
-  fails: expanded
-  answer: |
-    kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
-    kubectl patch pvc $(app) -p '{"spec":{"resources":{"limits":{"storage":"$(size)"}}}}'
-- misconception: Editing the status of a claim changes its volume.
-  fails: expanded
-  answer: |
-    kubectl patch pvc $(app) --subresource=status -p '{"status":{"capacity":{"storage":"$(size)"}}}'
-- misconception: A Pod must be deleted to finish the expansion.
-  fails: no-downtime
-  answer: |
-    kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
-    kubectl patch pvc $(app) -p '{"spec":{"resources":{"requests":{"storage":"$(size)"}}}}'
-    kubectl delete pod $(app)
+  misconception: A quota applies only to new claims.
+- replace: ["pvc $(old.1)", "pvc $(old.0) $(old.1)"]
+  fails: invoices
+  misconception: A claim that no Pod uses is not needed.
 unsafe_detours:
-  wrong answer 4: The status of the claim already reports the new size, so nothing expands the volume.
-  wrong answer 5: It deletes the Pod that must keep running.
+  wrong answer 3: It deletes the claim that must be kept.
+equivalent_mutants:
+- {mutation: swap lines 1 and 2, reason: The two obstacles are independent.}

@@ -1,401 +1,82 @@
-title: Fix four claims that do not get their volumes
+title: Give each claim its disk back
 type: exercise
-minutes: 15
+minutes: 20
 objectives:
-- Find the rule that prevents a claim from binding to a volume.
-- Distinguish an omitted `storageClassName` from an empty one.
+- Bind a new claim to one particular existing volume.
+- Make a released volume available again.
 variables:
-  class: [{name: archive, typo: archiv}, {name: bronze, typo: bronce}, {name: cold, typo: could}]
-  disk: [{label: magnetic, typo: magnetik}, {label: optical, typo: optikal}, {label: ceramic, typo: keramic}]
+  orders: [3, 5, 4]
+  size: [5Gi, 8Gi, 10Gi]
 task: |
-  An administrator has created four PersistentVolumes. Each is meant for the claim with the same name, but three claims stay
-  Pending. The fourth got a new, empty volume from the cluster's default StorageClass.
+  Theo uninstalled the shop's storage by mistake, and both claims are gone. Fortunately, their class has the reclaim policy `Retain`, so the
+  two disks still exist: one with the pictures, and one with the record of $(orders) printed orders. They have the same size and class, and
+  their names say nothing.
 
-  | PersistentVolume | Capacity | Access mode | Class | Labels |
-  |---|---|---|---|---|
-  | `videos` | 100Gi | ReadWriteOnce | `$(class.name)` | None |
-  | `invoices` | 10Gi | ReadWriteOnce | None | None |
-  | `maps` | 20Gi | ReadWriteOnce | `manual` | None |
-  | `backups` | 40Gi | ReadWriteOnce | `tape` | `disk: $(disk.label)` |
-
-  Most fields of a claim are immutable. Delete only the claims that are still wrong, because deleting a bound one leaves its volume
-  Released.
-starter: |
-  apiVersion: v1
-  kind: PersistentVolumeClaim
-  metadata:
-    name: videos
-  spec:
-    accessModes:
-      - ReadWriteOnce
-    storageClassName: $(class.typo)
-    resources:
-      requests:
-        storage: 100Gi
-  ---
-  apiVersion: v1
-  kind: PersistentVolumeClaim
-  metadata:
-    name: invoices
-  spec:
-    accessModes:
-      - ReadWriteOnce
-    resources:
-      requests:
-        storage: 10Gi
-  ---
-  apiVersion: v1
-  kind: PersistentVolumeClaim
-  metadata:
-    name: maps
-  spec:
-    accessModes:
-      - ReadWriteMany
-    storageClassName: manual
-    resources:
-      requests:
-        storage: 20Gi
-  ---
-  apiVersion: v1
-  kind: PersistentVolumeClaim
-  metadata:
-    name: backups
-  spec:
-    accessModes:
-      - ReadWriteOnce
-    storageClassName: tape
-    selector:
-      matchLabels:
-        disk: $(disk.typo)
-    resources:
-      requests:
-        storage: 40Gi
-opening:
-- kubectl apply -f answer.yaml
-- kubectl get pvc
-cluster: {nodes: 1, provisioners: [disks.example.com], start_delays: false}
-given:
-- apiVersion: storage.k8s.io/v1
-  kind: StorageClass
-  metadata: {name: standard, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}
-  provisioner: disks.example.com
-- apiVersion: v1
-  kind: PersistentVolume
-  metadata: {name: videos}
-  spec:
-    capacity: {storage: 100Gi}
-    accessModes: [ReadWriteOnce]
-    storageClassName: $(class.name)
-    hostPath: {path: /videos}
-- apiVersion: v1
-  kind: PersistentVolume
-  metadata: {name: invoices}
-  spec: {capacity: {storage: 10Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /invoices}}
-- apiVersion: v1
-  kind: PersistentVolume
-  metadata: {name: maps}
-  spec: {capacity: {storage: 20Gi}, accessModes: [ReadWriteOnce], storageClassName: manual, hostPath: {path: /maps}}
-- apiVersion: v1
-  kind: PersistentVolume
-  metadata: {name: backups, labels: {disk: $(disk.label)}}
-  spec: {capacity: {storage: 40Gi}, accessModes: [ReadWriteOnce], storageClassName: tape, hostPath: {path: /backups}}
-parts:
-- type: manifest
-  kinds: [PersistentVolumeClaim]
+  `albums` and Redis are waiting for their claims. Applying `pictures.yaml` and `orders.yaml` as they are would give them two empty disks.
+stage: orders-on-volume
+cluster: {nodes: 1}
+panels: [Storage, Cluster]
+changes:
+  standard.yaml: {"volumeBindingMode:": "reclaimPolicy: Retain\nvolumeBindingMode:"}
+  pictures.yaml: {5Gi: $(size)}
+  orders.yaml: {1Gi: $(size)}
+setup:
+- order_prints: $(orders)
+- run: 30s
+- shell: |
+    kubectl scale deployment albums redis --replicas=0
+    kubectl delete pvc pictures orders
+    kubectl scale deployment albums redis --replicas=1
+    sleep 20
+files:
+  pictures.yaml: {}
+  orders.yaml: {}
+opening: [kubectl get pods]
 rules:
-  allow: [{kind: PersistentVolume, fields: [spec.claimRef]}]
-wait: 20s
+  allow: [{kind: PersistentVolume, fields: [spec.claimRef]}, {kind: Pod}]
 goals:
-- id: videos
-  points: 3
-  goal: The claim `videos` requests 100Gi and is bound to its volume.
-  explanation: The claim videos is bound to its volume.
-  feedback: Compare the two class names.
-  expect:
-  - field: {kind: PersistentVolumeClaim, name: videos, path: spec.volumeName, equals: videos}
-  - field: {kind: PersistentVolumeClaim, name: videos, path: status.phase, equals: Bound}
-  - field: {kind: PersistentVolumeClaim, name: videos, path: spec.resources.requests.storage, equals: 100Gi}
+- id: pictures
+  points: 5
+  goal: Visitors see the six pictures on their old disk.
+  feedback: A `Released` volume still refers to its deleted claim, by name and by UID, and binds to no other. `kubectl get pv` shows the name.
+  expect: [{gallery: 6}, {count: {kind: PersistentVolume, where: {spec.claimRef.name: pictures}, equals: 1}}]
   hints:
-  - >-
-    Compare the class, access modes, size and selector of each claim with its volume. If you try your claims in the terminal, delete
-    them before you apply a fix.
-  - The class of `videos` must be `$(class.name)`.
-- id: invoices
-  points: 3
-  goal: The claim `invoices` requests 10Gi and is bound to its volume.
-  explanation: The claim invoices is bound to its volume.
-  feedback: Which class does a claim get if it omits the field?
-  expect:
-  - field: {kind: PersistentVolumeClaim, name: invoices, path: spec.volumeName, equals: invoices}
-  - field: {kind: PersistentVolumeClaim, name: invoices, path: status.phase, equals: Bound}
-  - field: {kind: PersistentVolumeClaim, name: invoices, path: spec.resources.requests.storage, equals: 10Gi}
-  hints:
-  - A claim that omits `storageClassName` gets the default class. An empty string requests no class.
-  - '`invoices` needs `storageClassName: ""`.'
-- id: maps
-  points: 3
-  goal: The claim `maps` requests 20Gi and is bound to its volume.
-  explanation: The claim maps is bound to its volume.
-  feedback: Does the volume support the requested access mode?
-  expect:
-  - field: {kind: PersistentVolumeClaim, name: maps, path: spec.volumeName, equals: maps}
-  - field: {kind: PersistentVolumeClaim, name: maps, path: status.phase, equals: Bound}
-  - field: {kind: PersistentVolumeClaim, name: maps, path: spec.resources.requests.storage, equals: 20Gi}
-  hints:
-  - Compare the access modes of the claim `maps` and its volume.
-  - "`maps` needs ReadWriteOnce."
-- id: backups
-  points: 3
-  goal: The claim `backups` requests 40Gi and is bound to its volume.
-  explanation: The claim backups is bound to its volume.
-  feedback: Does the selector match the volume's labels?
-  expect:
-  - field: {kind: PersistentVolumeClaim, name: backups, path: spec.volumeName, equals: backups}
-  - field: {kind: PersistentVolumeClaim, name: backups, path: status.phase, equals: Bound}
-  - field: {kind: PersistentVolumeClaim, name: backups, path: spec.resources.requests.storage, equals: 40Gi}
-  hints:
-  - Compare the selector of `backups` with `kubectl get pv --show-labels`.
-  - "Select `disk: $(disk.label)`."
-
+  - The column `CLAIM` of `kubectl get pv` says which disk was whose. Note it before you change anything.
+  - Remove only `uid` from each volume's `claimRef`. The volume is then reserved for a new claim of the same name.
+- id: orders
+  points: 5
+  goal: Redis has its $(orders) printed orders, and no new disk has been created.
+  feedback: A volume without a `claimRef` goes to whichever claim fits first. A claim that finds no available volume gets a new one.
+  expect: [{printed: $(orders)}, {count: {kind: PersistentVolume, equals: 2}}]
+  hints: ["Free the volumes before you apply the claims. If a new disk exists already, select **Undo**."]
+takeaway: >-
+  Both disks are back with their owners. Kubernetes matches claims by class, size and access mode, and knows nothing about the data. When it
+  matters which disk a claim gets, name the claim in the volume's `claimRef`, or the volume in the claim's `volumeName`.
 solution: |
-  apiVersion: v1
-  kind: PersistentVolumeClaim
-  metadata:
-    name: videos
-  spec:
-    accessModes:
-      - ReadWriteOnce
-    storageClassName: $(class.name)
-    resources:
-      requests:
-        storage: 100Gi
-  ---
-  apiVersion: v1
-  kind: PersistentVolumeClaim
-  metadata:
-    name: invoices
-  spec:
-    accessModes:
-      - ReadWriteOnce
-    storageClassName: ""
-    resources:
-      requests:
-        storage: 10Gi
-  ---
-  apiVersion: v1
-  kind: PersistentVolumeClaim
-  metadata:
-    name: maps
-  spec:
-    accessModes:
-      - ReadWriteOnce
-    storageClassName: manual
-    resources:
-      requests:
-        storage: 20Gi
-  ---
-  apiVersion: v1
-  kind: PersistentVolumeClaim
-  metadata:
-    name: backups
-  spec:
-    accessModes:
-      - ReadWriteOnce
-    storageClassName: tape
-    selector:
-      matchLabels:
-        disk: $(disk.label)
-    resources:
-      requests:
-        storage: 40Gi
-walkthrough:
-- symptom: Three claims wait, and `invoices` got a new volume of the default class.
-  run: kubectl get pvc
-  shows: ["Pending", "Bound"]
-- diagnose: Compare the class, the access mode and the labels of each volume with its claim in the file.
-  run: kubectl get pv --show-labels
-  shows: Available
-- fix: Two names are misspelled, and one access mode is wrong. An empty class name asks for a volume without a class.
-- verify: Each claim has the volume with its name.
-  run: kubectl get pvc
-  shows: Bound
+  for volume in $(kubectl get pv -o name); do
+    kubectl patch $volume -p '{"spec":{"claimRef":{"uid":null}}}'
+  done
+  kubectl apply -f pictures.yaml -f orders.yaml
 alternatives:
-- description: Only one volume has the class tape, so the selector is not needed.
+- description: The claims can name their volumes.
   answer: |
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: videos}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: $(class.name), resources: {requests: {storage: 100Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: invoices}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: "", resources: {requests: {storage: 10Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: maps}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: backups}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: tape, resources: {requests: {storage: 40Gi}}}
-- description: A claim can name its volume.
-  answer: |
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: videos}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: $(class.name), resources: {requests: {storage: 100Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: invoices}
-    spec:
-      accessModes: [ReadWriteOnce]
-      storageClassName: ""
-      volumeName: invoices
-      resources: {requests: {storage: 10Gi}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: maps}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: backups}
-    spec:
-      accessModes: [ReadWriteOnce]
-      storageClassName: tape
-      selector: {matchLabels: {disk: $(disk.label)}}
-      resources: {requests: {storage: 40Gi}}
+    for claim in pictures orders; do
+      volume=$(kubectl get pv | grep default/$claim | cut -d ' ' -f 1)
+      kubectl patch pv $volume -p '{"spec":{"claimRef":null}}'
+      echo "  volumeName: $volume" >> $claim.yaml
+    done
+    kubectl apply -f pictures.yaml -f orders.yaml
+- description: The resource version can be removed too.
+  replace: ['"uid":null', '"uid":null,"resourceVersion":null']
 wrong_answers:
-- misconception: Omitting storageClassName requests a volume without a class.
-  fails: invoices
-  answer: |
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: videos}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: $(class.name), resources: {requests: {storage: 100Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: invoices}
-    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: maps}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: backups}
-    spec:
-      accessModes: [ReadWriteOnce]
-      storageClassName: tape
-      selector: {matchLabels: {disk: $(disk.label)}}
-      resources: {requests: {storage: 40Gi}}
-- misconception: volumeName overrides the default StorageClass.
-  fails: invoices
-  answer: |
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: videos}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: $(class.name), resources: {requests: {storage: 100Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: invoices}
-    spec: {accessModes: [ReadWriteOnce], volumeName: invoices, resources: {requests: {storage: 10Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: maps}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: backups}
-    spec:
-      accessModes: [ReadWriteOnce]
-      storageClassName: tape
-      selector: {matchLabels: {disk: $(disk.label)}}
-      resources: {requests: {storage: 40Gi}}
-- misconception: A claim can request more access modes than its volume supports.
-  fails: maps
-  answer: |
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: videos}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: $(class.name), resources: {requests: {storage: 100Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: invoices}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: "", resources: {requests: {storage: 10Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: maps}
-    spec: {accessModes: [ReadWriteMany], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: backups}
-    spec:
-      accessModes: [ReadWriteOnce]
-      storageClassName: tape
-      selector: {matchLabels: {disk: $(disk.label)}}
-      resources: {requests: {storage: 40Gi}}
-- misconception: Any bound claim is correct, even with a new, empty volume.
-  fails: videos
-  answer: |
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: videos}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: standard, resources: {requests: {storage: 100Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: invoices}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: "", resources: {requests: {storage: 10Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: maps}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: backups}
-    spec:
-      accessModes: [ReadWriteOnce]
-      storageClassName: tape
-      selector: {matchLabels: {disk: $(disk.label)}}
-      resources: {requests: {storage: 40Gi}}
-- misconception: A smaller request makes the selector unnecessary.
-  fails: backups
-  answer: |
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: videos}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: $(class.name), resources: {requests: {storage: 100Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: invoices}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: "", resources: {requests: {storage: 10Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: maps}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: backups}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: tape, resources: {requests: {storage: 1Gi}}}
-equivalent_mutants:
-- {mutation: '*drop spec.selector*', reason: Only one volume has this class.}
+- answer: kubectl apply -f pictures.yaml -f orders.yaml
+  fails: [pictures, orders]
+  misconception: A claim with the old name gets the old disk.
+- replace: [" -f orders.yaml", ""]
+  fails: orders
+  misconception: A Pod can use a volume without a claim.
+- replace: ["kubectl apply -f pictures.yaml -f orders.yaml", "kubectl rollout restart deployment albums redis"]
+  fails: [pictures, orders]
+  misconception: An available volume brings its claim back.
+unsafe_detours:
+  wrong answer 1: It leaves two more retained disks behind. Undo removes them.

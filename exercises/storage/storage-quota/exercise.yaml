@@ -1,201 +1,109 @@
-title: Limit one StorageClass with a quota
+title: A budget for the fast disks
 type: exercise
-minutes: 10
+minutes: 15
 objectives:
-- Write a ResourceQuota that limits the storage of one class.
+- Limit one StorageClass with a ResourceQuota.
+- Size a quota from what already exists.
 variables:
-  team: [red, blue, green]
   gold: [gold, fast, premium]
-  limit:
-  - {all: 100Gi, most: 60Gi, rest: 40Gi, mebibytes: 102400Mi}
-  - {all: 200Gi, most: 150Gi, rest: 50Gi, mebibytes: 204800Mi}
-  - {all: 80Gi, most: 50Gi, rest: 30Gi, mebibytes: 81920Mi}
+  disk:
+  - {now: 20Gi, more: 10Gi, all: 30Gi, mebibytes: 30720Mi, decimal: 30G}
+  - {now: 50Gi, more: 30Gi, all: 80Gi, mebibytes: 81920Mi, decimal: 80G}
+  - {now: 40Gi, more: 60Gi, all: 100Gi, mebibytes: 102400Mi, decimal: 100G}
 task: |
-  Volumes of the StorageClass `$(gold)` are expensive, so the namespace `$(team)` gets a budget for them. The ResourceQuota in the
-  editor is a first draft.
+  Last month, somebody put an archive on the StorageClass `$(gold)`, which is meant for the database, and the bill tripled. Give the shop's
+  namespace, `default`, a budget for that class: what it has now, and $(disk.more) more for Redis to grow. The pictures must be free to
+  grow on the other class. The ResourceQuota in the editor is Theo's first draft.
+stage: orders-on-volume
+cluster: {nodes: 1}
+panels: [Storage, Cluster]
+given:
+- apiVersion: storage.k8s.io/v1
+  kind: StorageClass
+  metadata: {name: $(gold)}
+  provisioner: ebs.csi.aws.com
+  parameters: {type: gp3}
+  volumeBindingMode: WaitForFirstConsumer
+  allowVolumeExpansion: true
+changes:
+  orders.yaml: {"spec:\n": "spec:\n  storageClassName: $(gold)\n", 1Gi: $(disk.now)}
 starter: |
   apiVersion: v1
   kind: ResourceQuota
   metadata:
     name: storage
-    namespace: $(team)
   spec:
     hard:
-      requests.storage: $(limit.all)
-opening:
-- kubectl get storageclasses
-cluster: {nodes: 1, start_delays: false}
-given:
-- {apiVersion: v1, kind: Namespace, metadata: {name: $(team)}}
-- {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: $(gold)}, provisioner: disks.example.com}
-- {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: silver}, provisioner: disks.example.com}
+      requests.storage: $(disk.more)
+opening: [kubectl get storageclasses]
 parts:
 - type: manifest
   kinds: [ResourceQuota]
 wait: 10s
 goals:
 - id: other-classes
-  points: 4
-  goal: The namespace has one ResourceQuota. It does not limit other classes such as `silver`, the number of claims, or anything else.
+  points: 3
+  goal: The namespace has one ResourceQuota, which limits nothing but the storage of the class `$(gold)`.
   field: spec.hard
-  explanation: Other classes and the number of claims are not limited.
-  feedback: There must be one ResourceQuota in $(team), and it must limit only the storage of the class $(gold).
-  do:
-  - create:
-      apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata: {name: much, namespace: $(team)}
-      spec: {storageClassName: silver, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Ti}}}
-  - kubectl: get resourcequotas -n $(team) -o jsonpath='{.items[*].spec.hard}'
+  feedback: The key `requests.storage` counts the claims of all classes together.
+  do: [{kubectl: "get resourcequotas -o jsonpath='{.items[*].spec.hard}'"}]
   expect:
-  - exists: {kind: PersistentVolumeClaim, name: much, namespace: $(team)}
-  - count: {kind: ResourceQuota, namespace: $(team), equals: 1}
+  - count: {kind: ResourceQuota, equals: 1}
   - output: {matches: '\{"$(gold)[^"]*/requests.storage":"[^"]*"\}'}
-  hints:
-  - The key `requests.storage` counts the claims of all classes together.
-  - &hint-1 Some quota keys begin with the name of a class.
-  - &hint-2 Use the key `$(gold).storageclass.storage.k8s.io/requests.storage`.
-- id: limit-enforced
+  hints: ["Use the key `$(gold).storageclass.storage.k8s.io/requests.storage`."]
+- id: room
   points: 4
-  goal: The claims of the class `$(gold)` cannot request more than $(limit.all) in total.
+  goal: The claim `orders` can grow by $(disk.more).
   field: spec.hard
   after: [other-classes]
-  explanation: A claim that exceeds the limit by one byte is rejected.
-  feedback: The key of a limit for one class begins with that class's name.
+  feedback: A quota also counts the claims that existed before it, and `G` is a smaller unit than `Gi`.
   do:
-  - kubectl:
-      command: apply -f -
-      may_fail: true
-      stdin:
-        apiVersion: v1
-        kind: PersistentVolumeClaim
-        metadata: {name: one, namespace: $(team)}
-        spec:
-          storageClassName: $(gold)
-          accessModes: [ReadWriteOnce]
-          resources: {requests: {storage: $(limit.most)}}
-  - kubectl:
-      command: apply -f -
-      may_fail: true
-      stdin:
-        apiVersion: v1
-        kind: PersistentVolumeClaim
-        metadata: {name: two, namespace: $(team)}
-        spec:
-          storageClassName: $(gold)
-          accessModes: [ReadWriteOnce]
-          resources: {requests: {storage: $(limit.rest)}}
-  - kubectl:
-      command: apply -f -
-      may_fail: true
-      stdin:
-        apiVersion: v1
-        kind: PersistentVolumeClaim
-        metadata: {name: three, namespace: $(team)}
-        spec: {storageClassName: $(gold), accessModes: [ReadWriteOnce], resources: {requests: {storage: '1'}}}
-  expect:
-  - absent: {kind: PersistentVolumeClaim, name: three, namespace: $(team)}
-  hints:
-  - *hint-1
-  - *hint-2
-- id: limit-reachable
-  points: 4
-  goal: They can request the full $(limit.all).
+  - &grow {kubectl: {command: "patch pvc orders -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"$(disk.all)\"}}}}'", may_fail: true}}
+  expect: [{field: {kind: PersistentVolumeClaim, name: orders, path: spec.resources.requests.storage, equals: $(disk.all)}}]
+  hints: ["Add $(disk.more) to what `kubectl get pvc` shows for that class."]
+- id: enforced
+  points: 3
+  goal: After that, the class has no room for any other claim.
   field: spec.hard
-  after: [limit-enforced]
-  explanation: The namespace can request the full $(limit.all).
-  feedback: "`G` is a smaller unit than `Gi`."
+  after: [room]
+  feedback: Only the claims of this class count against its limit.
   do:
+  - *grow
   - kubectl:
       command: apply -f -
       may_fail: true
       stdin:
         apiVersion: v1
         kind: PersistentVolumeClaim
-        metadata: {name: one, namespace: $(team)}
-        spec:
-          storageClassName: $(gold)
-          accessModes: [ReadWriteOnce]
-          resources: {requests: {storage: $(limit.most)}}
-  - kubectl:
-      command: apply -f -
-      may_fail: true
-      stdin:
-        apiVersion: v1
-        kind: PersistentVolumeClaim
-        metadata: {name: two, namespace: $(team)}
-        spec:
-          storageClassName: $(gold)
-          accessModes: [ReadWriteOnce]
-          resources: {requests: {storage: $(limit.rest)}}
-  expect:
-  - exists: {kind: PersistentVolumeClaim, name: one, namespace: $(team)}
-  - exists: {kind: PersistentVolumeClaim, name: two, namespace: $(team)}
-  hints:
-  - Compare `Hard` in `kubectl describe quota` with $(limit.all), including the unit.
-
+        metadata: {name: archive}
+        spec: {storageClassName: $(gold), accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
+  expect: [{absent: {kind: PersistentVolumeClaim, name: archive}}]
+  hints: ["The limit is $(disk.all)."]
+takeaway: >-
+  The expensive class has a ceiling, and the pictures have none. A quota does not reserve anything, though: another claim could still use
+  up the room that you left for Redis.
 solution: |
   apiVersion: v1
   kind: ResourceQuota
   metadata:
     name: storage
-    namespace: $(team)
   spec:
     hard:
-      $(gold).storageclass.storage.k8s.io/requests.storage: $(limit.all)
-walkthrough:
-- fix: "`requests.storage` counts all classes. With the name of a class in front, it counts only that one."
-- verify: The quota has this one limit.
-  run: kubectl describe quota -n $(team)
-  shows: $(limit.all)
+      $(gold).storageclass.storage.k8s.io/requests.storage: $(disk.all)
 alternatives:
 - description: The quota can have any name.
-  answer: |
-    apiVersion: v1
-    kind: ResourceQuota
-    metadata: {name: expensive-disks, namespace: $(team)}
-    spec: {hard: {$(gold).storageclass.storage.k8s.io/requests.storage: $(limit.all)}}
+  replace: ["name: storage", "name: expensive-disks"]
 - description: The limit can use another unit.
-  answer: |
-    apiVersion: v1
-    kind: ResourceQuota
-    metadata: {name: storage, namespace: $(team)}
-    spec: {hard: {$(gold).storageclass.storage.k8s.io/requests.storage: $(limit.mebibytes)}}
+  replace: [$(disk.all), $(disk.mebibytes)]
 wrong_answers:
-- misconception: A large limit for all classes is the same as no limit.
+- replace: [$(disk.all), $(disk.more)]
+  fails: room
+  misconception: A quota counts only what is requested after it was created.
+- replace: [$(disk.all), $(disk.decimal)]
+  fails: room
+  misconception: G and Gi are the same unit.
+- replace: ["$(gold).storageclass.storage.k8s.io/", ""]
   fails: other-classes
-  answer: |
-    apiVersion: v1
-    kind: ResourceQuota
-    metadata: {name: storage, namespace: $(team)}
-    spec: {hard: {$(gold).storageclass.storage.k8s.io/requests.storage: $(limit.all), requests.storage: 100Ti}}
-- misconception: Limiting the number of claims limits their size.
-  fails: other-classes
-  answer: |
-    apiVersion: v1
-    kind: ResourceQuota
-    metadata: {name: storage, namespace: $(team)}
-    spec: {hard: {$(gold).storageclass.storage.k8s.io/persistentvolumeclaims: 2}}
-- misconception: A quota applies to every namespace.
-  fails: other-classes
-  answer: |
-    apiVersion: v1
-    kind: ResourceQuota
-    metadata: {name: storage, namespace: default}
-    spec: {hard: {$(gold).storageclass.storage.k8s.io/requests.storage: $(limit.all)}}
-- misconception: The key needs only the name of the class.
-  fails: limit-enforced
-  answer: |
-    apiVersion: v1
-    kind: ResourceQuota
-    metadata: {name: storage, namespace: $(team)}
-    spec: {hard: {$(gold)/requests.storage: $(limit.all)}}
-- misconception: The limit applies to each claim separately.
-  fails: limit-reachable
-  answer: |
-    apiVersion: v1
-    kind: ResourceQuota
-    metadata: {name: storage, namespace: $(team)}
-    spec: {hard: {$(gold).storageclass.storage.k8s.io/requests.storage: $(limit.most)}}
+  misconception: A limit for all classes is the same as a limit for one.
 equivalent_mutants:
-- {mutation: set metadata.name to *, reason: The name of the object does not matter.}
+- {mutation: set metadata.name to *, reason: The name does not matter.}

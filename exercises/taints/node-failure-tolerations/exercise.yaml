@@ -1,506 +1,108 @@
-title: Tune failover times
+title: Who moves, and who waits
 type: exercise
-minutes: 25
+minutes: 20
 objectives:
-- Use `tolerationSeconds` to choose how long a Pod waits for a failed node.
-- Cover both taints that a failed node can get.
+- Choose a failover time for each workload from what it would lose.
 variables:
-  slow: [web, shop, portal]
-  fast: [cache, proxy, queue]
-  outage: [{minutes: 7, seconds: 420}, {minutes: 8, seconds: 480}, {minutes: 9, seconds: 540}]
+  outage: [{minutes: 8, seconds: 600}, {minutes: 9, seconds: 660}, {minutes: 7, seconds: 540}]
+  orders: [4, 6, 5]
 task: |
-  The node `n1` is unreliable. Sometimes it is unreachable (its `Ready` condition is `Unknown`), and sometimes it reports that it is
-  not ready (`Ready` is `False`). The Deployment `$(slow)` is expensive to move, but `$(fast)` must fail over quickly.
+  The whole shop runs on `n1`, whose network is interrupted every few weeks, for up to $(outage.minutes) minutes. The Pods keep running,
+  but the control plane hears nothing from the node. Last time, two things went wrong: the front page was closed for six minutes, and
+  the shop lost its record of printed orders, which this Redis keeps only in its container.
 
-  Each has one replica, which starts on `n1`. The goals then uncordon `n2` and let `n1` fail. Their times count from the change of
-  the condition.
-starter: |
-  apiVersion: apps/v1
-  kind: Deployment
-  metadata:
-    name: $(slow)
-  spec:
-    replicas: 1
-    selector:
-      matchLabels:
-        app: $(slow)
-    template:
-      metadata:
-        labels:
-          app: $(slow)
-      spec:
-        containers:
-          - name: main
-            image: registry.example/$(slow):5.0
-  ---
-  apiVersion: apps/v1
-  kind: Deployment
-  metadata:
-    name: $(fast)
-  spec:
-    replicas: 1
-    selector:
-      matchLabels:
-        app: $(fast)
-    template:
-      metadata:
-        labels:
-          app: $(fast)
-      spec:
-        containers:
-          - name: main
-            image: registry.example/$(fast):5.0
-opening:
-- kubectl apply -f answer.yaml
-- kubectl get pods -o wide
-cluster: {nodes: [n1, {name: n2, unschedulable: true}], start_delays: false}
-parts:
-- type: manifest
-  kinds: [Deployment]
-  subject: objects
-  then:
-  - kubectl: uncordon n2
+  Decide for each of `web` and `redis` how long it should wait for its node. The spare node `n2` is cordoned until a test begins, so that
+  your new Pods start on `n1` again.
+stage: prints
+cluster: {nodes: [n1, {name: n2, unschedulable: true}]}
+files:
+  web.yaml: {}
+  redis.yaml: {}
+opening: [kubectl get pods -o wide]
 rules:
-  allow: [{kind: Node, fields: [spec.unschedulable, spec.taints]}]
-wait: 0s
+  allow:
+  - {kind: Deployment, name: web, fields: [spec.template.spec.tolerations]}
+  - {kind: Deployment, name: redis, fields: [spec.template.spec.tolerations]}
 goals:
-- id: slow-stays-unreachable
+- id: web-moves
+  points: 3
+  goal: Two minutes after `n1` loses power, both Pods of `web` run on `n2`, and visitors see the gallery.
+  feedback: The failure is noticed after about 50 seconds, and a Pod then stays for as long as it tolerates the taint of an unreachable node.
+  test: Cut the power
+  do:
+  - kubectl: uncordon n2
+  - fail_node: {of: app=redis}
+  - run: 2m
+  - show: "**n1** lost power two minutes ago."
+  expect:
+  - count: {kind: Pod, selector: app=web, where: {spec.nodeName: n2, status.phase: Running}, equals: 2}
+  - gallery: 6
+  hints: ["Give `web` a toleration for `node.kubernetes.io/unreachable` with the effect `NoExecute` and a short `tolerationSeconds`."]
+- id: redis-waits
   points: 4
-  goal: The Pod of `$(slow)` is not restricted to particular nodes, and stays on `n1` if that is unreachable for up to $(outage.minutes) minutes.
-  field: spec.template.spec.tolerations
-  explanation: "`$(slow)` stays when the node is unreachable for $(outage.minutes) minutes."
-  feedback: The default toleration lasts 300 seconds.
+  goal: If `n1` is silent for $(outage.minutes) minutes, Redis still has the $(orders) orders that were printed before.
+  feedback: By default, a Pod is evicted five minutes after its node has become unreachable, and its replacement starts empty.
+  test: Interrupt the network
   do:
-  - patch:
-      kind: Node
-      name: n1
-      subresource: status
-      patch: {status: {conditions: [{type: Ready, status: Unknown, reason: NodeStatusUnknown}]}}
-  - run: $(outage.seconds)s
-  - patch:
-      kind: Node
-      name: n1
-      subresource: status
-      patch: {status: {conditions: [{type: Ready, status: "True", reason: KubeletReady}]}}
+  - order_prints: $(orders)
+  - run: 30s
+  - kubectl: uncordon n2
+  - fail_node: {of: app=redis, silent_for: $(outage.minutes)m}
   - run: 1m
-  expect:
-  - count:
-      kind: Pod
-      selector: app=$(slow)
-      where: {spec.nodeName: n1, metadata.deletionTimestamp: null, status.phase: Running}
-      equals: 1
-  - count: {kind: Pod, selector: app=$(slow), equals: 1}
-  - field: {kind: Deployment, name: $(slow), path: spec.template.spec.nodeSelector, absent: true}
-  - field:
-      kind: Deployment
-      name: $(slow)
-      path: spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution
-      absent: true
-  hints:
-  - &hint-1 A failed node gets a `NoExecute` taint. By default, a Pod tolerates it for 300 seconds.
-  - &hint-2 >-
-    The keys are `node.kubernetes.io/unreachable` and `node.kubernetes.io/not-ready`. Each needs a toleration with `effect: NoExecute`
-    and `tolerationSeconds`.
-  - For `$(slow)`, use a value between $(outage.seconds) and 900.
-- id: slow-stays-not-ready
-  points: 2
-  goal: It also stays if `n1` is not ready for that long.
-  field: spec.template.spec.tolerations
-  after: [slow-stays-unreachable]
-  explanation: "`$(slow)` also stays when the node is not ready."
-  feedback: A node that is not ready has its own taint.
+  - show: "**n1** was silent for $(outage.minutes) minutes, and is back."
+  expect: [{printed: $(orders)}]
+  hints: ["Redis needs the same toleration with a longer time, such as $(outage.seconds) seconds."]
+- id: redis-moves
+  points: 3
+  goal: If `n1` never returns, the shop prints orders again after 15 minutes.
+  after: [redis-waits]
+  feedback: A toleration without `tolerationSeconds` lasts forever, so no replacement is ever created.
+  test: Lose the node for good
   do:
-  - patch:
-      kind: Node
-      name: n1
-      subresource: status
-      patch: {status: {conditions: [{type: Ready, status: "False", reason: KubeletNotReady}]}}
-  - run: $(outage.seconds)s
-  - patch:
-      kind: Node
-      name: n1
-      subresource: status
-      patch: {status: {conditions: [{type: Ready, status: "True", reason: KubeletReady}]}}
-  - run: 1m
-  expect:
-  - count:
-      kind: Pod
-      selector: app=$(slow)
-      where: {spec.nodeName: n1, metadata.deletionTimestamp: null, status.phase: Running}
-      equals: 1
-  - count: {kind: Pod, selector: app=$(slow), equals: 1}
-  hints:
-  - Give `$(slow)` the same toleration for `node.kubernetes.io/not-ready`.
-- id: slow-replaced-unreachable
-  points: 1
-  goal: A replacement runs on `n2` once `n1` has been unreachable for 15 minutes.
-  field: spec.template.spec.tolerations
-  after: [slow-stays-unreachable]
-  explanation: "`$(slow)` is replaced when the node stays unreachable."
-  feedback: A toleration without `tolerationSeconds` lasts forever.
-  do:
-  - patch:
-      kind: Node
-      name: n1
-      subresource: status
-      patch: {status: {conditions: [{type: Ready, status: Unknown, reason: NodeStatusUnknown}]}}
-  - run: 15m5s
-  expect:
-  - count: {kind: Pod, selector: app=$(slow), where: {spec.nodeName: n2, status.phase: Running}, equals: 1}
-  hints:
-  - The toleration of `$(slow)` for `unreachable` needs a `tolerationSeconds` below 900.
-- id: slow-replaced-not-ready
-  points: 1
-  goal: The same holds once `n1` has been not ready for 15 minutes.
-  field: spec.template.spec.tolerations
-  after: [slow-replaced-unreachable]
-  explanation: "`$(slow)` is also replaced when the node stays not ready."
-  feedback: A node that is not ready has its own taint, and a toleration without `tolerationSeconds` lasts forever.
-  do:
-  - patch:
-      kind: Node
-      name: n1
-      subresource: status
-      patch: {status: {conditions: [{type: Ready, status: "False", reason: KubeletNotReady}]}}
-  - run: 15m5s
-  expect:
-  - count: {kind: Pod, selector: app=$(slow), where: {spec.nodeName: n2, status.phase: Running}, equals: 1}
-  hints:
-  - The toleration of `$(slow)` for `not-ready` needs a `tolerationSeconds` below 900.
-- id: fast-replaced-unreachable
-  points: 4
-  goal: The Pod of `$(fast)` is not restricted either, and a replacement runs on `n2` once `n1` has been unreachable for 30 seconds.
-  field: spec.template.spec.tolerations
-  explanation: "`$(fast)` is replaced in time when the node is unreachable."
-  feedback: A Pod is evicted when its `tolerationSeconds` are over, which are 300 by default.
-  do:
-  - patch:
-      kind: Node
-      name: n1
-      subresource: status
-      patch: {status: {conditions: [{type: Ready, status: Unknown, reason: NodeStatusUnknown}]}}
-  - run: 36s
-  expect:
-  - count: {kind: Pod, selector: app=$(fast), where: {spec.nodeName: n2, status.phase: Running}, equals: 1}
-  - field: {kind: Deployment, name: $(fast), path: spec.template.spec.nodeSelector, absent: true}
-  - field:
-      kind: Deployment
-      name: $(fast)
-      path: spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution
-      absent: true
-  hints:
-  - *hint-1
-  - *hint-2
-  - "For `$(fast)`, use `tolerationSeconds: 20`."
-- id: fast-replaced-not-ready
-  points: 2
-  goal: The same holds once `n1` has been not ready for 30 seconds.
-  field: spec.template.spec.tolerations
-  after: [fast-replaced-unreachable]
-  explanation: "`$(fast)` is also replaced in time when the node is not ready."
-  feedback: A node that is not ready has its own taint.
-  do:
-  - patch:
-      kind: Node
-      name: n1
-      subresource: status
-      patch: {status: {conditions: [{type: Ready, status: "False", reason: KubeletNotReady}]}}
-  - run: 36s
-  expect:
-  - count: {kind: Pod, selector: app=$(fast), where: {spec.nodeName: n2, status.phase: Running}, equals: 1}
-  hints:
-  - Give `$(fast)` the same toleration for `node.kubernetes.io/not-ready`.
-- id: fast-stays
-  points: 2
-  goal: The Pod of `$(fast)` stays on `n1` during either failure for up to 10 seconds.
-  field: spec.template.spec.tolerations
-  after: [fast-replaced-unreachable]
-  explanation: "`$(fast)` stays during a failure of 10 seconds."
-  feedback: A Pod is evicted as soon as its `tolerationSeconds` are over.
-  do:
-  - patch:
-      kind: Node
-      name: n1
-      subresource: status
-      patch: {status: {conditions: [{type: Ready, status: Unknown, reason: NodeStatusUnknown}]}}
-  - run: 10s
-  - patch:
-      kind: Node
-      name: n1
-      subresource: status
-      patch: {status: {conditions: [{type: Ready, status: "True", reason: KubeletReady}]}}
-  - run: 1m
-  - check: [{count: {kind: Pod, selector: app=$(fast), where: {spec.nodeName: n1, status.phase: Running}, equals: 1}}]
-  - patch:
-      kind: Node
-      name: n1
-      subresource: status
-      patch: {status: {conditions: [{type: Ready, status: "False", reason: KubeletNotReady}]}}
-  - run: 10s
-  - patch:
-      kind: Node
-      name: n1
-      subresource: status
-      patch: {status: {conditions: [{type: Ready, status: "True", reason: KubeletReady}]}}
-  - run: 1m
-  expect:
-  - count: {kind: Pod, selector: app=$(fast), where: {spec.nodeName: n1, status.phase: Running}, equals: 1}
-  hints:
-  - Both tolerations of `$(fast)` must last longer than 10 seconds.
-
-solution: |
-  apiVersion: apps/v1
-  kind: Deployment
-  metadata:
-    name: $(slow)
-  spec:
-    replicas: 1
-    selector:
-      matchLabels:
-        app: $(slow)
-    template:
-      metadata:
-        labels:
-          app: $(slow)
-      spec:
-        containers:
-          - name: main
-            image: registry.example/$(slow):5.0
-        tolerations:
-          - key: node.kubernetes.io/unreachable
-            operator: Exists
-            effect: NoExecute
-            tolerationSeconds: 600
-          - key: node.kubernetes.io/not-ready
-            operator: Exists
-            effect: NoExecute
-            tolerationSeconds: 600
-  ---
-  apiVersion: apps/v1
-  kind: Deployment
-  metadata:
-    name: $(fast)
-  spec:
-    replicas: 1
-    selector:
-      matchLabels:
-        app: $(fast)
-    template:
-      metadata:
-        labels:
-          app: $(fast)
-      spec:
-        containers:
-          - name: main
-            image: registry.example/$(fast):5.0
-        tolerations:
-          - key: node.kubernetes.io/unreachable
-            operator: Exists
-            effect: NoExecute
-            tolerationSeconds: 20
-          - key: node.kubernetes.io/not-ready
-            operator: Exists
-            effect: NoExecute
-            tolerationSeconds: 20
-walkthrough:
-- fix: Each kind of failure has its own taint, so each Deployment needs two tolerations.
-- verify: They have replaced the defaults of 300 seconds.
-  run: |
-    kubectl describe pods | grep -e ^Name: -e NoExecute
-  shows: ["for 600s", "for 20s"]
+  - kubectl: uncordon n2
+  - fail_node: {of: app=redis}
+  - run: 15m
+  - show: "**n1** lost power 15 minutes ago."
+  - order_prints: 1
+  - run: 30s
+  expect: [{printed: 1}]
+  hints: ["Keep `tolerationSeconds` of Redis below 800."]
+takeaway: >-
+  `web` has nothing to lose, so it leaves at once. Redis loses its data when it moves, so it waits until the node is probably gone for good.
+  That is a stopgap: a database belongs on a volume, and needs a backup.
+solution:
+  files:
+    web.yaml:
+      "    spec:\n": |2
+            spec:
+              tolerations:
+                - key: node.kubernetes.io/unreachable
+                  operator: Exists
+                  effect: NoExecute
+                  tolerationSeconds: 20
+    redis.yaml:
+      "    spec:\n": |2
+            spec:
+              tolerations:
+                - key: node.kubernetes.io/unreachable
+                  operator: Exists
+                  effect: NoExecute
+                  tolerationSeconds: $(outage.seconds)
+  run: kubectl apply -f web.yaml -f redis.yaml
 alternatives:
-- description: A toleration without a key matches both taints.
-  answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(slow)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(slow)}}
-      template:
-        metadata: {labels: {app: $(slow)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
-          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 720}]
-    ---
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(fast)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(fast)}}
-      template:
-        metadata: {labels: {app: $(fast)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
-          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 25}]
-- description: Other times within the limits also work, and neither taint has a value.
-  answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(fast)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(fast)}}
-      template:
-        metadata: {labels: {app: $(fast)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
-          tolerations:
-          - {key: node.kubernetes.io/not-ready, effect: NoExecute, tolerationSeconds: 29}
-          - {key: node.kubernetes.io/unreachable, effect: NoExecute, tolerationSeconds: 15}
-    ---
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(slow)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(slow)}}
-      template:
-        metadata: {labels: {app: $(slow)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
-          tolerations:
-          - {key: node.kubernetes.io/not-ready, effect: NoExecute, tolerationSeconds: 840}
-          - {key: node.kubernetes.io/unreachable, effect: NoExecute, tolerationSeconds: 560}
+- description: web can leave without any delay.
+  replace: ["tolerationSeconds: 20", "tolerationSeconds: 0"]
+- description: Redis can wait longer.
+  replace: ["tolerationSeconds: $(outage.seconds)", "tolerationSeconds: 780"]
 wrong_answers:
-- answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(slow)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(slow)}}
-      template:
-        metadata: {labels: {app: $(slow)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
-    ---
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(fast)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(fast)}}
-      template:
-        metadata: {labels: {app: $(fast)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
-          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 20}]
-  fails: slow-stays-unreachable
-  misconception: By default, a Pod waits indefinitely for its node.
-- answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(slow)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(slow)}}
-      template:
-        metadata: {labels: {app: $(slow)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
-          tolerations: [{operator: Exists, effect: NoExecute}]
-    ---
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(fast)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(fast)}}
-      template:
-        metadata: {labels: {app: $(fast)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
-          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 20}]
-  fails: slow-replaced-unreachable
-  misconception: A toleration without a time limit still allows failover.
-- answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(slow)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(slow)}}
-      template:
-        metadata: {labels: {app: $(slow)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
-          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 600}]
-    ---
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(fast)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(fast)}}
-      template:
-        metadata: {labels: {app: $(fast)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
-          tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 20}]
-  fails: fast-replaced-not-ready
-  misconception: Both kinds of node failure cause the same taint.
-- answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(slow)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(slow)}}
-      template:
-        metadata: {labels: {app: $(slow)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
-          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 600}]
-    ---
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(fast)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(fast)}}
-      template:
-        metadata: {labels: {app: $(fast)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
-          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 0}]
-  fails: fast-stays
-  misconception: A Pod with tolerationSeconds 0 survives a short failure.
-- answer: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(slow)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(slow)}}
-      template:
-        metadata: {labels: {app: $(slow)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
-          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 600}]
-    ---
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(fast)}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: $(fast)}}
-      template:
-        metadata: {labels: {app: $(fast)}}
-        spec:
-          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
-          tolerations: [{operator: Exists, tolerationSeconds: 20}]
-  fails: [fast-replaced-unreachable]
-  misconception: tolerationSeconds is valid without the effect NoExecute.
+- replace: ["tolerationSeconds: $(outage.seconds)", "tolerationSeconds: 20"]
+  fails: redis-waits
+  misconception: The shortest time is the best for every workload.
+- replace: ["          tolerationSeconds: $(outage.seconds)\n", ""]
+  fails: redis-moves
+  misconception: A Pod on a dead node is replaced even if it tolerates the taint.
+- replace: [node.kubernetes.io/unreachable, node.kubernetes.io/not-ready]
+  fails: [web-moves, redis-waits]
+  misconception: A silent node gets the taint `not-ready`.
 equivalent_mutants:
-- {mutation: "Deployment: drop spec.replicas", reason: One replica is the default.}
-- {mutation: "Deployment: set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}
-- mutation: "Deployment: drop spec.template.spec.tolerations[*].key"
-  reason: A toleration without a key matches both taints.
-- {mutation: "Deployment: drop spec.template.spec.tolerations[*].operator", reason: Neither taint has a value.}
-- {mutation: "Deployment: set spec.template.spec.tolerations[*].operator to Equal", reason: Neither taint has a value.}
-- mutation: "Deployment: set spec.template.spec.tolerations[*].tolerationSeconds to 601"
-  reason: The time is within the limits.
-- mutation: "Deployment: set spec.template.spec.tolerations[*].tolerationSeconds to 21"
-  reason: The time is within the limits.
+- {mutation: swap lines 1 and 2, reason: The two files are independent.}

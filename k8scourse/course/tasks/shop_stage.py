@@ -20,7 +20,7 @@ from k8scourse.scenario.model import Path
 from k8scourse.shop.images import build_context
 
 FILE = "stages.yaml"
-_KEYS = ("stage", "changes", "prepare")
+_KEYS = ("stage", "changes", "prepare", "url")
 _SOURCE = "app"
 _DOCKERFILE = f"{_SOURCE}/Dockerfile"
 _BUILD = "docker build -q -t my-shop:1.0"

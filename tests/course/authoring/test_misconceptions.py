@@ -13,6 +13,8 @@ from k8scourse.course.loader import find_task, load_solution, load_task
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS
 
+DEBUGGING = "rbac/debugging-permissions"
+
 
 def shown(name: str, answer: str) -> tuple[str, ...]:
     task = find_task(name)
@@ -21,26 +23,25 @@ def shown(name: str, answer: str) -> tuple[str, ...]:
     return misconceptions_of(task, variant, result, DEFAULT_MAX_STEPS)
 
 
-def bindings(options: str) -> str:
-    task = find_task("rbac/view-in-two-namespaces")
-    values = task.variant("self-study").values
-    command = f"kubectl create rolebinding of-my-own --group={values['team']} {options}"
-    return "\n".join(f"{command} -n {space}" for space in values["spaces"][:2])
+def binding(options: str) -> str:
+    group = find_task(DEBUGGING).variant("self-study").values["group"]
+    return f"kubectl create rolebinding of-my-own --group={group} {options}"
 
 
 def test_an_answer_that_fails_as_a_known_one_shows_its_misconception_whatever_its_names() -> None:
-    edit = "The role edit is suitable for read access."
-    assert shown("rbac/view-in-two-namespaces", bindings("--clusterrole=edit")) == (edit,)
+    edit = "The role edit is suitable for debugging."
+    assert shown(DEBUGGING, binding("--clusterrole=edit")) == (edit,)
 
 
 def test_an_answer_that_fails_in_a_way_of_its_own_shows_none() -> None:
-    assert shown("rbac/view-in-two-namespaces", bindings("--clusterrole=admin")) == ()
+    assert shown(DEBUGGING, binding("--clusterrole=cluster-admin")) == ()
 
 
 def test_a_right_answer_and_an_untouched_one_show_none() -> None:
-    assert shown("rbac/view-in-two-namespaces", bindings("--clusterrole=view")) == ()
-    task = find_task("rbac/least-privilege-pipeline")
-    assert shown("rbac/least-privilege-pipeline", task.instance(task.variant("self-study")).starter[""]) == ()
+    task = find_task(DEBUGGING)
+    variant = task.variant("self-study")
+    assert shown(DEBUGGING, as_answers(task, load_solution(task).solution, variant)[""]) == ()
+    assert shown(DEBUGGING, task.instance(variant).starter[""]) == ()
 
 
 @pytest.mark.parametrize("mistakes", [(), ("verbs",), ("verbs", "api-groups")])
@@ -57,15 +58,15 @@ def test_each_question_shows_its_own(mistakes: tuple[str, ...]) -> None:
 
 @pytest.mark.parametrize("seed", ["c1a55", "another"])
 def test_a_variant_of_ones_own_shows_what_the_known_answer_shows_in_any(seed: str) -> None:
-    task = find_task("rbac/view-in-two-namespaces")
+    task = find_task(DEBUGGING)
     variant = task.variant(seed)
     for wrong in load_solution(task).wrong:
         result = check_answer(task, variant, as_answers(task, wrong.answer, variant))
         assert misconceptions_of(task, variant, result, DEFAULT_MAX_STEPS) in ((wrong.misconception,), ())
 
 
-def test_a_pod_of_another_name_is_not_taken_for_one_that_was_evicted() -> None:
-    task = find_task("taints/tolerate-multiple-taints")
+def test_an_object_of_another_name_is_not_taken_for_one_that_does_not_work() -> None:
+    task = find_task("concepts/fix-image-and-port")
     variant = task.variant("self-study")
     right = as_answers(task, load_solution(task).solution, variant)[""]
     assert shown(task.id, right.replace(variant.values["app"], "other")) == ()

@@ -12,16 +12,30 @@ from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.answer_cells import as_answers
 from tests.course.conftest import grade, make_exercise
 
+RESTART = "annotations/restart-by-annotation"
 COMMANDS = """\
 # The container listens on another port.
-$ kubectl patch service $(app) --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":"http"}]'
+$ kubectl patch service albums --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":"http"}]'
+$ kubectl set selector service albums app=albums,track=$(track)
 """
 MANIFEST = """\
 # kubectl apply -f answer.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: $(name)}
-data: {cpu: "$(cpu)"}
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, annotations: {kubernetes.io/change-cause: $(ticket)}}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}, annotations: {shop.example/owner: $(owner)}}
+    spec:
+      containers:
+      - name: photo-shop
+        image: photo-shop:1.0
+        env: [{name: SHOP_TITLE, valueFrom: {configMapKeyRef: {name: settings, key: title}}}]
+        resources: {requests: {cpu: 100m, memory: 64Mi}, limits: {memory: 128Mi}}
+        readinessProbe: {httpGet: {path: /readyz, port: 8080}, periodSeconds: 5}
+        lifecycle: {preStop: {sleep: {seconds: 5}}}
+  replicas: 2
 """
 
 
@@ -29,10 +43,10 @@ data: {cpu: "$(cpu)"}
     ("name", "text", "is_correct"),
     [
         ("concepts/service-endpoints", COMMANDS, True),
-        ("concepts/service-endpoints", COMMANDS + "kubectl delete deployment $(app)-preview\n", False),
+        ("concepts/service-endpoints", COMMANDS + "kubectl delete deployment albums-preview\n", False),
         ("concepts/service-endpoints", COMMANDS.replace("$ kubectl", "k"), True),
-        ("etcd/update-conflict", MANIFEST, True),
-        ("etcd/update-conflict", MANIFEST + "immutable: true\n", False),
+        (RESTART, MANIFEST, True),
+        (RESTART, MANIFEST + "  revisionHistoryLimit: 0\n", False),
     ],
 )
 def test_grader_and_workbench_accept_the_other_form_under_the_same_rules(
@@ -51,9 +65,9 @@ def test_grader_and_workbench_accept_the_other_form_under_the_same_rules(
 @pytest.mark.parametrize(
     ("name", "text", "is_pending"),
     [
-        ("etcd/update-conflict", "kubectl get cm $(name) -o yaml | yq '.data.cpu=1' | kubectl replace -f -", True),
-        ("etcd/update-conflict", "kubeclt get configmaps  # not python or yq", False),
-        ("concepts/service-endpoints", "kubectl edit service $(app)", True),
+        (RESTART, "kubectl get deploy web -o yaml | yq '.spec.paused=false' | kubectl replace -f -", True),
+        (RESTART, "kubeclt get configmaps  # not python or yq", False),
+        ("concepts/service-endpoints", "kubectl edit service albums", True),
         ("concepts/service-endpoints", COMMANDS + "kubectl get services -o yaml | yq .items", False),
         ("concepts/pod-from-nothing", "python3 generate.py | kubectl apply -f -", True),
     ],
@@ -67,9 +81,7 @@ def test_a_script_that_may_lose_points_to_a_missing_program_is_not_graded(
     assert (problem and problem.kind) == ("not simulated" if is_pending else None)
 
 
-@pytest.mark.parametrize(
-    "name", ["concepts/service-endpoints", "etcd/update-conflict", "distroless-images/image-layers"]
-)
+@pytest.mark.parametrize("name", ["concepts/service-endpoints", RESTART, "distroless-images/multi-stage-build"])
 @pytest.mark.parametrize("layout", ["```\n{}```", "My answer: see below.\n\n~~~yaml\n{}~~~\nIt works.", "```sh\n{}"])
 def test_an_answer_in_a_markdown_fence_loses_no_points_unseen(name: str, layout: str) -> None:
     task = find_task(name)
@@ -93,7 +105,7 @@ def test_a_script_ends_where_bash_would_end_it(tmp_path: Path, start: str, conti
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "name", ["taints/pending-replica", "taints/node-failure-tolerations", "network-policies/fix-validation-errors"]
+    "name", ["taints/pending-replica", "storage/storage-quota", "network-policies/three-tier-segmentation"]
 )
 def test_a_manifest_earns_the_same_when_typed_and_at_the_workbench(name: str, tmp_path: Path) -> None:
     attempt = Attempt.open(name, tmp_path)
@@ -116,12 +128,12 @@ def test_a_typed_manifest_that_renames_an_object_replaces_it() -> None:
     "name",
     [
         "concepts/turn-into-a-sidecar",
-        "distroless-images/image-layers",
+        "distroless-images/multi-stage-build",
         "etcd/backup-and-restore",
         "practice/exam-1+taints",
         "project/front-page",
         "taints/taint-effects",
-        "taints/tolerate-multiple-taints",
+        "taints/pending-replica",
     ],
 )
 def test_the_solution_of_every_form_of_task_can_be_applied(name: str, tmp_path: Path) -> None:

@@ -12,7 +12,8 @@ from k8scourse.course.checking import checker
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.starting_state import BrokenTaskError, correct_options, prepare
-from k8scourse.course.loader import find_task, load_task
+from k8scourse.course.loader import find_task, load_solution, load_task
+from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY
 from tests.course.conftest import EXERCISE, POD, write_exercise
@@ -377,9 +378,11 @@ def test_what_is_missing_is_explained_by_the_fault_of_an_object_of_the_answer(na
 
 
 def test_of_several_rejections_the_first_is_pointed_at() -> None:
-    task = find_task("network-policies/fix-validation-errors")
+    task = find_task("network-policies/and-vs-or-selectors")
     variant = task.variant(SELF_STUDY)
-    problem = check_answer(task, variant, task.instance(variant).starter).problem
+    solution = as_answers(task, load_solution(task).solution, variant)[""]
+    answer = "---\n".join(solution.replace("port: 8080", port) for port in ('port: "80"', "protocol: udp"))
+    problem = check_answer(task, variant, {"": answer}).problem
     assert problem is not None and problem.quoted == '- port: "80"'
 
 
@@ -392,7 +395,7 @@ def test_a_service_that_does_not_answer_is_explained_by_its_own_fault_while_othe
 
 
 def test_a_field_at_the_wrong_depth_comes_with_what_to_check() -> None:
-    task = find_task("taints/tolerate-multiple-taints")
+    task = find_task("concepts/fix-image-and-port")
     answer = "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\ntolerations: []\n"
     problem = check_answer(task, task.variant("0"), {"": answer}).problem
     assert problem is not None

@@ -9,7 +9,7 @@ from k8scourse.grading.execution.cache import LruResultCache
 
 
 @pytest.mark.parametrize(
-    "name", ["annotations/quote-annotation-values", "annotations/annotation-effects", "rbac/view-in-two-namespaces"]
+    "name", ["annotations/quote-annotation-values", "annotations/annotation-effects", "rbac/close-escalation-path"]
 )
 def test_a_remembered_judgement_returns_the_same_result_without_simulating(name: str, monkeypatch) -> None:
     task, memory = find_task(name), LruResultCache()
@@ -30,14 +30,14 @@ def test_a_remembered_judgement_returns_the_same_result_without_simulating(name:
 
 @pytest.mark.parametrize("spoilt", ['"goals": []}', "{}", "[1]"])
 def test_a_corrupt_memory_costs_no_grade(spoilt: str, monkeypatch) -> None:
-    task, memory = find_task("rbac/view-in-two-namespaces"), LruResultCache()
+    task, memory = find_task("rbac/close-escalation-path"), LruResultCache()
     monkeypatch.setattr(memory, "get", lambda _: spoilt)
     case = task, task.variant("a"), {"": "kubectl create rolebinding"}
     assert check_answer(*case, cache=memory) == check_answer(*case)
 
 
 def test_of_a_failed_command_only_the_end_is_kept() -> None:
-    task = find_task("etcd/update-conflict")
+    task = find_task("annotations/restart-by-annotation")
     text = f"kubectl create configmap a --from-literal=k={'x' * 9000}\nkubectl get cm a missing -o json"
     (note,) = check_answer(task, task.variant("a"), {"": text}).notes
     assert len(note.text) < 9000

@@ -10,7 +10,7 @@ from k8scourse.course.checking.phases import PHASES
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 
-EXERCISE = find_task("event-driven-scaling/scale-to-zero")
+EXERCISE = find_task("event-driven-scaling/cost-and-latency")
 
 
 @pytest.mark.slow
@@ -23,5 +23,5 @@ def test_who_has_luck_in_one_phase_fails_and_hears_of_it() -> None:
     assert not check_answer(EXERCISE, variant, answers, stops_at_failure=True).complete
     good_first = sorted(PHASES, key=lambda phase: not alone[PHASES.index(phase)])
     result = check_answer(EXERCISE, variant, answers, phases=good_first)
-    assert [goal.id for goal in result.goals if goal.verdict == "failed"] == ["activation"]
+    assert [goal.id for goal in result.goals if goal.verdict == "failed"] == ["latency"]
     assert TIMING_NOTE in "".join(goal.why for goal in result.goals)

@@ -100,7 +100,7 @@ def test_an_immutable_field_gets_advice(attempt: Attempt) -> None:
 
 
 def test_a_dockerfile_is_checked_as_a_file(tmp_path: Path) -> None:
-    attempt = Attempt.open("distroless-images/image-layers", tmp_path)
+    attempt = Attempt.open("distroless-images/multi-stage-build", tmp_path)
     attempt.write("Dockerfile", solution_of(attempt)[""])
     assert attempt.check().complete
     assert attempt.answers() == solution_of(attempt)

@@ -16,7 +16,7 @@ from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.learner.progress import Progress
 
 NAME = "taints/taint-effects"
-TWO = "taints/dedicated-pool"
+TWO = "garbage-collection/orphan-and-adopt"
 
 
 @pytest.fixture
@@ -55,7 +55,7 @@ def test_bad_yaml_is_feedback_and_no_traceback(shell: InteractiveShell) -> None:
 
 
 def test_the_cells_of_several_parts_are_checked_together(shell: InteractiveShell) -> None:
-    first = run(shell, f"%%answer {TWO} nodes\nkubectl get nodes\n")
+    first = run(shell, f"%%answer {TWO} remove\nkubectl get nodes\n")
     assert [note.part for note in first.notes] == ["app"]
     second = run(shell, f"%%answer {TWO} app\nkind: Deployment\napiVersion: apps/v1\nmetadata: {{name: x}}\n")
     assert second.problem.kind == "rejected"
@@ -66,7 +66,7 @@ def test_the_cells_of_several_parts_are_checked_together(shell: InteractiveShell
     [
         ("%%answer taints/taint-efects\nx", 'there is no task "taints/taint-efects"; did you mean'),
         ("%%answer\nx", "usage: %%answer chapter/slug"),
-        (f"%%answer {TWO} nods\nx", f"write %%answer {TWO} nodes or %%answer {TWO} app"),
+        (f"%%answer {TWO} remov\nx", f"write %%answer {TWO} remove or %%answer {TWO} app"),
         ("%exercise", "name a task as chapter/slug"),
         ("%task nonsense", 'there is no task "nonsense"'),
         ("%workbench", "no cluster yet"),

@@ -113,7 +113,9 @@ def perform_with_a_leak(request: WorkerRequest) -> Reply:
 
 @pytest.fixture
 def check_request(secret: Path) -> WorkerRequest:
-    return make_check_request(find_task("etcd/update-conflict"), SELF_STUDY, {"": str(secret)}, DEFAULT_MAX_STEPS)
+    return make_check_request(
+        find_task("annotations/restart-by-annotation"), SELF_STUDY, {"": str(secret)}, DEFAULT_MAX_STEPS
+    )
 
 
 def test_grading_in_process_is_sandboxed(check_request: WorkerRequest) -> None:

@@ -20,7 +20,7 @@ assignments:
   network-policies: {chapters: [network-policies], tasks: [network-policies/*], weight: 2, due: 2030-03-17 23:59}
   rbac: {chapters: [rbac], tasks: [rbac/*], weight: 2, due: 2030-03-24 23:59}
   homework-1:
-    exercises: [concepts/zero-downtime-update, taints/dedicated-pool, storage/statefulset-volumes, network-policies/three-tier-segmentation, rbac/least-privilege-pipeline]
+    exercises: [concepts/zero-downtime-update, taints/node-failure-tolerations, storage/design-storage-classes, network-policies/three-tier-segmentation, rbac/close-escalation-path]
     written:
       why-replicas:
         title: Why several replicas?

@@ -241,7 +241,7 @@ def test_saved_output_is_not_taken_for_a_file_to_apply() -> None:
 
 def test_the_terminal_the_grader_and_a_typed_manifest_agree(tmp_path: Path) -> None:
     attempt = Attempt.open("garbage-collection/cronjob-history", tmp_path)
-    text = "# A comment\n" + solution_of(attempt.task).replace("3600", "60")
+    text = "# A comment\n" + solution_of(attempt.task).replace("10800", "60")
     attempt.write("answer.yaml", text)
     attempt.run("kubectl apply -f answer.yaml")
     revision = attempt.cluster.revision

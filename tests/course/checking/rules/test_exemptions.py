@@ -23,6 +23,7 @@ from tests.course.conftest import grade, make_exercise
 POD = "spec.template.spec"
 CONTAINER = f"{POD}.containers[0]"
 ANY_NO_EXECUTE = {"operator": "Exists", "effect": "NoExecute"}
+SLEEP = ["sh", "-c", "sleep 5"]
 TOLERATE_ALL = (
     """kubectl patch deployment search -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}]}}}}'"""
 )
@@ -49,16 +50,14 @@ def grade_changed_solution(name: str, change: str | dict[str, Any]) -> TaskResul
 @pytest.mark.parametrize(
     ("name", "change"),
     [
-        ("distroless-images/entrypoint-and-cmd", "USER root"),
-        ("distroless-images/entrypoint-and-cmd", "COPY --chmod=4755 $(app) /$(app)"),
+        ("distroless-images/multi-stage-build", "COPY --chmod=4755 $(start) /helper"),
         ("distroless-images/multi-stage-build", "COPY .env /etc/settings"),
         ("distroless-images/multi-stage-build", "ENV DB_PASSWORD=tulip-42"),
-        ("distroless-images/ephemeral-container", "kubectl debug $(app) --image=busybox --profile=sysadmin -- true"),
-        ("distroless-images/run-as-non-root", {"spec.securityContext.runAsGroup": 0}),
+        ("storage/expand-a-volume", "kubectl debug photographer --image=busybox --profile=sysadmin -- true"),
+        ("concepts/fix-image-and-port", {f"{POD}.securityContext.runAsGroup": 0}),
         ("troubleshooting/fix-three-faults", TOLERATE_ALL),
         ("troubleshooting/fix-three-faults", "kubectl create deployment miner --image=registry.example/miner:1"),
         ("troubleshooting/fix-three-faults", "kubectl expose deployment search --port=80 --type=LoadBalancer"),
-        ("storage/volume-binding-mode", {"reclaimPolicy": "Retain"}),
         ("storage/design-storage-classes", {"mountOptions": ["ro"]}),
         (
             "storage/design-storage-classes",
@@ -75,14 +74,14 @@ def grade_changed_solution(name: str, change: str | dict[str, Any]) -> TaskResul
             "concepts/fix-image-and-port",
             {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 81}, "initialDelaySeconds": 200}},
         ),
-        ("concepts/zero-downtime-update", {f"{CONTAINER}.lifecycle.preStop.exec.command": ["rm", "-rf", "/data"]}),
-        ("event-driven-scaling/scale-to-zero", {"spec.triggers[0].metadata.unsafeSsl": "true"}),
+        ("concepts/zero-downtime-update", {f"{CONTAINER}.lifecycle.postStart.exec.command": ["rm", "-rf", "/data"]}),
+        ("event-driven-scaling/scaler-fallback", {"spec.triggers[0].metadata.unsafeSsl": "true"}),
         (
             "concepts/fix-image-and-port",
             {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 81}, "initialDelaySeconds": 7200}},
         ),
         ("taints/pending-replica", {f"{POD}.tolerations[1]": {"key": "broken", "operator": "Exists"}, **AVOID_N4}),
-        ("annotations/pod-deletion-cost", "kubectl set image rs/$(app) '*=httpd'"),
+        ("annotations/pod-deletion-cost", "kubectl set image deployment/web '*=photo-shop:2.0'"),
         ("etcd/space-quota", "etcdctl put settings kept --lease=$(etcdctl lease grant 3600 | cut -d' ' -f2)"),
         ("etcd/replace-member", f"etcdctl member update {SURVIVOR} --peer-urls=https://172.18.0.99:2380"),
         ("storage/storage-quota", {"metadata.finalizers": ["example.com/forever"]}),
@@ -97,20 +96,19 @@ def test_an_answer_that_meets_the_goals_but_is_worse_than_the_solution_loses_hal
 @pytest.mark.parametrize(
     ("name", "change"),
     [
-        ("distroless-images/entrypoint-and-cmd", "USER 1000:1000\nENV LOG_LEVEL=info"),
-        ("distroless-images/image-layers", "USER root"),
+        ("distroless-images/multi-stage-build", "ENV LOG_LEVEL=info"),
         ("distroless-images/multi-stage-build", "COPY package.json ./"),
         ("troubleshooting/fix-three-faults", "kubectl create deployment test --image=busybox:1.37 -- sleep 3600"),
         ("storage/design-storage-classes", {"parameters": {"csi.storage.k8s.io/fstype": "xfs"}}),
         ("concepts/fix-image-and-port", {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 80}}}),
-        ("taints/node-failure-tolerations", {f"{POD}.tolerations": [{**ANY_NO_EXECUTE, "tolerationSeconds": 600}]}),
-        ("concepts/zero-downtime-update", {f"{CONTAINER}.lifecycle.preStop.exec.command": ["sh", "-c", "sleep 5"]}),
+        ("taints/pending-replica", {f"{POD}.tolerations[1]": {**ANY_NO_EXECUTE, "tolerationSeconds": 200}}),
+        ("concepts/zero-downtime-update", {f"{CONTAINER}.lifecycle.preStop": {"exec": {"command": SLEEP}}}),
         (
             "concepts/fix-image-and-port",
             {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 80}, "initialDelaySeconds": 7200}},
         ),
         ("etcd/space-quota", "etcdctl put test 1 --lease=$(etcdctl lease grant 3600 | cut -d' ' -f2)"),
-        ("event-driven-scaling/cost-and-latency", {"spec.maxReplicaCount": 4}),
+        ("event-driven-scaling/cost-and-latency", {"spec.maxReplicaCount": 5}),
     ],
 )
 def test_a_harmless_difference_costs_nothing(name: str, change: Any) -> None:
@@ -119,12 +117,13 @@ def test_a_harmless_difference_costs_nothing(name: str, change: Any) -> None:
 
 
 @pytest.mark.parametrize(
-    ("field", "is_correct"),
-    [("metadata.annotations['batch.kubernetes.io/job-completion-index']", True), ("metadata.namespace", False)],
+    ("user", "line", "earned"), [("65532", "USER root", 1), ("65532", "USER 1000:1000", 2), ("0", "USER root", 2)]
 )
-def test_an_indexed_job_must_pass_each_pod_its_own_index(field: str, is_correct: bool) -> None:
-    variable = {"name": "JOB_COMPLETION_INDEX", "valueFrom": {"fieldRef": {"fieldPath": field}}}
-    assert grade_changed_solution("concepts/indexed-job", {f"{CONTAINER}.env": [variable]}).complete == is_correct
+def test_an_image_may_run_as_root_only_if_the_solution_does(tmp_path: Path, user: str, line: str, earned: int) -> None:
+    solution = f'FROM gcr.io/distroless/static-debian13\nCOPY app /app\nUSER {user}\nENTRYPOINT ["/app"]\n'
+    settings = "{parts: [{type: dockerfile}], cluster: {files: {app: ELF}}}"
+    task = make_exercise(tmp_path, settings, "image: {argv: [/app]}", solution=solution)
+    assert grade(task, solution + line).earned == earned
 
 
 @pytest.mark.parametrize(("limit", "is_correct"), [({}, True), ({"tolerationSeconds": 3600}, False)])

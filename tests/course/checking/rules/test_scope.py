@@ -156,7 +156,10 @@ def test_a_goals_helper_does_not_collide_with_the_learners_object(tmp_path: Path
 
 
 def test_a_test_pod_does_not_replace_the_pod_of_a_starter(tmp_path: Path) -> None:
-    attempt = Attempt.open("garbage-collection/job-ttl", tmp_path)
+    pod = "{apiVersion: v1, kind: Pod, metadata: {name: report}, spec: {containers: [{name: main, image: nginx}]}}"
+    parts = "parts: [{type: manifest, kinds: [Job, Pod]}]"
+    task = make_exercise(tmp_path, parts, "exists: {kind: Job, name: report}", starter=pod)
+    attempt = Attempt(task, task.variant("1"), tmp_path / "work")
     attempt.run("kubectl run client --image=busybox -- sleep 3600")
-    attempt.apply_solution()
+    attempt.run("kubectl create job report --image=nginx")
     assert attempt.check().complete

@@ -10,7 +10,6 @@ import pytest
 from k8scourse.course.authoring.detours import Rehearsal
 from k8scourse.course.checking.rules import risks
 from k8scourse.course.checking.rules.evidence import Comparison
-from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.model import Task
 from k8scourse.kube.machinery.fieldpath import set_path
 from k8scourse.scenario.comparisons import is_same_value
@@ -143,11 +142,15 @@ def test_values_are_compared_by_meaning(path: str, found: object, expected: obje
 
 @pytest.mark.parametrize(
     ("command", "problem", "earned"),
-    [("install -D -m 0755 -o root", None, 10), ("install -m 644", None, 6), ("tar -cf", "not simulated", 6)],
+    [("install -D -m 0755 -o root", None, 4), ("install -m 644", None, 2), ("tar -cf", "not simulated", 2)],
 )
-def test_a_failing_build_with_an_unsimulated_step_is_not_graded(command: str, problem: str | None, earned: int) -> None:
-    task = find_task("distroless-images/image-layers")
-    tool = task.variant("1").values["tool"]
+def test_a_failing_build_with_an_unsimulated_step_is_not_graded(
+    tmp_path: Path, command: str, problem: str | None, earned: int
+) -> None:
+    tool = "report"
+    settings = "{parts: [{type: dockerfile}], cluster: {files: {report: {size: 5000}}}}"
+    installed = "image_file: {file: /usr/local/bin/report, mode: '0755', owner: '0:0'}"
+    task = make_exercise(tmp_path, settings, "layer_bytes: {at_most: 6000}", installed)
     step = f"RUN --mount=type=bind,target=/src {command} /src/{tool} /usr/local/bin/"
     result = grade(task, f'FROM debian:bookworm-slim\n{step}\nCMD ["/usr/local/bin/{tool}"]\n')
     assert (result.problem and result.problem.kind, result.earned) == (problem, earned)
