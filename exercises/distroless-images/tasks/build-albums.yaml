@@ -34,7 +34,7 @@ goals:
   feedback: Look at the Pod of `albums` with `kubectl get pods` and `kubectl logs deployment/albums`. Is it newer than your build, and which part of the shop does it run?
   test: Start a new Pod
   do:
-  - check: [{gallery: 6}]
+  - check: [{field: {kind: Deployment, name: albums, path: status.readyReplicas, equals: 1}}]
   - shell: kubectl delete pods -l app=albums; sleep 30
   - show: A new Pod of **albums** starts from your image.
   expect: [{gallery: 6}]
