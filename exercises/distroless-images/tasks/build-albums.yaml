@@ -30,21 +30,18 @@ rules:
   limits:
   - {says: "belongs to another team, so leave it as it is", kind: Deployment, name: albums}
 goals:
-- goal: Visitors see the gallery, also after the Pod of `albums` is replaced.
+- goal: Visitors see the gallery.
   feedback: Look at the Pod of `albums` with `kubectl get pods` and `kubectl logs deployment/albums`. Is it newer than your build, and which part of the shop does it run?
-  test: Start a new Pod
-  do:
-  - check: [{field: {kind: Deployment, name: albums, path: status.readyReplicas, equals: 1}}]
-  - shell: kubectl delete pods -l app=albums; sleep 30
-  - show: A new Pod of **albums** starts from your image.
   expect: [{gallery: 6}]
   hints:
   - The program is the same as for `web`, and needs the same files and libraries. Its argument selects the part of the shop.
   - Without `args` in the manifest, the image's `CMD` is the argument. It must be `albums`.
-- goal: Someone who gets the image finds the password in none of its layers.
+- goal: The latest build works too, and someone who gets it finds the password in none of its layers.
   after: [1]
   feedback: A later layer cannot remove a file, and a line of `.dockerignore` is a path from the top of `app`. **Layers** shows what each `COPY` has added.
-  expect: [{not_in_layers: tulip-42}]
+  test: Start a new Pod
+  do: [{shell: kubectl delete pods -l app=albums; sleep 30}, {show: A new Pod of **albums** starts from your latest build.}]
+  expect: [{not_in_layers: tulip-42}, {gallery: 6}]
   hints:
   - Deleting the file in a later layer does not help. It lies among files that the program needs, so hide it from the build.
   - Write `$(folder)/.env` into `.dockerignore`, and build again.
