@@ -55,7 +55,7 @@ class Cluster(BaseCluster):
             namespace: The namespace of the object.
 
         Returns:
-            The decisions that led to the result, with source locations and suggested edits.
+            The decisions that led to the result, with source locations.
 
         Raises:
             ApiError: If the object never existed.

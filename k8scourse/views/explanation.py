@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from k8scourse.analysis.clock import format_elapsed
 from k8scourse.analysis.display import render_html
-from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep, no_edit_message
-from k8scourse.analysis.suggestions.search import EditSearchResult, SuggestedEdit
+from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.tones import BAD, GOOD, PLAIN
 from k8scourse.cluster.origins import SourceLocation
 from k8scourse.views.drawing.markup import Child, Glyph, Html, element, muted_paragraph, status, view
@@ -29,7 +26,6 @@ def _render_explanation(result: Explanation) -> str:
         status(_GLYPHS[result.tone], result.headline),
         origin,
         element("ol", steps) if steps else None,
-        _search_html(result.search),
         [muted_paragraph(f"Note: {note}") for note in result.notes],
     )
 
@@ -48,18 +44,3 @@ def _step_html(step: ExplanationStep) -> list[Child]:
 
 def _location_html(place: SourceLocation) -> Html:
     return element("code", str(place), class_="k8s-soft")
-
-
-def _search_html(search: EditSearchResult | None) -> Child:
-    if search is None:
-        return None
-    if not search.suggestions:
-        return element("p", no_edit_message(search))
-    items = [element("li", _suggestion_html(remedy)) for remedy in search.suggestions]
-    return [element("p", "Suggested edits, smallest first:"), element("ol", items)]
-
-
-def _suggestion_html(remedy: SuggestedEdit) -> list[Child]:
-    place = None if remedy.place is None else [_location_html(remedy.place), " "]
-    edit, *effect = str(replace(remedy, place=None)).split("\n")
-    return [place, element("code", edit), element("br"), " ".join(effect).strip()]

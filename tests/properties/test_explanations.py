@@ -107,7 +107,7 @@ _nodes = st.lists(st.tuples(_taints, st.sampled_from(("ssd", "hdd"))), min_size=
 @pytest.mark.slow
 @given(nodes=_nodes, tolerations=_tolerations, disk=st.sampled_from(("", "ssd", "sdd")))
 @settings(max_examples=examples(25), deadline=None)
-def test_every_suggested_edit_works_when_applied(
+def test_a_pod_has_a_finding_exactly_if_it_is_not_scheduled(
     nodes: list[tuple[list[str], str]], tolerations: list[dict[str, str]], disk: str
 ) -> None:
     world = [{"name": f"n{number}", "taints": taints, "labels": {"disk": kind}}
@@ -120,10 +120,4 @@ def test_every_suggested_edit_works_when_applied(
     cluster.create(pod)
     found = cluster.explain("pod/web")
     runs = "nodeName" in cluster.get("pod", "web")["spec"]
-    assert runs == (found.search is None)
-    for remedy in found.search.suggestions if found.search is not None else ():
-        again = Cluster(nodes=world)
-        again.create(remedy.edit.apply(pod))
-        node = again.get("pod", "web")["spec"]["nodeName"]
-        assert remedy.effect == f"pod web would be scheduled to {node}"
-        assert node not in remedy.opens
+    assert runs == (not found.findings)

@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from itertools import chain, count
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8scourse.analysis.access.edits import ADD, DROP, Edit
 from k8scourse.analysis.access.grid import Axes, rows_of
 from k8scourse.analysis.access.subjects import GROUP, SERVICE_ACCOUNT, Subject, is_default, parse_subject
 from k8scourse.analysis.manifests.lineage import reference
-from k8scourse.analysis.suggestions.edits import ADD, DROP, Edit
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.apiserver.authorization.policy import GROUP as RBAC
 from k8scourse.kube.apiserver.authorization.rules import (

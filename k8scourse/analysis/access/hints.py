@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from k8scourse.analysis.access.edits import CHANGE
 from k8scourse.analysis.access.grid import VERBS
 from k8scourse.analysis.access.request_attributes import build_request_info
 from k8scourse.analysis.access.special_verbs import SPECIAL_VERBS
 from k8scourse.analysis.access.unmatched_terms import UnmatchedTermFinder
-from k8scourse.analysis.suggestions.edits import CHANGE
 from k8scourse.kube.kinds.registry import Registry
 
 RESOURCE_VERBS = (*VERBS, *SPECIAL_VERBS)

@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.analysis.access.differences import AccessChange, AccessChanges, compare
+from k8scourse.analysis.access.edits import DROP, Edit, format_flow
 from k8scourse.analysis.access.granting_edits import CandidateEdit, GrantSearch, is_editable, rule_resource
 from k8scourse.analysis.access.matches import rule_text
 from k8scourse.analysis.access.request_attributes import format_resource
 from k8scourse.analysis.access.special_verbs import all_axes
 from k8scourse.analysis.access.subjects import is_default
 from k8scourse.analysis.manifests.lineage import location_in, reference, title
-from k8scourse.analysis.suggestions.edits import DROP, Edit, format_flow
 from k8scourse.cluster.origins import Reference, SourceLocation
 from k8scourse.kube.apiserver.authorization.policy import Policy
 from k8scourse.kube.apiserver.authorization.rules import Rule, rule_allows

@@ -9,10 +9,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from difflib import get_close_matches
 from typing import NamedTuple
 
+from k8scourse.analysis.access.edits import ADD, CHANGE, DROP, Edit
 from k8scourse.analysis.access.grid import VERBS, ResourceRow, rows_of
 from k8scourse.analysis.access.matches import NAMELESS_VERBS
 from k8scourse.analysis.access.special_verbs import AUTHENTICATION, CERTIFICATES, SPECIAL_VERB_RESOURCES
-from k8scourse.analysis.suggestions.edits import ADD, CHANGE, DROP, Edit
 from k8scourse.kube.apiserver.authorization.rules import ALL, Rule, group_matches, resource_matches
 from k8scourse.kube.kinds.registry import Registry, UnknownResourceError
 from k8scourse.kube.machinery.fieldpath import Path

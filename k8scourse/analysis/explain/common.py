@@ -71,9 +71,7 @@ def explain_generic(
         *(f"`{command}` shows this on any cluster." for command in shown),
     )
     steps = tuple(sorted((*steps, *annotation_read_steps(cluster, obj)), key=lambda step: step.time))
-    return Explanation(
-        subject, headline, tone, origin, steps, None, notes, warnings, tuple(assumed), tuple(findings), shown
-    )
+    return Explanation(subject, headline, tone, origin, steps, notes, warnings, tuple(assumed), tuple(findings), shown)
 
 
 def _limit_of_checks(

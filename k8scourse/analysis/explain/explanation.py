@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field, replace
-from textwrap import indent
-from typing import TYPE_CHECKING, Any
+from dataclasses import dataclass, field
+from typing import Any
 
 from k8scourse.analysis.clock import format_elapsed
 from k8scourse.analysis.display import Displayable
@@ -12,9 +11,6 @@ from k8scourse.analysis.reasons.links import Finding, roots
 from k8scourse.analysis.reasons.words import Severity, table
 from k8scourse.analysis.tones import BAD, PLAIN
 from k8scourse.cluster.origins import SourceLocation
-
-if TYPE_CHECKING:
-    from k8scourse.analysis.suggestions.search import EditSearchResult
 
 PASSED, ERROR, WARNING, NOT_CHECKED = "passed", "error", "warning", "not checked"
 _SUMMARY_ITEMS = 3
@@ -71,8 +67,6 @@ class Explanation(Displayable):
     origin: SourceLocation | None = None
     """The source location of the object's manifest."""
     steps: tuple[ExplanationStep, ...] = ()
-    search: EditSearchResult | None = None
-    """For a rejection, the smallest edits that would resolve it."""
     notes: tuple[str, ...] = field(default=())
     warnings: tuple[str, ...] = ()
     """The notes that describe a likely mistake."""
@@ -98,8 +92,7 @@ class Explanation(Displayable):
         """Convert the explanation to JSON-serializable data.
 
         Returns:
-            A dict with the keys subject, headline, tone, result, origin, steps, edits and notes. `edits` is None if
-            nothing was rejected, and empty if no edit resolves the rejection.
+            A dict with the keys subject, headline, tone, result, origin, steps and notes.
         """
         return {
             "subject": self.subject,
@@ -108,7 +101,6 @@ class Explanation(Displayable):
             "result": self.result,
             "origin": None if self.origin is None else self.origin._asdict(),
             "steps": [step.to_dict() for step in self.steps],
-            "edits": None if self.search is None else [remedy.to_dict() for remedy in self.search.suggestions],
             "notes": list(self.notes),
         }
 
@@ -116,13 +108,12 @@ class Explanation(Displayable):
         """Shorten the explanation for a terminal.
 
         Returns:
-            The headline, the details of a rejection that it lacks, the smallest edit, and the first few notes.
+            The headline, the details of a rejection that it lacks, and the first few notes.
         """
         lines = []
-        if self.search is not None:
+        if self.tone == BAD:
             details = next((step.details for step in reversed(self.steps) if step.details), ())
             lines += [f"    {detail}" for detail in details[:_SUMMARY_ITEMS] if detail not in self.headline]
-            lines += _search_lines(replace(self.search, suggestions=self.search.suggestions[:1]))
         notes = [note for note in self.notes if note not in self.headline]
         lines += [f"Note: {note}" for note in notes[:_SUMMARY_ITEMS]]
         lines = [line if len(line) <= _SUMMARY_WIDTH else f"{line[:_SUMMARY_WIDTH]}..." for line in lines]
@@ -136,23 +127,7 @@ class Explanation(Displayable):
             place = "" if step.place is None else f"  [{step.place}]"
             lines.append(f"{format_elapsed(step.time)}  {step.component}: {step.text}{place}")
             lines += [f"    {detail}" for detail in step.details]
-        lines += _search_lines(self.search)
         lines += [f"Note: {note}" for note in self.notes]
         return "\n".join(lines)
 
     __repr__ = __str__
-
-
-def _search_lines(search: EditSearchResult | None) -> list[str]:
-    if search is None:
-        return []
-    if not search.suggestions:
-        return [no_edit_message(search)]
-    first, *others = (indent(str(remedy), "    ") for remedy in search.suggestions)
-    return ["Smallest edit that changes this:", first, *(["Alternatives:", *others] if others else [])]
-
-
-def no_edit_message(search: EditSearchResult) -> str:
-    if search.tried < 2:
-        return "No single edit that was tried fixes this."
-    return f"None of the {search.tried} single edits that were tried fixes this."

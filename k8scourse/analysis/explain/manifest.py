@@ -1,4 +1,4 @@
-"""Explains what would happen if a manifest were applied, and suggests edits if it would be rejected."""
+"""Explains what would happen if a manifest were applied."""
 
 from __future__ import annotations
 
@@ -13,11 +13,8 @@ from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.explain.object import explain_object, explain_outage
 from k8scourse.analysis.manifests.dry_run import apply_document
 from k8scourse.analysis.manifests.errors import rejection_errors
-from k8scourse.analysis.manifests.lineage import location_in
 from k8scourse.analysis.reasons.links import open_findings
 from k8scourse.analysis.reasons.words import Severity
-from k8scourse.analysis.suggestions.manifest_edits import search_manifest_edits
-from k8scourse.analysis.suggestions.search import EditSearchResult
 from k8scourse.analysis.tones import BAD, PLAIN
 from k8scourse.cluster.manifests import Manifest, as_path, as_text, objects_in
 from k8scourse.cluster.origins import Reference, SourceLocation
@@ -109,7 +106,7 @@ def explain_applied(cluster: BaseCluster, document: Document, written: Reference
 
 
 def explain_rejected(cluster: BaseCluster, document: Document, error: ApiError) -> Explanation:
-    """Explain why *cluster* rejected an object, and suggest the smallest edits that fix it."""
+    """Explain why *cluster* rejected an object."""
     whole = document.value if isinstance(document.value, dict) else {}
     subject = f"{whole.get('kind') or 'object'} {(whole.get('metadata') or {}).get('name') or ''}".strip()
     is_server_failure = error.code >= HTTPStatus.INTERNAL_SERVER_ERROR or cluster.view.api_problem
@@ -121,14 +118,5 @@ def explain_rejected(cluster: BaseCluster, document: Document, error: ApiError) 
         position = position_of(document.positions, problem.path or ("kind",), name=problem.is_in_name)
         place = SourceLocation(document.source, *position)
         steps.append(ExplanationStep(elapsed, "API server", problem.text, (), place))
-    search = search_manifest_edits(cluster, whole, error.message) if whole else EditSearchResult((), 0)
-    remedies = tuple(replace(one, place=location_in(document, one.edit.path)) for one in search.suggestions)
     headline = f"The API server rejects {subject} ({error.code} {error.reason or 'InternalError'})."
-    return Explanation(
-        subject,
-        headline,
-        BAD,
-        SourceLocation(document.source, document.line, 1),
-        tuple(steps),
-        EditSearchResult(remedies, search.tried),
-    )
+    return Explanation(subject, headline, BAD, SourceLocation(document.source, document.line, 1), tuple(steps))

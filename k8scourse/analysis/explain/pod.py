@@ -1,4 +1,4 @@
-"""Explains a pod. It adds the details of scheduling, and edits that are tested on a fork."""
+"""Explains a pod. It adds the details of scheduling, and of how its containers start."""
 
 from __future__ import annotations
 
@@ -8,18 +8,9 @@ from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.common import decision_steps, deletion_cause, explain_generic
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
-from k8scourse.analysis.manifests.lineage import (
-    TEMPLATES,
-    lineage,
-    pod_field_location,
-    pod_from_manifest,
-    reference,
-)
+from k8scourse.analysis.manifests.lineage import lineage
 from k8scourse.analysis.policies.explain_policy import notes_on_pod
-from k8scourse.analysis.reasons.links import open_findings
 from k8scourse.analysis.reasons.words import in_full, plain, with_causes, word
-from k8scourse.analysis.suggestions.edits import CHANGE, Edit
-from k8scourse.analysis.suggestions.search import EditSearchResult, SuggestedEdit, search_pod_edits
 from k8scourse.analysis.tones import BAD, GOOD
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminating
@@ -33,12 +24,10 @@ if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 _MAX_SCORED = 3
-_ROLLOUT_TIMEOUT = "10m"
-"""The time allowed for a rollout triggered by a suggested edit."""
 
 
 def explain_pod(cluster: BaseCluster, pod: Object | None, ref: Reference, decisions: Sequence[Decision]) -> Explanation:
-    """Explain a pod, which is None if it has been deleted, and search for edits that would let it run."""
+    """Explain a pod, which is None if it has been deleted."""
     generic = explain_generic(cluster, pod, ref, decisions)
     if pod is None:
         return generic
@@ -53,12 +42,10 @@ def explain_pod(cluster: BaseCluster, pod: Object | None, ref: Reference, decisi
     steps += decision_steps(cluster, [decision for decision in of_node if decision.time > since])
     steps += [step for step in generic.steps if step.rule not in (Code.SCHEDULED, Code.UNSCHEDULABLE)]
     steps.sort(key=lambda step: step.time)
-    search = _search_edits(cluster, pod, family)
     if cluster.view.has_built_images:
-        from k8scourse.analysis.images.startup import process_steps, search_startup_edits
+        from k8scourse.analysis.images.startup import process_steps
 
         steps += process_steps(cluster, pod, family)
-        search = search or search_startup_edits(cluster, pod, family)
     ignored = [in_full(decision.reason) for decision in decisions if decision.reason.code == Code.SCHEDULER_IGNORES]
     state, is_well = _state(pod, decisions)
     if generic.tone == GOOD:
@@ -67,7 +54,6 @@ def explain_pod(cluster: BaseCluster, pod: Object | None, ref: Reference, decisi
         generic,
         headline=f"{generic.subject} {state} {generic.headline}".strip(),
         steps=tuple(steps),
-        search=search,
         notes=(*generic.notes, *ignored, *notes_on_pod(cluster, pod)),
     )
 
@@ -132,38 +118,3 @@ def _scheduled_details(cluster: BaseCluster, reason: Reason) -> Iterator[str]:
             "tied scores: the simulator picks the node with fewer pods, then the first by name; a real scheduler "
             "picks at random"
         )
-
-
-def _search_edits(cluster: BaseCluster, pod: Object, family: Sequence[Object]) -> EditSearchResult | None:
-    waits = not pod["spec"].get("nodeName") and not pod["metadata"].get("deletionTimestamp")
-    nominated = (pod.get("status") or {}).get("nominatedNodeName")
-    if not waits or nominated:
-        return None
-    found = search_pod_edits(cluster, pod_from_manifest(cluster, family), family)
-    prefix = TEMPLATES.get(family[-1]["kind"], ())
-    remedies = tuple(
-        replace(
-            one,
-            edit=replace(one.edit, path=(*prefix, *one.edit.path)),
-            place=pod_field_location(cluster, family, one.edit.path),
-        )
-        for one in found.suggestions
-    )
-    if not remedies and any(one.has(Code.ROLLOUT_WAITS) for one in open_findings(cluster, reference(family[-1]))):
-        return EditSearchResult(tuple(_suggest_rollout_strategy(cluster, family[-1])), found.tried + 1)
-    return EditSearchResult(remedies, found.tried)
-
-
-def _suggest_rollout_strategy(cluster: BaseCluster, deployment: Object) -> Iterator[SuggestedEdit]:
-    """Suggest removing an old pod before creating a new one, if that completes the rollout on a fork."""
-    name, namespace = deployment["metadata"]["name"], deployment["metadata"]["namespace"]
-    strategy = {"maxSurge": 0, "maxUnavailable": 1}
-    fork = cluster.fork()
-    fork.patch("deploy", name, {"spec": {"strategy": {"rollingUpdate": strategy}}}, namespace=namespace)
-    fork.run(_ROLLOUT_TIMEOUT)
-    now = fork.get("deploy", name, namespace=namespace)
-    if now["status"].get("updatedReplicas") == now["status"].get("readyReplicas") == now["spec"]["replicas"]:
-        edit = Edit(
-            CHANGE, ("spec", "strategy", "rollingUpdate"), deployment["spec"]["strategy"]["rollingUpdate"], strategy
-        )
-        yield SuggestedEdit(edit, f"Deployment {name} would finish its rollout")

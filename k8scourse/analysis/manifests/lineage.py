@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from k8scourse.cluster.origins import Reference, SourceLocation
 from k8scourse.kube.kinds.registry import UnknownResourceError
 from k8scourse.kube.machinery.error_locations import position_of
-from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path
+from k8scourse.kube.machinery.fieldpath import Path, get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.well_known import NOT_READY_TAINT, UNREACHABLE_TAINT
@@ -85,24 +85,6 @@ def location_in(document: Document, path: Path) -> SourceLocation:
     """Return the source location of *path* in *document*, or of the nearest enclosing field."""
     position = position_of(document.positions, path)
     return SourceLocation(document.source, position.line, position.column)
-
-
-def pod_from_manifest(cluster: BaseCluster, owner_chain: Sequence[Object]) -> Object:
-    """Return the pod as specified in its manifest, falling back to the stored pod.
-
-    A DaemonSet always uses the stored pod, because its controller adds the node name and tolerations to the template.
-    """
-    pod, root = owner_chain[0], owner_chain[-1]
-    document = cluster.view.origins.document(reference(root))
-    prefix = TEMPLATES.get(root["kind"], ())
-    written = get_path(document.value, prefix) if document is not None else MISSING
-    if root["kind"] == "DaemonSet" or not isinstance(written, dict) or not _matches_manifest(written, pod):
-        written = without_admission_defaults(pod)
-    metadata = {name: pod["metadata"][name] for name in ("name", "namespace")}
-    for name in ("labels", "annotations"):
-        if (written.get("metadata") or {}).get(name):
-            metadata[name] = written["metadata"][name]
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": written.get("spec") or {}}
 
 
 def without_admission_defaults(pod: Object) -> Object:

@@ -12,13 +12,12 @@ from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.manifests.lineage import location_in, reference
 from k8scourse.analysis.reasons.links import Finding, describe
 from k8scourse.analysis.reasons.words import Severity, in_full, statement, table
-from k8scourse.analysis.storage.claim_edits import provisioning_rejection, running_drivers, search_claim_edits
 from k8scourse.analysis.storage.mismatch_messages import describe_mismatch
-from k8scourse.analysis.suggestions.search import EditSearchResult
 from k8scourse.analysis.tones import BAD, GOOD, PLAIN
 from k8scourse.cluster.origins import Reference, SourceLocation
 from k8scourse.kube.component_helpers.node_affinity import required_node_affinity
 from k8scourse.kube.component_helpers.storage_classes import class_of
+from k8scourse.kube.controllers.csi_provisioner import CSIProvisioner
 from k8scourse.kube.controllers.volume_reclaiming import deletion_error, is_deletable_by_controller, is_recyclable
 from k8scourse.kube.machinery.objects import Object, key_of
 from k8scourse.kube.machinery.reasons import Code
@@ -36,7 +35,7 @@ from k8scourse.kube.storage.matching import (
     requested_volume_obstacle,
     volume_properties,
 )
-from k8scourse.kube.storage.provisioning import provisioner_of
+from k8scourse.kube.storage.provisioning import ProvisioningFailure, driver_of, provisioner_of
 from k8scourse.kube.storage.topology import can_access_volume
 from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, PROVISIONED_BY, VOLUMES
 from k8scourse.simulation.journal import Decision, Occasion
@@ -77,7 +76,6 @@ def explain_claim(
         headline=f"{state} {describe(findings)}".strip(),
         tone=tone,
         steps=tuple(steps),
-        search=_search(cluster, claim) if phase == "Pending" and tone == BAD else None,
         notes=(*generic.notes, *dropped, *_claim_notes(cluster, claim)),
         warnings=(*generic.warnings, *dropped),
         findings=(*findings, *(Finding(Severity.WARNING, lead=f"{generic.subject}: {text}.") for text in dropped)),
@@ -174,18 +172,21 @@ def _source_location(cluster: BaseCluster, claim: Object, rule: BindingRule | No
     return None if document is None or rule is None else location_in(document, tuple(rule.field.split(".")))
 
 
-def _search(cluster: BaseCluster, claim: Object) -> EditSearchResult:
-    """Return the smallest edits with their source locations in the claim's manifest."""
-    document = cluster.view.origins.document(reference(claim))
-    metadata = {name: claim["metadata"][name] for name in ("name", "namespace")}
-    written = document.value["spec"] if document is not None else claim["spec"]
-    found = search_claim_edits(
-        cluster, {"apiVersion": "v1", "kind": claim["kind"], "metadata": metadata, "spec": written}
-    )
-    if document is None:
-        return found
-    remedies = (replace(one, place=location_in(document, one.edit.path)) for one in found.suggestions)
-    return EditSearchResult(tuple(remedies), found.tried)
+def provisioning_rejection(cluster: BaseCluster, claim: Object) -> ProvisioningFailure | None:
+    """Return why the provisioner of the claim's class rejects or would reject it, or None."""
+    storage_class = cluster.view.informers.get(CLASSES, class_of(claim))
+    for component in cluster.view.components:
+        if storage_class and isinstance(component, CSIProvisioner) and driver_of(storage_class) in component.drivers:
+            return component.provisioning_error(claim, storage_class)
+    return None
+
+
+def running_drivers(cluster: BaseCluster) -> set[str]:
+    """Return the drivers that have a running provisioner."""
+    found: set[str] = set()
+    for component in cluster.view.components:
+        found.update(getattr(component, "drivers", ()) if component.name.endswith("provisioner") else ())
+    return found
 
 
 def _claim_notes(cluster: BaseCluster, claim: Object) -> Iterator[str]:

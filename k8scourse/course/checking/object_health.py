@@ -1,7 +1,4 @@
-"""What `explain` knows about one object, in a sentence or two.
-
-Suggested edits are omitted because they would often reveal the solution.
-"""
+"""What `explain` knows about one object, in a sentence or two."""
 
 from __future__ import annotations
 
@@ -64,7 +61,7 @@ def object_problems(cluster: Cluster, obj: Object, lowest: Severity = Severity.N
         terms = "; ".join(_unmatched_terms(cluster, current.get("rules") or ()))
         return [Finding(Severity.ERROR, lead=f"In the {subject}, {terms}")] if terms else []
     if obj["kind"] == "Pod":
-        # Explaining it would also search for edits.
+        # A Pod's explanation also calls it bad while it is only starting.
         findings = find_problems(cluster, "pods", current)
         return [brief(finding) for finding in findings if finding.severity >= Severity.WARNING]
     explanation = explain_object(cluster, resource, name, namespace)

@@ -1,4 +1,4 @@
-"""Explanations state the cause, cite the manifest line, and suggest only edits verified on a fork."""
+"""Explanations state the cause, and cite the manifest."""
 
 import json
 import textwrap
@@ -8,8 +8,6 @@ from typing import Any
 import pytest
 
 from k8scourse import ApiError, Cluster
-from k8scourse.analysis.explain.explanation import Explanation
-from k8scourse.kube.machinery.fieldpath import set_path
 from k8scourse.kube.machinery.yaml import read_documents
 from tests.analysis.explain.manifests import codes
 
@@ -40,12 +38,6 @@ def pod(name: str = "web", **spec: Any) -> dict[str, Any]:
     return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": {"containers": [container], **spec}}
 
 
-def edits(found: Explanation) -> list[str]:
-    """The edits of an explanation, as texts."""
-    assert found.search is not None
-    return [str(remedy.edit) for remedy in found.search.suggestions]
-
-
 @pytest.fixture
 def waiting(tmp_path: Path) -> tuple[Cluster, Path]:
     """A pod whose toleration has the wrong case, applied from a file."""
@@ -69,23 +61,7 @@ def test_a_pending_pod_the_whole_answer(waiting: tuple[Cluster, Path]) -> None:
           defined in {path}, line 1
         00:00:00  kube-scheduler: {message}
             Not n1, n2 or n3: no toleration matches the taint `gpu=true:NoSchedule`. The closest one has `value: "True"`.
-        Smallest edit that changes this:
-            {path}:11:12: change spec.tolerations[0].value from "True" to "true"
-              pod gpu-pod would be scheduled to n1; it would also tolerate the taints on n3
-        Alternatives:
-            {path}:9:3: add to spec.tolerations: {{key: "gpu", operator: "Equal", value: "true", effect: "NoSchedule"}}
-              pod gpu-pod would be scheduled to n1; it would also tolerate the taints on n3
         Note: `kubectl describe pod gpu-pod` shows this on any cluster.""")  # noqa: E501 - the text as a learner sees it
-
-
-def test_the_smallest_edit_works_when_applied(waiting: tuple[Cluster, Path]) -> None:
-    cluster, _ = waiting
-    found = cluster.explain("pod/gpu-pod")
-    assert found.search is not None
-    edited = found.search.suggestions[0].edit.apply(read_documents(GPU_POD)[0].value)
-    cluster.delete("pod", "gpu-pod")
-    cluster.apply(edited)
-    assert cluster.get("pod", "gpu-pod")["spec"]["nodeName"] == "n1"
 
 
 def test_an_explanation_leaves_the_cluster_as_it_is(waiting: tuple[Cluster, Path]) -> None:
@@ -100,48 +76,11 @@ def test_the_forms_of_an_explanation_say_the_same_and_are_stable(waiting: tuple[
     found = cluster.explain("pod/gpu-pod")
     assert repr(found) == str(found) == str(cluster.explain("gpu-pod")) == str(cluster.fork().explain("pods/gpu-pod"))
     data = json.loads(json.dumps(found.to_dict()))
-    assert data["edits"][0]["opens"] == ["n3"]
-    assert (data["edits"][0]["place"]["line"], data["edits"][0]["place"]["column"]) == (11, 12)
+    assert data["origin"]["line"] == 1
     html = found._repr_html_()
     assert "aria-label" in html
     assert "&quot;True&quot;" in html
-    assert html.count("<ol>") == html.count("</ol>") == 2
-
-
-@pytest.mark.parametrize(
-    ("nodes", "spec", "edit"),
-    [
-        ([{"name": "n1", "taints": ["gpu=true:NoSchedule"]}],
-         {"tolerations": [{"key": "gpu", "operator": "Equal", "effect": "NoSchedule"}]},
-         'change spec.tolerations[0].operator from "Equal" to "Exists"'),
-        ([{"name": "n1", "taints": ["gpu=true:NoExecute"]}],
-         {"tolerations": [{"key": "gpu", "operator": "Exists", "effect": "NoSchedule"}]},
-         'change spec.tolerations[0].effect from "NoSchedule" to "NoExecute"'),
-        ([{"name": "n1", "labels": {"disk": "ssd"}}], {"nodeSelector": {"disk": "sdd"}},
-         'change spec.nodeSelector.disk from "sdd" to "ssd"'),
-        ([{"name": "n1", "labels": {"disk": "ssd"}}], {"nodeSelector": {"dsik": "ssd"}},
-         "rename spec.nodeSelector.dsik to disk"),
-        ([{"name": "n1", "allocatable": {"cpu": "2"}}],
-         {"containers": [{"name": "main", "image": "nginx", "resources": {"requests": {"cpu": "3"}}}]},
-         'change spec.containers[0].resources.requests.cpu from "3" to "2"'),
-        ([{"name": "n1"}], {"schedulerName": "default-schedular"},
-         'change spec.schedulerName from "default-schedular" to "default-scheduler"'),
-        ([{"name": "n1"}], {"schedulingGates": [{"name": "example.com/wait"}]},
-         'remove spec.schedulingGates ([{name: "example.com/wait"}])'),
-    ],
-)  # fmt: skip
-def test_the_first_edit_is_the_one_that_a_person_would_make(nodes: list[Any], spec: dict[str, Any], edit: str) -> None:
-    cluster = Cluster(nodes=nodes)
-    cluster.apply(pod(**spec))
-    assert edits(cluster.explain("pod/web"))[0] == edit
-
-
-def test_no_edit_is_recommended_where_none_works() -> None:
-    cluster = Cluster(nodes=[{"name": "n1", "taints": ["a:NoSchedule", "b:NoSchedule"]}])
-    cluster.apply(pod())
-    found = cluster.explain("pod/web")
-    assert edits(found) == []
-    assert "None of the 2 single edits that were tried fixes this." in str(found)
+    assert html.count("<ol>") == html.count("</ol>") == 1
 
 
 def test_a_pod_of_a_deployment_leads_to_the_template_of_its_manifest() -> None:
@@ -157,11 +96,7 @@ def test_a_pod_of_a_deployment_leads_to_the_template_of_its_manifest() -> None:
     cluster.apply(text)
     name = cluster.list("pods")[0]["metadata"]["name"]
     found = cluster.explain(f"pod/{name}")
-    assert edits(found)[0] == 'change spec.template.spec.nodeSelector.disk from "sdd" to "ssd"'
-    assert found.search is not None
-    place = found.search.suggestions[0].place
-    assert place is not None
-    assert '"disk": "sdd"' in text.split("\n")[place.line - 1]
+    assert "disk=sdd" in found.headline
     assert any("Deployment web" in step.text for step in found.steps)
     assert name in cluster.explain("deploy/web").headline
 
@@ -232,35 +167,13 @@ def test_a_rejected_manifest_is_explained_before_it_is_applied(tmp_path: Path) -
     assert found.headline == "The API server rejects Pod gpu-pod (422 Invalid)."
     assert found.steps[0].place is not None
     assert (found.steps[0].place.line, found.steps[0].place.column) == (12, 13)
-    assert edits(found)[0] == 'change spec.tolerations[0].effect from "noschedule" to "NoSchedule"'
-
-
-@pytest.mark.parametrize(
-    ("path", "value", "edit"),
-    [
-        ("spec.tolerations[0].operater", "Exists", "rename spec.tolerations[0].operater to operator"),
-        ("spec.tolerations[0].value", True, 'change spec.tolerations[0].value from true to "true"'),
-        ("spec.tolerations[0].tolerationSeconds", 5,
-         'change spec.tolerations[0].effect from "NoSchedule" to "NoExecute"'),
-        ("metadata.name", "GPU_pod", 'change metadata.name from "GPU_pod" to "gpu-pod"'),
-        ("kind", "pod", 'change kind from "pod" to "Pod"'),
-        ("apiVersion", "v2", 'change apiVersion from "v2" to "v1"'),
-    ],
-)  # fmt: skip
-def test_a_rejected_manifest_gets_its_smallest_edit(path: str, value: Any, edit: str) -> None:
-    gpu_pod = read_documents(GPU_POD)[0].value
-    if path.endswith("operater"):
-        gpu_pod["spec"]["tolerations"][0].pop("value")
-    found = Cluster(nodes=1).explain(set_path(gpu_pod, path, value))
-    assert found.tone == "bad"
-    assert edits(found)[0] == edit
+    assert "NoSchedule" in found.steps[0].text
 
 
 def test_an_accepted_manifest_says_what_would_then_happen() -> None:
     cluster = Cluster(nodes=GPU_NODES)
     found = cluster.explain(GPU_POD)
     assert found.headline.startswith("The API server would accept it. Then: pod default/gpu-pod is Pending.")
-    assert edits(found)[0] == 'change spec.tolerations[0].value from "True" to "true"'
     assert cluster.list("pods") == []
 
 
@@ -289,7 +202,7 @@ def test_what_kubectl_applied_has_its_lines_too(tmp_path: Path) -> None:
         cluster.kubectl(f"{command} --dry-run=server -f {path}")
         assert cluster.internals.origins.document(("Pod", "default", "gpu-pod")) is None
         cluster.kubectl(f"{command} -f {path}")
-        assert f"{path}:11:12" in str(cluster.explain("pod/gpu-pod"))
+        assert f"{path}, line 1" in str(cluster.explain("pod/gpu-pod"))
 
 
 def test_an_item_of_a_list_has_its_own_lines() -> None:
@@ -300,10 +213,6 @@ def test_an_item_of_a_list_has_its_own_lines() -> None:
         found = cluster.explain("pod/gpu-pod")
         assert found.origin is not None
         assert found.origin.line == 4
-        assert found.search is not None
-        place = found.search.suggestions[0].place
-        assert place is not None
-        assert place[1:] == (14, 14)
 
 
 def test_data_has_no_lines() -> None:
@@ -314,16 +223,13 @@ def test_data_has_no_lines() -> None:
     assert "STDIN" not in str(found)
 
 
-def test_preemption_is_explained_but_not_suggested() -> None:
+def test_preemption_is_explained() -> None:
     cluster = Cluster(nodes=[{"name": "n1", "allocatable": {"cpu": "2"}}])
     high = {"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "high"}, "value": 9}
     cluster.apply(high)
     for name in ("low", "web"):
         resources = {"requests": {"cpu": "2"}}
         cluster.apply(pod(name, containers=[{"name": "main", "image": "nginx", "resources": resources}]))
-    found = cluster.explain("pod/web")
-    assert found.search is not None
-    assert [remedy.edit.path[-1] for remedy in found.search.suggestions] == ["cpu"]
     cluster.delete("pod", "web")
     vip = pod("vip", priorityClassName="high", containers=[{"name": "main", "image": "nginx", "resources": resources}])
     cluster.apply(vip)

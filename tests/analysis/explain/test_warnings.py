@@ -92,20 +92,18 @@ def test_restarts_are_mentioned_while_the_container_is_running():
 
 
 @pytest.mark.parametrize(
-    ("manifest", "edit"),
+    ("manifest", "place"),
     [
-        (CLAIM, "to spec.storageClassName"),
+        (CLAIM, "`storageClassName`"),
         (
             POD % CONTAINER % "runAsUser: 1000, securityContext: {runAsGroup: 1}",
-            "securityContext.runAsUser",
+            "under `spec.containers.securityContext`",
         ),
-        (POD % CONTAINER % "resources: {nodeSelector: {disk: ssd}}", "to spec.nodeSelector"),
+        (POD % CONTAINER % "resources: {nodeSelector: {disk: ssd}}", "belongs under `spec`"),
     ],
 )
-def test_a_misplaced_field_is_moved_and_not_removed(manifest: str, edit: str):
-    text = str(Cluster(nodes=1).explain(manifest))
-    assert edit in text
-    assert ": remove " not in text
+def test_a_misplaced_field_is_named(manifest: str, place: str):
+    assert place in str(Cluster(nodes=1).explain(manifest))
 
 
 def test_an_incomplete_volume_is_not_removed():
@@ -146,16 +144,7 @@ def test_a_target_port_that_the_pod_does_not_declare_is_pointed_out():
 @pytest.mark.parametrize("field", ["annotations", "labels"])
 def test_a_key_after_an_empty_map_is_moved_into_it(field: str):
     manifest = f"apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\n  {field}:\n  owner: payments\n"
-    edits = Cluster(nodes=1).explain(manifest).to_dict()["edits"]
-    assert [edit["edit"] for edit in edits] == [f"move metadata.owner to metadata.{field}.owner"]
-
-
-def test_a_large_object_is_edited_only_where_the_error_points():
-    data = {f"key{number}": f"value {number} " * 20 for number in range(1000)}
-    manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "Large"}, "data": data}
-    search = Cluster(nodes=1).explain(manifest).search
-    assert search is not None and search.tried < 5
-    assert search.suggestions[0].edit.new == "large"
+    assert f"part of `{field}`" in str(Cluster(nodes=1).explain(manifest))
 
 
 def test_a_claim_with_a_new_volume_names_the_volume_that_it_passed_over():

@@ -89,7 +89,6 @@ def test_without_a_quorum_a_valid_manifest_is_not_blamed() -> None:
     for target in (SETTINGS, "node/n1", cluster.kubectl("get pods")):
         explanation = cluster.explain(target)
         assert codes(explanation) == [Code.NO_QUORUM]
-        assert explanation.search is None
         assert all(f"etcd-{number}" in explanation.headline for number in (1, 2, 3))
     audited(cluster, explanation)
     cluster.etcd.heal()
@@ -104,7 +103,6 @@ def test_an_alarm_that_outlives_its_cause_is_the_reason_for_a_rejection() -> Non
     assert "NOSPACE" in play(LivePicture(cluster, has_history=False), "kubectl create configmap settings")
     explanation = audited(cluster, cluster.explain(SETTINGS))
     assert codes(explanation) == [Code.ETCD_FULL]
-    assert explanation.search is None
     assert cluster.shell(explanation.notes[0].split("`")[1]).ok
     assert cluster.explain(SETTINGS).result == "passed"
 

@@ -55,12 +55,6 @@ def test_a_binary_needs_its_platform_loader_and_libraries(builder: str, command:
     run(two_stages(builder, command, base), error)
 
 
-def test_static_linking_is_suggested_for_a_missing_loader() -> None:
-    search = run(two_stages("golang:1.26", "go build", STATIC), "no such file").explain("pod/app").search
-    assert search is not None
-    assert ["CGO_ENABLED=0" in str(one.edit) for one in search.suggestions] == [True]
-
-
 @pytest.mark.parametrize(
     ("script", "error"), [("plain", "exec format"), ("bash", "no such file"), ("crlf", "no such file")]
 )
@@ -91,13 +85,6 @@ def test_an_image_inherits_the_server_and_files_of_its_base() -> None:
     cluster = run("FROM nginx\nCOPY main.py /usr/share/nginx/html/")
     assert cluster.kubectl("exec app -- curl -s localhost/main.py").stdout == FILES["main.py"]
     run("FROM nginx\nRUN rm /etc/nginx/conf.d/default.conf && chown -R nginx /var/cache/nginx")
-
-
-def test_no_edit_is_suggested_if_the_image_lacks_the_interpreter() -> None:
-    cluster = Cluster(nodes=1)
-    cluster.build(f'FROM {STATIC}\nCOPY main.py /\nCMD ["python3", "main.py"]', FILES, tag="app:1")
-    cluster.kubectl("run app --image=app:1")
-    assert cluster.explain("pod/app").search is None
 
 
 @pytest.mark.parametrize("start", ["CMD /app", 'COPY wrapper.sh /\nENTRYPOINT ["/wrapper.sh"]\nCMD ["/app"]'])

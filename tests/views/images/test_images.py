@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from k8scourse.api import Cluster
-from k8scourse.kube.images.builder.blame import origins
 from k8scourse.kube.images.builder.builder import Build
 from k8scourse.kube.images.builder.errors import BuildError
 from k8scourse.views import images
@@ -32,18 +31,6 @@ FILES = {
 @pytest.fixture(scope="module")
 def build() -> Build:
     return Cluster(nodes=0).build(DOCKERFILE, FILES)
-
-
-def test_a_file_is_followed_through_stages_back_to_the_folder(build: Build):
-    steps = [origin.step for origin in origins(build, "/app/node_modules/express/package.json")]
-    assert [(step.line, step.stage) for step in steps if step] == [(6, "stage-1"), (4, "deps")]
-    assert origins(build, "/app/a.js")[-1].source == "/a.js"
-    assert [origin.step for origin in origins(build, "/nodejs/bin/node")] == [None]
-
-
-def test_a_file_that_is_not_there_has_no_origin(build: Build):
-    with pytest.raises(LookupError, match="the image has no /nothing"):
-        origins(build, "/nothing")
 
 
 def test_a_file_that_a_later_layer_deletes_still_takes_space():

@@ -32,7 +32,7 @@ def cluster() -> Cluster:
     return cluster
 
 
-def test_a_claim_that_waits_lists_every_volume_and_the_smallest_edit(cluster: Cluster) -> None:
+def test_a_claim_that_waits_lists_every_volume(cluster: Cluster) -> None:
     cluster.apply(CLAIM)
     found = cluster.explain("pvc/album")
     lines = next(step.details for step in found.steps if step.details)
@@ -41,10 +41,6 @@ def test_a_claim_that_waits_lists_every_volume_and_the_smallest_edit(cluster: Cl
         'plain: has no class, but the claim requests class "silver"',
         "small: has 2Gi, but the claim requests 4Gi",
     )
-    assert found.search is not None
-    assert str(found.search.suggestions[0].edit) == 'change spec.storageClassName from "silver" to "gold"'
-    assert found.search.suggestions[0].place is not None
-    assert found.search.suggestions[0].place.line == 6
 
 
 def test_a_claim_that_waits_for_its_first_pod_is_healthy(cluster: Cluster) -> None:
@@ -53,7 +49,6 @@ def test_a_claim_that_waits_for_its_first_pod_is_healthy(cluster: Cluster) -> No
     cluster.apply(CLAIM)
     found = cluster.explain("pvc/album")
     assert (found.tone, codes(found)) == ("plain", ["awaits_consumer"])
-    assert found.search is None
 
 
 def test_a_released_volume_says_how_it_is_used_again(cluster: Cluster) -> None:

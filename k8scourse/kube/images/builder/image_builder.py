@@ -142,12 +142,6 @@ class ImageBuilder:
         except ImageReferenceError:
             return None
 
-    def rebuild(self, build: Build, dockerfile: str) -> Build:
-        """Repeat *build* with the same context and options but a different Dockerfile."""
-        self.context = build.request.context
-        requested = build.request
-        return self.build(dockerfile, target=requested.target, arguments=requested.build_arguments, tag=build.tag)
-
 
 def _with_tag(name: str) -> str:
     return f"{name}:latest" if name == repository(name) else name
