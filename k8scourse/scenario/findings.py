@@ -5,7 +5,7 @@ Code that rephrases them, such as exercise feedback, must use their types and fi
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -38,6 +38,17 @@ class FailedAction:
 
     def __str__(self) -> str:
         return f"{self.word}: {show(self.argument, _MAX_STEP_LENGTH)}{' succeeds' if self.answered else ''}"
+
+
+@dataclass(frozen=True, slots=True)
+class ObjectMissing:
+    """The object that an expectation names does not exist."""
+
+    kind: str
+    name: str
+
+    def __str__(self) -> str:
+        return f"there is no {self.kind} {self.name}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,6 +138,23 @@ class ContainerStatus:
 
     def __str__(self) -> str:
         return show(self.status)
+
+
+@dataclass(frozen=True, slots=True)
+class RaftCommits:
+    """The values that Raft nodes have committed, and the state of their group.
+
+    *leader* is 0 if there is none, and *lacking* has the expected values that are not in its log.
+    """
+
+    committed: Mapping[int, Sequence[str]]
+    leader: int
+    lacking: tuple[str, ...]
+    running: int
+    total: int
+
+    def __str__(self) -> str:
+        return show(self.committed)
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,7 +11,7 @@ from k8scourse.kube.machinery.fieldpath import FieldPathError, get_path
 from k8scourse.scenario import values
 from k8scourse.scenario.comparisons import effective_value, satisfies
 from k8scourse.scenario.context import ScenarioContext, subject_of
-from k8scourse.scenario.findings import FieldValue, Observed
+from k8scourse.scenario.findings import FieldValue, ObjectMissing, Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
 
 Argument = Mapping[str, Any]
@@ -19,7 +19,7 @@ Argument = Mapping[str, Any]
 
 def _not_found(argument: Argument) -> UnmetExpectation:
     kind, _, name = subject_of(argument)
-    return UnmetExpectation(f"there is no {kind} {name}", subject_of(argument))
+    return UnmetExpectation(ObjectMissing(kind, name), subject_of(argument))
 
 
 def read_field(source: Any, path: str) -> Any:

@@ -8,7 +8,7 @@ from typing import Any
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.scenario import values
 from k8scourse.scenario.context import ScenarioContext, pod_subject_of
-from k8scourse.scenario.findings import ContainerStatus, Observed, PodBound, PodUnbound
+from k8scourse.scenario.findings import ContainerStatus, ObjectMissing, Observed, PodBound, PodUnbound
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
 from k8scourse.scenario.objects import condition_of, reason_and_message_match
 
@@ -23,7 +23,7 @@ def find_pod(context: ScenarioContext, argument: Argument) -> dict[str, Any] | N
 
 
 def _pod_not_found(argument: Argument) -> UnmetExpectation:
-    return UnmetExpectation(f"there is no Pod {argument['pod']}", pod_subject_of(argument))
+    return UnmetExpectation(ObjectMissing("Pod", argument["pod"]), pod_subject_of(argument))
 
 
 @expectation("scheduled")

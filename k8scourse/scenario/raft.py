@@ -24,7 +24,7 @@ from k8scourse.kube.etcd.raft.types import (
     Message,
 )
 from k8scourse.scenario.context import ScenarioContext
-from k8scourse.scenario.findings import Observed
+from k8scourse.scenario.findings import Observed, RaftCommits
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
 from k8scourse.scenario.values import as_list, show
 
@@ -242,7 +242,14 @@ def term(context: ScenarioContext, argument: Argument) -> UnmetExpectation | Non
 @expectation("raft.committed")
 def committed(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """Check the client values that the nodes have applied, in order."""
-    return _check_nodes(context, argument["node"], argument["values"], lambda member: member.values)
+    found = {node: _member(context, node).values for node in as_list(argument["node"])}
+    if all(values == argument["values"] for values in found.values()):
+        return None
+    group = _group(context)
+    logged = _log_values(group.members[group.leader]) if group.leader else ()
+    lacking = tuple(value for value in argument["values"] if value not in logged)
+    running = sum(member.node is not None for member in group.members.values())
+    return UnmetExpectation(RaftCommits(found, group.leader or 0, lacking, running, len(group.members)))
 
 
 @expectation("raft.not_committed")

@@ -7,7 +7,8 @@ from dataclasses import replace
 from itertools import chain
 from typing import TYPE_CHECKING
 
-from k8scourse.course.checking.finale.incident import Incident, Moment
+from k8scourse.course.checking.answer_cluster import Moment
+from k8scourse.course.checking.finale.incident import Incident
 from k8scourse.course.checking.finale.play import Figure, Incidents, Play
 from k8scourse.course.checking.finale.report import play_of, reference_files
 from k8scourse.course.checking.starting_state import deployed_state

@@ -92,24 +92,24 @@ def word(reason: Reason, *, shows_causes: bool = True, subject: str = "", is_pla
     words = table()[reason.code]
     fields = _fields(reason, subject) | (_PLAIN_ACTORS if is_plain else _ACTORS)
     if not shows_causes:
-        return Wording("" if "reveals" in words.flags else _fill(words.symptom, fields), "", "")
-    return Wording(_fill(words.symptom, fields), _fill(words.cause, fields), _fill(words.remedy, fields))
+        return Wording("" if "reveals" in words.flags else fill(words.symptom, fields), "", "")
+    return Wording(fill(words.symptom, fields), fill(words.cause, fields), fill(words.remedy, fields))
 
 
 def command_for(reason: Reason) -> str:
     """Return the kubectl command with which to look into a reason on any cluster, or ""."""
-    return _fill(table()[reason.code].command, _fields(reason))
+    return fill(table()[reason.code].command, _fields(reason))
 
 
 def evidence_for(reason: Reason) -> str:
     """Return the text by which the output of `command_for` would show the cause, or "" if no output does."""
     default = "{error}" if "error" in reason.facts else ""
-    return _fill(table()[reason.code].shows or default, _fields(reason))
+    return fill(table()[reason.code].shows or default, _fields(reason))
 
 
 def statement(name: str, /, **facts: Any) -> str:
     """Return the cause of an entry that no component records, such as what follows from a learner's command."""
-    return _fill(table()[name].cause, facts)
+    return fill(table()[name].cause, facts)
 
 
 def _fields(reason: Reason, subject: str = "") -> dict[str, Any]:
@@ -173,6 +173,7 @@ def as_sentence(text: str) -> str:
 
 _FORMATS: Mapping[str, Callable[[Any], str]] = {
     "if": lambda _: "",
+    "all": lambda items: enumeration(list(items)),
     "names": lambda names: enumeration([f"**{name}**" for name in names]),
     "either": lambda names: enumeration([f"**{name}**" for name in names], "or"),
     "values": lambda values: enumeration([f"`{value}`" for value in values]),
@@ -204,9 +205,10 @@ class _SentenceFormatter(Formatter):
         return _FORMATS[format_spec](value) if format_spec in _FORMATS else format(value, format_spec)
 
 
-def _fill(template: str | list[Any], fields: Mapping[str, Any]) -> str:
+def fill(template: str | list[Any], fields: Mapping[str, Any]) -> str:
+    """Return a template, or each one in a list, with its fields. One that has an empty field is left out."""
     if isinstance(template, list):
-        return " ".join(filter(None, (_fill(part, fields) for part in template)))
+        return " ".join(filter(None, (fill(part, fields) for part in template)))
     try:
         text = _SentenceFormatter().vformat(template, (), fields)
     except _EmptyFact:

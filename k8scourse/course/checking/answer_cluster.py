@@ -24,6 +24,8 @@ from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.scenario.cluster_backend import ClusterBackend
 from k8scourse.scenario.keywords import NotSimulatedError, UndefinedNameError
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.views.live.damage import ORDER_REQUEST
+from k8scourse.views.live.scene import Flow
 
 if TYPE_CHECKING:
     from k8scourse.kube.kubectl import Output
@@ -35,10 +37,31 @@ _Result = TypeVar("_Result", Visit, RequestTrace)
 
 
 class Moment(NamedTuple):
-    """A state in a goal's test, with a caption in Markdown."""
+    """A state in a goal's test or in an incident, with a caption in Markdown."""
 
     caption: str
     cluster: Cluster
+    seconds: int = 0
+    """The time since an incident began."""
+    keys: Sequence[str] = ()
+    """The objects to highlight."""
+    flows: Sequence[Flow] = ()
+    """The requests to draw besides those of the visitors."""
+
+
+def cut_power(cluster: Cluster, node: str) -> None:
+    """Stop a node's containers and its kubelet at once."""
+    cluster.control.power_off(node)
+    cluster.stop_kubelet(node)
+
+
+def send_order(cluster: Cluster, attempt: int) -> RequestTrace:
+    """Let a visitor order a print. Raises UndefinedNameError if the cluster has no visitors."""
+    trace = cluster.view.trace_visit(ORDER_REQUEST, attempt)
+    if trace is None:
+        raise UndefinedNameError("order_prints needs visitors, such as those of a stage")
+    cluster.control.deliver(trace)
+    return trace
 
 
 class AnswerBackend(ClusterBackend):

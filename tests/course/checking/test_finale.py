@@ -71,7 +71,7 @@ def test_removing_a_protective_setting_fails_its_incident_and_worsens_the_report
 def test_a_hook_that_cannot_run_in_the_distroless_image_is_named():
     files = changed("web", {f"{POD}.containers[0].lifecycle.preStop": {"exec": {"command": ["sleep", "5"]}}})
     (problem,) = play(deployed_state(FINALE, FILES | files).cluster, "Releases").problems
-    assert "preStop" in problem
+    assert problem.facts["has_failed_hook"]
 
 
 def test_a_required_spread_constraint_is_as_good_as_anti_affinity():
@@ -82,7 +82,7 @@ def test_a_required_spread_constraint_is_as_good_as_anti_affinity():
 def test_a_policy_that_also_closes_the_shop_does_not_pass_and_the_log_is_quoted():
     without_dns = {"shop/policies.yaml": FILES["shop/policies.yaml"].replace("port: 53", "port: 54")}
     (problem,) = play(deployed_state(FINALE, FILES | without_dns).cluster, "Intruder").problems
-    assert "name resolution" in problem
+    assert "name resolution" in problem.facts["line"]
 
 
 def test_an_empty_folder_passes_no_incident():

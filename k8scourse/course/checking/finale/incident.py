@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import NamedTuple
 from urllib.parse import urlencode
 
 from k8scourse.api import Cluster
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.cluster.visitors import Visit
+from k8scourse.course.checking.answer_cluster import Moment, send_order
+from k8scourse.course.wording.shortfalls import Shortfall
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
 from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.views.live.scene import Flow
 from k8scourse.views.live.shop import NAMESPACE, count_orders
 
@@ -21,24 +21,11 @@ URL = "https://shop.example"
 _MAX_STEPS = 20_000
 
 
-class Moment(NamedTuple):
-    """A state to draw, with a caption in Markdown."""
-
-    caption: str
-    cluster: Cluster
-    seconds: int
-    """The time since the incident began."""
-    keys: Sequence[str]
-    """The objects to highlight."""
-    flows: Sequence[Flow]
-    """The requests to draw besides those of the visitors."""
-
-
 class Incident:
     """A fork of the deployed shop, which has visitors from now on.
 
     Attributes:
-        problems: Why the shop has not passed, as sentences.
+        problems: Why the shop has not passed.
         reached: What an intruder has gained access to.
     """
 
@@ -50,7 +37,7 @@ class Incident:
         self.cluster.limit_steps(_MAX_STEPS)
         self.cluster.control.set_visitors(VisitorsConfig(self.url, is_watched=False))
         self.moments: list[Moment] = []
-        self.problems: list[str] = []
+        self.problems: list[Shortfall] = []
         self.reached: list[str] = []
         self.seconds = 0
         self.orders = 0
@@ -61,6 +48,11 @@ class Incident:
     def show(self, caption: str, keys: Sequence[str] = (), flows: Sequence[Flow] = ()) -> None:
         """Keep the present state for the picture."""
         self.moments.append(Moment(caption, self.cluster.fork(), self.seconds, keys, flows))
+
+    def fail(self, problem: Shortfall, keys: Sequence[str] = ()) -> None:
+        """Record a problem, and show it."""
+        self.problems.append(problem)
+        self.show(str(problem), keys)
 
     def run(self, seconds: int) -> None:
         """Let time pass. The present Pods and unprinted orders count for all of it, so keep busy steps short."""
@@ -78,7 +70,7 @@ class Incident:
     def place_orders(self, count: int) -> None:
         """Let customers order prints. An order that the shop refuses counts too."""
         for _ in range(count):
-            self.send(OUTSIDE, "POST", f"{URL}/orders", "picture=alps", self.orders)
+            send_order(self.cluster, self.orders)
             self.orders += 1
 
     def pods(self, app: str = "") -> list[Object]:

@@ -9,6 +9,7 @@ from urllib.parse import urlencode
 from k8scourse.analysis.reasons.links import follow, open_findings
 from k8scourse.api import Cluster
 from k8scourse.course.checking.finale.incident import Incident
+from k8scourse.course.wording.shortfalls import Shortfall, shortfall
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.processes import Processes
@@ -19,6 +20,7 @@ from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.shop.packages import Package
+from k8scourse.simulation.journal import Reason
 
 NAMESPACE = "default"
 WORKLOADS = ("deployments", "statefulsets", "daemonsets")
@@ -44,11 +46,6 @@ class Launch(Incident):
         self.has_run = False
         self.has_data = False
         super().__init__(cluster)
-
-    def fail(self, problem: str) -> None:
-        """Record a problem, and show it."""
-        self.problems.append(problem)
-        self.show(problem)
 
     def kubectl(self, command: str) -> bool:
         """Run a command, which may take time, and return whether it has succeeded."""
@@ -79,43 +76,45 @@ class Launch(Incident):
         self.cluster.control.deliver(trace)
         return trace
 
-    def outage(self) -> str:
-        """Return why some visitors do not get the program's front page, or ""."""
+    def outage(self) -> Shortfall | None:
+        """Return why some visitors do not get the program's front page, if that is so."""
         for trace in self.get():
             if trace.code != HTTPStatus.OK or trace.server is None or trace.response is None:
                 return self.cause_of(trace)
             pod, container = trace.server
             if not self.is_program(container) or self.package.shape.app.title not in _page(trace):
-                return f"Visitors reach the container `{container['name']}`, but do not get the program's front page."
+                return shortfall("other_page", container=container["name"])
             if (namespace := pod["metadata"]["namespace"]) != NAMESPACE:
-                return f"The program runs in the namespace `{namespace}`, and the task asks for `{NAMESPACE}`."
-        return ""
+                return shortfall("other_namespace", namespace=namespace, expected=NAMESPACE)
+        return None
 
     def shows(self, text: str) -> bool:
         """Return whether every visitor finds a text on the front page."""
         return all(text in _page(trace) for trace in self.get())
 
-    def cause_of(self, trace: RequestTrace) -> str:
-        """Return the recorded reasons for the result of a request."""
-        result = f"Visitors get status {trace.code}." if trace.code else "Visitors cannot connect."
+    def cause_of(self, trace: RequestTrace) -> Shortfall:
+        """Return the result of a request, with the recorded reasons for it."""
         if trace.server and trace.response is None and trace.reached:
             return self._other_program(*trace.server)
-        if trace.why is not None:
-            cause = follow(self.cluster, trace.why).text
-            # If the program's own request has failed, only its log has the address that it used.
-            lines = [effect.text.strip() for effect in trace.response.effects] if trace.response else []
-            return f"{result} {cause}" + (f' It logged "{lines[0]}".' if lines and lines[0] not in cause else "")
-        return f"{result} They request `{trace.url.partition('#')[0]}`."
+        reasons = follow(self.cluster, trace.why).chain if trace.why else ()
+        # If the program's own request has failed, only its log has the address that it used.
+        lines = [effect.text.strip() for effect in trace.response.effects] if reasons and trace.response else []
+        is_known = not lines or any(lines[0] in str(fact) for reason in reasons for fact in reason.facts.values())
+        return shortfall(
+            "request_fails",
+            *reasons,
+            status=trace.code or None,
+            is_unreachable=not trace.code,
+            url="" if reasons else trace.url.partition("#")[0],
+            line="" if is_known else lines[0],
+        )
 
-    def _other_program(self, pod: Object, container: Object) -> str:
+    def _other_program(self, pod: Object, container: Object) -> Shortfall:
         target = self.processes.running(pod, container)
         if target is not None and target[3].changed_source:
-            return f"In the container, `{target[3].changed_source}` is missing or differs from the developer's file."
-        command = " ".join(self.processes.argv(*target)) if target else ""
-        return (
-            f"Visitors reach the container `{container['name']}`, which runs `{command or container['image']}`. "
-            f"The simulator runs the program only if the container starts Python itself, with `-m {self.package.name}`."
-        )
+            return shortfall("source_differs", path=target[3].changed_source)
+        command = (" ".join(self.processes.argv(*target)) if target else "") or container["image"]
+        return shortfall("other_program", container=container["name"], command=command, module=self.package.name)
 
     # Pods
 
@@ -150,12 +149,12 @@ class Launch(Incident):
         is_steady = all(is_pod_ready(pod) and "deletionTimestamp" not in pod["metadata"] for pod in pods)
         return is_steady and not self.outage()
 
-    def obstacle(self, *objects: Object) -> str:
-        """Return why the first of some objects is not as it should be, or ""."""
+    def obstacle(self, *objects: Object) -> tuple[Reason, ...]:
+        """Return the reasons for which the first of some objects is not as it should be."""
         for obj in objects:
             if findings := open_findings(self.cluster, subject_of(obj)):
-                return findings[0].text
-        return ""
+                return findings[0].chain
+        return ()
 
 
 def _page(trace: RequestTrace) -> str:

@@ -7,8 +7,10 @@ from functools import lru_cache
 from http import HTTPStatus
 
 from k8scourse.api import Cluster
+from k8scourse.course.checking.answer_cluster import cut_power
 from k8scourse.course.checking.finale.incident import URL, Incident
 from k8scourse.course.checking.phases import PHASES, apply_phase
+from k8scourse.course.wording.shortfalls import Shortfall, shortfall
 from k8scourse.kube.component_helpers.taints import OUT_OF_SERVICE
 from k8scourse.kube.machinery.fieldpath import all_fields, get_path
 from k8scourse.kube.machinery.labels import selector_from
@@ -17,6 +19,7 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.networking import request_trace
 from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.shop.photo_shop.albums import sample_pictures
+from k8scourse.views.live.damage import ORDER_REQUEST
 from k8scourse.views.live.scene import Flow, key_of
 from k8scourse.views.live.shop import INTRUDER, NAMESPACE, count_orders
 
@@ -43,19 +46,17 @@ def play(shop: Cluster, title: str) -> Incident:
     return incident
 
 
-def _outage(shop: Cluster) -> str:
-    """Return why the shop fails without any incident, or "". All other problems would only follow from that."""
-    trace = shop.fork().request(OUTSIDE, f"{URL}/orders#method=POST&body=picture%3Dalps")
+def _outage(shop: Cluster) -> Shortfall | None:
+    """Return why the shop fails without any incident. All other problems would only follow from that."""
+    trace = shop.fork().request(OUTSIDE, f"{URL}{ORDER_REQUEST}")
     if trace.code == HTTPStatus.ACCEPTED:
-        return ""
-    cause = trace.reason
-    if trace.code == HTTPStatus.BAD_REQUEST:
-        cause = "the gallery lacks the photographer's pictures"
+        return None
     for effect in trace.response.effects if trace.response else ():
         if effect.text.startswith("ERROR"):
-            cause = f"the log says `{effect.text.strip()}`"
-            break
-    return f"The shop takes no orders even before this incident: {cause}."
+            return shortfall("takes_no_orders_and_logs", line=effect.text.strip())
+    if trace.code == HTTPStatus.BAD_REQUEST:
+        return shortfall("takes_no_orders_without_pictures")
+    return shortfall("takes_no_orders", cause=trace.reason)
 
 
 def _sale(shop: Cluster) -> Incident:
@@ -77,23 +78,19 @@ def _sale(shop: Cluster) -> Incident:
             sale.show(f"The queue has **{waiting}** for **{workers}**.", [_REDIS], flows)
 
     if sale.unprinted_orders:
-        sale.problems.append(f"After five minutes, {sale.unprinted_orders} of 60 orders were not printed.")
-        sale.show(sale.problems[-1])
+        sale.fail(shortfall("sale_unprinted", unprinted=sale.unprinted_orders, orders=sale.orders))
     else:
         sale.show(f"All orders are printed. Customers waited **{sale.mean_wait} seconds** on average.")
         if sale.mean_wait > MAX_MEAN_WAIT:
-            workers = pluralize(len(sale.ready_pods("worker")), "worker")
-            sale.problems.append(
-                f"Orders waited {sale.mean_wait} seconds on average. "
-                f"Nothing was printed for {seconds_without_print} seconds, and the shop grew to {workers}."
-            )
+            grown = len(sale.ready_pods("worker"))
+            sale.problems.append(shortfall("sale_slow", wait=sale.mean_wait, idle=seconds_without_print, workers=grown))
 
     while sale.seconds < 3600:
         sale.run(min(30 if sale.seconds < 600 else 300, 3600 - sale.seconds))
     workers = pluralize(len(sale.pods("worker")), "worker")
     sale.show(f"An hour later, the shop has **{workers}**. It has used **{sale.pod_hours} Pod hours**.")
     if sale.pod_hours > MAX_POD_HOURS:
-        sale.problems.append(f"The shop used {sale.pod_hours} Pod hours, and had {len(sale.pods())} Pods while idle.")
+        sale.problems.append(shortfall("sale_costly", hours=sale.pod_hours, pods=len(sale.pods())))
     return sale
 
 
@@ -107,16 +104,16 @@ def _worst_node_failure(shop: Cluster) -> Incident:
     return max(failures, key=lambda failure: (len(failure.problems), failure.failed_requests))
 
 
-def _placement_problem(pods: list[Object], app: str, node: str) -> str:
-    """Say why the loss of a node takes all Pods of an application, or return ""."""
+def _placement_problem(pods: list[Object], app: str, node: str) -> Shortfall | None:
+    """Return why the loss of a node takes all Pods of an application, if it does."""
     if {pod["spec"]["nodeName"] for pod in pods} != {node}:
-        return ""
+        return None
     if len(pods) == 1:
-        return f"`{app}` had only one ready Pod."
+        return shortfall("single_replica", app=app)
     for path, selector in all_fields(get_path(pods[0], "spec.affinity.podAntiAffinity") or {}):
         if path[-1:] == ("labelSelector",) and not selector_from(selector).matches(pods[0]["metadata"]["labels"]):
-            return f"The anti-affinity of `{app}` selects `{selector_from(selector)}`, and so not its own Pods."
-    return f"All Pods of `{app}` were on that node."
+            return shortfall("anti_affinity_misses", app=app, selector=str(selector_from(selector)))
+    return shortfall("replicas_share_node", app=app)
 
 
 def _node_failure(shop: Cluster, node: str) -> Incident:
@@ -129,19 +126,17 @@ def _node_failure(shop: Cluster, node: str) -> Incident:
     failure.place_orders(5)
     failure.show("Your Pods were placed while the nodes joined one by one. Customers order 5 prints.")
     weaknesses = [_placement_problem(failure.ready_pods(app), app, node) for app in _SERVERS]
-    cluster.control.power_off(node)
-    cluster.stop_kubelet(node)
+    cut_power(cluster, node)
     failure.run(10)
     failure.show(f"The node **{node}** loses its power. Kubernetes has not noticed yet.", keys)
 
     failure.run(50)
     if all(visit.is_answered for visit in failure.visits()):
         failure.show(f"**{node}** is `NotReady`. The Services use only the other Pods, and the gallery works.", keys)
+    elif missing := [app for app in _SERVERS if not failure.ready_pods(app)]:
+        failure.fail(shortfall("down_without_pods", *weaknesses, node=node, apps=missing), keys)
     else:
-        missing = [f"`{app}`" for app in _SERVERS if not failure.ready_pods(app)]
-        cause = f"no Pod of {' or '.join(missing)} was ready" if missing else f"requests for {URL} failed"
-        failure.problems.append(" ".join([f"A minute after {node} stopped, {cause}.", *filter(None, weaknesses)]))
-        failure.show(failure.problems[-1], keys)
+        failure.fail(shortfall("down_with_pods", *weaknesses, node=node, url=URL), keys)
 
     failure.run(120)
     cluster.kubectl(f"taint node {node} {OUT_OF_SERVICE}=nodeshutdown:NoExecute")
@@ -153,9 +148,8 @@ def _node_failure(shop: Cluster, node: str) -> Incident:
         lost = sum(f'alt="{name}"' not in visit.page for name in names)
         failure.lost_pictures = max(failure.lost_pictures, lost)
     if failure.unprinted_orders or failure.lost_pictures:
-        losses = f"{pluralize(failure.unprinted_orders, 'order')} and {pluralize(failure.lost_pictures, 'picture')}"
-        failure.problems.append(f"Five minutes after {node} stopped, {losses} were missing.")
-        failure.show(failure.problems[-1])
+        orders = failure.unprinted_orders
+        failure.fail(shortfall("lost_with_node", node=node, orders=orders, pictures=failure.lost_pictures))
     else:
         failure.show("The shop has recovered, with all its pictures. The 5 orders are printed.")
     return failure
@@ -173,8 +167,7 @@ def _releases(shop: Cluster) -> Incident:
     release.show("The pipeline releases **2.1** of `web`. Nobody knows that it is broken.")
     release.run(59)
     if failed := release.failed_requests - failed_before:
-        release.problems.append(f"{pluralize(failed, 'request')} failed in the minute after the broken release.")
-        release.show(release.problems[-1])
+        release.fail(shortfall("broken_release_served", failed=failed))
     else:
         release.show("The broken Pod never becomes ready, so the rollout stops and no visitor sees it.")
     if not _pipeline(release, "rollout undo deployment/web"):
@@ -188,8 +181,7 @@ def _pipeline(release: Incident, command: str) -> bool:
     result = release.cluster.kubectl(f"{command} {_PIPELINE}")
     if result.exit_code:
         error = result.stderr.strip().splitlines()[-1]
-        release.problems.append(f"The pipeline, which acts as `deployer`, got `{error}`.")
-        release.show(release.problems[-1])
+        release.fail(shortfall("pipeline_refused", error=error))
     return bool(result.exit_code)
 
 
@@ -209,16 +201,12 @@ def _update(release: Incident, app: str) -> None:
         release.run(15)
     release.run(15)
     if release.seconds > deadline or not release.ready_pods(app):
-        release.problems.append(f"The update of `{app}` did not finish. Try `kubectl rollout restart deploy/{app}`.")
+        release.fail(shortfall("update_unfinished", app=app))
     elif failed := release.failed_requests - failed_before:
-        problem = f"{pluralize(failed, 'request')} failed while the Pods of `{app}` were replaced."
-        if old_pods & _pods_with_failed_hook(cluster):
-            problem += " Their `preStop` hook failed. Does the image have what the hook needs?"
-        release.problems.append(problem)
+        has_failed_hook = bool(old_pods & _pods_with_failed_hook(cluster))
+        release.fail(shortfall("update_drops_requests", failed=failed, app=app, has_failed_hook=has_failed_hook))
     else:
         release.show(f"All Pods of `{app}` are replaced, and no request has failed.")
-        return
-    release.show(release.problems[-1])
 
 
 def _pods_with_failed_hook(cluster: Cluster) -> set[str]:
@@ -234,12 +222,12 @@ def _intruder(shop: Cluster) -> Incident:
     attack.cluster.kubectl("run intruder -n default --image=busybox:1.37 --labels=app=web -- sleep infinity")
     attack.run(10)
     if not attack.ready_pods("web"):
-        attack.problems.append("No ready Pod has the label `app=web`.")
+        attack.problems.append(shortfall("web_missing"))
     attack.show("An **intruder** starts a Pod in the namespace `default`.", [INTRUDER])
     if get_path(attack.cluster.view.informers.get("pods", "intruder", "default"), "status.phase") == "Running":
         _attack_from_outside(attack)
     if attack.reached:
-        attack.problems.append(f"From the namespace `default`, the intruder reached {' and '.join(attack.reached)}.")
+        attack.problems.append(shortfall("reached_from_outside", targets=tuple(attack.reached)))
     _attack_from_web(attack)
     return attack
 
@@ -273,7 +261,7 @@ def _attack_from_web(attack: Incident) -> None:
         gains.append("the internet")
     attack.reached += gains
     if gains:
-        attack.problems.append(f"From a Pod of `web`, the intruder reached {' and '.join(gains)}.")
+        attack.problems.append(shortfall("reached_from_web", targets=tuple(gains)))
     attack.run(10)
     result = f"and reaches **{' and '.join(gains)}**" if gains else "but finds no shell, no API token and no way out"
     attack.show(f"Through a bug, the intruder runs code in `web`, {result}.", list(map(key_of, pods)))

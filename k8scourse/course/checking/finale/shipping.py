@@ -12,6 +12,7 @@ from k8scourse.api import Cluster
 from k8scourse.cluster.visitors import Visit
 from k8scourse.course.checking.finale.launch import NAMESPACE, WORKLOADS, Launch
 from k8scourse.course.checking.finale.play import Figure, Incidents, Play
+from k8scourse.course.wording.shortfalls import Shortfall, shortfall
 from k8scourse.kube.component_helpers.http_messages import Effect
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.images.builder.folders import read_folder
@@ -22,10 +23,10 @@ from k8scourse.kube.machinery.cron import parse_schedule
 from k8scourse.kube.machinery.duration import HOUR, SECOND
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.shell.paths import DEFAULT_PATH
 from k8scourse.kube.shell.tree import File, walk
 from k8scourse.shop.packages import MANIFEST_FOLDER, SECRET, SECRET_KEY, SOURCE_FOLDER
+from k8scourse.simulation.journal import Reason
 from k8scourse.views.live.scene import key_of
 
 _PATIENCE = 600
@@ -39,7 +40,7 @@ def play(cluster: Cluster, title: str) -> Launch:
     """Play one of `SCRIPTS`. Neither *cluster* nor the result may be changed. Raises StepLimitError."""
     launch = Launch(cluster)
     if problem := _edited_source(launch) or _failed_build(launch) or launch.outage():
-        launch.fail(problem if title == "Launch" else "This cannot be tested before the program is online.")
+        launch.fail(problem if title == "Launch" else shortfall("not_online"))
     else:
         launch.has_run = True
         SCRIPTS[title](launch)
@@ -53,54 +54,55 @@ def _files(launch: Launch, folder: str) -> dict[str, str]:
     return {f"{folder}/{path.lstrip('/')}": node.content or "" for path, node in nodes if isinstance(node, File)}
 
 
-def _edited_source(launch: Launch) -> str:
+def _edited_source(launch: Launch) -> Shortfall | None:
     files = _files(launch, SOURCE_FOLDER)
     for path, text in launch.package.application.source.items():
         if files.get(f"{SOURCE_FOLDER}/{path}", "").replace("\r\n", "\n") != text:
-            return f"`{SOURCE_FOLDER}/{path}` was edited. Undo that, because only the developer's source can run here."
-    return ""
+            return shortfall("source_edited", path=f"{SOURCE_FOLDER}/{path}")
+    return None
 
 
-def _failed_build(launch: Launch) -> str:
+def _failed_build(launch: Launch) -> Shortfall | None:
     build = launch.cluster.control.image_builder.last
+    path = f"{SOURCE_FOLDER}/Dockerfile"
     if build is None:
-        return f"There is no `{SOURCE_FOLDER}/Dockerfile`."
-    return f"`{SOURCE_FOLDER}/Dockerfile` does not build: {build.error}" if build.error else ""
+        return shortfall("dockerfile_missing", path=path)
+    return shortfall("build_fails", path=path, error=str(build.error)) if build.error else None
 
 
 def _launch(launch: Launch) -> None:
     launch.show("Your image is built, and your manifests are applied to a new cluster.")
     launch.run(30)
     if launch.failed_requests:
-        launch.fail(f"{pluralize(launch.failed_requests, 'request')} failed in half a minute. {_first_failure(launch)}")
+        launch.fail(shortfall("launch_drops_requests", *_first_failure(launch), failed=launch.failed_requests))
     else:
         launch.show(f"Visitors get the page at **{launch.package.host}**.")
 
 
-def _first_failure(launch: Launch) -> str:
-    """Return the recorded reason for the first of the visitors' requests that failed."""
+def _first_failure(launch: Launch) -> tuple[Reason, ...]:
+    """Return the reasons for the first of the visitors' requests that failed."""
     cluster = launch.cluster
     for seconds_ago in range(launch.seconds, 0, -1):
         for visit in cluster.view.visits(cluster.now - seconds_ago * SECOND):
             if not visit.is_answered and visit.why:
-                return _early_request(launch, visit) or follow(cluster, visit.why).text
-    return ""
+                early = _early_request(launch, visit)
+                return (early,) if early else follow(cluster, visit.why).chain
+    return ()
 
 
-def _early_request(launch: Launch, visit: Visit) -> str:
+def _early_request(launch: Launch, visit: Visit) -> Shortfall | None:
     """Describe a request that failed at a Pod which serves by now, if no probe could have held it back."""
     for pod, container, *_ in launch.servers():
         if key_of(pod) in visit.path and not container.keys() & {"readinessProbe", "startupProbe"}:
-            seconds = launch.package.settings.startup_seconds
-            return f"A new Pod got requests in the {seconds} seconds before it listened. It has no readiness probe."
-    return ""
+            return shortfall("served_too_early", seconds=launch.package.settings.startup_seconds)
+    return None
 
 
 def _maintenance(launch: Launch) -> None:
     shape = launch.package.shape
     trace = launch.post(shape.form_path, shape.form)
     if trace.response is None or trace.code != HTTPStatus.SEE_OTHER:
-        launch.fail(f"The {shape.noun} of a visitor is not saved. {launch.cause_of(trace)}")
+        launch.fail(shortfall("not_saved", launch.cause_of(trace), noun=shape.noun))
         return
     place = _place_of(launch, next(effect for effect in trace.response.effects if effect.path))
     launch.run(5)
@@ -109,64 +111,64 @@ def _maintenance(launch: Launch) -> None:
         launch.fail(problem)
         return
     if not launch.shows(shape.trace):
-        launch.fail(f"Not every visitor sees the new {shape.noun}. {place}")
+        launch.fail(shortfall("not_shared", place, noun=shape.noun))
         return
     for node in sorted({pod["spec"]["nodeName"] for pod in launch.pods()}):
         if problem := _drain(launch, node):
             launch.fail(problem)
             return
         if not launch.shows(shape.trace):
-            launch.fail(f"After {node} was drained, the {shape.noun} was gone. {place}")
+            launch.fail(shortfall("lost_in_drain", place, node=node, noun=shape.noun))
             return
     launch.has_data = True
     launch.show(f"Every Pod has been replaced, and the {shape.noun} is still there.")
 
 
-def _place_of(launch: Launch, write: Effect) -> str:
-    """Say where a container has written a file."""
+def _place_of(launch: Launch, write: Effect) -> Shortfall:
+    """Return where a container has written a file."""
     pod = launch.cluster.get("pod", write.pod[1], namespace=write.pod[0])
     directory = write.path.rpartition("/")[0]
     volume = volume_at(pod, find_container(pod, write.container), write.path)
-    start = f"The container `{write.container}` wrote it to `{directory}`"
+    container = write.container
     if claim := get_path(volume, "persistentVolumeClaim.claimName"):
-        return f"{start}, which is in the claim `{claim}`."
-    for kind in volume.keys() - {"name"}:
-        return f"{start}, which is in the volume `{volume['name']}` of the type `{kind}`."
-    return f"{start}, where no volume is mounted."
+        return shortfall("written_to_claim", container=container, directory=directory, claim=claim)
+    for source in volume.keys() - {"name"}:
+        name = volume["name"]
+        return shortfall("written_to_volume", container=container, directory=directory, volume=name, source=source)
+    return shortfall("written_to_container", container=container, directory=directory)
 
 
-def _drain(launch: Launch, node: str) -> str:
+def _drain(launch: Launch, node: str) -> Shortfall | None:
     keys = [f"Node//{node}"]
     launch.show(f"An administrator drains **{node}** for maintenance.", keys)
     if not launch.kubectl(f"drain {node} --ignore-daemonsets --delete-emptydir-data --force --timeout={_PATIENCE}s"):
         budgets = launch.cluster.list("poddisruptionbudgets", namespace=NAMESPACE)
-        return f"{node} could not be drained in ten minutes. {launch.obstacle(*budgets)}"
+        return shortfall("drain_blocked", *launch.obstacle(*budgets), node=node)
     if not launch.wait(launch.is_settled, _PATIENCE) and (outage := launch.outage()):
-        return f"Ten minutes after {node} was drained, the program was still down. {outage}"
+        return shortfall("down_after_drain", outage, node=node)
     launch.kubectl(f"uncordon {node}")
-    return ""
+    return None
 
 
-def _run_nightly_job(launch: Launch) -> str:
+def _run_nightly_job(launch: Launch) -> Shortfall | None:
     """Start the CronJob ahead of its schedule, and return what is wrong."""
     cron_job = next(launch.workloads("cronjobs"), None)
     if cron_job is None:
-        return "No CronJob has the program's image, so nothing writes the nightly report."
+        return shortfall("cron_job_missing")
     name = cron_job["metadata"]["name"]
     if cron_job["spec"].get("suspend"):
-        return f"The CronJob `{name}` is suspended."
+        return shortfall("cron_job_suspended", name=name)
     if not _runs_daily(cron_job, launch.cluster.now):
-        return f"The CronJob `{name}` has the schedule `{cron_job['spec']['schedule']}`, which skips some nights."
+        return shortfall("cron_job_skips_nights", name=name, schedule=cron_job["spec"]["schedule"])
     launch.kubectl(f"create job nightly-check --from=cronjob/{name}")
     if launch.wait(lambda: launch.shows(launch.package.shape.trace), 60):
         launch.show(f"The CronJob `{name}` is started ahead of its schedule, and writes the **report**.")
-        return ""
+        return None
     pods = launch.cluster.list("pods", namespace=NAMESPACE, selector="job-name=nightly-check")
     log = launch.cluster.kubectl("logs job/nightly-check --tail=1").stdout.strip()
-    cause = f"Its log says `{log}`." if log else launch.obstacle(*pods)
-    if log and not any(map(is_terminal, pods)) and not launch.obstacle(*pods):
-        cause += " It is still running."
-    return f"A minute after the CronJob `{name}` was started, not every visitor saw a report with the reading. {cause}"
+    obstacle = launch.obstacle(*pods)
+    is_running = bool(log) and not obstacle and not any(map(is_terminal, pods))
+    return shortfall("report_missing", *(() if log else obstacle), name=name, log=log, is_running=is_running)
 
 
 def _runs_daily(cron_job: Object, now: int) -> bool:
@@ -190,12 +192,11 @@ def _password(launch: Launch) -> None:
         for number, line in enumerate(text.splitlines(), 1):
             if password and (password in line or encoded in line):
                 launch.reached.append("the password")
-                remark = "" if password in line else " Anyone can decode base64."
-                launch.fail(f"Line {number} of `{path}` has the password.{remark}")
+                launch.fail(shortfall("password_in_file", line=number, path=path, is_encoded=password not in line))
                 return
     if not _accepts(launch, password):
         variable = launch.package.settings.password_variable
-        launch.fail(f"The owner cannot log in at `/admin`: `{variable}` is not the password in the Secret `{SECRET}`.")
+        launch.fail(shortfall("login_fails", variable=variable, secret=SECRET))
         return
     launch.kubectl(f"delete secret {SECRET} --wait=false")
     launch.kubectl(f"create secret generic {SECRET} --from-literal={SECRET_KEY}={_NEW_PASSWORD}")
@@ -205,7 +206,7 @@ def _password(launch: Launch) -> None:
     if _accepts(launch, _NEW_PASSWORD):
         launch.show("The owner logs in with the new password. You did not have to change a file.")
     else:
-        launch.fail(f"After the Secret was changed and the Pods were deleted, the login failed. {launch.outage()}")
+        launch.fail(shortfall("login_fails_after_change", launch.outage()))
 
 
 def _accepts(launch: Launch, password: str) -> bool:
@@ -223,19 +224,19 @@ def _break_in(launch: Launch) -> None:
         container = target[1]
         image = launch.processes.image(container)
         if not launch.processes.server_machine(*target).identity.user:
-            problems["root"] = f"The container `{container['name']}` runs as root (UID 0)."
+            problems["root"] = shortfall("runs_as_root", container=container["name"])
         if shell := next((name for name in _SHELLS if exec_error(image, name, DEFAULT_PATH) is None), None):
-            problems["a shell"] = f"The image `{container['image']}` has the shell `{shell}`."
+            problems["a shell"] = shortfall("has_shell", image=container["image"], shell=shell)
     launch.reached += problems
     launch.problems += problems.values()
     launch.run(5)
-    launch.show(" ".join(launch.problems) or "The intruder is not root, and finds no shell.", keys)
+    launch.show(" ".join(map(str, launch.problems)) or "The intruder is not root, and finds no shell.", keys)
 
 
 def _release(launch: Launch) -> None:
     workloads = list(launch.workloads(*WORKLOADS))
     if not workloads:
-        launch.fail("No Deployment or other controller manages the Pods, so nothing can roll out a release.")
+        launch.fail(shortfall("pods_unmanaged"))
         return
     launch.run(5)
     old_pods = {pod["metadata"]["uid"] for pod, *_ in launch.servers()}
@@ -249,9 +250,9 @@ def _release(launch: Launch) -> None:
         return old_pods.isdisjoint(pod["metadata"]["uid"] for pod in launch.pods()) and launch.is_settled()
 
     if not launch.wait(is_finished, _PATIENCE):
-        launch.fail(f"The release had not finished after ten minutes. {launch.obstacle(*launch.pods(), *workloads)}")
+        launch.fail(shortfall("release_unfinished", *launch.obstacle(*launch.pods(), *workloads)))
     elif failed := launch.failed_requests:
-        launch.fail(f"{pluralize(failed, 'request')} failed during the release. {_first_failure(launch)}")
+        launch.fail(shortfall("release_drops_requests", *_first_failure(launch), failed=failed))
     else:
         launch.show("All Pods are replaced, and no request has failed.")
 

@@ -36,6 +36,8 @@ class Counterexample:
     source: Mapping[str, Any] | None = None
     """The stored object that is responsible, if known."""
     path: Path = ()
+    observed: str = ""
+    """What is true instead of `expected`, and why, in a clause that stands alone."""
 
     def __str__(self) -> str:
         return self.found
@@ -81,27 +83,31 @@ def _reference_policies(specs: Sequence[Argument]) -> PolicyIndex:
 def _excess_connection(
     network: ClusterNetwork, permitted: PolicyIndex, connection: Connection, directions: Sequence[str]
 ) -> Counterexample:
-    expected = f"{describe_connection(connection, directions)} is denied"
+    traffic = describe_connection(connection, directions)
+    expected = f"{traffic} is denied"
     denying = {side.direction for side in evaluate_connection(connection, permitted, network.behaviour).denying_sides}
     sides = [side for side in network.evaluate(connection).sides if side.direction in denying & set(directions)]
     for side in sides:
         for match in side.matching_rules:
-            found = f"the {ordinal(int(match.rule.path[-1]))} {side.direction} rule of {match.policy} allows it"
-            return Counterexample(expected, found, match.policy.source, (match.peer or match.port or match.rule).path)
+            rule = f"the {ordinal(int(match.rule.path[-1]))} {side.direction} rule of {match.policy}"
+            path = (match.peer or match.port or match.rule).path
+            return Counterexample(expected, f"{rule} allows it", match.policy.source, path, f"{rule} allows {traffic}")
     reasons = " and ".join(f"no policy isolates the {_ROLES[side.direction]} for {side.direction}" for side in sides)
-    return Counterexample(expected, f"it is allowed, because {reasons}" if reasons else "it is allowed")
+    result = f"is allowed, because {reasons}" if reasons else "is allowed"
+    return Counterexample(expected, f"it {result}", observed=f"{traffic} {result}")
 
 
 def _missing_connection(network: ClusterNetwork, connection: Connection, directions: Sequence[str]) -> Counterexample:
-    expected = f"{describe_connection(connection, directions)} is allowed"
+    traffic = describe_connection(connection, directions)
+    expected = f"{traffic} is allowed"
     for side in network.evaluate(connection).denying_sides:
         if side.direction in directions:
             names = ", ".join(map(str, side.policies))
-            found = f"it is denied: the {_ROLES[side.direction]} is selected by {names}, and no rule allows this"
-            return Counterexample(
-                expected, f"{found} {side.direction}", side.policies[-1].source, ("spec", side.direction)
-            )
-    return Counterexample(expected, "it is denied")
+            role = _ROLES[side.direction]
+            result = f"is denied: the {role} is selected by {names}, and no rule allows this {side.direction}"
+            policy = side.policies[-1].source
+            return Counterexample(expected, f"it {result}", policy, ("spec", side.direction), f"{traffic} {result}")
+    return Counterexample(expected, "it is denied", observed=f"{traffic} is denied")
 
 
 @expectation("permissions")
@@ -135,19 +141,23 @@ def _permission_counterexample(
 ) -> Counterexample:
     subject, request, grant, index = difference
     if grant is None or grant.role is None:
-        return Counterexample(f"the {subject} can {describe_request(request)}", "no rule allows it")
+        observed = f"no rule allows the {subject} to {describe_request(request)}"
+        return Counterexample(f"the {subject} can {describe_request(request)}", "no rule allows it", observed=observed)
     expected = f"the {subject} cannot {describe_request(request)}"
     binding = grant.binding
     role = grant.role
     before = backend.start.view.policy
     found = f"it is allowed by {grant.nameless_source}"
+    observed = f"the {subject} can also {describe_request(request)}, through {grant.nameless_source}"
     scopes = {item.namespace for item in permitted if item.subject == subject}
     if not any(binding is old for old in before.bindings):
         if not scopes:
-            return Counterexample(expected, found, binding, ("subjects", binding["subjects"].index(grant.subject)))
+            path = ("subjects", binding["subjects"].index(grant.subject))
+            return Counterexample(expected, found, binding, path, observed)
         if not scopes & {"", grant.namespace}:
-            return Counterexample(expected, found, binding, ("metadata", "namespace") if grant.namespace else ("kind",))
+            path = ("metadata", "namespace") if grant.namespace else ("kind",)
+            return Counterexample(expected, found, binding, path, observed)
     if any(role is old for old in (*before.roles.values(), *before.cluster_roles.values())):
-        return Counterexample(expected, found, binding, ("roleRef",))
+        return Counterexample(expected, found, binding, ("roleRef",), observed)
     source = source_role(backend.cluster.view.policy, role, grant.rules[index]) or role
-    return Counterexample(expected, found, source, ("rules", source["rules"].index(grant.rules[index])))
+    return Counterexample(expected, found, source, ("rules", source["rules"].index(grant.rules[index])), observed)

@@ -9,9 +9,11 @@ from k8scourse.course.checking.answer_cluster import answer_backend
 from k8scourse.course.checking.behavior import blind_probes, pauses
 from k8scourse.course.checking.objects import is_gone, pod_spec
 from k8scourse.course.wording.objects import title
+from k8scourse.course.wording.shortfalls import shortfall
 from k8scourse.kube.machinery.cron import CronError, parse_schedule
 from k8scourse.kube.machinery.duration import format_duration, parse_duration
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.findings import ObjectMissing
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
 
 
@@ -20,15 +22,13 @@ def probe(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpecta
     """Check that the first container of a workload has a probe, and that it fails when the program is stuck."""
     workload = context.find(argument)
     if workload is None:
-        return UnmetExpectation(f"there is no {title(argument)}")
+        return UnmetExpectation(ObjectMissing(argument["kind"], argument["name"]))
     name = f"{argument['type']}Probe"
     container = pod_spec(workload)["containers"][0]
     if name not in container:
-        return UnmetExpectation(f"the {title(argument)} has no {argument['type']} probe")
+        return UnmetExpectation(shortfall("probe_missing", title=title(argument), probe=argument["type"]))
     if (container, name) in blind_probes(answer_backend(context).cluster, workload):
-        return UnmetExpectation(
-            f"the {argument['type']} probe of the {title(argument)} succeeds even if its program is stuck"
-        )
+        return UnmetExpectation(shortfall("probe_blind", title=title(argument), probe=argument["type"]))
     return None
 
 
@@ -37,19 +37,19 @@ def schedule(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpe
     """Check the time between the runs of a CronJob or a backup schedule, over a whole year."""
     obj = context.find(argument)
     if obj is None:
-        return UnmetExpectation(f"there is no {title(argument)}")
+        return UnmetExpectation(ObjectMissing(argument["kind"], argument["name"]))
     text = obj["spec"].get("schedule", "")
     try:
         times = pauses(parse_schedule(text), context.backend.now, obj["spec"].get("timeZone"))
     except CronError as error:
-        return UnmetExpectation(f"the schedule `{text}` is invalid: {error}")
+        return UnmetExpectation(shortfall("schedule_invalid", error=str(error)))
     if times is None or obj["spec"].get("suspend") or obj["spec"].get("paused"):
-        return UnmetExpectation(f"the {title(argument)} does not run")
+        return UnmetExpectation(shortfall("schedule_inactive", title=title(argument)))
     shortest, longest = times
     if longest > parse_duration(argument["at_least_every"]):
-        return UnmetExpectation(f"with the schedule `{text}`, up to {format_duration(longest)} pass between two runs")
+        return UnmetExpectation(shortfall("schedule_too_rare", schedule=text, pause=format_duration(longest)))
     if shortest < parse_duration(argument.get("at_most_every", "0s")):
-        return UnmetExpectation(f"with the schedule `{text}`, only {format_duration(shortest)} pass between two runs")
+        return UnmetExpectation(shortfall("schedule_too_frequent", schedule=text, pause=format_duration(shortest)))
     return None
 
 
@@ -62,7 +62,9 @@ def kept(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectat
         argument["kind"], namespace=argument.get("namespace", "default"), selector=argument["selector"]
     ):
         if obj["metadata"]["uid"] not in present:
-            return UnmetExpectation(f"the original {title({**argument, 'name': obj['metadata']['name']})} is gone")
+            return UnmetExpectation(
+                shortfall("original_gone", title=title({**argument, "name": obj["metadata"]["name"]}))
+            )
     return None
 
 
@@ -70,6 +72,4 @@ def kept(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectat
 def was_cut_off(context: ScenarioContext, node: int) -> UnmetExpectation | None:
     """Check that the network has separated a Raft node from the majority at some time."""
     group = context.backend.raft
-    return (
-        None if group and node in group.ever_cut_off else UnmetExpectation(f"node {node} could always reach a majority")
-    )
+    return None if group and node in group.ever_cut_off else UnmetExpectation(shortfall("never_cut_off", node=node))

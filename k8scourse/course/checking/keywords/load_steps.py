@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from k8scourse.course.checking.answer_cluster import AnswerBackend, answer_backend
+from k8scourse.course.wording.shortfalls import shortfall
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UnmetExpectation, action, expectation
 
@@ -45,5 +46,5 @@ def load_report(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetE
     }
     for name, (value, words) in measured.items():
         if value > argument.get(name, value):
-            return UnmetExpectation(f"{value:.0f} {words}")
+            return UnmetExpectation(shortfall("load_exceeds", amount=value, unit=words))
     return None

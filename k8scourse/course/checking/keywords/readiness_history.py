@@ -12,6 +12,7 @@ from typing import Any
 
 from k8scourse.course.checking.answer_cluster import AnswerBackend, answer_backend
 from k8scourse.course.checking.objects import is_gone
+from k8scourse.course.wording.shortfalls import shortfall
 from k8scourse.kube.apiserver.storage import key_prefix
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.machinery.labels import Selector, parse_selector
@@ -26,7 +27,7 @@ def ready_pods(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetEx
     selector = parse_selector(argument["selector"])
     for count in _ready_counts(answer_backend(context), argument.get("namespace", "default"), selector):
         if not argument.get("at_least", 0) <= count <= argument.get("at_most", count):
-            return UnmetExpectation(f"the number of ready Pods was {count} at one point")
+            return UnmetExpectation(shortfall("ready_pods_out_of_bounds", count=count))
     return None
 
 

@@ -7,16 +7,15 @@ from collections.abc import Mapping
 from http import HTTPStatus
 from typing import Any
 
-from k8scourse.course.checking.answer_cluster import Moment, answer_backend, simulated
+from k8scourse.course.checking.answer_cluster import Moment, answer_backend, send_order, simulated
+from k8scourse.course.wording.shortfalls import shortfall
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.machinery.fieldpath import get_path
-from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.shell.tree import File, walk
 from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, VOLUMES
 from k8scourse.scenario.context import ScenarioContext
-from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
+from k8scourse.scenario.keywords import UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.views.live.damage import ORDER_REQUEST
 from k8scourse.views.live.shop import count_orders
 from k8scourse.views.live.storage import stores_of
 
@@ -38,13 +37,10 @@ def order_prints(context: ScenarioContext, count: int) -> ActionResponse:
     backend.apply_pending_phase()
     cluster = backend.cluster
     for attempt in range(count):
-        trace = cluster.view.trace_visit(ORDER_REQUEST, attempt)
-        if trace is None:
-            raise UndefinedNameError("order_prints needs visitors, such as those of a stage")
+        trace = send_order(cluster, attempt)
         simulated([trace])
         if trace.code != HTTPStatus.ACCEPTED:
             return ActionResponse(ok=False, stderr="the shop does not accept orders", exit_code=1, reason=trace.why)
-        cluster.control.deliver(trace)
     cluster.control.settle()
     return ActionResponse(ok=True, exit_code=0)
 
@@ -56,9 +52,9 @@ def gallery(context: ScenarioContext, count: int) -> UnmetExpectation | None:
     visits = simulated(cluster.view.visits(cluster.now))
     if not visits or not all(visit.is_answered for visit in visits):
         reason = next((visit.why for visit in visits if visit.why), None)
-        return UnmetExpectation("visitors get an error instead of the gallery", reason=reason)
+        return UnmetExpectation(shortfall("gallery_fails"), reason=reason)
     seen = min(len(_PICTURE.findall(visit.page)) for visit in visits)
-    return UnmetExpectation(f"visitors see {pluralize(seen, 'picture')} instead of {count}") if seen < count else None
+    return UnmetExpectation(shortfall("pictures_missing", seen=seen, expected=count)) if seen < count else None
 
 
 @expectation("page")
@@ -70,9 +66,10 @@ def page(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectat
     for code in [visit.code for visit in visits] or [None]:
         if code != status:
             reason = next((visit.why for visit in visits if visit.code == code), None)
-            return UnmetExpectation(f"visitors get {f'the status {code}' if code else 'no response'}", reason=reason)
+            found = shortfall("page_status", status=code) if code else shortfall("page_unanswered")
+            return UnmetExpectation(found, reason=reason)
     if not all(text in visit.page for visit in visits):
-        return UnmetExpectation(f"visitors get a page without `{text}`")
+        return UnmetExpectation(shortfall("page_lacks_text", text=text))
     return None
 
 
@@ -81,7 +78,7 @@ def printed(context: ScenarioContext, count: int) -> UnmetExpectation | None:
     """Check how many orders Redis has recorded as printed."""
     cluster = answer_backend(context).cluster
     found = count_orders(cluster).printed
-    return UnmetExpectation(f"{found} of {pluralize(count, 'order')} were printed") if found < count else None
+    return UnmetExpectation(shortfall("orders_unprinted", printed=found, ordered=count)) if found < count else None
 
 
 @expectation("worker_minutes")
@@ -104,7 +101,7 @@ def worker_minutes(context: ScenarioContext, limit: int) -> UnmetExpectation | N
     minutes = round(used / 60)
     if minutes <= limit:
         return None
-    return UnmetExpectation(f"up to {pluralize(most, 'worker')} ran, for {minutes} minutes in all")
+    return UnmetExpectation(shortfall("workers_cost", workers=most, minutes=minutes))
 
 
 @expectation("on_volume")
@@ -114,7 +111,7 @@ def on_volume(context: ScenarioContext, counts: Mapping[str, int]) -> UnmetExpec
         has_all = all(getattr(holdings, name) >= count for name, count in counts.items())
         if has_all and owner["kind"] == "PersistentVolume":
             return None
-    return UnmetExpectation(f"no volume has the {' and the '.join(counts)}")
+    return UnmetExpectation(shortfall("not_on_volume", holdings=tuple(counts)))
 
 
 @expectation("not_in_layers")
@@ -124,7 +121,7 @@ def not_in_layers(context: ScenarioContext, text: str) -> UnmetExpectation | Non
     for layer in build.layers if build else ():
         for path, node in walk(layer.files):
             if isinstance(node, File) and text in (node.content or ""):
-                return UnmetExpectation(f"a layer of the image has it in `{path}`")
+                return UnmetExpectation(shortfall("text_in_layer", path=path))
     return None
 
 
@@ -136,13 +133,14 @@ def provisioned(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetE
     claim = view.informers.get(CLAIMS, name, argument.get("namespace", "default"))
     record = view.store.get(object_key(VOLUMES, "", get_path(claim, "spec.volumeName") or ""))
     if record is None:
-        return UnmetExpectation(f"the claim `{name}` has no volume")
+        return UnmetExpectation(shortfall("claim_unbound", claim=name))
     class_key = object_key(CLASSES, "", record.value["spec"].get("storageClassName", ""))
     storage_class = view.store.at(max(record.create_revision, view.store.oldest)).get(class_key)
     if storage_class is None:
-        return UnmetExpectation(f"no StorageClass has created the volume of the claim `{name}`")
+        return UnmetExpectation(shortfall("volume_not_provisioned", claim=name))
     value = get_path(storage_class.value, ("parameters", parameter)) or argument.get("default")
     if value in argument["one_of"]:
         return None
-    setting = f"`{parameter}: {value}`" if value else f"no `{parameter}`"
-    return UnmetExpectation(f"the disk of the claim `{name}` was created with {setting}")
+    if not value:
+        return UnmetExpectation(shortfall("disk_lacks_parameter", claim=name, parameter=parameter))
+    return UnmetExpectation(shortfall("disk_parameter", claim=name, parameter=parameter, value=value))

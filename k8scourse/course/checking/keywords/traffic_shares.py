@@ -11,6 +11,7 @@ from k8scourse.analysis.traffic import Probe, destination, send
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import answer_backend, simulated
 from k8scourse.course.checking.behavior import linked_urls
+from k8scourse.course.wording.shortfalls import shortfall
 from k8scourse.kube.kubelet.pod_network import reply_of
 from k8scourse.kube.machinery.labels import parse_selector
 from k8scourse.kube.networking.request_trace import RequestTrace
@@ -25,14 +26,14 @@ def traffic(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpec
     cluster = answer_backend(context).cluster
     traces = simulated(send(cluster, probe))
     if not traces:
-        return UnmetExpectation(f"there is no Gateway `{probe.gateway}` with an address")
+        return UnmetExpectation(shortfall("gateway_missing", gateway=probe.gateway))
     expected = [trace for trace in traces if _is_expected(trace, argument)]
     if len(expected) == argument.get("percent", 100):
         return _broken_link(cluster, probe, expected[0]) if expected else None
     counts = Counter(map(_outcome, traces))
-    found = "; ".join(f"{count} {outcome}" for outcome, count in counts.most_common(3))
+    outcomes = "; ".join(f"{count} {outcome}" for outcome, count in counts.most_common(3))
     reasons = (trace.why for trace in traces if trace.why and trace.code != argument.get("status"))
-    return UnmetExpectation(found, reason=next(reasons, None))
+    return UnmetExpectation(shortfall("traffic_differs", url=probe.url, outcomes=outcomes), reason=next(reasons, None))
 
 
 def _broken_link(cluster: Cluster, probe: Probe, trace: RequestTrace) -> UnmetExpectation | None:
@@ -41,9 +42,7 @@ def _broken_link(cluster: Cluster, probe: Probe, trace: RequestTrace) -> UnmetEx
     for url in linked_urls(probe.url, page):
         [linked] = send(cluster, probe._replace(url=url), count=1)
         if linked.server is None and not linked.location:
-            return UnmetExpectation(
-                f"some get a page that links to `{url}`, and requests for that {_outcome(linked)}", reason=linked.why
-            )
+            return UnmetExpectation(shortfall("link_broken", url=url, outcome=_outcome(linked)), reason=linked.why)
     return None
 
 

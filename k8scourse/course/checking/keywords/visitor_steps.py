@@ -6,8 +6,9 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from k8scourse.course.checking.answer_cluster import UNKNOWN_RESPONSE, answer_backend
+from k8scourse.course.checking.answer_cluster import UNKNOWN_RESPONSE, answer_backend, cut_power
 from k8scourse.course.tasks.shop_stage import visitors_of
+from k8scourse.course.wording.shortfalls import shortfall
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import NotSimulatedError, UnmetExpectation, action, expectation
 
@@ -30,11 +31,11 @@ def fail_node(context: ScenarioContext, argument: Mapping[str, str]) -> None:
     if node is None:
         return  # The application is down already, which the goal's expectations will find.
     if "silent_for" not in argument:
-        cluster.control.power_off(node)
+        cut_power(cluster, node)
+        return
     cluster.stop_kubelet(node)
-    if "silent_for" in argument:
-        cluster.run(argument["silent_for"])
-        cluster.start_kubelet(node)
+    cluster.run(argument["silent_for"])
+    cluster.start_kubelet(node)
 
 
 @expectation("failed_requests")
@@ -47,12 +48,12 @@ def failed_requests(context: ScenarioContext, argument: Mapping[str, Any]) -> Un
         raise NotSimulatedError(UNKNOWN_RESPONSE)
     if visitors is None or not answered:
         visits = backend.cluster.view.visits(backend.cluster.now)
-        return UnmetExpectation("no request of a visitor is answered", reason=visits[0].why if visits else None)
+        return UnmetExpectation(shortfall("no_request_answered"), reason=visits[0].why if visits else None)
     failed -= visitors.counts(backend.start.now)[1]
     if failed <= argument["at_most"]:
         return None
     reason = visitors.main_reason(backend.start.now)
-    return UnmetExpectation(f"{failed} of the visitors' requests failed", reason=reason)
+    return UnmetExpectation(shortfall("requests_failed", failed=failed), reason=reason)
 
 
 @expectation("survives")
@@ -63,4 +64,4 @@ def survives(context: ScenarioContext, title: str) -> UnmetExpectation | None:
     backend = answer_backend(context)
     play = shipping.play if title in shipping.SCRIPTS else scripts.play
     problems = play(backend.deployed or backend.cluster.fork(), title).problems
-    return UnmetExpectation(" ".join(problems)) if problems else None
+    return UnmetExpectation(shortfall("incident_failed", *problems)) if problems else None

@@ -1,0 +1,42 @@
+"""The reasons with which the course's expectations and incidents fail. Their words are in shortfalls.yaml."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import cache
+from importlib import resources
+from typing import Any
+
+import yaml
+
+from k8scourse.analysis.reasons.links import Finding
+from k8scourse.analysis.reasons.words import Severity, fill
+from k8scourse.simulation.journal import Reason
+
+
+class Shortfall(Reason):
+    """How a result falls short of a goal. Its causes are further shortfalls, or the reasons that components gave.
+
+    `str()` puts it into words, with its causes.
+    """
+
+    __slots__ = ()
+
+    def __str__(self) -> str:
+        parts = [fill(templates()[self.code], self.facts)]
+        parts += [str(cause) for cause in self.causes if isinstance(cause, Shortfall)]
+        recorded = tuple(cause for cause in self.causes if not isinstance(cause, Shortfall))
+        parts.append(Finding(Severity.ERROR, recorded).text)
+        return " ".join(filter(None, parts))
+
+
+def shortfall(code: str, /, *causes: Reason | None, **facts: Any) -> Shortfall:
+    """Return a shortfall with the facts that its words need. A cause that is None is left out."""
+    return Shortfall(code, ("", "", ""), facts, tuple(filter(None, causes)))
+
+
+@cache
+def templates() -> Mapping[str, str | list[str]]:
+    """Return the words by code."""
+    text = resources.files("k8scourse.course.wording").joinpath("shortfalls.yaml").read_text(encoding="utf-8")
+    return yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader))

@@ -1,0 +1,101 @@
+# The words for each shortfall. The fields and formats are those of analysis/reasons/words.yaml.
+# In a list, a part is left out if one of its facts is empty or false.
+
+# Expectations. These are clauses, because they also follow "found:" in a report.
+gallery_fails: visitors get an error instead of the gallery
+pictures_missing: visitors see {seen:count picture} instead of {expected}
+page_status: visitors get the status {status}
+page_unanswered: visitors get no response
+page_lacks_text: visitors get a page without `{text}`
+no_request_answered: no request of a visitor is answered
+requests_failed: "{failed} of the visitors' requests failed"
+orders_unprinted: "{printed} of {ordered:count order} were printed"
+workers_cost: up to {workers:count worker} ran, for {minutes} minutes in all
+not_on_volume: no volume has the {holdings:all}
+text_in_layer: a layer of the image has it in `{path}`
+claim_unbound: the claim `{claim}` has no volume
+volume_not_provisioned: no StorageClass has created the volume of the claim `{claim}`
+disk_parameter: "the disk of the claim `{claim}` was created with `{parameter}: {value}`"
+disk_lacks_parameter: the disk of the claim `{claim}` was created with no `{parameter}`
+probe_missing: the {title} has no {probe} probe
+probe_blind: the {probe} probe of the {title} succeeds even if its program is stuck
+schedule_invalid: "the schedule is invalid: {error}"
+schedule_inactive: the {title} does not run
+schedule_too_rare: with the schedule `{schedule}`, up to {pause} pass between two runs
+schedule_too_frequent: with the schedule `{schedule}`, only {pause} pass between two runs
+original_gone: the original {title} is gone
+never_cut_off: node {node} could always reach a majority
+ready_pods_out_of_bounds: the number of ready Pods was {count} at one point
+gateway_missing: there is no Gateway `{gateway}` with an address
+traffic_differs: of 100 requests for `{url}`, {outcomes}
+link_broken: some visitors get a page that links to `{url}`, and requests for that {outcome}
+load_exceeds: the load results in {amount:.0f} {unit}
+
+# Incidents
+incident_failed: "" # Its causes are the incident's problems.
+
+# The finale
+takes_no_orders: "The shop takes no orders even before this incident: {cause}."
+takes_no_orders_without_pictures: "The shop takes no orders even before this incident: the gallery lacks the photographer's pictures."
+takes_no_orders_and_logs: "The shop takes no orders even before this incident: the log says `{line}`."
+sale_unprinted: After five minutes, {unprinted} of {orders} orders were not printed.
+sale_slow: >-
+  Orders waited {wait} seconds on average. Nothing was printed for {idle} seconds, and the shop grew to {workers:count worker}.
+sale_costly: The shop used {hours} Pod hours, and had {pods} Pods while idle.
+down_without_pods: A minute after {node} stopped, no Pod of {apps:alternatives} was ready.
+down_with_pods: A minute after {node} stopped, requests for {url} failed.
+single_replica: "`{app}` had only one ready Pod."
+anti_affinity_misses: The anti-affinity of `{app}` selects `{selector}`, and so not its own Pods.
+replicas_share_node: All Pods of `{app}` were on that node.
+lost_with_node: Five minutes after {node} stopped, {orders:count order} and {pictures:count picture} were missing.
+broken_release_served: "{failed:count request} failed in the minute after the broken release."
+pipeline_refused: The pipeline, which acts as `deployer`, got `{error}`.
+update_unfinished: The update of `{app}` did not finish. Try `kubectl rollout restart deploy/{app}`.
+update_drops_requests:
+- "{failed:count request} failed while the Pods of `{app}` were replaced."
+- "{has_failed_hook:if}Their `preStop` hook failed. Does the image have what the hook needs?"
+web_missing: No ready Pod has the label `app=web`.
+reached_from_outside: From the namespace `default`, the intruder reached {targets:all}.
+reached_from_web: From a Pod of `web`, the intruder reached {targets:all}.
+
+# Shipping a program
+not_online: This cannot be tested before the program is online.
+source_edited: "`{path}` was edited. Undo that, because only the developer's source can run here."
+dockerfile_missing: There is no `{path}`.
+build_fails: "`{path}` does not build: {error}"
+request_fails:
+- Visitors get status {status}.
+- "{is_unreachable:if}Visitors cannot connect."
+- They request `{url}`.
+- The program logged "{line}".
+other_page: Visitors reach the container `{container}`, but do not get the program's front page.
+other_namespace: The program runs in the namespace `{namespace}`, and the task asks for `{expected}`.
+source_differs: In the container, `{path}` is missing or differs from the developer's file.
+other_program: >-
+  Visitors reach the container `{container}`, which runs `{command}`.
+  The simulator runs the program only if the container starts Python itself, with `-m {module}`.
+launch_drops_requests: "{failed:count request} failed in half a minute."
+served_too_early: A new Pod got requests in the {seconds} seconds before it listened. It has no readiness probe.
+not_saved: The {noun} of a visitor is not saved.
+not_shared: Not every visitor sees the new {noun}.
+lost_in_drain: After {node} was drained, the {noun} was gone.
+written_to_claim: The container `{container}` wrote it to `{directory}`, which is in the claim `{claim}`.
+written_to_volume: The container `{container}` wrote it to `{directory}`, which is in the volume `{volume}` of the type `{source}`.
+written_to_container: The container `{container}` wrote it to `{directory}`, where no volume is mounted.
+drain_blocked: "{node} could not be drained in ten minutes."
+down_after_drain: Ten minutes after {node} was drained, the program was still down.
+cron_job_missing: No CronJob has the program's image, so nothing writes the nightly report.
+cron_job_suspended: The CronJob `{name}` is suspended.
+cron_job_skips_nights: The CronJob `{name}` has the schedule `{schedule}`, which skips some nights.
+report_missing:
+- A minute after the CronJob `{name}` was started, not every visitor saw a report with the reading.
+- Its log says `{log}`.
+- "{is_running:if}It is still running."
+password_in_file: ["Line {line} of `{path}` has the password.", "{is_encoded:if}Anyone can decode base64."]
+login_fails: "The owner cannot log in at `/admin`: `{variable}` is not the password in the Secret `{secret}`."
+login_fails_after_change: After the Secret was changed and the Pods were deleted, the login failed.
+runs_as_root: The container `{container}` runs as root (UID 0).
+has_shell: The image `{image}` has the shell `{shell}`.
+pods_unmanaged: No Deployment or other controller manages the Pods, so nothing can roll out a release.
+release_unfinished: The release had not finished after ten minutes.
+release_drops_requests: "{failed:count request} failed during the release."
