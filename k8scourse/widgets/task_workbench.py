@@ -486,7 +486,16 @@ class TaskWorkbench(BaseWorkbench):
 def _goal_message(goal: GoalView) -> Message:
     message = goal._asdict()
     if (diagnosis := goal.diagnosis) is not None:
-        message["diagnosis"] = {**vars(diagnosis), "place": diagnosis.place, "advice": diagnosis.advice}
+        message["diagnosis"] = {
+            "cause": diagnosis.cause,
+            "place": diagnosis.place,
+            "file": diagnosis.file,
+            "line": diagnosis.line,
+            "quoted": "" if diagnosis.starts_with_diff else diagnosis.quoted,
+            # The text of a whole file stays in the kernel.
+            "remedy": [step.listing or str(step) for step in diagnosis.remedy],
+            "details": diagnosis.details,
+        }
     return message
 
 

@@ -35,8 +35,10 @@ goals:
   feedback: "`etcd stop NUMBER` stops a member again."
   do:
   # `--cluster` would need the first member, which may be among the stopped ones.
-  - shell: for member in 1 2 3 4 5 6 7; do etcdctl endpoint health --endpoints=https://172.18.0.1$member:2379 2>&1; done | grep -c 'is healthy' || true
-  expect: [{output: {stdout: $(group.quorum)}}]
+  - shell: |
+      healthy=$(for member in 1 2 3 4 5 6 7; do etcdctl endpoint health --endpoints=https://172.18.0.1$member:2379 2>&1; done | grep -c 'is healthy')
+      echo "$healthy running members for a quorum of $(group.quorum)"
+  expect: [{output: {stdout: $(group.quorum) running members for a quorum of $(group.quorum)}}]
   hints: [*quorum]
 takeaway: >-
   The gallery is back. With $(group.quorum) of $(group.size) members, etcd could save your rollback, and the controllers could act on it. One more

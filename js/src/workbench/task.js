@@ -1,6 +1,6 @@
 import { button, element } from "../dom.js";
 import { ExamView, primary } from "./exam.js";
-import { WalkthroughView } from "./walkthrough.js";
+import { listing, WalkthroughView } from "./walkthrough.js";
 
 const VERDICTS = {
   passed: ["✓", "done"],
@@ -174,14 +174,28 @@ export class TaskPane {
     return element("div", { className: "k8s-wb-warning", role: "status" }, text, apply);
   }
 
-  #diagnosis({ cause, place, file, line, quoted, remedy, advice }) {
-    const node = element("div", { className: "k8s-wb-feedback" }, element("p", {}, this.#inline(cause)));
+  #diagnosis({ cause, place, file, line, quoted, remedy, details }) {
+    const paragraph = (text) => element("p", {}, this.#inline(text));
+    const node = element("div", { className: "k8s-wb-feedback k8s-wb-diagnosis" }, paragraph(cause));
     if (place) {
       const onclick = () => this.showLine(file, line);
       const label = line ? element("button", { className: "k8s-wb-link", "data-key": "line", onclick }, place) : place;
-      node.append(element("p", {}, label, ": ", element("code", {}, quoted)));
+      node.append(element("p", {}, label, ...(quoted ? [": ", element("code", {}, quoted)] : [])));
     }
-    for (const text of [remedy, advice].filter(Boolean)) node.append(element("p", {}, this.#inline(text)));
+    for (const [index, step] of remedy.entries()) {
+      if (typeof step === "string") {
+        node.append(paragraph(step));
+        continue;
+      }
+      const [kind, title, lines] = step;
+      const startsCommands = kind === "command" && remedy[index - 1]?.[0] !== "command";
+      if (startsCommands) node.append(paragraph(index ? "Then run:" : "Run:"));
+      // The link above the first diff already names its file.
+      node.append(listing([kind, index === 0 && line && !quoted ? "" : title, lines]));
+    }
+    if (details.length) {
+      node.append(element("details", {}, element("summary", {}, "What was tested"), ...details.map(paragraph)));
+    }
     return node;
   }
 

@@ -46,9 +46,10 @@ export class WalkthroughView {
   }
 }
 
-function listing([kind, title, lines]) {
+/** Draw a command with its output, or a diff. */
+export function listing([kind, title, lines]) {
   const figure = element("figure", { className: "k8s-wb-listing", "data-kind": kind });
-  figure.append(element("figcaption", {}, title));
+  if (title) figure.append(element("figcaption", {}, title));
   if (!lines.length) return figure;
   const body = element("div", {}, ...lines.map(line));
   figure.append(body);

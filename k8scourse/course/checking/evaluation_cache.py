@@ -8,7 +8,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
-from k8scourse.course.checking.result import AnswerProblem, Diagnosis, Evaluation, GoalResult, ResultCache
+from k8scourse.course.checking.result import AnswerProblem, Diagnosis, Evaluation, GoalResult, RemedyStep, ResultCache
 from k8scourse.course.tasks.model import Task
 
 MAX_ENTRY_LENGTH = 32_000
@@ -41,7 +41,13 @@ def _decode(data: Any) -> Evaluation:
 def _decode_goal(data: Any) -> GoalResult:
     fields = _with_tuples(data)
     diagnosis = fields.pop("diagnosis")
-    return GoalResult(**fields, diagnosis=Diagnosis(**diagnosis) if diagnosis else None)
+    return GoalResult(**fields, diagnosis=_decode_diagnosis(diagnosis) if diagnosis else None)
+
+
+def _decode_diagnosis(data: Any) -> Diagnosis:
+    fields = _with_tuples(data)
+    remedy = tuple(RemedyStep(**step) for step in fields.pop("remedy"))
+    return Diagnosis(**fields, remedy=remedy)
 
 
 def _with_tuples(data: Any) -> dict[str, Any]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from textwrap import indent
 
-from k8scourse.course.checking.result import AnswerProblem, GoalResult, TaskResult
+from k8scourse.course.checking.result import AnswerProblem, Diagnosis, GoalResult, TaskResult
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import Child, Html, element, fragment, prose
 
@@ -148,11 +148,23 @@ def _html_goal(goal: GoalResult, *, has_details: bool) -> Html:
         " (",
         element("strong", _STATUS_LABELS[goal.verdict]),
         f", {goal.earned} of {goal.points})",
-        [element("div", prose(line)) for line in str(goal.diagnosis or "").splitlines()],
+        _html_diagnosis(goal.diagnosis) if goal.diagnosis else None,
         element("div", prose(goal.sentence)) if is_failed and goal.text else None,
         [_html_row(*row) for row in _rows(goal)] if is_failed and has_details else None,
         style=f"border-left: 4px solid {color}; padding: 2px 8px; margin: 4px 0",
     )
+
+
+def _html_diagnosis(diagnosis: Diagnosis) -> list[Html]:
+    parts = [element("div", prose(diagnosis.cause))]
+    if diagnosis.place:
+        parts.append(element("div", prose(f"{diagnosis.place}: `{diagnosis.quoted}`")))
+    for step in diagnosis.remedy:
+        parts.append(element("pre", str(step)) if step.listing else element("div", prose(str(step))))
+    if diagnosis.details:
+        details = [element("div", prose(text)) for text in diagnosis.details]
+        parts.append(element("details", element("summary", "What was tested"), details))
+    return parts
 
 
 def _html_problem(problem: AnswerProblem, words: str) -> Html:

@@ -45,8 +45,8 @@ def brief(finding: Finding) -> Finding:
     return finding._replace(chain=chain or finding.chain)
 
 
-def object_problems(cluster: Cluster, obj: Object, lowest: Severity = Severity.NORMAL) -> list[Finding]:
-    """Return the findings down to a severity for the object in *cluster* that has the kind and name of *obj*."""
+def object_problems(cluster: Cluster, obj: Object) -> list[Finding]:
+    """Return the findings for the object in *cluster* that has the kind and name of *obj*."""
     try:
         resource = cluster.view.registry.kind(obj["apiVersion"], obj["kind"])
     except UnknownResourceError:
@@ -73,7 +73,7 @@ def object_problems(cluster: Cluster, obj: Object, lowest: Severity = Severity.N
     warnings = warnings or [Finding(Severity.WARNING, lead=f"{subject}: {text}") for text in explanation.warnings]
     remarks = [finding for finding in explanation.findings if finding.severity is Severity.NORMAL and finding.chain]
     remarks = [finding._replace(lead="") for finding in remarks]  # It would also list what works as intended.
-    return [brief(finding) for finding in (*errors, *warnings, *remarks) if finding.severity >= lowest]
+    return [brief(finding) for finding in (*errors, *warnings, *remarks)]
 
 
 def _unmatched_terms(cluster: Cluster, rules: Sequence[Mapping[str, Any]]) -> Iterable[str]:

@@ -5,9 +5,11 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from itertools import zip_longest
 from typing import Any, Literal, Protocol
 
 from k8scourse.course.tasks.restrictions import DEFAULT_PENALTY
+from k8scourse.course.wording.listings import Listing, edit_listing, without_margin, without_trailing_context
 
 GoalStatus = Literal["passed", "failed", "pending", "unanswered", "hidden"]
 """ "pending" means that a prerequisite goal has not passed, "unanswered" that the answer is missing, and "hidden" that
@@ -17,9 +19,6 @@ _NOT_EVALUATED = {"pending": "Not checked.", "unanswered": "No answer."}
 """The messages of goals that were not checked, for which the task's failure message may be untrue."""
 
 _UNREPORTED = ("sentence", "cause", "source", "field", "text", "diagnosis", "is_choice")
-
-Way = Literal["", "apply", "replace", "undo"]
-"""Correct the work as it is, delete an object and create it again, or go back to before the mistake."""
 
 ProblemKind = Literal[
     "unreadable", "missing", "rejected", "not built", "too long", "not simulated", "defect", "rule violation", "remark"
@@ -53,13 +52,62 @@ class AnswerProblem:
 
 
 @dataclass(frozen=True)
+class RemedyStep:
+    """One thing that was done in a trial, and that the learner can do too.
+
+    | Kind | Meaning |
+    |---|---|
+    | `edit` | Change `file` from `previous` to `text` |
+    | `run` | Run the command `text` |
+    | `undo` | Go back to before the action at `position`, which takes back the last `runs` runs of the command `text` |
+    """
+
+    kind: Literal["edit", "run", "undo"]
+    text: str
+    file: str = ""
+    previous: str = ""
+    position: int = 0
+    runs: int = 1
+
+    @property
+    def line(self) -> int:
+        """The first line that an edit changes, or the one after which it only adds."""
+        old = self.previous.splitlines()
+        new = self.text.splitlines()
+        kept = next((index for index, pair in enumerate(zip_longest(old, new)) if pair[0] != pair[1]), 0)
+        is_insertion = len(new) > len(old) and old[kept:] == new[len(new) - len(old) + kept :]
+        return max(1, kept if is_insertion else kept + 1)
+
+    @property
+    def listing(self) -> Listing | None:
+        """The diff of an edit, or the command to run."""
+        if self.kind == "undo":
+            return None
+        if self.kind == "run":
+            return Listing("command", self.text, ())
+        listing = edit_listing(self.file, self.previous, self.text, context=0)
+        roles = [line.role for line in listing.lines]
+        # Only the line above shows where new lines go, and which of several places is meant.
+        if roles.count("added") != roles.count("removed") or "gap" in roles:
+            listing = without_trailing_context(edit_listing(self.file, self.previous, self.text, context=1))
+        return without_margin(listing)
+
+    def __str__(self) -> str:
+        if self.listing is not None:
+            return str(self.listing)
+        command = self.text.partition("\n")[0]
+        taken_back = f"the last {self.runs} runs of `{command}` are" if self.runs > 1 else f"`{command}` is"
+        return f"Select **Undo** until {taken_back} taken back."
+
+
+@dataclass(frozen=True)
 class Diagnosis:
     """Why a goal is not met. The texts are Markdown.
 
     Attributes:
-        cause: What was observed, the recorded reason for it, and the task's tip.
-        remedy: A correction that has helped on a fork.
-        way: How that correction reached the cluster, or "" if there is none.
+        cause: What was observed, and the reason for it.
+        remedy: The steps that have helped on a fork.
+        evidence: What the test did, and the whole chain of reasons. It is shown on request.
         file: The file that has the mistake.
         line: The 1-based line in that file.
         quoted: The text of that line, or of the responsible command.
@@ -69,8 +117,8 @@ class Diagnosis:
     """
 
     cause: str
-    remedy: str = ""
-    way: Way = ""
+    remedy: tuple[RemedyStep, ...] = ()
+    evidence: tuple[str, ...] = ()
     file: str = ""
     line: int | None = None
     quoted: str = ""
@@ -86,13 +134,27 @@ class Diagnosis:
         return "You ran" if self.quoted else ""
 
     @property
-    def advice(self) -> str:
-        """The sentence with the command, or ""."""
-        return self.command and f"To see it, run `{self.command}`."
+    def starts_with_diff(self) -> bool:
+        """Whether the remedy begins with a diff at the place, which makes the quoted line unnecessary."""
+        return bool(self.remedy and self.line and self.remedy[0].file == self.file)
+
+    @property
+    def details(self) -> list[str]:
+        """The evidence, and the sentence with the command."""
+        return [*self.evidence, *([f"To see it, run `{self.command}`."] if self.command else [])]
 
     def __str__(self) -> str:
-        location = self.place and f"{self.place}: `{self.quoted}`"
-        return "\n".join(filter(None, (self.cause, location, self.remedy, self.advice)))
+        lines = [self.cause]
+        steps = list(self.remedy)
+        if self.starts_with_diff and (diff := steps.pop(0).listing):
+            lines.append(str(diff._replace(title=self.place)))
+        elif self.place:
+            lines.append(f"{self.place}: `{self.quoted}`")
+        for index, step in enumerate(steps):
+            if step.kind == "run" and (index == 0 or steps[index - 1].kind != "run"):
+                lines.append("Run:" if step is self.remedy[0] else "Then run:")
+            lines.append(str(step))
+        return "\n".join(lines)
 
 
 @dataclass(frozen=True)

@@ -229,7 +229,7 @@ class Attempt(Recording):
         if self.task.solution is None or self.task.policy.is_timed:
             return False
         shown, left = self.hints
-        is_stuck = not left or any(hint.number == len(hint.goal.hints) for hint in shown)
+        is_stuck = not left or any(hint.is_last for hint in shown)
         return is_stuck or self.setting("solved", bool) or self.setting("solution", bool)
 
     def reveal_solution(self) -> Sequence[WalkthroughStep]:

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from k8scourse.course.learner.attempt import Attempt
 
 USAGE = f"""Usage:
-  course check                           Check the goals of this task
+  course check [--details]               Check the goals of this task. --details adds what was tested
   course hint                            Show a hint for the first goal that is not met
   course solution [STEP]                 Show a step of the solution, after the hints
 {EXPLAIN_USAGE}
@@ -41,7 +41,7 @@ def run_course_command(attempt: Attempt, words: list[str]) -> str:
     if attempt.task.policy.is_timed:
         return f"`course {words[0]}` is not available in an exam."
     if words[0] == "check":
-        return _check(attempt)
+        return _check(attempt, shows_details="--details" in words)
     if words[0] == "solution":
         return _solution(attempt, words[1:])
     if words[0] == "hint":
@@ -49,7 +49,7 @@ def run_course_command(attempt: Attempt, words: list[str]) -> str:
     return explain_command(attempt.cluster, words[1:]) or USAGE
 
 
-def _check(attempt: Attempt) -> str:
+def _check(attempt: Attempt, *, shows_details: bool) -> str:
     result = attempt.terminal_check()
     if result is None:
         return "This check takes longer, so it continues in the background. The task panel will show its result."
@@ -58,6 +58,8 @@ def _check(attempt: Attempt) -> str:
         note = " (not checked yet)" if goal.verdict == "waiting" else ""
         lines += [f"{_MARKS[goal.verdict]} {goal.text}{note}", *(f"      {line}" for line in goal.feedback)]
         lines += [f"      {line}" for line in str(goal.diagnosis or "").splitlines()]
+        if goal.diagnosis and shows_details:
+            lines += [f"      {line}" for line in goal.diagnosis.details]
     for violation in attempt.session.violations:
         lines.append(f"Warning: {violation.sentence} {remedy_for_rule(attempt.session, violation.step)}")
     lines += [

@@ -17,8 +17,19 @@ class Hint(NamedTuple):
 
     @property
     def text(self) -> str:
-        """The hint in Markdown."""
-        return self.goal.hints[self.number - 1]
+        """The hint in Markdown. The first one ends with the goal's tip."""
+        tip = _tip(self.goal) if self.number == 1 and self.goal.hints else ""
+        return f"{self.own_text} {tip}".strip()
+
+    @property
+    def own_text(self) -> str:
+        """The text without the tip, which several goals may share."""
+        return _texts(self.goal)[self.number - 1]
+
+    @property
+    def is_last(self) -> bool:
+        """Whether its goal has no further hint."""
+        return self.number == len(_texts(self.goal))
 
     @property
     def key(self) -> str:
@@ -29,6 +40,15 @@ class Hint(NamedTuple):
     def title(self) -> str:
         """The heading of the hint."""
         return f"Hint {self.number}" if len(self.goal.hints) > 1 else "Hint"
+
+
+def _tip(goal: Goal) -> str:
+    """Return a goal's `feedback`, unless that would answer a question or reveal a hidden test."""
+    return "" if goal.question or goal.is_hidden else goal.feedback
+
+
+def _texts(goal: Goal) -> tuple[str, ...]:
+    return goal.hints or tuple(filter(None, [_tip(goal)]))
 
 
 class Hints(NamedTuple):
@@ -55,12 +75,12 @@ def current_hints(
     met = {goal.id for goal in result.goals if goal.verdict == "passed"} if result else set()
     all_hints: list[Hint] = []
     for goal in sorted(instance.goals, key=lambda goal: goal.is_withheld or goal.id in answered):
-        all_hints += [Hint(goal, number) for number in range(1, len(goal.hints) + 1)]
-    revealed_texts = {hint.text for hint in all_hints if hint.key in revealed}
+        all_hints += [Hint(goal, number) for number in range(1, len(_texts(goal)) + 1)]
+    revealed_texts = {hint.own_text for hint in all_hints if hint.key in revealed}
     by_text: dict[str, Hint] = {}
     for hint in all_hints:
         if hint.goal.id not in met and met.issuperset(hint.goal.after):
-            by_text.setdefault(hint.text, hint)
+            by_text.setdefault(hint.own_text, hint)
     return Hints(
         shown=[hint for text, hint in by_text.items() if text in revealed_texts],
         left=[hint for text, hint in by_text.items() if text not in revealed_texts],

@@ -12,13 +12,13 @@ from typing import Any
 from k8scourse.course.checking.answer_log import actions_for, parse_answer
 from k8scourse.course.checking.objects import is_gone
 from k8scourse.course.checking.task_session import TaskSession
-from k8scourse.course.learner.listings import Listing, command_listing, edit_listing, find_pattern
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.faults import for_variant
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.project import EARLIER
 from k8scourse.course.tasks.solution import Solution, has_files
 from k8scourse.course.tasks.variants import Variant, substitute_variables
+from k8scourse.course.wording.listings import Listing, command_listing, edit_listing, find_pattern
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.session.actions import Action
 from k8scourse.session.recording import typing

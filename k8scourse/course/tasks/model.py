@@ -114,7 +114,7 @@ class Goal:
     explanation: str
     """Shown when the goal is met."""
     feedback: str
-    """The concept, or where to look. Check shows it as a tip after what it has tested."""
+    """The concept, or where to look. Nothing tests it, so Check shows it only if it has found nothing."""
     after: tuple[str, ...]
     """The goals that must pass before this one is evaluated."""
     field: str
@@ -144,17 +144,6 @@ class Goal:
         """The expectations that visitors get a working page."""
         pages = [item for item in self.expect if item.value.keys() & {"gallery", "page"}]
         return [item for item in pages if "status" not in item.value.get("page", ())]
-
-    @property
-    def tested_event(self) -> str:
-        """The caption of what the test has done last, or "" if it only looks or can fail before that."""
-        caption, has_checked = "", False
-        only_looks = all("show" in action.value for action in self.do)
-        for action in () if only_looks else self.do:
-            has_checked |= "check" in action.value
-            if "show" in action.value:
-                caption = "" if has_checked else action.value["show"]
-        return caption
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from k8scourse.course.wording.fields import Argument
+from k8scourse.course.wording.fields import Argument, listed, plain
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.scenario.findings import RaftCommits
 
 
 def ok(argument: Argument) -> str | None:
@@ -43,6 +44,19 @@ def committed(argument: Argument) -> str | None:
     nodes = argument["node"] if isinstance(argument["node"], list) else [argument["node"]]
     values = ", ".join(map(str, argument["values"])) or "nothing"
     return f"{_nodes(nodes)} committed exactly {values}"
+
+
+def describe_commits(found: RaftCommits) -> str:
+    """Describe what nodes have committed, and what keeps their group from committing more."""
+    clauses = [f"node {node} has committed {listed(values) or 'nothing'}" for node, values in found.committed.items()]
+    majority = found.total // 2 + 1
+    if found.running < majority:
+        clauses.append(f"only {found.running} of {found.total} nodes are running, and a majority is {majority}")
+    elif not found.leader:
+        clauses.append("there is no leader yet")
+    elif found.lacking:
+        clauses.append(f"the leader, node {found.leader}, does not have {plain(found.lacking)} in its log")
+    return "; ".join(clauses)
 
 
 def not_committed(value: object) -> str | None:

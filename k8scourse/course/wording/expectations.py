@@ -7,6 +7,7 @@ from typing import Any
 
 from k8scourse.course.wording import etcd, images, network, objects, permissions, responses
 from k8scourse.course.wording.fields import Argument, field_name, listed, plain
+from k8scourse.course.wording.shortfalls import Shortfall
 from k8scourse.kube.machinery.fieldpath import MISSING, all_fields
 from k8scourse.scenario.backend import ConnectionResult
 from k8scourse.scenario.comparisons import COMPARISONS
@@ -18,11 +19,12 @@ from k8scourse.scenario.findings import (
     FailedExpectation,
     FieldValue,
     ObjectCount,
+    ObjectMissing,
     Observed,
     PodBound,
     PodUnbound,
+    RaftCommits,
 )
-from k8scourse.scenario.outcome import Failure
 from k8scourse.scenario.response import ActionResponse
 
 _MAX_LENGTH = 300
@@ -92,69 +94,71 @@ def describe_actual(found: object, expected: object = "", *, is_alone: bool = Fa
             return responses.describe_response(found)
         case CommandOutput():
             return responses.describe_output(found)
+        case RaftCommits():
+            return etcd.describe_commits(found)
         case Observed():
             return _describe_observed(found, word)
     return str(found)
 
 
-def describe_observation(failure: Failure, expected: str, step: Argument, known: str) -> str:
-    """Describe a failure in a clause that stands alone, or return "" if it is about a step that nobody has seen.
+def describe_observation(found: object, expected: FailedExpectation) -> str:
+    """Describe what was found in a clause that stands alone, or return "" if it has no plain words.
 
     Args:
-        failure: The failure.
-        expected: Its result of `describe_expected`, or "".
-        step: The step whose output was read, which may be empty.
-        known: What the learner has been told.
+        found: What was found, other than the result of a command.
+        expected: The expectation that has failed. Its argument is a mapping.
     """
-    found = failure.found
-    word, argument = "", {}
-    if isinstance(failure.expected, FailedExpectation) and isinstance(failure.expected.argument, Mapping):
-        word, argument = failure.expected.word, failure.expected.argument
-    actual = describe_actual(found, failure.expected, is_alone=True)
+    argument = expected.argument
     match found:
-        case CommandOutput():
-            return responses.describe_run(step, found, argument, known)
-        case ActionResponse() if isinstance(failure.expected, FailedAction):
-            if found.status or found.exit_code is None:
-                return f"a request is {actual}" if found.status else ""
-            output = CommandOutput(found.exit_code, found.stdout or "", found.stderr or "")
-            return responses.describe_run({failure.expected.word: failure.expected.argument}, output, {}, known)
+        case Shortfall() | RaftCommits():
+            return describe_actual(found)
+        case ObjectMissing():
+            return f"there is no {objects.title(argument)}"
         case PodUnbound():
             return f"the {objects.title(argument)} is not scheduled"
         case PodBound():
             return f"the {objects.title(argument)} is on the node `{found.node}`"
         case ContainerStatus():
-            return f"the {objects.title(argument)} is not as expected: {actual}"
-        case FieldValue(path=path) if found.value is MISSING and path.endswith("Replicas") and "status" in path:
-            return describe_actual(FieldValue(path, 0), failure.expected, is_alone=True)
-        case ConnectionResult() if found.allowed is not None and word == "connect":
-            return f"the Pod {network.connect({**argument, 'allowed': found.allowed})} ({actual})"
-        case AccessReviewResult() if word == "can_i":
+            return f"the {objects.title(argument)} is not as expected: {images.describe_container(found.status)}"
+        case FieldValue():
+            is_zero = found.value is MISSING and found.path.startswith("status.") and found.path.endswith("Replicas")
+            return describe_actual(FieldValue(found.path, 0) if is_zero else found, expected, is_alone=True)
+        case ObjectCount():
+            return _observed_count(found, argument)
+        case ConnectionResult():
+            return network.describe_attempt(argument, found)
+        case AccessReviewResult():
             decision = found if found.allowed or found.reason else "denied"
             return f"the request of `{argument['user']}`{permissions.request_clause(argument)} is {decision}"
-        case _ if word == "condition" and "name" in argument and not actual.startswith("there"):
-            state = actual.removeprefix("it ") if actual.startswith("it ") else f"is not `{argument['type']}`"
-            return f"the {objects.title(argument)} {state}"
-        case str() if word == "absent":
+    return _observed_state(found, expected)
+
+
+def _observed_count(found: ObjectCount, argument: Argument) -> str:
+    if argument["kind"] == "EndpointSlice" or objects.count(argument):
+        return objects.describe_count(found, argument, is_alone=True)
+    names = listed([plain(name) for name in found.names])
+    return f"the goal finds {'the' if names else 'no such'} {argument['kind']} {names}".strip()
+
+
+def _observed_state(found: object, expected: FailedExpectation) -> str:
+    """Describe a bare value, whose meaning only its expectation gives."""
+    argument = expected.argument
+    match expected.word, found:
+        case "absent", _:
             return f"the {objects.title(argument)} still exists"
-        case ObjectCount() if argument["kind"] != "EndpointSlice" and not objects.count(argument):
-            names = listed([plain(name) for name in found.names])
-            return f"the goal finds {'the' if names else 'no such'} {argument['kind']} {names}".strip()
-        case str() if word == "load_report":
-            return f"the load results in {actual}"
-        case str() if word == "raft.role":
-            return f"node {argument['node']} is {'stopped' if found == 'down' else f'running as a {found}'}"
-        case Observed() if word == "raft.committed":
-            return actual
-        case str() if word == "traffic":
-            return f"of 100 requests for `{argument['url']}`, {actual}"
-        case str() if (
-            "namespace" in argument and actual == f"there is no {argument.get('kind')} {argument.get('name')}"
-        ):
-            return f"there is no {objects.title(argument)}"
-        case FieldValue() | ObjectCount() | str():
-            return actual
-    return f"the goal expects that {expected}, but finds: {actual}" if expected else actual
+        case "condition", Observed(value=Mapping() as condition):
+            return f"the {objects.title(argument)} has {objects.describe_condition(condition)}"
+        case "condition", _:
+            return f"the {objects.title(argument)} is not `{argument['type']}`"
+        case "raft.role", role:
+            return f"node {argument['node']} is {'stopped' if role == 'down' else f'running as a {role}'}"
+        case "raft.same_log", Observed() as observed:
+            return _describe_observed(observed, expected.word)
+        case _, str() as text:
+            return text
+        case word, Observed() as observed if description := describe_expected(expected):
+            return f"the goal expects that {description}, but finds: {_describe_observed(observed, word)}"
+    return ""
 
 
 def _describe_observed(found: Observed, word: str) -> str:
@@ -163,8 +167,6 @@ def _describe_observed(found: Observed, word: str) -> str:
         return f"it has {objects.describe_condition(value)}"
     if word == "container" and isinstance(value, list):
         return found.prefix + plain(" ".join(value))
-    if word == "raft.committed":
-        return "; ".join(f"node {node} has committed {listed(values) or 'nothing'}" for node, values in value.items())
     if word == "raft.same_log":
         return "the logs differ"
     if word == "build_cache":

@@ -40,6 +40,12 @@ def describe_result(found: ConnectionResult) -> str:
     return f"the NetworkPolicy `{found.policy['metadata']['name']}` allows the connection"
 
 
+def describe_attempt(argument: Argument, found: ConnectionResult) -> str:
+    """Describe the connection that an expectation has tried, with its result."""
+    attempt = found.allowed is not None and connect({**argument, "allowed": found.allowed})
+    return f"the Pod {attempt} ({describe_result(found)})" if attempt else describe_result(found)
+
+
 def describe_connection(connection: Connection, directions: Sequence[str]) -> str:
     """Describe a connection between existing or possible endpoints, or only one of its *directions*."""
     source, target = _describe_peer(connection.source), _describe_peer(connection.destination)

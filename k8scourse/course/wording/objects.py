@@ -77,7 +77,8 @@ def describe_count(found: ObjectCount, argument: Argument, *, is_alone: bool) ->
     kind = argument.get("kind", "object")
     short = f"there is 1 {kind}" if number == 1 else f"there are {number or 'no'} {_plural(kind)}"
     sentence = (count({**argument, "equals": number}) if is_alone else "") or short
-    sentence += f": {listed([plain(name) for name in found.names])}" if number else ""
+    are_generated = is_alone and all("generateName" in obj["metadata"] for obj in found.matching)
+    sentence += f": {listed([plain(name) for name in found.names])}" if number and not are_generated else ""
     if number >= argument.get("equals", 0) or not found.others or is_alone:
         return sentence
     other = min(found.others, key=lambda obj: len(_mismatches(obj, argument)))

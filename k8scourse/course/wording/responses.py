@@ -34,17 +34,30 @@ def output(argument: Argument, command: str) -> str | None:
 def describe_run(step: Argument, found: CommandOutput, expected: Argument, known: str) -> str:
     """Describe what a step did, such as "`kubectl logs web` prints nothing", or return "" if that would mean nothing.
 
-    Of the *expected* output, it shows only words that the text *known* has.
+    It quotes the step's command, and words of the *expected* output, only if the text *known* has them.
     """
-    if not (command := _typed_command(step)):
+    command = _typed_command(step)
+    if not command:
         # A script may end by saying in its author's words what it has found.
         script, line = str(step.get("shell", "")), found.stdout.rpartition("\n")[2]
         is_worded = "echo" in script and any(word.isalpha() and word in script for word in line.split())
-        return f"the test reports {plain(line)}" if is_worded else ""
+        return f"the result is {plain(line)}" if is_worded else ""
     printed = _first_lines(found).replace("`", "'")
+    difference = contrast(found.stdout, expected, known)
+    url = re.search(r"https?://[^\s'\"]+", command)
+    if f"`{command}`" in known:
+        subject, verb = f"`{command}`", "prints"
+    elif url:
+        subject, verb = f"a request for `{url[0]}`", "returns"
+        heading = re.search(r"<title>(.*?)</title>", found.stdout)
+        printed = (heading[1] if heading else printed.partition("\n")[0]).replace("`", "'")
+    elif found.exit_code and found.stderr and printed:
+        return f"the error is `{printed}`"
+    else:
+        return f"the result is `{printed}`{difference}" if printed and difference else ""
     if found.exit_code:
-        return f"`{command}` fails" + (f" with `{printed}`" if printed else "")
-    return f"`{command}` prints " + (f"`{printed}`{contrast(found.stdout, expected, known)}" if printed else "nothing")
+        return f"{subject} fails" + (f" with `{printed}`" if printed else "")
+    return f"{subject} {verb} " + (f"`{printed}`{difference}" if printed else "nothing")
 
 
 def _typed_command(step: Argument) -> str:

@@ -11,7 +11,6 @@ import pytest
 from k8scourse.course import Attempt
 from k8scourse.course.authoring.validation import variants_of
 from k8scourse.course.content import content_dir
-from k8scourse.course.learner.listings import command_listing
 from k8scourse.course.learner.review_schedule import review_seed
 from k8scourse.course.learner.walkthrough import PHASES, Walkthrough, WalkthroughStep
 from k8scourse.course.loader import find_task, load_solution, task_ids
@@ -20,6 +19,7 @@ from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.faults import for_variant
 from k8scourse.course.tasks.solution import has_files
 from k8scourse.course.tasks.variants import FAULT, SELF_STUDY, substitute_variables
+from k8scourse.course.wording.listings import command_listing
 
 TASK = "concepts/ready-but-refused"
 CHAPTERS = course_outline().chapters

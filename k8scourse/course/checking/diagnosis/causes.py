@@ -12,14 +12,15 @@ from dataclasses import replace
 from itertools import islice
 
 from k8scourse.analysis.access.denials import denial_reason
-from k8scourse.analysis.reasons.links import Finding, follow
-from k8scourse.analysis.reasons.words import Severity, has_flag, table, with_causes, word
+from k8scourse.analysis.manifests.lineage import lineage
+from k8scourse.analysis.reasons.links import Finding, follow, roots
+from k8scourse.analysis.reasons.words import Severity, has_flag, plain, table, with_causes, word
 from k8scourse.api import Cluster
 from k8scourse.course.checking.diagnosis.changes import field_names, scalars
 from k8scourse.course.checking.diagnosis.snapshot import Case
 from k8scourse.course.checking.diagnosis.trials import Correction
 from k8scourse.course.checking.diagnosis.wording import code, inspect_command, sentence, shorten
-from k8scourse.course.checking.object_health import brief, object_problems
+from k8scourse.course.checking.object_health import brief
 from k8scourse.course.checking.objects import RBAC_KINDS, WORKLOADS, object_id, pod_spec, stored_objects
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.starting_state import run_steps
@@ -60,8 +61,54 @@ def why(case: Case, correction: Correction | None) -> Diagnosis:
             # A test with steps of its own, or a milestone's files, are not what the learner's cluster shows.
             is_visible = obj and object_id(obj) in case.stored and not (case.goal.do or case.answer.task.project)
             command = inspect_command(obj, [link.subject[0] for link in finding.chain]) if obj and is_visible else ""
-            return Diagnosis(shorten(finding.text, _MAX_LENGTH), command=command)
+            cause = _in_brief(case, finding, correction)
+            is_all_said = cause == finding.text or case.shows_test(" ".join(link.subject[2] for link in finding.chain))
+            evidence = () if is_all_said else (shorten(finding.text, _MAX_LENGTH),)
+            return Diagnosis(shorten(cause, _MAX_LENGTH), evidence=evidence, command=command)
     return Diagnosis("")
+
+
+def _in_brief(case: Case, finding: Finding, correction: Correction | None) -> str:
+    """Word one root of a finding, with the symptom that it has. That is the root about the edit, if there is one."""
+    chain = list(finding.chain)
+    if not chain:
+        return finding.lead
+    edited = _edited_words(correction) if correction else set()
+    root = max(reversed(roots([finding])), key=lambda reason: len(edited & Finding(Severity.NORMAL, (reason,)).values))
+    end = chain.index(root)
+    start = next((index for index in range(end, -1, -1) if word(chain[index]).symptom), None)
+    parts = [finding.lead] if start is None else []
+    for link in chain[: end + 1] if start is None else (chain[start], root):
+        subject = _without_generated_name(case, link)
+        for text in word(link, subject=subject)[:2]:
+            parts.append(sentence(text) if subject and text.startswith(subject) else text)
+    return plain(" ".join(dict.fromkeys(filter(None, parts))))
+
+
+def _edited_words(correction: Correction) -> set[str]:
+    """Return the names of the fields that a correction changes, and the values that it replaces."""
+    words = set()
+    for change in (change for guess in correction.guesses for change in guess.changes):
+        words |= {*field_names(change.path)[-1:], *(str(value) for _, value in scalars(change.old))}
+    return words
+
+
+def _without_generated_name(case: Case, reason: Reason) -> str:
+    """Return how to speak of a Pod that a workload or the test has created, or "" for any other subject."""
+    kind, namespace, name = reason.subject
+    cluster = case.end if case.end.view.informers.get("pods", name, namespace) else case.cluster
+    pod = cluster.view.informers.get("pods", name, namespace) if kind == "Pod" else None
+    owner = lineage(cluster, pod)[-1] if pod else None
+    if (owner["metadata"]["name"] if owner else name) in case.test_names:
+        return f"the test's {kind}"
+    is_generated = owner is not None and owner is not pod and owner["kind"] != "StatefulSet"
+    return f"a Pod of `{owner['metadata']['name']}`" if owner and is_generated else ""
+
+
+def blamed_values(case: Case, correction: Correction) -> frozenset[str]:
+    """Return the names and values in the reason that a correction removes."""
+    finding, _ = next(_findings(case, correction), (None, None))
+    return finding.values if finding and finding.chain else frozenset()
 
 
 def has_helped(case: Case, part: Correction, whole: Correction) -> bool:
@@ -96,11 +143,11 @@ def _findings(case: Case, correction: Correction | None) -> Iterator[tuple[Findi
     for obj in islice((stored[key] for key in keys if key in stored), _MAX_OBJECTS):
         # Without a correction, nothing tells which goal a mere warning about a workload belongs to.
         lowest = Severity.NORMAL if correction else Severity.ERROR if pod_spec(obj) else Severity.WARNING
-        for finding in object_problems(case.end, obj, lowest):
-            if correction is not None and _has_finding(correction.end, obj, finding):
+        for finding in case.problems(case.end, obj, lowest):
+            if correction is not None and _has_finding(case, correction.end, obj, finding):
                 continue
             is_staged = correction is None and case.goal.do and object_id(obj) in case.stored
-            if is_staged and not _has_finding(case.cluster, obj, finding):
+            if is_staged and not _has_finding(case, case.cluster, obj, finding):
                 continue  # The test itself may have caused it.
             if finding.chain or case.expectation.word != "output":
                 yield finding, obj
@@ -111,7 +158,8 @@ def _findings(case: Case, correction: Correction | None) -> Iterator[tuple[Findi
         yield Finding(Severity.ERROR, (denial,)), None
     for reason in _decisions(case, correction, keys) if correction else ():
         kind, _, name = reason.subject
-        lead = "" if word(reason).symptom else f"{kind} {code(name)}:"
+        subject = _without_generated_name(case, reason) or f"{kind} {code(name)}"
+        lead = "" if word(reason).symptom else f"{subject[0].upper()}{subject[1:]}:"
         yield follow(case.end, reason)._replace(lead=lead), None
 
 
@@ -140,8 +188,8 @@ def _denial(case: Case) -> Reason | None:
     return denial_reason(case.end.view.policy, UserInfo(argument["user"], tuple(argument.get("groups", ()))), info)
 
 
-def _has_finding(cluster: Cluster, obj: Object, finding: Finding) -> bool:
-    return any(_gist(other) == _gist(finding) for other in object_problems(cluster, obj))
+def _has_finding(case: Case, cluster: Cluster, obj: Object, finding: Finding) -> bool:
+    return any(_gist(other) == _gist(finding) for other in case.problems(cluster, obj))
 
 
 def _gist(finding: Finding) -> Hashable:
@@ -186,9 +234,7 @@ def _decisions(case: Case, correction: Correction, keys: list[str]) -> list[Reas
     start = (before if is_new or correction.trial.undone else case.answer.cluster).view.journal.end
     shared = {_identity(reason) for reason in _reasons(correction.end, start)}
     names = {key.rpartition("/")[2] for key in keys}
-    edited = set()
-    for change in (change for guess in correction.guesses for change in guess.changes):
-        edited |= {*field_names(change.path)[-1:], str(change.old)}
+    edited = _edited_words(correction)
     waits_from = 0 if is_new else case.answer.cluster.now
     if case.expectation.word in _MOMENTARY_EXPECTATIONS:
         waits_from = case.end.now
@@ -227,7 +273,7 @@ def _identity(reason: Reason) -> Hashable:
 
 def _is_own(case: Case, finding: Finding, obj: Object | None, correction: Correction | None) -> bool:
     """Return whether the learner caused a problem, and did not merely uncover the next planted fault."""
-    if correction and all(guess.is_own for guess in correction.guesses):
+    if correction and correction.is_all_own:
         return True
     if obj and object_id(obj) in case.objects and case.objects[object_id(obj)].given is None:
         return True

@@ -114,14 +114,18 @@ def _is_assigned(path: Path, old: Any, new: Any) -> bool:
     return is_token_volume or _ASSIGNED.fullmatch(".".join(field_names(path))) is not None
 
 
-def apply_changes(value: Any, changes: Iterable[Change]) -> Any:
-    """Return a changed copy of *value*. Raises FieldPathError if a change does not fit it."""
+def in_safe_order(changes: Iterable[Change]) -> list[Change]:
+    """Return changes from the last place to the first, which keeps the indexes of the remaining ones valid."""
 
     def position(change: Change) -> tuple[list[str], bool]:
         return [f"{segment:>9}" for segment in change.path], change.old is not MISSING
 
-    # Going backward keeps the indexes of the remaining changes valid.
-    for change in reversed(sorted(changes, key=position)):  # noqa: C413 (Insertions at one index keep their order.)
+    return sorted(changes, key=position)[::-1]  # Insertions at one index keep their order.
+
+
+def apply_changes(value: Any, changes: Iterable[Change]) -> Any:
+    """Return a changed copy of *value*. Raises FieldPathError if a change does not fit it."""
+    for change in in_safe_order(changes):
         if not change.path:
             return change.new
         *parent, last = change.path

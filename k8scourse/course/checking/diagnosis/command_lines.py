@@ -16,6 +16,7 @@ _SWITCH = re.compile(
     r"|rm|quiet|stdin|tty|wait|install|create-namespace|no-.*|show-.*|cascade|learner|disable-.*)"
 )
 """The flags that do not take the next word as their value."""
+_OPPOSITES = (("etcd start", "etcd stop"), ("raft restart", "raft crash"), ("kubectl cordon", "kubectl uncordon"))
 _CLIENTS = ("kubectl", "helm", "etcdctl", "etcdutl", "docker", "etcd", "raft")
 _GROUPS = ("rollout", "set", "snapshot", "member", "alarm", "create", "auth", "config", "lease", "endpoint")
 _READS = re.compile(
@@ -68,6 +69,24 @@ def command_name(text: str) -> str:
     if not words or words[0] not in _CLIENTS:
         return "".join(words[:1])
     return " ".join(words[: 3 if "".join(words[1:2]) in _GROUPS else 2])
+
+
+def creates(name: str) -> bool:
+    """Return whether the command with this name creates objects from its arguments."""
+    return name.startswith(("kubectl create ", "kubectl run", "kubectl expose", "kubectl autoscale"))
+
+
+def opposite(text: str) -> str:
+    """Return the command that reverses one, such as `kubectl uncordon n1`, or "" if there is none."""
+    for first, second in (*_OPPOSITES, *map(reversed, _OPPOSITES)):
+        if text.startswith(f"{first} ") and not re.search("[;&|]", text):
+            return second + text.removeprefix(first)
+    return ""
+
+
+def is_wait(text: str) -> bool:
+    """Return whether a command only lets time pass."""
+    return command_name(text) in ("sleep", "raft run")
 
 
 def only_reads(text: str) -> bool:

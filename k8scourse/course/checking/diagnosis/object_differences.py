@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence, Set
 from functools import cache
 from itertools import islice
+from typing import Any
 
 from k8scourse.course.checking.diagnosis.changes import (
     MAX_ENTRIES,
@@ -22,14 +23,19 @@ from k8scourse.course.checking.diagnosis.changes import (
 )
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot, Version, WrittenObject
 from k8scourse.course.checking.objects import RBAC_KINDS, as_manifest, object_id, pod_spec
-from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, get_path, set_path
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, get_path, remove_path, set_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 
 NAME = ("metadata", "name")
 NAMESPACE = ("metadata", "namespace")
+MAX_REFERENCES = 4
 _MAX_OWN_VALUES = 200
+_LABEL_FIELDS = ("labels", "matchLabels", "selector", "nodeSelector")
+_LINK_FIELDS = ("key", "value", "name")
+"""Fields that often only have to agree with the same field elsewhere, as in a taint and its toleration."""
 _REFERENCE = re.compile(r"(Name|(Refs?|configMap|service|Secrets|subjects)\.name)$")
 _OTHER_GROUP = {"labels": "annotations", "annotations": "labels"}
+_Pairs = Sequence[tuple[WrittenObject, Object | None]]
 
 
 def near_misses(case: Case) -> list[Guess]:
@@ -72,9 +78,112 @@ def _intended(written: object, words: Sequence[str]) -> str:
 
 def object_guesses(case: Case, reference: Snapshot) -> list[Guess]:
     """Return the edits that together turn the learner's objects into those of a reference solution."""
+    return _guesses(case, reference, _counterparts(case, reference))
+
+
+def closest_reference(case: Case) -> Snapshot | None:
+    """Return the solution, unless an alternative has more of the fields and objects that the learner chose."""
+    closest = None
+    fewest = 0
+    own_kinds = {written.latest["kind"] for written in case.objects.values()}
+    for reference in islice(case.references(), MAX_REFERENCES):
+        if closest is not None and not {written.latest["kind"] for written in reference.objects.values()} <= own_kinds:
+            continue  # This alternative is another design.
+        # An additional entry in a list is seldom another approach, but an additional field or object may be.
+        surplus = [guess.changes[0].path for guess in object_guesses(case, reference) if guess.rank is Rank.SURPLUS]
+        foreign = sum(not (path and isinstance(path[-1], int)) for path in surplus)
+        if closest is None or foreign < fewest:
+            closest, fewest = reference, foreign
+        if not foreign:
+            break
+    return closest
+
+
+def guesses_in_own_words(case: Case, reference: Snapshot) -> list[Guess]:
+    """Return `object_guesses` for a reference that has the learner's labels, keys and values, if these differ."""
+    pairs = _counterparts(case, reference)
+    words = _own_words(case, pairs)
+    if not words:
+        return []
+    return _guesses(case, reference, [(written, wanted and _translated(wanted, words)) for written, wanted in pairs])
+
+
+def _role(path: Path) -> str:
+    """Return what the value at a path has to agree with: "label", the name of its field, or "" for nothing."""
+    if len(path) > 1 and path[-2] in _LABEL_FIELDS and path[-1] not in ("matchLabels", "matchExpressions"):
+        return "label"
+    name = "".join(map(str, path[-1:]))
+    return name if name in _LINK_FIELDS and path != NAME else ""
+
+
+def _own_words(case: Case, pairs: _Pairs) -> dict[tuple[str, str], str]:
+    """Return the learner's word for each one that the reference was free to choose, by its role."""
+    words: dict[tuple[str, str], str] = {}
+    for written, wanted in pairs:
+        changes = list(compare(written.target, written.obj, wanted)) if written.obj and wanted else []
+        removed = {change.path[:-1]: change for change in changes if change.new is MISSING}
+        for change in changes:
+            role = _role(change.path)
+            own = removed.get(change.path[:-1]) if change.old is MISSING and role == "label" else change
+            if role and own and isinstance(own.old, str) and isinstance(change.new, str):
+                words.setdefault((role, change.new), own.old)
+                if own is not change:
+                    words.setdefault(("label key", str(change.path[-1])), str(own.path[-1]))
+    return {key: word for key, word in words.items() if _is_free(case, pairs, key[1])}
+
+
+def _is_free(case: Case, pairs: _Pairs, word: str) -> bool:
+    """Return whether a word only links the parts of the reference, and neither the task nor the learner has it."""
+    quoted = repr(word)
+    if word in (*case.stated_words, *case.goal_words) or repr([wanted for _, wanted in pairs]).count(quoted) < 2:
+        return False
+    known = [*(written.obj for written, _ in pairs), *case.runner.work.checkpoint.evidence.old.values()]
+    return not any(quoted in repr(obj) for obj in known)
+
+
+def _translated(obj: Object, words: Mapping[tuple[str, str], str]) -> Object:
+    for path, value in list(scalars(obj)):
+        role = _role(path)
+        own = words.get((role, str(value)), value)
+        if role == "label" and (key := words.get(("label key", str(path[-1])))):
+            obj = set_path(remove_path(obj, path), (*path[:-1], key), own)
+        elif own != value:
+            obj = set_path(obj, path, own)
+    return obj
+
+
+def _without_defaults(value: Any, path: Path, stated: Set[tuple[str, ...]]) -> Any:
+    """Return a part of a stored object with only the fields that its manifest has, if there is one."""
+    if isinstance(value, list):
+        return [_without_defaults(item, path, stated) for item in value]
+    if not isinstance(value, dict):
+        return value
+    if path[-1:] and path[-1] in _LABEL_FIELDS:
+        return value  # Its keys may be the learner's.
+    kept = [key for key in value if (*field_names(path), key) in stated or key == "namespace"] or value
+    return {key: _without_defaults(value[key], (*path, key), stated) for key in kept}
+
+
+def _stated_fields(reference: Snapshot, kind: str) -> set[tuple[str, ...]]:
+    fields = set()
+    for written in reference.objects.values():
+        if written.source and written.latest["kind"] == kind:
+            fields |= {field_names(path) for path, _ in all_fields(written.source.document.value)}
+    return fields
+
+
+def _changes(reference: Snapshot, written: WrittenObject, wanted: Object) -> Iterator[Change]:
+    for change in compare(written.target, written.obj, wanted):
+        if isinstance(change.new, dict | list):
+            stated = _stated_fields(reference, wanted["kind"])
+            yield change._replace(new=_without_defaults(change.new, change.path, stated))
+        else:
+            yield change
+
+
+def _guesses(case: Case, reference: Snapshot, pairs: _Pairs) -> list[Guess]:
     guesses = []
     changes: list[Change] = []
-    pairs = _counterparts(case, reference)
     lacking = [wanted for written, wanted in pairs if wanted and not written.latest]
     for written, wanted in pairs:
         for other in lacking if written.obj and wanted and wanted is written.given else ():
@@ -83,10 +192,12 @@ def object_guesses(case: Case, reference: Snapshot) -> list[Guess]:
                 return [Guess(Rank.NEAR_MISS, (renaming,))]
         if written.obj and wanted and written.obj["kind"] == wanted["kind"]:
             # An object that was deleted as a consequence of the answer cannot be edited.
-            changes += compare(written.target, written.obj, wanted) if case.written(written.target.key).obj else ()
+            changes += _changes(reference, written, wanted) if case.written(written.target.key).obj else ()
         elif written.obj or (wanted and not controller_of(wanted)):
             target = written.target if written.obj else Target("object", object_id(wanted or {}))
-            change = Change(target, (), written.obj or MISSING, as_manifest(wanted) if wanted else MISSING)
+            stated = _stated_fields(reference, wanted["kind"]) if wanted else set()
+            manifest = _without_defaults(as_manifest(wanted), (), stated) if wanted else MISSING
+            change = Change(target, (), written.obj or MISSING, manifest)
             rank = Rank.WRONG_VALUE if wanted else Rank.SURPLUS
             guesses.append(Guess(rank if target.key in case.objects else Rank.UNTOUCHED, (change,)))
     return [*field_guesses(case, changes), *guesses]
@@ -108,7 +219,9 @@ def field_guesses(case: Case, changes: Sequence[Change]) -> list[Guess]:
         guess = Guess(rank, (change,))
         is_unset = change.new is not MISSING and not version_of(change.target).is_own(change.path)
         if is_unset and (misplaced := next((one for one in own if _stands_for(one, change)), None)):
-            guess = Guess(Rank.NEAR_MISS, (misplaced._replace(new=MISSING), change))
+            # Another object gets its earlier value back.
+            removal = misplaced._replace(new=MISSING) if misplaced.target == change.target else misplaced
+            guess = Guess(Rank.NEAR_MISS, (removal, change))
         earlier = guesses.get(key, Guess(guess.rank, ()))
         guesses[key] = Guess(min(earlier.rank, guess.rank), (*earlier.changes, *guess.changes))
     return list(guesses.values())

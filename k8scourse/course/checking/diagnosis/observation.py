@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from itertools import pairwise
 from typing import Any
 
@@ -11,12 +12,17 @@ from k8scourse.course.checking.diagnosis.command_lines import overwritten_file
 from k8scourse.course.checking.diagnosis.snapshot import Case
 from k8scourse.course.checking.diagnosis.wording import code, sentence, shorten
 from k8scourse.course.checking.goal_runner import TIMING_NOTE
+from k8scourse.course.checking.keywords.access_bounds import Counterexample
 from k8scourse.course.checking.objects import WORKLOADS
 from k8scourse.course.wording import network
 from k8scourse.course.wording.expectations import describe_observation
-from k8scourse.course.wording.responses import contrast
+from k8scourse.course.wording.responses import contrast, describe_response, describe_run
 from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.scenario.backend import ConnectionResult
+from k8scourse.scenario.findings import CommandOutput, FailedAction
+from k8scourse.scenario.model import show_path
+from k8scourse.scenario.outcome import Failure
+from k8scourse.scenario.response import ActionResponse
 
 _MAX_LENGTH = 330
 _REVEALING = ("field", "connect", "connections", "permissions", "provisioned", "same_application")
@@ -42,19 +48,51 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     kind = argument.get("kind")
     if kind in WORKLOADS and kind not in case.visible_text and case.result.source not in case.stored:
         return ""  # Choosing the kind may be the task.
-    text = describe_observation(case.failure, case.result.expected, _reading_step(case), case.visible_text)
-    if not (text := shorten(text, _MAX_LENGTH)):
+    text = shorten(_found(case, case.failure), _MAX_LENGTH)
+    if not text:
         return ""
     namesakes = [obj for obj in case.stored.values() if subject_of(obj)[::2] == (kind, argument.get("name"))]
     if namesakes and case.result.source not in case.stored:
         text += f", but there is one in {enumeration([code(subject_of(obj)[1]) for obj in namesakes])}"
-    # The expectation of an output quotes the last command.
-    steps = case.goal.do[:-1] if word == "output" else case.goal.do
-    if event := case.goal.tested_event:
-        return f"Test on a copy of your cluster: {event} {sentence(text)}"
-    if any("run" not in step.value and "show" not in step.value for step in steps):
-        return sentence(f"In a test on a copy of your cluster, {text}")
-    return sentence(text)
+    return sentence(f"In the test, {text}" if case.goal.test else text)
+
+
+def captions_of_test(case: Case) -> list[str]:
+    """Return the captions of what the goal's test has done before it failed."""
+    failed_at = case.failure.place if case.failure else ""
+    captions = []
+    for step in case.goal.do:
+        if failed_at == show_path(step.path) or failed_at.startswith(f"{show_path(step.path)}."):
+            break
+        if "show" in step.value:
+            captions.append(step.value["show"])
+    return captions
+
+
+def _found(case: Case, failure: Failure) -> str:
+    """Return a clause with what was found, without the commands, labels and objects of the test itself."""
+    found = failure.found
+    expectation = case.expectation
+    if isinstance(found, Counterexample):
+        return found.observed or found.found
+    if isinstance(found, ActionResponse) and isinstance(failure.expected, FailedAction):
+        if found.status:
+            return "" if case.shows_test(found.message) else f"a request is {describe_response(found)}"
+        step = {failure.expected.word: failure.expected.argument}
+        return _run(case, step, CommandOutput(found.exit_code, found.stdout or "", found.stderr or ""))
+    if isinstance(found, CommandOutput):
+        return _run(case, _reading_step(case), found)
+    if isinstance(found, ConnectionResult) and case.shows_test(source := str(expectation.argument.get("from"))):
+        namespace = source.rpartition("/")[0] or "default"
+        client = f"of the test in the namespace {namespace}"
+        expectation = replace(expectation, argument={**expectation.argument, "from": client})
+    return "" if case.shows_test(case.expected_names) else describe_observation(found, expectation)
+
+
+def _run(case: Case, step: Mapping[str, Any], output: CommandOutput) -> str:
+    if case.shows_test(f"{output.stdout} {output.stderr}"):
+        return ""
+    return describe_run(step, output, case.expectation.argument, case.visible_text)
 
 
 def _reading_step(case: Case) -> Mapping[str, Any]:

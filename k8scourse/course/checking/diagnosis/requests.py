@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from http import HTTPStatus
@@ -18,12 +18,12 @@ from k8scourse.analysis.manifests.errors import (
     syntax_remedy,
     validation_errors,
 )
-from k8scourse.course.checking.diagnosis.advice import way_to_apply
 from k8scourse.course.checking.diagnosis.changes import MAX_ENTRIES, is_misspelling
 from k8scourse.course.checking.diagnosis.command_lines import (
     FIELD_EDITORS,
     arguments,
     command_name,
+    flag_and_value,
     only_reads,
     split_words,
 )
@@ -39,7 +39,6 @@ from k8scourse.kube.machinery.error_locations import invalid_fields
 from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, get_path, set_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import ManifestError, read_documents
-from k8scourse.session.actions import Action
 from k8scourse.session.session import FileUse
 
 _MAX_ERROR_LENGTH = 350
@@ -75,9 +74,9 @@ def obstacles(case: Case, trials: Trials) -> Iterator[Obstacle]:
             unapplied += [path] if is_changed else []
         elif diagnosis := _rejected(case, trials, path, use):
             # If the task's own file is rejected, the cause may be in an object that the learner wrote.
-            yield Obstacle(diagnosis, is_changed or not case.objects or bool(diagnosis.way), use)
+            yield Obstacle(diagnosis, is_changed or not case.objects or bool(diagnosis.remedy), use)
     if not answer.task.project:
-        yield from _failed_commands(case)
+        yield from _failed_commands(case, trials)
     for path in unapplied:
         if diagnosis := _misnamed(case, path) or _unapplied(case, trials, path):
             yield Obstacle(diagnosis, not _is_written_later(case, path, answer.saved_at.get(path, 0)))
@@ -108,9 +107,9 @@ def _with_way(case: Case, trials: Trials, path: str, diagnosis: Diagnosis) -> Di
             correction = Correction(case, (), trial)
             if correction.broken_rules - present.broken_rules or not correction.keeps_goals:
                 continue
-            advised = replace(diagnosis, remedy=way_to_apply(case, trial, diagnosis), way=trial.way)
+            advised = replace(diagnosis, remedy=tuple(trial.steps))
             # A mere Apply loses nothing, and the next check explains what remains.
-            if trial.way == "apply" or correction.result.verdict == "passed":
+            if not (trial.undone or trial.has_deleted) or correction.result.verdict == "passed":
                 return advised
             if correction.result.found != case.result.found:
                 fallback = fallback or advised
@@ -135,7 +134,7 @@ def _ways(case: Case, trials: Trials, path: str) -> Iterator[Trial]:
     for undone, deleted in ways:
         with suppress(K8sCourseError):
             trial = trials.replay(undone) if undone else trials.fork()
-            trial.session.apply(Action("write", text, path))
+            trial.write(path, text)
             for obj in deleted:
                 trial.put(object_id(obj), MISSING)
             trial.use(path, answer.file_commands[path][1])
@@ -246,26 +245,57 @@ def _unapplied(case: Case, trials: Trials, path: str) -> Diagnosis | None:
 # Commands
 
 
-def _failed_commands(case: Case) -> Iterator[Obstacle]:
-    """Yield the commands that were meant to change something and did not, unless a later try succeeded."""
-    answer = case.answer
-    commands = [command for command in answer.commands[-MAX_ENTRIES:] if not only_reads(command.text)]
+def _failed_commands(case: Case, trials: Trials) -> Iterator[Obstacle]:
+    """Yield the commands that were meant to meet this goal and changed nothing, unless they would succeed by now."""
+    commands = [command for command in case.answer.commands[-MAX_ENTRIES:] if not only_reads(command.text)]
     for index, command in enumerate(commands):
         later = commands[index + 1 :]
-        files = command.used_files.items()
-        is_outdated = any(
-            answer.files.get(path) != text or answer.last_use(path) is not command for path, text in files
-        )
-        # It is usual to delete an object before applying it, whether it exists or not.
-        is_cleanup = command_name(command.text) == "kubectl delete" and any(other.used_files for other in later)
-        is_abandoned = answer.is_superseded(command) or any(_is_retry(other, command) for other in later)
-        if is_outdated or is_cleanup or is_abandoned or _has_made_room(case, command):
+        if _is_given_up(case, command, later) or not _is_about_the_task(case, command):
             continue
-        if command.has_failed and not any(_is_written_later(case, path, command.end) for path, _ in files):
-            is_latest = all(other.has_failed or other.used_files for other in later) and not files
-            yield Obstacle(at_command(command, _command_error(case, command)), is_latest or not case.objects, command)
-        elif not command.has_failed and (cause := _ignored_part(case, command, is_last=not later)):
-            yield Obstacle(at_command(command, cause), is_latest=False, command=command)
+        if not command.has_failed:
+            if cause := _ignored_part(case, command, is_last=not later):
+                yield Obstacle(at_command(command, cause), is_latest=False, command=command)
+        elif (repeated := trials.repeat(command) if later else command).has_failed:
+            is_last_try = all(other.has_failed or other.used_files for other in later) and not command.used_files
+            is_latest = (is_last_try or not case.objects) and not _is_experiment(case, command)
+            yield Obstacle(at_command(command, _command_error(case, repeated)), is_latest, command)
+
+
+def _is_given_up(case: Case, command: CommandRecord, later: Sequence[CommandRecord]) -> bool:
+    """Return whether the learner has tried again since a command, or has gone another way."""
+    answer = case.answer
+    for path, text in command.used_files.items():
+        is_outdated = answer.files.get(path) != text or answer.last_use(path) is not command
+        if is_outdated or _is_written_later(case, path, command.end):
+            return True
+    # It is usual to delete an object before applying it, whether it exists or not.
+    is_cleanup = command_name(command.text) == "kubectl delete" and any(other.used_files for other in later)
+    is_retried = answer.is_superseded(command) or any(_is_retry(other, command) for other in later)
+    return is_cleanup or is_retried or _has_made_room(case, command)
+
+
+def _is_experiment(case: Case, command: CommandRecord) -> bool:
+    """Return whether a command tries the learner's work, as another user or in the words of the task."""
+    is_impersonated = any(flag_and_value(word)[0] == "--as" for word in split_words(command.text))
+    return is_impersonated or command.text in (*case.stated_words, *case.runner.instance.opening)
+
+
+def _is_about_the_task(case: Case, command: CommandRecord) -> bool:
+    """Return whether a command names what the goal or the solution does. Without a solution, any command may."""
+    if _is_experiment(case, command):
+        return set(arguments(command.text)[1:]) <= set(case.goal_words)
+    if case.reference is None or command.used_files or command.result.is_unknown_command:
+        return True
+    names = [key.rpartition("/")[2] for key in case.reference.objects]
+    names += [command_name(other.text) for other in case.reference.commands]
+    kinds = [written.latest["kind"].lower() for written in case.reference.objects.values()]
+    return mentions(command, [*names, *kinds, *case.stated_words, *case.output_files])
+
+
+def mentions(command: CommandRecord, names: Sequence[str]) -> bool:
+    """Return whether the name of a command, or one of its words, is among *names*, even if it is misspelled."""
+    words = [command_name(command.text), *re.findall(r"[\w.-]+", command.text)[1:MAX_ENTRIES]]
+    return any(word == name or is_misspelling(word, name) for word in words for name in names)
 
 
 def _ignored_part(case: Case, command: CommandRecord, *, is_last: bool) -> str:

@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
 from itertools import islice
 from typing import Any, NamedTuple
 
+from k8scourse.analysis.reasons.links import Finding
+from k8scourse.analysis.reasons.words import Severity
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_log import parse_answer
 from k8scourse.course.checking.answers import AnswerParseError
 from k8scourse.course.checking.diagnosis.changes import MAX_ENTRIES, Change, Target, compare, scalars
 from k8scourse.course.checking.diagnosis.command_lines import arguments, command_name, overwritten_file
 from k8scourse.course.checking.goal_runner import Effort, GoalRunner
+from k8scourse.course.checking.object_health import object_problems
 from k8scourse.course.checking.objects import is_object, object_id, stored_objects
 from k8scourse.course.checking.replay import Replay, Submitted
 from k8scourse.course.checking.result import GoalResult
@@ -32,6 +35,7 @@ from k8scourse.scenario.outcome import Failure
 from k8scourse.session.session import FileUse
 
 YAML_SUFFIXES = (".yaml", ".yml")
+_NAME = r"[\w-]+"
 
 
 class Source(NamedTuple):
@@ -118,6 +122,13 @@ class Snapshot:
         self.changed_files = [path for path, text in self.files.items() if text != self.given_files[path]]
         self.file_commands = {path: session.file_command(path) for path in self.files}
 
+    @property
+    def built_image(self) -> str | None:
+        """The name of the image that the answer has built last, if that build has succeeded."""
+        build = self.cluster.control.image_builder.last
+        has_built = any("docker build" in command.text for command in self.commands)
+        return build.tag if has_built and build and not build.error else None
+
     def is_manifest(self, path: str) -> bool:
         """Return whether a file is one for `kubectl apply -f`."""
         return path in self.files and self.file_commands[path][0] is FileUse.APPLY
@@ -203,6 +214,7 @@ class Case:
     goal: Goal
     result: GoalResult
     met_goals: Sequence[Goal]
+    _problems: dict[tuple[Cluster, str], list[Finding]] = field(default_factory=dict, init=False)
 
     @property
     def cluster(self) -> Cluster:
@@ -250,6 +262,13 @@ class Case:
                 objects[object_id(obj)] = answer.written(None, obj, source)
         return objects
 
+    def problems(self, cluster: Cluster, obj: Object, lowest: Severity = Severity.NORMAL) -> list[Finding]:
+        """Return `object_problems`, which are looked for only once in each cluster."""
+        key = cluster, object_id(obj)
+        if key not in self._problems:
+            self._problems[key] = object_problems(cluster, obj)
+        return [finding for finding in self._problems[key] if finding.severity >= lowest]
+
     def written(self, key: str) -> WrittenObject:
         """Return the versions of an object, whether or not the learner has changed it."""
         if key in self.objects or key not in self.stored:
@@ -290,6 +309,28 @@ class Case:
         return list(dict.fromkeys(words))
 
     @cached_property
+    def test_names(self) -> set[str]:
+        """The names of the objects and the keys of the labels that only the goal's test has introduced."""
+        if not self.goal.do:
+            return set()
+        steps = " ".join(str(value) for _, value in scalars([step.value for step in self.goal.do]))
+        # What the test has created may be gone by its end, but then its expectation names it.
+        names = _names_in(stored_objects(self.end).values()) | set(re.findall(_NAME, self.expected_names))
+        solved = [written.latest for written in self.reference.objects.values()] if self.reference else []
+        known = {*self.stated_words, "in", *_names_in([*self.stored.values(), *solved])}
+        return (names & set(re.findall(_NAME, steps))) - known
+
+    @property
+    def expected_names(self) -> str:
+        """The names and selectors in the expectation that failed."""
+        argument = self.expectation.argument
+        return " ".join(str(argument[key]) for key in ("name", "pod", "selector") if key in argument)
+
+    def shows_test(self, text: str) -> bool:
+        """Return whether a value, or what a program has printed, has one of the `test_names`."""
+        return not self.test_names.isdisjoint(re.findall(_NAME, text))
+
+    @cached_property
     def output_files(self) -> list[str]:
         """The files that the goal reads, and in which the learner is to save something."""
         scripts = " ".join(str(step.value.get("shell", "")) for step in self.goal.do)
@@ -318,6 +359,14 @@ class Case:
             if obj and object_id(obj) == key:
                 return self.answer.command_at(edit.step_of(path) if path else edit.writes[-1].step)
         return None
+
+
+def _names_in(objects: Iterable[Object]) -> set[str]:
+    names = set()
+    for obj in objects:
+        labels = obj["metadata"].get("labels") or {}
+        names |= {obj["metadata"]["name"], *labels, *labels.values()}
+    return names
 
 
 @lru_cache(maxsize=32)

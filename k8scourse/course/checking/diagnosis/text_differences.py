@@ -107,6 +107,10 @@ def _word_guesses(typed: CommandRecord, needed: CommandRecord) -> Iterator[Guess
     surplus = {index: word for index, word in enumerate(words) if meanings[index] not in map(flag_and_value, wanted)}
     surplus.pop(0, None)
     lacking = [word for word in wanted[1:] if flag_and_value(word) not in meanings]
+    for index in list(surplus):
+        if (word := _same_value_of_another_flag(words[index], lacking)) is not None:
+            yield Guess(Rank.NEAR_MISS, (Change(target, (index,), surplus.pop(index), word),))
+            lacking.remove(word)
     end = next((index for index, word in enumerate(words) if word in ("--", "|")), len(words))
     for flag in dict.fromkeys(flag_and_value(word)[0] for word in (*surplus.values(), *lacking)):
         indexes = [index for index in surplus if meanings[index][0] == flag]
@@ -114,12 +118,27 @@ def _word_guesses(typed: CommandRecord, needed: CommandRecord) -> Iterator[Guess
         partners = pair([words[index] for index in indexes], others)
         for number, index in enumerate(indexes):
             replacement = others[partners[number]] if number in partners else MISSING
+            if with_key := _with_key_of(words[index], replacement):
+                yield Guess(Rank.NEAR_MISS, (Change(target, (index,), words[index], with_key),))
             rank = Rank.NEAR_MISS if is_misspelling(words[index], replacement) else Rank.WRONG_VALUE
             yield Guess(rank if replacement else Rank.SURPLUS, (Change(target, (index,), words[index], replacement),))
         for number, word in enumerate(others):
             if number not in partners.values():
                 place = end if flag.startswith("-") else len(words) if flag else wanted.index(word)
                 yield Guess(Rank.LEFT_OUT, (Change(target, (place,), MISSING, word),))
+
+
+def _same_value_of_another_flag(word: str, others: Sequence[str]) -> str | None:
+    flag, value = flag_and_value(word)
+    flags = [other for other in others if other.startswith("-")] if flag.startswith("-") and value else []
+    return next((other for other in flags if flag_and_value(other)[1] == value), None)
+
+
+def _with_key_of(word: str, other: object) -> str:
+    """Return an argument KEY=VALUE with the key of another, if its own is misspelled and its value differs."""
+    key, _, value = word.partition("=")
+    other_key, _, other_value = str(other).partition("=")
+    return f"{other_key}={value}" if value != other_value and is_misspelling(key, other_key) else ""
 
 
 # Files

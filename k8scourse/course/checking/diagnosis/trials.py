@@ -6,28 +6,42 @@ too, the log is replayed with the correction in place of the mistake, which is w
 
 from __future__ import annotations
 
-import json
 import shlex
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
 from k8scourse.api import Cluster
 from k8scourse.course.checking.diagnosis.changes import Change, Guess, Target, apply_changes, compare
-from k8scourse.course.checking.diagnosis.command_lines import split_words
+from k8scourse.course.checking.diagnosis.command_lines import (
+    command_name,
+    creates,
+    is_wait,
+    only_reads,
+    opposite,
+    split_words,
+)
+from k8scourse.course.checking.diagnosis.object_commands import (
+    create_command,
+    delete_command,
+    is_restart,
+    restart_command,
+    update_command,
+)
 from k8scourse.course.checking.diagnosis.snapshot import Case, documents_of
+from k8scourse.course.checking.diagnosis.yaml_text import with_documents
 from k8scourse.course.checking.goal_runner import GoalRunner, Steps, Work, works_of
 from k8scourse.course.checking.objects import as_manifest, is_gone, object_id, stored_objects
-from k8scourse.course.checking.result import GoalResult, Way
+from k8scourse.course.checking.result import GoalResult, RemedyStep
 from k8scourse.course.checking.rules.exemptions import outcome_violations
 from k8scourse.course.checking.task_session import CommandRecord, TaskSession
 from k8scourse.course.tasks.project import EARLIER
 from k8scourse.errors import K8sCourseError
-from k8scourse.kube.machinery.fieldpath import MISSING, remove_path
+from k8scourse.kube.machinery.fieldpath import MISSING
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.machinery.yaml import dump_yaml
 from k8scourse.session.actions import Action
 from k8scourse.session.recording import typing
 
@@ -49,20 +63,14 @@ class Trial:
 
     Attributes:
         undone: The learner's command that was taken back, with all that followed it.
-        uses: The commands that applied or built a corrected file.
-        replacement: The command that replaced the objects of a file, because they could not be updated.
-        deleted: The objects that were deleted, or deleted and created again.
+        steps: What a learner would have to do to get here.
+        has_deleted: Whether an object was deleted, or deleted and created again.
     """
 
     session: TaskSession
     undone: CommandRecord | None = None
-    uses: list[str] = field(default_factory=list)
-    replacement: str = ""
-    deleted: list[Object] = field(default_factory=list)
-
-    @property
-    def way(self) -> Way:
-        return "undo" if self.undone else "replace" if self.replacement or self.deleted else "apply"
+    steps: list[RemedyStep] = field(default_factory=list)
+    has_deleted: bool = False
 
     @cached_property
     def work(self) -> Work:
@@ -83,29 +91,48 @@ class Trial:
         command = self.session.commands[-1]
         if command.has_failed and not command.needs_replace:
             raise TrialError(command.result.stderr)
+        if not command.needs_replace:
+            self.steps.append(RemedyStep("run", text.strip()))
         return command
+
+    def write(self, path: str, text: str) -> None:
+        """Save a file."""
+        previous = self.session.files.texts().get(path, "")
+        self.session.apply(Action("write", text, path))
+        if text != previous:
+            self.steps.append(RemedyStep("edit", text, path, previous))
+
+    def redo(self, action: Action, command: CommandRecord | None) -> None:
+        """Repeat an action of the learner after Undo. *command* is the one that it begins, if any."""
+        if action.kind == "write":
+            self.write(action.target, action.text)
+            return
+        self.session.apply(action)
+        if command and not command.has_failed and (is_wait(command.text) or not only_reads(command.text)):
+            self.steps.append(RemedyStep("run", command.text))
+
+    def delete(self, obj: Object) -> None:
+        """Delete an object."""
+        self.run(delete_command(obj))
+        self.has_deleted = True
 
     def use(self, path: str, text: str) -> None:
         """Run the command that applies a file, and replace its objects if they cannot be updated."""
-        self.uses.append(text.strip())
         if self.run(text).needs_replace:
-            self.replacement = f"kubectl replace --force -f {shlex.quote(self.session.relative_path(path))}"
-            self.run(self.replacement)
+            self.run(f"kubectl replace --force -f {shlex.quote(self.session.relative_path(path))}")
+            self.has_deleted = True
 
     def put(self, key: str, wanted: Any) -> None:
         """Make an object what is *wanted*, which is MISSING to delete it."""
         current = stored_objects(self.session.cluster).get(key)
-        is_update = current and wanted and object_id(wanted) == key
-        if is_update and not self._send("replace", remove_path(wanted, "metadata.resourceVersion")).needs_replace:
-            return
+        if current and wanted and object_id(wanted) == key:
+            update = update_command(current, wanted)
+            if not update or not self.run(update).needs_replace:
+                return
         if current:
-            self._send("delete", as_manifest(current))
-            self.deleted.append(current)
+            self.delete(current)
         if wanted:
-            self._send("create", as_manifest(wanted))
-
-    def _send(self, verb: str, obj: Object) -> CommandRecord:
-        return self.run(f"kubectl {verb} -f - <<'END'\n{json.dumps(obj)}\nEND")
+            self.run(create_command(wanted))
 
 
 @dataclass
@@ -115,6 +142,21 @@ class Correction:
     case: Case
     guesses: Sequence[Guess]
     trial: Trial
+
+    @property
+    def is_own(self) -> bool:
+        """Whether it corrects something that the learner wrote, and does not only continue their work."""
+        return any(guess.is_own for guess in self.guesses)
+
+    @property
+    def is_all_own(self) -> bool:
+        """Whether it needs nothing that the learner has not begun."""
+        return all(guess.is_own for guess in self.guesses)
+
+    @property
+    def has_only_commands(self) -> bool:
+        """Whether it only goes on with the commands of the solution."""
+        return _are_further_commands(self.guesses)
 
     @cached_property
     def runner(self) -> GoalRunner:
@@ -150,7 +192,7 @@ class Correction:
         """The keys of the violations. A trial that deletes must lose nothing that the solution keeps."""
         trial = self.trial
         keys = {violation.key for violation in trial.work.checkpoint.violations if not violation.is_harmless}
-        if (trial.deleted or trial.replacement) and trial.losses:
+        if trial.has_deleted and trial.losses:
             reference = self.case.reference
             keys |= trial.losses - (Trial(reference.session).losses if reference else set())
         return keys
@@ -180,7 +222,17 @@ class Trials:
         session.max_action_steps = _MAX_ACTION_STEPS
         for action in answer.actions[: command.start]:
             session.apply(action)
-        return Trial(session, undone=command)
+        runs = sum(other.text == command.text and other.start >= command.start for other in answer.commands)
+        return Trial(session, command, [RemedyStep("undo", command.text, position=command.start, runs=runs)])
+
+    def repeat(self, command: CommandRecord) -> CommandRecord:
+        """Return what one of the learner's commands would do now."""
+        if command is self._case.answer.commands[-1]:
+            return command
+        trial = self.fork()
+        with suppress(K8sCourseError):
+            trial.run(command.text)
+        return trial.session.commands[-1]
 
     def smallest(self, guesses: Iterable[Guess], *, undoes: bool = False) -> Steps[Correction | None]:
         """Return a correction with as few of *guesses* as possible, and the most likely ones."""
@@ -249,12 +301,14 @@ class Trials:
         return correction
 
     def _in_present(self, edits: _Edits) -> Trial | None:
-        if "" in edits.commands.values():
-            return None  # Only Undo takes a command back.
+        answer = self._case.answer
+        removed = [command for command in answer.commands if edits.commands.get(command.start) == ""]
+        if not all(opposite(command.text) for command in removed):
+            return None  # Only Undo takes any other command back.
         trial = self.fork()
         for path, text in edits.files.items():
-            trial.session.apply(Action("write", text, path))
-        if self._case.answer.task.project:
+            trial.write(path, text)
+        if answer.task.project:
             return trial
         for key in edits.obsolete:
             trial.put(key, MISSING)
@@ -262,15 +316,27 @@ class Trials:
             trial.put(key, wanted)
         for text, path in edits.uses.items():
             trial.use(path, text)
-        first = min(edits.commands, default=len(self._case.answer.actions))
-        for command in self._case.answer.commands:
+        first = min(edits.commands, default=len(answer.actions))
+        for command in answer.commands:
             for text in edits.insertions.get(command.start, ()):
                 trial.run(text)
-            if command.start in edits.commands or (command.has_failed and command.start > first):
-                trial.use("", edits.commands.get(command.start, command.text))
-        for text in edits.insertions.get(len(self._case.answer.actions), ()):
+            if command in removed:
+                trial.run(opposite(command.text))
+            elif command.start in edits.commands or (command.has_failed and command.start > first):
+                self._run_again(trial, command, edits.commands.get(command.start, command.text))
+        for text in edits.insertions.get(len(answer.actions), ()):
             trial.run(text)
         return trial
+
+    def _run_again(self, trial: Trial, command: CommandRecord, text: str) -> None:
+        """Run a command in a corrected form, after removing what it has created."""
+        name = command_name(command.text)
+        if name == "helm install" and not command.has_failed:
+            text = text.replace("helm install", "helm upgrade --install", 1)
+        for edit in self._case.answer.edits if creates(name) else ():
+            if edit.is_created and edit.remaining and edit.writes[0].step == command.start:
+                trial.delete(edit.remaining)
+        trial.use("", text)
 
     def _after_undo(self, edits: _Edits) -> Trial | None:
         answer = self._case.answer
@@ -278,7 +344,7 @@ class Trials:
         if not commands or answer.task.project or not self._case.runner.work.checkpoint.stages:
             return None
         trial = self.replay(commands[0])
-        session = trial.session
+        by_start = {command.start: command for command in answer.commands}
         skipped_until = 0
         for index in range(commands[0].start, len(answer.actions) + 1):
             for text in edits.insertions.get(index, ()):
@@ -287,7 +353,7 @@ class Trials:
             if command and self._repeat(trial, edits, command):
                 skipped_until = command.end
             for action in answer.actions[index : index + 1] if index >= skipped_until else ():
-                session.apply(action)
+                trial.redo(action, by_start.get(index))
         written = {key for command in commands for key in edits.written_by(command)}
         for key in edits.objects.keys() - written:
             trial.put(key, edits.objects[key])
@@ -296,7 +362,7 @@ class Trials:
     def _repeat(self, trial: Trial, edits: _Edits, command: CommandRecord) -> bool:
         """Do in a corrected form what a command did. Return False if it is to be run as it is."""
         for path, text in edits.files.items():
-            trial.session.apply(Action("write", text, path))
+            trial.write(path, text)
         if command.start in edits.commands:
             if text := edits.commands[command.start]:
                 trial.run(text)
@@ -319,7 +385,7 @@ class Trials:
 
 
 def _are_further_commands(guesses: Sequence[Guess]) -> bool:
-    """Return whether guesses only go on with the solution. These are never named, so any surplus does not matter."""
+    """Return whether guesses only go on with the solution. A surplus among these does no harm."""
     return all(guess.changes[0].target.kind == "before" and not guess.is_own for guess in guesses)
 
 
@@ -351,7 +417,7 @@ class _Edits:
             self._add(target, own)
         for path, own in self._documents.items():
             values = apply_changes([document.value for document in documents_of(case.answer.files[path])], own)
-            self.files[path] = "---\n".join(map(dump_yaml, values))
+            self.files[path] = with_documents(case.answer.files[path], values)
         self.uses = {text: path for path in self.files if self.files[path] and (text := self._use_of(path))}
 
     def _add(self, target: Target, changes: list[Change]) -> None:
@@ -363,7 +429,7 @@ class _Edits:
         elif target.kind == "documents":
             self._documents[target.key] += changes
         elif target.kind == "before":
-            self.insertions[target.key] = [change.new for change in changes]
+            self.insertions.setdefault(target.key, []).extend(change.new for change in changes)
         elif target.kind == "command":
             command = answer.command_at(target.key)
             words = apply_changes(split_words(command.text if command else ""), changes)
@@ -375,6 +441,11 @@ class _Edits:
         case = self._case
         written = case.written(key)
         source = written.source
+        if any(map(is_restart, changes)) and not case.answer.task.project:
+            self.insertions.setdefault(len(case.answer.actions), []).append(restart_command(written.latest))
+            changes = [change for change in changes if not is_restart(change)]
+            if not changes:
+                return
         if case.answer.task.project and not written.obj:
             source = next((other.source for other in case.objects.values() if other.source), None)
         edited = apply_changes(case.stored.get(key) or written.obj, changes)

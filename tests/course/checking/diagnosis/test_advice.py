@@ -1,150 +1,172 @@
-"""A learner who follows the advice of Check, with the solution's values, meets the goal and breaks no rule."""
+"""A learner who follows the printed advice makes progress, and breaks no rule."""
 
 from __future__ import annotations
 
+import json
 import re
-from collections.abc import Iterator, Mapping
-from functools import cache
-from itertools import islice, pairwise
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 import pytest
 
 from k8scourse.course import Attempt
-from k8scourse.course.authoring.mutants import mutants_of
-from k8scourse.course.checking.diagnosis.wording import at_command
-from k8scourse.course.checking.result import Diagnosis
+from k8scourse.course.checking.diagnosis.command_lines import command_name, only_reads
+from k8scourse.course.checking.diagnosis.search import UNKNOWN
+from k8scourse.course.checking.objects import manifest_objects
 from k8scourse.course.content import content_dir
 from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
+from k8scourse.course.outline import Page, course_outline
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.session.actions import Action
+from tests.course.checking.diagnosis.following import follow
 
 pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")
 
-QUICK = ("storage/keep-the-orders", "storage/cheap-disks")
-PAIRS = 4
+SAMPLE = ("storage/keep-the-orders", "rbac/on-call-role")
+CORE_PAGES = {
+    name: page for chapter in course_outline().chapters for page in chapter.pages if page.core for name in page.tasks
+}
+MAX_ROUNDS = 4
+Work = Sequence[str | Action]
+"""Commands to type, and files to save."""
 
 
-def wrong_answers(task: Task) -> Iterator[Mapping[str, str]]:
-    for wrong in load_solution(task).wrong:
-        yield as_answers(task, wrong.answer, task.variant(SELF_STUDY))
+def gives_advice(task: Task) -> bool:
+    policy = task.policy
+    return bool(task.solution) and not (
+        task.has_only_questions or policy.has_independent_goals or policy.plays_incidents
+    )
 
 
-def pairs_of_mutations(task: Task) -> Iterator[Mapping[str, str]]:
-    """Yield solutions with two changes, one from each end of the list of mutations."""
-    variant = task.variant(SELF_STUDY)
-    answers = as_answers(task, load_solution(task).solution, variant)
-    part = task.parts[0]
-    mutants = list(mutants_of(task, variant, part, answers[part.name]))
-    for number, first in enumerate(islice(reversed(mutants), 0, None, len(mutants) // PAIRS + 1)):
-        others = list(mutants_of(task, variant, part, first.text)) if first.text.strip() else []
-        if others:
-            yield {**answers, part.name: others[-1 - 3 * number % len(others)].text}
+def new_attempt(task: Task, folder: Path) -> Attempt:
+    return Attempt(task, task.variant(SELF_STUDY), folder)
 
 
-def attempt_with(task: Task, answers: Mapping[str, str], folder: Path) -> Attempt:
-    attempt = Attempt(task, task.variant(SELF_STUDY), folder)
-    attempt.adopt(dict(answers))
-    return attempt
+def steps_of(solved: Attempt) -> Work:
+    commands = {command.start: command.text for command in solved.session.commands}
+    steps: list[str | Action] = []
+    for index, action in enumerate(solved.session.actions):
+        if action.kind == "write":
+            steps.append(action)
+        elif index in commands:
+            steps.append(commands[index])
+    return steps
 
 
-def follow(attempt: Attempt, diagnosis: Diagnosis, solved: Attempt) -> bool:
-    """Go the advised way, and then do what the solution does. Return False if its commands cannot be repeated."""
-    if diagnosis.way == "undo":
-        quoted = [(one.start, at_command(one).quoted) for one in attempt.session.commands]
-        named = [start for start, text in quoted if f"`{text}` is" in diagnosis.remedy]
-        for runs, text in re.findall(r"the last (\d+) runs of `(.*?)` are", diagnosis.remedy):
-            named = [start for start, other in quoted if other == text][-int(runs) :]
-        start = min(named or [start for start, text in quoted if text == diagnosis.quoted])
-        while len(attempt.session.actions) > start and attempt.undo():
-            pass
-    for kind, name in re.findall(r"(?i)(?:delete|and) the (\w+) `([^`]+)`", diagnosis.remedy):
-        for obj in attempt.cluster.list(kind, namespace=None) if diagnosis.way == "replace" else ():
-            if obj["metadata"]["name"] == name:
-                attempt.run(f"kubectl delete {kind} {name} -n {obj['metadata'].get('namespace', 'default')}")
-    if diagnosis.file:
-        attempt.write(diagnosis.file, solved.session.files.texts().get(diagnosis.file, ""))
-    for text in re.findall(r"`([^`]+)`(?= again| and `)", diagnosis.remedy):
-        attempt.run(text)
-    done = [command.text for command in attempt.session.commands if not command.has_failed]
-    files = {path: text for path, text in solved.session.files.texts().items() if path in solved.session.saved_at}
-    for previous, command in pairwise([None, *solved.session.commands]):
-        if command is None or (command.text in done and not command.used_files):
+def without_each_step(steps: Work) -> Iterator[Work]:
+    for index in range(len(steps) if len(steps) > 1 else 0):
+        yield [*steps[:index], *steps[index + 1 :]]
+
+
+def lesson_cells(page: Page, task: Task, magic: str) -> list[str]:
+    """Return the bodies of the cells with a magic that come before a task, the nearest first."""
+    bodies = []
+    for cell in json.loads((content_dir("notebooks") / page.file).read_text(encoding="utf-8"))["cells"]:
+        first, _, body = "".join(cell["source"]).partition("\n")
+        if first.split()[:2] == ["%task", task.id]:
+            break
+        if first.startswith(magic):
+            bodies.append(body)
+    return bodies[::-1]
+
+
+def kinds_in(text: str) -> set[str]:
+    return {obj["kind"] for obj in manifest_objects(text)}
+
+
+def with_each_snippet(steps: Work, page: Page, task: Task) -> Iterator[Work]:
+    """Yield the solution with the lesson's manifest in place of a file, or its command in place of a command."""
+    manifests = lesson_cells(page, task, "%%manifest")
+    lines = [line for body in lesson_cells(page, task, "%%shell") for line in body.replace("\\\n", "").splitlines()]
+    for index, step in enumerate(steps):
+        if isinstance(step, Action):
+            name = step.target.rpartition("/")[2]
+            similar = [
+                text
+                for text in manifests
+                if kinds_in(text) & kinds_in(step.text) or (name == "Dockerfile" and "FROM " in text)
+            ]
+            pasted = [step._replace(text=f"{text}\n") for text in similar]
+        elif only_reads(step) or command_name(step) == "kubectl apply":
             continue
-        if previous and previous.needs_replace and not attempt.session.needs_replace:
-            continue  # The solution replaces its objects only because the server has rejected the update.
-        for path in command.used_files.keys() & files:
-            attempt.write(path, command.used_files[path])
-        attempt.run(command.text)
-        if attempt.session.needs_replace and diagnosis.way == "replace":
-            attempt.run(re.findall(r"`(kubectl replace .*?)`", diagnosis.remedy + "`kubectl replace -f none`")[0])
-        if attempt.session.commands[-1].has_failed and not command.has_failed and not command.used_files:
-            return False
-    for path, text in files.items() if attempt.task.project else ():
-        attempt.write(path, text)
-    return True
+        else:
+            pasted = [line for line in lines if command_name(line) == command_name(step) and "<<" not in line]
+        if pasted:
+            yield [*steps[:index], pasted[0], *steps[index + 1 :]]
 
 
-def dead_end(attempt: Attempt, solved: Attempt, *, is_pair: bool) -> str | None:
-    """Follow the advice. Return it with the result if that misses the goal, "" if not, and None if nobody can tell."""
-    before = attempt.check(diagnoses=True)
-    goal = next((goal for goal in before.goals if goal.diagnosis), None)
-    if goal is None or goal.diagnosis is None or not goal.diagnosis.way:
-        return None
-    # Only files and Undo can be followed without reading the sentence.
-    if not (goal.diagnosis.file or goal.diagnosis.way == "undo") or not follow(attempt, goal.diagnosis, solved):
-        return None
-    if is_pair and attempt.session.needs_replace:
-        return None  # The solution also corrects the other mutation, which may be in an immutable field.
-    after = attempt.check()
-    is_met = any(other.id == goal.id and other.verdict == "passed" for other in after.goals)
-    return "" if is_met and (before.has_violation or not after.has_violation) else f"{goal.diagnosis}\n{after}"
+def recommended_commands(task: Task) -> list[str]:
+    instance = task.instance(task.variant(SELF_STUDY))
+    text = " ".join([instance.text, *(goal.text for goal in instance.goals)])
+    return re.findall(r"`((?:kubectl|helm|docker|etcdctl|raft|curl) [^`]+)`", text)
 
 
-def dead_ends(
-    task: Task, answers: list[Mapping[str, str]], folder: Path, *, are_pairs: bool = False
-) -> tuple[int, list[str]]:
-    """Return how often the advice was followed, and the advice that did not lead to the goal."""
-    variant = task.variant(SELF_STUDY)
-    correct = [as_answers(task, answer, variant) for answer in task.correct_answers(variant)]
-    solved = cache(lambda index: attempt_with(task, correct[index], folder / f"solved-{index}"))
+def dead_end(attempt: Attempt) -> tuple[int, str]:
+    """Follow the advice until there is none. Return how often there was some, and what went wrong, or ""."""
+    result = attempt.check(diagnoses=True)
+    for rounds in range(MAX_ROUNDS):
+        goal = next((goal for goal in result.goals if goal.diagnosis), None)
+        if goal is None or goal.diagnosis is None:
+            return rounds, ""
+        diagnosis = goal.diagnosis
+        if not diagnosis.remedy:
+            is_silent = diagnosis.cause == UNKNOWN and not diagnosis.place and not result.has_violation
+            return rounds, f"{goal.id} has no cause" if is_silent and attempt.task.policy.shows_edits else ""
+        follow(attempt, diagnosis)
+        before = result
+        result = attempt.check(diagnoses=True)
+        [after] = [other for other in result.goals if other.id == goal.id]
+        if result.has_violation and not before.has_violation:
+            return rounds, f"this breaks a rule:\n{diagnosis}"
+        # Graded work may be told only to take its mistake back.
+        has_only_undone = diagnosis.remedy[-1].kind == "undo"
+        if not has_only_undone and (result.earned < before.earned or after.diagnosis == diagnosis):
+            return rounds, f"this makes no progress:\n{diagnosis}"
+    return MAX_ROUNDS, "" if result.complete else f"the advice does not end:\n{result}"
+
+
+def sampled(names: Sequence[str]) -> list[object]:
+    return [pytest.param(name, marks=pytest.mark.slow if name in SAMPLE else pytest.mark.long) for name in names]
+
+
+@pytest.mark.parametrize("name", sampled([name for name in CORE_PAGES if gives_advice(find_task(name))]))
+def test_advice_helps_after_a_pasted_snippet_or_a_missing_step(name: str, tmp_path: Path) -> None:
+    task = find_task(name)
+    solved = new_attempt(task, tmp_path / "solved")
+    solved.apply_solution()
+    steps = steps_of(solved)
+    answers = [*with_each_snippet(steps, CORE_PAGES[name], task), *without_each_step(steps)]
+    if commands := recommended_commands(task):
+        answers += [[*answer, *commands] for answer in answers]
     followed = 0
     failures = []
     for number, answer in enumerate(answers):
-        outcomes = (
-            dead_end(attempt_with(task, answer, folder / f"{number}-{index}"), solved(index), is_pair=are_pairs)
-            for index in range(len(correct))
-        )
-        with_solution = next(outcomes)
-        followed += with_solution is not None
-        # The advice may keep the learner's design, whose values only an alternative has.
-        if with_solution and "" not in outcomes:
-            failures.append(with_solution)
-    return followed, failures
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("name", QUICK)
-def test_the_advice_for_wrong_answers_on_the_shop_works(name: str, tmp_path: Path) -> None:
-    task = find_task(name)
-    followed, failures = dead_ends(task, list(wrong_answers(task)), tmp_path)
-    assert followed
-    assert not failures
-
-
-@pytest.mark.long
-@pytest.mark.parametrize("name", [*task_ids(), *exercise_ids(content_dir("exercises"))])
-def test_the_advice_for_every_wrong_answer_and_for_pairs_of_mutations_works(name: str, tmp_path: Path) -> None:
-    task = find_task(name)
-    if (
-        task.solution is None
-        or task.has_only_questions
-        or task.policy.has_independent_goals
-        or task.policy.plays_incidents
-    ):
-        pytest.skip("Check gives no advice here.")
-    _, failures = dead_ends(task, list(wrong_answers(task)), tmp_path / "wrong")
-    if not task.project:
-        failures += dead_ends(task, list(pairs_of_mutations(task)), tmp_path / "pairs", are_pairs=True)[1]
+        attempt = new_attempt(task, tmp_path / str(number))
+        for step in answer:
+            if isinstance(step, Action):
+                attempt.write(step.target, step.text)
+            else:
+                attempt.run(step)
+        rounds, failure = dead_end(attempt)
+        followed += rounds
+        if failure:
+            failures.append(f"After {answer}, {failure}")
     assert not failures, "\n\n".join(failures)
+    assert followed or name not in SAMPLE
+
+
+@pytest.mark.parametrize("name", sampled([*task_ids(), *exercise_ids(content_dir("exercises"))]))
+def test_advice_helps_after_each_wrong_answer(name: str, tmp_path: Path) -> None:
+    task = find_task(name)
+    if not gives_advice(task):
+        pytest.skip("Check gives no advice here.")
+    followed = 0
+    for number, wrong in enumerate(load_solution(task).wrong):
+        attempt = new_attempt(task, tmp_path / str(number))
+        attempt.adopt(as_answers(task, wrong.answer, attempt.variant))
+        rounds, failure = dead_end(attempt)
+        assert not failure
+        followed += rounds
+    assert followed or name not in SAMPLE

@@ -55,8 +55,11 @@ def diagnosis_of(result: TaskResult) -> Diagnosis:
 
 
 def said(diagnosis: Diagnosis) -> str:
-    """Return the sentences of a diagnosis, without the line that it quotes."""
-    return f"{diagnosis.cause} {diagnosis.remedy}"
+    """Return the cause of a diagnosis, and what its edits change."""
+    edits = [
+        line.text for step in diagnosis.remedy if step.listing for line in step.listing.lines if line.role != "plain"
+    ]
+    return " ".join([diagnosis.cause, *edits])
 
 
 def solution_of(task: Task) -> str:
@@ -68,48 +71,71 @@ def diagnose(task: Task, answer: str) -> Diagnosis:
 
 
 @pytest.mark.parametrize(
-    ("name", "right", "wrong", "named", "secret"),
+    ("name", "right", "wrong", "named"),
     [
-        ("concepts/room-for-the-sale", "400m", "400", "cpu: 400", "400m"),
-        ("taints/keep-pods-in-a-pool", "pool: secure", 'hardened: "true"', "hardened=true", "pool: secure"),
-        ("concepts/ready-but-refused", "9000", "9090", "9090", "targetPort: 9000"),
-        ("concepts/save-filtered-output", " > failing.txt", "", "`>`", "grep"),
-        ("concepts/turn-into-a-sidecar", "restartPolicy: Always", "", "restartPolicy", "Always"),
-        ("concepts/turn-into-a-sidecar", "replace --force", "apply", "replace --force", "Apply"),
-        ("distroless-images/build-a-static-binary", "CGO_ENABLED=0 ", "", "CGO_ENABLED", "=0"),
-        ("etcd/finish-the-recovery", "etcdctl defrag", "", "space exceeded", "compaction"),
-        ("annotations/show-the-build", "metadata.annotations[", "metadata.labels[", "no label", "annotations["),
-        ("etcd/schedule-backups", "48h", "2d", "ttl: 2d", "48"),
-        ("concepts/choose-a-workload", "DaemonSet", "StatefulSet", "StatefulSet", "DaemonSet"),
-        ("etcd/read-an-old-value", "--rev=3", "--rev=4", "--rev=4", "3"),
-        ("event-driven-scaling/keep-pods-longer", "scaleDown", "scaleUp", "scaleUp", "policies"),
-        ("event-driven-scaling/keep-pods-longer", "900", "15", "Seconds: 15", "900"),
-        ("garbage-collection/keep-the-pods", "orphan", "foreground", "foreground", "orphan"),
-        ("taints/shorter-outage", "Seconds: 60", "Seconds: 600", "600", "Seconds: 60`"),
-        ("network-policies/admit-one-controller", "    podSelector:", "  - podSelector:", "separate entry", "`port"),
-        ("rbac/wrong-namespace", "--clusterrole=edit", "--role=edit", "kind: Role", "admin"),
-        ("releasing/install-a-chart", "replicaCount", "replicas", "replicas=3", "replicaCount"),
-        ("releasing/write-an-overlay", "name: nginx", "name: server", "name: server", "name: nginx"),
-        ("releasing/write-an-overlay", "apply -k", "kustomize", "not been applied", "rejected"),
-        ("storage/claim-a-volume", "ReadWriteOnce", "ReadWriteMany", "ReadWriteMany", "ReadWriteOnce"),
+        ("concepts/room-for-the-sale", "400m", "400", "cpu: 400"),
+        ("taints/keep-pods-in-a-pool", "pool: secure", 'hardened: "true"', "hardened=true"),
+        ("concepts/ready-but-refused", "9000", "9090", "9090"),
+        ("concepts/save-filtered-output", " > failing.txt", "", "`>`"),
+        ("concepts/turn-into-a-sidecar", "restartPolicy: Always", "", "restartPolicy"),
+        ("concepts/turn-into-a-sidecar", "replace --force", "apply", "replace --force"),
+        ("distroless-images/build-a-static-binary", "CGO_ENABLED=0 ", "", "CGO_ENABLED"),
+        ("etcd/finish-the-recovery", "etcdctl defrag", "", "space exceeded"),
+        ("annotations/show-the-build", "metadata.annotations[", "metadata.labels[", "no label"),
+        ("etcd/schedule-backups", "48h", "2d", "ttl: 2d"),
+        ("concepts/choose-a-workload", "DaemonSet", "StatefulSet", "StatefulSet"),
+        ("etcd/read-an-old-value", "--rev=3", "--rev=4", "--rev=4"),
+        ("event-driven-scaling/keep-pods-longer", "scaleDown", "scaleUp", "scaleUp"),
+        ("event-driven-scaling/keep-pods-longer", "900", "15", "Seconds: 15"),
+        ("garbage-collection/keep-the-pods", "orphan", "foreground", "foreground"),
+        ("taints/shorter-outage", "Seconds: 60", "Seconds: 600", "600"),
+        ("network-policies/admit-one-controller", "    podSelector:", "  - podSelector:", "separate entry"),
+        ("rbac/wrong-namespace", "--clusterrole=edit", "--role=edit", "kind: Role"),
+        ("releasing/install-a-chart", "replicaCount", "replicas", "replicas=3"),
+        ("releasing/write-an-overlay", "name: nginx", "name: server", "name: server"),
+        ("releasing/write-an-overlay", "apply -k", "kustomize", "not been applied"),
+        ("storage/claim-a-volume", "ReadWriteOnce", "ReadWriteMany", "ReadWriteMany"),
     ],
 )
-def test_the_mistake_is_named_without_the_solution(name: str, right: str, wrong: str, named: str, secret: str) -> None:
+def test_the_mistake_is_named(name: str, right: str, wrong: str, named: str) -> None:
     task = find_task(name)
-    cause = said(diagnose(task, solution_of(task).replace(right, wrong)))
-    assert named in cause
-    assert secret not in cause
+    assert named in str(diagnose(task, solution_of(task).replace(right, wrong)))
+
+
+def test_graded_work_gets_the_place_but_not_the_edit() -> None:
+    task = find_task("garbage-collection/cronjob-history")
+    diagnosis = diagnose(task, solution_of(task).replace("3600", "60"))
+    assert "ttlSecondsAfterFinished: 60" in diagnosis.quoted
+    assert "3600" not in str(diagnosis)
+    assert not diagnosis.remedy
+
+
+def test_a_step_that_is_not_begun_is_named_without_its_edit() -> None:
+    diagnosis = diagnose(find_task("concepts/one-pod-does-the-work"), "kubectl label pod web-3 tier-")
+    assert "`web-2` has no label `tier`" in diagnosis.cause
+    assert not diagnosis.remedy
+
+
+def test_a_label_of_the_test_is_not_shown() -> None:
+    task = find_task("taints/shorter-outage")
+    diagnosis = diagnose(task, solution_of(task).replace("Seconds: 60", "Seconds: 0"))
+    assert "interruption" not in " ".join([str(diagnosis), *diagnosis.details])
+
+
+def test_a_failed_command_about_something_else_is_not_blamed(own_task: Task) -> None:
+    script = solution_of(own_task).replace("media", "sales") + "\nkubectl cordon nowhere"
+    assert "nowhere" not in str(diagnose(own_task, script))
 
 
 @pytest.mark.parametrize("is_handout", [False, True])
 @pytest.mark.parametrize(
     ("right", "wrong", "named"),
     [
-        (" -n shop", "", "`default`"),
+        (" -n shop", "", "`shop`"),
         ("run web", "run wbe", "`wbe`"),
         ("media", "Media", "team=Media`"),
         ("example.com/", "", "`team=media`"),
-        ("--labels", "--annotations", "into a label"),
+        ("--labels", "--annotations", "--annotations"),
         ("1.27", "1.277", "nginx:1.277"),
         ("--image", "--img", "--img"),
     ],
@@ -118,7 +144,7 @@ def test_an_instructors_task_needs_no_text_for_a_mistake(
     own_task: Task, is_handout: bool, right: str, wrong: str, named: str
 ) -> None:
     task = parse_handout(serialize_handout(own_task, own_task.variant(SELF_STUDY))) if is_handout else own_task
-    assert named in said(diagnose(task, solution_of(own_task).replace(right, wrong)))
+    assert named.strip("`") in str(diagnose(task, solution_of(own_task).replace(right, wrong)))
 
 
 def test_harmless_differences_and_corrected_errors_are_not_blamed(own_task: Task) -> None:
@@ -139,7 +165,7 @@ def test_harmless_differences_and_corrected_errors_are_not_blamed(own_task: Task
             "taints/yield-to-everything",
             "kubectl create priorityclass mine --value=1\nkubectl patch deployment reindex "
             """-p '{"spec": {"template": {"spec": {"priorityClassName": "mine"}}}}'""",
-            "value: 1",
+            "value=1",
             "priorityClassName",
         ),
         (
@@ -148,14 +174,14 @@ def test_harmless_differences_and_corrected_errors_are_not_blamed(own_task: Task
             "publik",
             "web-3",
         ),
-        ("storage/free-the-quota", "kubectl delete pvc scratch --wait=false", "`scratch`", "trial"),
+        ("storage/free-the-quota", "kubectl delete pvc scratch --wait=false", "scratch", "`trial"),
         ("concepts/save-filtered-output", "echo orders > failing.txt\necho photos > failing.txt", "`>`", "not what"),
     ],
 )
 def test_correct_work_beside_a_mistake_is_not_blamed(name: str, script: str, named: str, innocent: str) -> None:
-    cause = said(diagnose(find_task(name), script))
-    assert named in cause
-    assert innocent not in cause
+    diagnosis = diagnose(find_task(name), script)
+    assert named in f"{said(diagnosis)} {diagnosis.quoted}"
+    assert innocent not in said(diagnosis)
 
 
 def test_a_newline_at_the_end_of_a_secret_is_named() -> None:
@@ -167,7 +193,7 @@ def test_a_newline_at_the_end_of_a_secret_is_named() -> None:
 
 def test_a_command_is_not_blamed_for_a_value_that_it_has_not_set() -> None:
     diagnosis = diagnose(find_task("distroless-images/pin-a-tag"), "kubectl set image deployment/web nginx=nginx:1.27")
-    assert "imagePullPolicy" in diagnosis.remedy
+    assert "imagePullPolicy" in diagnosis.cause
     assert not diagnosis.place
 
 
@@ -306,27 +332,26 @@ def test_a_value_that_meets_another_goal_is_not_blamed() -> None:
 
 
 def test_the_first_command_of_a_line_is_not_blamed_for_a_later_one(own_task: Task) -> None:
-    cause = said(diagnose(own_task, "kubectl create namespace other; kubectl delete pod nowhere"))
+    cause = said(diagnose(own_task, "kubectl create namespace other; kubectl delete pod nowhere -n shop"))
     assert "nowhere" in cause
     assert "kubectl create" not in cause
 
 
 def test_the_order_is_not_blamed_if_waiting_is_enough() -> None:
     cause = said(diagnose(find_task("etcd/force-an-election"), "raft crash 2\nraft run 40\nraft restart 4"))
-    assert "more time" in cause
+    assert "More time" in cause
 
 
 def test_a_guess_is_not_shown_if_the_limit_prevents_its_trial(own_task: Task, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(trials, "MAX_TRIALS", 0)
     text = str(diagnose(own_task, solution_of(own_task).replace("media", "MEDIA --env=MODE=test")))
     assert "MEDIA" not in text
-    assert "Read the events." in text
 
 
 def test_an_error_in_the_search_does_not_affect_the_result(own_task: Task, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(search, "obstacles", None)
     with pytest.warns(RuntimeWarning):
-        assert diagnose(own_task, "kubectl get nodes").cause.endswith("Read the events.")
+        assert diagnose(own_task, "kubectl get nodes").cause == search.UNKNOWN
 
 
 def test_failed_requests_are_explained_by_their_most_frequent_reason(tmp_path: Path) -> None:
@@ -341,11 +366,10 @@ def test_a_step_of_the_test_that_fails_is_explained_by_its_request() -> None:
 
 def test_a_release_is_corrected_with_helm_and_not_by_editing_its_objects() -> None:
     task = find_task("releasing/install-a-chart")
-    assert "--set port=" in diagnose(task, solution_of(task).replace("service.port", "port")).remedy
+    assert "--set port=" in diagnose(task, solution_of(task).replace("service.port", "port")).quoted
 
 
-def test_the_observation_follows_what_the_test_has_done() -> None:
-    task = find_task("concepts/one-pod-does-the-work")
-    diagnosis = diagnose(task, "kubectl label pod web-3 tier-")
-    assert task.instance(task.variant(SELF_STUDY)).goals[1].tested_event in said(diagnosis)
-    assert "web-1" in said(diagnosis)
+def test_what_the_test_has_done_is_evidence() -> None:
+    diagnosis = diagnose(find_task("concepts/one-pod-does-the-work"), "kubectl label pod web-3 tier-")
+    assert "web-1" in diagnosis.evidence[0]
+    assert "web-1" not in diagnosis.cause

@@ -13,6 +13,7 @@ from k8scourse.course.learner.review_schedule import review_seed
 from k8scourse.course.loader import load_solution, load_task
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.kube.machinery.fieldpath import get_path
+from tests.course.checking.diagnosis.following import advice_for, follow
 
 CLAIM_TASK = """\
 title: A cheap disk
@@ -62,6 +63,10 @@ def claim_attempt(tmp_path: Path) -> Attempt:
     return Attempt(task, task.variant(SELF_STUDY), tmp_path)
 
 
+def needs_undo(diagnosis: Diagnosis) -> bool:
+    return any(step.kind == "undo" for step in diagnosis.remedy)
+
+
 def apply_solution(attempt: Attempt, right: str = "", wrong: str = "") -> None:
     """Apply the solution's file, with a passage of its template replaced."""
     [(path, text)] = load_solution(attempt.task).as_written["files"].items()
@@ -95,15 +100,15 @@ def test_replacing_an_object_is_not_advised_if_that_leaves_its_effect(tmp_path: 
     apply_solution(attempt, "$(plan.cheap)", "gp3")
     apply_solution(attempt)
     diagnosis = advice_for(attempt)
-    assert diagnosis.way == "undo"
-    assert "replace" not in diagnosis.remedy
+    assert needs_undo(diagnosis)
+    assert "replace" not in str(diagnosis)
 
 
 def test_a_copied_claim_needs_a_new_name_and_must_not_replace_the_original(claim_attempt: Attempt) -> None:
     attempt = claim_attempt
     apply_solution(attempt, "photos", "orders-data")
     report = attempt.run("course check").stdout
-    assert "line 4: `name: orders-data`" in report
+    assert "claim.yaml, line 4" in report
     assert "replace" not in report
 
 
@@ -112,7 +117,7 @@ def test_a_corrected_secret_needs_the_suggested_restart(tmp_path: Path) -> None:
     create = "kubectl create secret generic passwords --from-literal=staff="
     attempt.run(f"{create}hunter2; sleep 60")
     attempt.run(f"kubectl delete secret passwords; {create}sesame")
-    [restart] = re.findall("`(kubectl rollout restart .*?)`", attempt.run("course check").stdout)
+    [restart] = re.findall("kubectl rollout restart .*", attempt.run("course check").stdout)
     attempt.run(restart)
     assert attempt.check().complete
 
@@ -122,9 +127,9 @@ def test_a_rejection_is_not_repeated_once_its_reason_is_gone(tmp_path: Path) -> 
     start = "name: {}\nspec:\n  scaleTargetRef:\n    name: worker\n  minReplicaCount: {}"
     apply_solution(attempt, start.format("worker", 1), start.format("thumbs", 0))
     apply_solution(attempt)
-    assert "Delete the ScaledObject `thumbs`" in attempt.run("course check").stdout
+    assert "kubectl delete scaledobject thumbs" in attempt.run("course check").stdout
     attempt.run("kubectl delete scaledobject thumbs")
-    assert "Apply" in attempt.run("course check").stdout
+    assert "kubectl apply" in attempt.run("course check").stdout
     apply_solution(attempt)
     assert attempt.check().complete
 
@@ -155,21 +160,15 @@ def test_the_trials_of_a_diagnosis_do_not_repair_the_learners_image(tmp_path: Pa
     assert not attempt.check().complete
 
 
-def advice_for(attempt: Attempt) -> Diagnosis:
-    [diagnosis] = [goal.diagnosis for goal in attempt.check(diagnoses=True).goals if goal.diagnosis]
-    return diagnosis
-
-
 def test_a_wrong_setting_is_corrected_in_place_and_an_overcome_failure_is_forgotten(tmp_path: Path) -> None:
     attempt = Attempt.open("concepts/broken-by-a-restart", tmp_path)
     create = "kubectl create configmap settings --from-literal=title="
     for command in (f"{create}x", "kubectl delete configmap settings", f"{create}A B", f"{create}Harbor", "sleep 30"):
         attempt.run(command)
     diagnosis = advice_for(attempt)
-    assert diagnosis.way == "apply"
+    assert not needs_undo(diagnosis)
     assert "failed" not in diagnosis.cause
-    attempt.run("""kubectl patch configmap settings -p '{"data": {"title": "Harbor Prints"}}'""")
-    attempt.run(*re.findall("`(kubectl rollout restart .*?)`", diagnosis.remedy))
+    follow(attempt, diagnosis)
     assert attempt.check().complete
 
 
@@ -185,7 +184,7 @@ def test_an_object_without_a_manifest_is_restored_with_undo(tmp_path: Path, name
     attempt.run(command)
     diagnosis = advice_for(attempt)
     assert diagnosis.quoted == command
-    assert "Undo" in diagnosis.remedy
+    assert needs_undo(diagnosis)
 
 
 def test_undo_is_offered_for_a_pod_that_was_deleted_before_it_was_examined(tmp_path: Path) -> None:
@@ -195,18 +194,19 @@ def test_undo_is_offered_for_a_pod_that_was_deleted_before_it_was_examined(tmp_p
     assert "Undo" in str(advice_for(attempt))
 
 
-def test_an_edit_is_advised_only_if_it_helps_alone(tmp_path: Path) -> None:
+def test_undo_is_advised_for_an_object_that_a_patch_has_let_go(tmp_path: Path) -> None:
     attempt = Attempt.open("garbage-collection/remove-one-finalizer", tmp_path)
     attempt.run("""kubectl patch secret preview-tls --type=merge -p '{"metadata": {"finalizers": null}}'""")
     diagnosis = advice_for(attempt)
-    assert diagnosis.way == "undo"
-    assert "--type" not in diagnosis.remedy
+    assert needs_undo(diagnosis)
+    follow(attempt, diagnosis)
+    assert attempt.check().complete
 
 
 def test_the_first_of_two_mistakes_is_advised_if_the_test_then_gets_further(tmp_path: Path) -> None:
     attempt = Attempt.open("network-policies/narrow-an-ip-range", tmp_path)
     apply_solution(attempt, "cidr: 0.0.0.0/0\n            except:\n              - 192.168.0.0/16", "cidr: 10.0.0.0/8")
-    assert "10.0.0.0/8" in advice_for(attempt).remedy
+    assert "10.0.0.0/8" in str(advice_for(attempt))
 
 
 def test_the_learners_own_keys_are_not_blamed_for_a_missing_step(tmp_path: Path) -> None:
@@ -227,7 +227,7 @@ def test_a_harmless_line_is_not_blamed_for_an_earlier_version_of_its_file(tmp_pa
         attempt.write("web.yaml", text.replace("maxUnavailable: 0", f"maxUnavailable: {unavailable}"))
         attempt.run("kubectl apply -f web.yaml")
     diagnosis = advice_for(attempt)
-    assert diagnosis.way == "undo"
+    assert needs_undo(diagnosis)
     assert "maxSurge" not in str(diagnosis)
 
 
@@ -236,7 +236,7 @@ def test_a_word_that_is_wrong_only_together_with_a_missing_step_is_not_blamed(tm
     attempt.run("raft crash 2")
     attempt.run("raft run 40")
     diagnosis = advice_for(attempt)
-    assert "40" not in diagnosis.remedy + diagnosis.quoted
+    assert "40" not in str(diagnosis)
 
 
 def test_a_wait_that_ended_before_the_check_is_not_its_reason(tmp_path: Path) -> None:
@@ -278,7 +278,7 @@ def test_a_command_that_only_came_too_early_is_repeated_and_not_corrected(tmp_pa
         attempt.run(line)
     attempt.write("app/Dockerfile", dockerfile)
     attempt.run(build)
-    assert advice_for(attempt).remedy == "Run `kubectl delete pod -l app=albums`."
+    assert [step.text for step in advice_for(attempt).remedy] == ["kubectl delete pod -l app=albums"]
     attempt.run("kubectl delete pod -l app=albums")
     assert "ReplicaSet" not in str(advice_for(attempt))
 
@@ -288,4 +288,32 @@ def test_a_copied_object_that_kept_its_name_is_found_in_the_file(tmp_path: Path)
     attempt.apply_solution()
     routes = attempt.session.files.texts()["shop/routes.yaml"]
     attempt.write("shop/routes.yaml", routes.replace("name: staff", "name: shop"))
-    assert "the Ingress `shop` twice" in advice_for(attempt).remedy
+    assert "the Ingress `shop` twice" in str(advice_for(attempt))
+
+
+def test_a_command_is_reversed_by_its_opposite_and_not_by_undo(tmp_path: Path) -> None:
+    attempt = Attempt.open("etcd/repair-without-quorum", tmp_path)
+    for line in ("etcd start 3", "etcd start 4", "sleep 30", "kubectl rollout undo deployment/web"):
+        attempt.run(line)
+    assert [step.text for step in advice_for(attempt).remedy] == ["etcd stop 4"]
+
+
+def test_a_selector_for_a_label_that_no_node_has_is_kept(tmp_path: Path) -> None:
+    attempt = Attempt.open("taints/node-for-redis", tmp_path)
+    attempt.run("kubectl taint node db-1 dedicated=db:NoSchedule")
+    placement = "    spec:\n      nodeSelector: {dedicated: db}\n      tolerations: [{key: dedicated, value: db}]\n"
+    attempt.write("redis.yaml", attempt.session.files.texts()["redis.yaml"].replace("    spec:\n", placement))
+    attempt.run("kubectl apply -f redis.yaml")
+    diagnosis = advice_for(attempt)
+    assert "Node `db-1` has no label `dedicated`" in diagnosis.cause
+    assert not diagnosis.remedy
+
+
+def test_trying_the_work_as_the_task_says_does_not_hide_the_mistake(tmp_path: Path) -> None:
+    attempt = Attempt.open("rbac/on-call-role", tmp_path)
+    apply_solution(attempt, "[deployments]", "[deployment]")
+    untried = advice_for(attempt)
+    attempt.run("kubectl rollout undo deployment/web --as=ben")
+    assert advice_for(attempt).remedy == untried.remedy != ()
+    apply_solution(attempt, "verbs: [list]", "verbs: [list, patch]")
+    assert "patch replicasets" in advice_for(attempt).cause

@@ -1,4 +1,4 @@
-"""The listings of a walkthrough: a command with the lines of its output that matter, or an edit as a diff."""
+"""The listings of a walkthrough or a remedy: a command with the lines of its output that matter, or a diff."""
 
 from __future__ import annotations
 
@@ -26,6 +26,9 @@ class Line(NamedTuple):
     span: tuple[int, int] = (0, 0)
     """The start and the end of the text that makes it decisive."""
 
+    def __str__(self) -> str:
+        return _PREFIXES.get(self.role, "  ") + self.text
+
 
 _GAP = Line("gap", "...")
 
@@ -39,7 +42,7 @@ class Listing(NamedTuple):
 
     def __str__(self) -> str:
         heading = f"{self.title}:" if self.kind == "edit" else f"$ {self.title}"
-        return "\n".join([heading, *(_PREFIXES.get(line.role, "  ") + line.text for line in self.lines)])
+        return "\n".join([heading, *map(str, self.lines)])
 
 
 def find_pattern(line: str, pattern: str) -> re.Match[str] | None:
@@ -104,12 +107,12 @@ def _indentation(text: str) -> int:
     return len(text) - len(text.lstrip(" -"))
 
 
-def edit_listing(title: str, before: str, after: str) -> Listing:
-    """Return the changed lines of a text, with a few lines around them."""
+def edit_listing(title: str, before: str, after: str, context: int = _DIFF_CONTEXT) -> Listing:
+    """Return the changed lines of a text, with *context* lines around them."""
     old = before.rstrip().splitlines()
     new = after.rstrip().splitlines()
     lines: list[Line] = []
-    for group in SequenceMatcher(None, old, new, autojunk=False).get_grouped_opcodes(_DIFF_CONTEXT):
+    for group in SequenceMatcher(None, old, new, autojunk=False).get_grouped_opcodes(context):
         if lines:
             lines.append(_GAP)
         for operation, old_start, old_end, new_start, new_end in group:
@@ -119,3 +122,20 @@ def edit_listing(title: str, before: str, after: str) -> Listing:
                 lines += [Line("removed", text) for text in old[old_start:old_end]]
                 lines += [Line("added", text) for text in new[new_start:new_end]]
     return Listing("edit", title, lines)
+
+
+def without_trailing_context(listing: Listing) -> Listing:
+    """Remove the unchanged line that follows each change of a diff with one line of context."""
+    lines = []
+    for line, following in zip(listing.lines, [*listing.lines[1:], _GAP], strict=True):
+        if line.role != "plain" or following != _GAP:
+            lines.append(line)
+    return listing._replace(lines=lines)
+
+
+def without_margin(listing: Listing) -> Listing:
+    """Remove the indentation that all lines of a listing share."""
+    texts = [line.text for line in listing.lines if line.role != "gap" and line.text.strip()]
+    margin = min((len(text) - len(text.lstrip(" ")) for text in texts), default=0)
+    lines = [line if line.role == "gap" else line._replace(text=line.text[margin:]) for line in listing.lines]
+    return listing._replace(lines=lines)
