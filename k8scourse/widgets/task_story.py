@@ -92,9 +92,8 @@ class TaskStory:
         self.look()
         result = self._attempt.result
         outcomes = list(zip(self._attempt.instance.goals, result.goals, strict=True)) if result else []
-        passed = {goal.id for goal, outcome in outcomes if goal.test and outcome.verdict == "passed"}
         failed = next((goal for goal, outcome in outcomes if outcome.verdict == "failed"), None)
-        self._played |= passed
+        self._played |= {goal.id for goal, _ in outcomes if goal.test} & self._passed()
         is_unseen = failed is not None and (failed.test or failed.id in self._holding)
         test = self._record(failed) if failed and is_unseen else None
         self._play(panels, [test] if test and test.failure else [], stays=True, adds=set())

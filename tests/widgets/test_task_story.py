@@ -115,7 +115,8 @@ def test_a_solution_ends_with_solved_beside_the_recovered_shop(name: str, tmp_pa
         rest, test = resting_frame(view), picture_of(view).test
         assert SOLVED in rest["met"]
         assert ticked(view, rest) == {goal["id"] for goal in task["goals"]}
-        played = [frame for frame in picture_of(view).story if frame["number"] in test["lead"]] + test["steps"]
+        lead = test["lead"]["numbers"]
+        played = [frame for frame in picture_of(view).story if frame["number"] in lead] + test["steps"]
         assert not any(SOLVED in frame["met"] for frame in played if frame is not rest)
         assert sum(frame.get("duration", SUCCESS_STEP_MS) for frame in played) <= MAX_SUCCESS_MS
     assert attempt.check().complete, "Fast-forwarding must not cost points"

@@ -2,14 +2,12 @@
 const STORY_MS = 7000;
 const MIN_STEP_MS = 700;
 const MAX_STEP_MS = 1300;
-/** The kernel chooses the steps of a success for this pace. */
-const SUCCESS_STEP_MS = 800;
 
 /**
  * Owns which moment is on the screen: a step of the story, a step of a test on a copy, or the present.
  *
  * The story is what has happened in the cluster. A test is `{number, steps, stays, lead}`. One that has a `lead` is a
- * success: the story first hurries through the steps with these numbers.
+ * success: the story first hurries through the steps with its `numbers`, each for its `duration`.
  */
 export class Playback {
   #story;
@@ -126,12 +124,13 @@ export class Playback {
 
   #playStory(index) {
     this.#stop();
-    const step = this.#story.slice(index).find(({ number }) => !this.#isTestDue || this.#test.lead.includes(number));
+    const lead = this.#isTestDue ? this.#test.lead : null;
+    const step = this.#story.slice(index).find(({ number }) => !lead || lead.numbers.includes(number));
     if (this.#isTestDue && !step) return this.#playTest(0);
     this.#number = (step ?? this.#story.at(-1))?.number ?? 0;
     if (step) {
       const usual = step.duration ?? Math.max(MIN_STEP_MS, Math.min(MAX_STEP_MS, STORY_MS / this.#story.length));
-      this.#timer = setTimeout(() => this.#playStory(this.index + 1), this.#isTestDue ? SUCCESS_STEP_MS : usual);
+      this.#timer = setTimeout(() => this.#playStory(this.index + 1), lead?.duration ?? usual);
     } else this.#hasLeftPresent = false;
     this.onChange();
   }

@@ -48,7 +48,12 @@ test("a failed test interrupts the story, and stays until the next command", () 
 
 test("a success plays its chosen steps, then its tests, and rests on the present", () => {
   playback.update(steps(1), NO_TEST);
-  playback.update(steps(1, 2, 3, 4), { number: 9, steps: steps(8), stays: false, lead: [1, 3, 4] });
+  playback.update(steps(1, 2, 3, 4), {
+    number: 9,
+    steps: steps(8),
+    stays: false,
+    lead: { numbers: [1, 3, 4], duration: 800 },
+  });
   assert.equal(playback.detour, "forward");
   assert.deepEqual(watch(4), [3, 4, 8, "present"]);
 });
@@ -58,7 +63,7 @@ for (const [stays, end] of [
   [true, 8],
 ]) {
   test(`skipping a success that ends on ${end} goes there at once`, () => {
-    playback.update(steps(1, 2), { number: 9, steps: steps(7, 8), stays, lead: [1, 2] });
+    playback.update(steps(1, 2), { number: 9, steps: steps(7, 8), stays, lead: { numbers: [1, 2], duration: 800 } });
     playback.skip();
     assert.deepEqual(watch(2), [end, end]);
   });
