@@ -73,7 +73,7 @@ _ANONYMOUS_CLIENT = {
     "status": {"podIP": "10.244.0.250"},
 }
 """The default source of a traced request: an address in the cluster's network that uses the cluster's DNS."""
-_REJECTIONS = ("BadRequest", "Conflict", "Forbidden", "Invalid")
+_REJECTIONS = ("AlreadyExists", "BadRequest", "Conflict", "Forbidden", "Invalid")
 
 
 @synchronized

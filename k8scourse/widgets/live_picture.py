@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
+from copy import copy
 from typing import TYPE_CHECKING
 
 import traitlets
@@ -14,7 +15,6 @@ from k8scourse.kube.machinery.duration import SECOND, human_duration
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import Html, element, fragment
-from k8scourse.views.live.damage import orders_fail
 from k8scourse.views.live.details import details
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
 from k8scourse.views.live.metadata import MetadataStage
@@ -22,7 +22,7 @@ from k8scourse.views.live.preview import Preview, preview_caption
 from k8scourse.views.live.relations import OwnerStage, RoleStage
 from k8scourse.views.live.scene import News, Objects, Scene, Stage
 from k8scourse.views.live.story import Step, before_last_command, objects_at, steps_since
-from k8scourse.views.live.traffic import as_strangers, traffic_at
+from k8scourse.views.live.traffic import Audience, serving_objects
 from k8scourse.widgets.base import CourseWidget, Message
 from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
 
@@ -39,7 +39,6 @@ _MIN_TEST_MS = 2200
 _SUCCESS_MS = 7500
 """How long a success is played, however much has happened."""
 _SUCCESS_STEP_MS = 800
-"""The same as in playback.js."""
 _SUCCESS_TEST_MS = 1600
 _MAX_SUCCESS_MOMENTS = 3
 """If the tests of a success have more moments, each test shows only its last."""
@@ -51,7 +50,7 @@ def unstored_state(cluster: Cluster) -> object:
     """Return a value that changes when a picture has news although no object was written."""
     view = cluster.view
     kubelet = view.find_component(Kubelet)
-    commands = kubelet and (kubelet.tools.processes.execs[-1:], kubelet.tools.processes.last_failure)
+    commands = kubelet and (kubelet.tools.processes.execs[-1:], kubelet.tools.processes.last_request)
     return view.side_state, view.access_checks, view.api_problem, view.journal.end, commands
 
 
@@ -62,7 +61,7 @@ class LivePicture(CourseWidget):
         cluster: The cluster to show. If it has `visitors`, the picture also shows their requests and their page.
         has_history: Whether the last command before the picture was opened can be played.
         hides_causes: Show only symptoms, for a task in which the learner is to find their cause.
-        fields: What to draw in addition: `labels`, `ports`, `namespaces`, `node-labels`, `taints` or `capacity`.
+        fields: What to draw in addition, such as `labels`, `ports`, `namespaces`, `probes` or `capacity`.
 
     Example:
         >>> cluster = Cluster(nodes=2, start_delays=True, visitors={"url": "http://web"})
@@ -89,7 +88,7 @@ class LivePicture(CourseWidget):
     ) -> None:
         self._stage = self._stage_type(hides_causes, fields)
         self._time = cluster.now
-        self._orders_fail = False
+        self._audience = Audience(fields)
         self._store = cluster.view.store
         self._revision = before_last_command(cluster) if has_history else cluster.revision
         self._next_decision = 0 if self._revision < cluster.revision else cluster.view.journal.end
@@ -166,7 +165,7 @@ class LivePicture(CourseWidget):
         steps = []
         for test in tests:
             steps += self._test_steps(test, place, shown)
-            shown = shown if test.failure else shown._replace(met=shown.met | {test.goal.id})
+            shown = shown._replace(met=shown.met | {test.goal.id}) if test.verdict == "passed" else shown
         if steps and stays:
             steps[-1]["met"] = marks.beside(steps[-1]["traffic"])
         lead = _lead_of_success(self.story, steps) if is_success else None
@@ -219,7 +218,7 @@ class LivePicture(CourseWidget):
         fork = preview.cluster
         stage, scene, affected = self._preview_scene(fork)
         written = [write.key for write in preview.writes if not write.key.startswith("Node/")]
-        traffic = self.present["traffic"] and traffic_at(fork, stage.objects_of(fork), fork.now)
+        traffic = self.present["traffic"] and copy(self._audience).at(fork, stage.objects_of(fork), fork.now)
         return {
             "traffic": self._shown_traffic(scene, traffic),
             "scene": Drawing(is_interactive=True, previewed={*affected, *written}).html(scene),
@@ -269,7 +268,7 @@ class LivePicture(CourseWidget):
             is_last = index + 1 == len(test.moments)
             changes = list(stage.observe(cluster))
             objects = stage.objects_of(cluster)
-            traffic = self.present["traffic"] and traffic_at(cluster, objects, cluster.now)
+            traffic = self.present["traffic"] and copy(self._audience).at(cluster, objects, cluster.now)
             met = marks.met | {test.goal.id} if is_last and test.verdict == "passed" else marks.met - {test.goal.id}
             scene = stage.scene_at(cluster, objects, cluster.now)
             frame = self._frame(scene, traffic, cluster.now, marks._replace(met=met))
@@ -289,11 +288,14 @@ class LivePicture(CourseWidget):
         """Return the frames on the way to the present, which has *marks*."""
         scenes = [self._scene_of(step.objects, step.time) for step in steps]
         throughout = marks._replace(met=marks.met & self._marks.met)
+        results = {step.time: step for step in steps}
         frames = []
         for index, step in enumerate(steps):
             is_last = index + 1 == len(steps)
-            is_result = is_last or steps[index + 1].time > step.time
-            traffic = self._traffic(step.objects, step.time, is_result=is_result)
+            is_result = step is results[step.time]
+            # Later steps of the same moment may only tidy up, for example by deleting a volume after its Pod.
+            is_decided = is_result or serving_objects(step.objects) == serving_objects(results[step.time].objects)
+            traffic = self._traffic(step.objects, step.time, is_result=is_decided)
             is_present = is_last and step.time == self.cluster.now
             frame = self._frame(scenes[index], traffic, step.time, marks if is_present else throughout)
             news = News(step.caption, step.keys, step.is_command, step.cause)
@@ -305,14 +307,7 @@ class LivePicture(CourseWidget):
         return frames
 
     def _traffic(self, objects: Objects, time: int, *, is_result: bool) -> Message | None:
-        traffic = traffic_at(self.cluster, objects, time, is_result=is_result)
-        if time == self.cluster.now and "orders" in self._stage.fields:
-            self._orders_fail = orders_fail(self.cluster)
-        if traffic and self._orders_fail and not traffic["error"]:
-            traffic["share"] = "Every order fails"
-        if traffic and "strangers" in self._stage.fields:
-            return as_strangers(traffic)
-        return traffic
+        return self._audience.at(self.cluster, objects, time, is_result=is_result)
 
     def _news_from_visitors(self, frame: Message) -> list[Message]:
         """Return a step for each new way in which requests fail, or one if they work again. No object shows this."""
@@ -370,8 +365,8 @@ class LivePicture(CourseWidget):
         return element("div", element("b", "The API server is down"), f"{cause}.", class_="k8s-lp-outage")
 
 
-def _lead_of_success(story: Sequence[Message], test_steps: list[Message]) -> list[int]:
-    """Shorten the steps of the tests, and return the numbers of the story's steps for which there is time before."""
+def _lead_of_success(story: Sequence[Message], test_steps: list[Message]) -> Message:
+    """Shorten the tests' steps. Return the `numbers` of the story's steps that fit before, and their `duration`."""
     for step in test_steps:
         step["duration"] = min(_SUCCESS_TEST_MS, _SUCCESS_MS * 2 // 3 // len(test_steps))
     room = (_SUCCESS_MS - sum(step["duration"] for step in test_steps)) // _SUCCESS_STEP_MS
@@ -380,7 +375,8 @@ def _lead_of_success(story: Sequence[Message], test_steps: list[Message]) -> lis
     for before, step in zip([{}, *story], story, strict=False):
         is_turn = (step["met"], _error_in(step)) != (before.get("met"), _error_in(before))
         ranks[step["number"]] = step is story[-1], is_turn, step["is_main"]
-    return sorted(sorted(ranks, key=ranks.__getitem__, reverse=True)[:room])
+    numbers = sorted(ranks, key=ranks.__getitem__, reverse=True)[:room]
+    return {"numbers": sorted(numbers), "duration": _SUCCESS_STEP_MS}
 
 
 def _error_in(frame: Message) -> str:

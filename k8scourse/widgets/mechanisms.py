@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from k8scourse.views.live.control_plane import ControlPlaneStage
 from k8scourse.views.live.pod_inside import PodStage
+from k8scourse.views.live.registry import RegistryStage
 from k8scourse.views.live.scaling import ScalingStage
 from k8scourse.widgets.live_picture import LivePicture
 
@@ -24,3 +25,9 @@ class PodPicture(LivePicture):
     """Shows the containers of one Pod."""
 
     _stage_type = PodStage
+
+
+class RegistryPicture(LivePicture):
+    """Shows the images on the learner's computer and in the registry, and the Pods that ask for them."""
+
+    _stage_type = RegistryStage

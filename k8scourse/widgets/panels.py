@@ -348,6 +348,7 @@ PANELS: Mapping[str, Panel] = {
     "Chart": _scaling,
     "Control plane": LivePanel("mechanisms.ControlPlanePicture"),
     "Pod": LivePanel("mechanisms.PodPicture"),
+    "Registry": LivePanel("mechanisms.RegistryPicture"),
     "Layers": LivePanel("LayerStack"),
     "Owners": LivePanel("ObjectGraph"),
     "Traffic": LivePanel("TrafficSplit"),
@@ -357,10 +358,11 @@ PANELS: Mapping[str, Panel] = {
 
 FIELDS = (
     *("labels", "ports", "namespaces", "node-labels", "taints", "capacity", "system", "annotations"),
+    *("probes", "hooks", "strategy", "revisions"),
     *("orders", "strangers", "plain"),
-    *("files", "settings", "probes"),
+    *("files", "settings", "manifest", "log"),
 )
-"""What a picture can draw in addition. The last three are for the inside of a Pod."""
+"""What a picture can draw in addition. The last row is for the inside of a Pod, and the one before it for visitors."""
 
 
 def find_panels(names: Iterable[str], *, hides_causes: bool = False, has_history: bool = True) -> dict[str, Panel]:

@@ -514,7 +514,7 @@ def test_the_steps_are_listed_until_the_terminal_needs_the_room(page: Page, tmp_
         picture = page.locator(".k8s-dock .k8s-live:visible")
         steps = picture.get_by_role("list", name="What happened")
         steps.get_by_role("listitem").filter(has_text="counted too few Pods").click()
-        expect(picture.locator(".k8s-lp-tray .k8s-lp-pod")).to_have_count(2)
+        expect(picture.locator("[data-uid='unscheduled-pods'] .k8s-lp-pod")).to_have_count(2)
         assert axe_findings(page, steps) == []
         learner.type("kubectl get nodes")
         expect(steps).to_be_hidden()

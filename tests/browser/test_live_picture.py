@@ -57,7 +57,7 @@ def test_the_picture_plays_what_other_cells_do_and_steps_back(run_notebook: Run)
     root.get_by_role("button", name="Previous step").click()
     expect(root.get_by_role("status")).to_contain_text("scheduler")
     root.get_by_role("button", name="Previous step").click()
-    expect(root.locator(".k8s-lp-tray")).to_contain_text("third")
+    expect(root.locator("[data-uid='unscheduled-pods']")).to_contain_text("third")
     root.get_by_role("button", name="Play again").click()
     expect(pod).to_have_attribute("data-state", "ready")
     assert pod.evaluate("node => node.isSameNodeLater"), "the Pod moves, and is not drawn again"

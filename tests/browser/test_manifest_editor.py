@@ -96,11 +96,11 @@ def test_invalid_yaml_is_marked_at_the_error(editor: Editor) -> None:
 def test_the_picture_previews_each_edit_and_can_show_the_present(editor: Editor) -> None:
     editor.to_end_of_line(7)
     editor.page.keyboard.type("x")
-    expect(editor.preview.locator(".k8s-lp-tray")).to_contain_text("gpu-pod")
+    expect(editor.preview.locator("[data-uid='unscheduled-pods']")).to_contain_text("gpu-pod")
     editor.root.get_by_role("button", name="Back to the present").click()
     expect(editor.root.locator(".k8s-lp-pod")).to_have_count(0)
     editor.content.press("Control+z")
-    expect(editor.preview.locator(".k8s-lp-node")).to_contain_text("gpu-pod")
+    expect(editor.preview.locator(".k8s-lp-nodes .k8s-lp-node")).to_contain_text("gpu-pod")
 
 
 def test_no_line_is_clipped(editor: Editor) -> None:
@@ -162,7 +162,7 @@ def test_apply_by_keyboard_writes_to_the_cluster_and_can_be_undone(editor: Edito
     editor.content.press("Control+Enter")
     expect(editor.root.get_by_role("log")).to_contain_text("pod/gpu-pod created")
     expect(editor.preview).to_have_count(0)
-    expect(editor.root.locator(".k8s-lp-node")).to_contain_text("gpu-pod")
+    expect(editor.root.locator(".k8s-lp-nodes .k8s-lp-node")).to_contain_text("gpu-pod")
     editor.root.get_by_role("button", name="Undo", exact=True).press("Enter")
     expect(editor.preview).to_be_visible()
 

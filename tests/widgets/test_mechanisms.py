@@ -165,3 +165,93 @@ def test_a_half_failing_service_looks_half_failing() -> None:
     assert "1 of 2" in traffic["share"]
     assert traffic["page"]
     assert set(traffic["bars"][1:-1]) == {0.5}
+
+
+def test_a_container_keeps_the_value_that_it_got_until_its_pod_is_replaced() -> None:
+    cluster = Cluster(nodes=1)
+    cluster.shell("""
+        kubectl create configmap settings --from-literal=TITLE=Winter
+        kubectl create secret generic passwords --from-literal=STAFF=sesame
+        kubectl create deployment web --image=nginx:1.27
+        kubectl set env deployment/web --from=configmap/settings
+        kubectl set env deployment/web --from=secret/passwords
+    """)
+    picture = open_picture(cluster, "Pod+settings")
+    stale = frames_after(picture, """kubectl patch configmap settings -p '{"data": {"TITLE": "Summer"}}'""")[-1]
+    assert "TITLE Summer" in stale
+    assert "TITLE still Winter" in stale
+    frames = frames_after(picture, "kubectl rollout restart deployment/web; sleep 10")
+    assert "Winter" not in frames[-1]
+    assert not any(secret in frame for frame in frames for secret in ("sesame", "c2VzYW1l"))
+    assert "TITLE=… removed" in frames_after(picture, "kubectl set env deployment/web TITLE-; sleep 10")[-1]
+
+
+def test_only_the_image_that_was_tried_is_blamed_and_a_crash_shows_its_log() -> None:
+    picture = open_lesson("concepts/inspecting-pods", "Pod+settings+log")
+    assert "photo-shop:10 cannot be pulled" in picture.describe()
+    frames = frames_after(picture, "kubectl set image pod/web photo-shop=photo-shop:1.0; sleep 60")
+    assert not any("cannot be pulled" in frame for frame in frames)
+    assert picture.cluster.kubectl("logs web").stdout.splitlines()[-1] in frames[-1]
+
+
+@pytest.mark.slow
+def test_an_image_is_missing_in_the_registry_until_it_is_pushed() -> None:
+    picture = open_lesson("troubleshooting/ship-it", "Registry")
+    name = "registry.internal/my-shop:1.1"
+    script = f"docker tag my-shop:1.0 {name}; kubectl set image deployment/web photo-shop={name}; sleep 20"
+    assert "my-shop:1.1 not here" in frames_after(picture, script)[-1]
+    frames = frames_after(picture, f"docker push {name}; kubectl rollout status deployment/web")
+    assert not any("not here" in frame for frame in frames)
+    assert "Ready my-shop:1.1 from the registry" in frames[-1]
+
+
+def test_annotations_are_marked_by_the_last_command_and_describe_the_revisions() -> None:
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl create deployment web --image=nginx:1.27; kubectl annotate deployment web build=7")
+    picture = open_picture(cluster, "Metadata+revisions")
+    script = (
+        "kubectl set env deployment/web A=b; kubectl annotate deployment web kubernetes.io/change-cause=Sale build-"
+    )
+    assert "1 <none> 2 Sale 1 Pod" in frames_after(picture, script)[-1]
+    assert "build deleted" in picture.describe()
+    frames_after(picture, "kubectl label deployment web tier=front")
+    assert "build" not in picture.describe()
+
+
+def test_a_refused_request_is_drawn_in_its_namespace_until_the_next_command() -> None:
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl create namespace shop; kubectl create deployment web -n shop --image=nginx:1.27")
+    picture = open_picture(cluster, "Cluster+namespaces")
+    frame = frames_after(picture, "kubectl create deployment web -n shop --image=nginx:1.28")[-1]
+    assert "already exists" in frame.partition("Namespace shop")[2]
+    assert not any("already exists" in frame for frame in frames_after(picture, "kubectl create namespace staging"))
+
+
+def test_a_finished_job_counts_down_to_its_deletion() -> None:
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl create job check --image=busybox:1.37 -- true; sleep 30")
+    picture = open_picture(cluster, "Owners")
+    frame = frames_after(picture, """kubectl patch job check -p '{"spec": {"ttlSecondsAfterFinished": 90}}'""")[-1]
+    [left] = map(int, re.findall(r"TTL: (\d+)s left", frame))
+    assert "check" in frames_after(picture, f"sleep {left - 1}")[-1]
+    assert "check" not in frames_after(picture, "sleep 2")[-1]
+
+
+def test_a_connection_that_the_learner_tries_is_drawn_with_its_result() -> None:
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl run db --image=nginx --expose --port=80; kubectl run web --image=nginx")
+    picture = open_picture(cluster, "Connections")
+    attempt = "kubectl exec web -- curl -sm 2 http://db"
+    assert "got through to db" in frames_after(picture, attempt)[-1]
+    policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}"
+    assert not any("got through" in frame for frame in frames_after(picture, f"echo '{policy}' | kubectl apply -f -"))
+    assert "failed to reach db" in frames_after(picture, attempt)[-1]
+
+
+@pytest.mark.slow
+def test_no_frame_has_a_gallery_after_the_pod_with_its_pictures_has_gone() -> None:
+    picture = open_lesson("storage/reclaim-policy", "Storage")
+    frames_after(picture, "kubectl delete deployment albums; kubectl delete pvc pictures; sleep 10")
+    without_pod = [step for step in picture.story if "albums-" not in step["scene"]]
+    assert len(without_pod) > 1
+    assert not any(step["traffic"]["is_answered"] for step in without_pod)

@@ -8,4 +8,4 @@ prepare:
 - kubectl rollout status deployment/web
 - sleep 10
 cluster: {nodes: 2}
-panels: [Cluster, Metadata]
+panels: [Metadata+revisions, Cluster]

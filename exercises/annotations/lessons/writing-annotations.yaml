@@ -10,4 +10,4 @@ changes:
           shop.example/runbook: "If the gallery fails, go back to the image photo-shop:1.0."
     "image: photo-shop:1.0": "image: photo-shop:2.1"
 cluster: {nodes: 2}
-panels: [Cluster, Metadata]
+panels: [Metadata, Cluster]

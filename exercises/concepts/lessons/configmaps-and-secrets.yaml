@@ -1,3 +1,3 @@
 stage: front-page
 cluster: {nodes: 2}
-panels: [Cluster, Pod+settings]
+panels: [Pod+settings, Cluster]

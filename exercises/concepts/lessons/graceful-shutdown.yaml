@@ -3,3 +3,4 @@ about: The Deployment `web` runs three Pods of the shop. The Service `web` sends
 changes:
   web.yaml: {"replicas: 2": "replicas: 3"}
 cluster: {nodes: 2}
+panels: [Cluster+hooks]

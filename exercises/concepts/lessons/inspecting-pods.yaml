@@ -17,4 +17,4 @@ changes:
               value: http
 prepare: [sleep 20]
 cluster: {nodes: 2}
-panels: [Cluster+plain]
+panels: [Pod+settings+log+plain, Cluster+plain]

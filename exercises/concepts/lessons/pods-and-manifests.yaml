@@ -1,3 +1,3 @@
 stage: address
 cluster: {nodes: 2}
-panels: [Pod+settings+plain, Cluster+plain]
+panels: [Pod+manifest+settings+plain, Cluster+plain]

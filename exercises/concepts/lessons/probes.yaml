@@ -4,4 +4,4 @@ changes:
   web.yaml: {"replicas: 2": "replicas: 1", "photo-shop:1.0": "photo-shop:2.0"}
 prepare: [sleep 30]
 cluster: {nodes: 2}
-panels: [Cluster, Pod+probes]
+panels: [Cluster+probes, Pod+probes]

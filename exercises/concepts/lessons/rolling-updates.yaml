@@ -10,3 +10,4 @@ changes:
                     path: /readyz
                     port: 8080
 cluster: {nodes: 3}
+panels: [Cluster+strategy]

@@ -1,3 +1,3 @@
 stage: front-page
 cluster: {nodes: 1}
-panels: [Owners, Cluster]
+panels: [Owners+revisions, Cluster]

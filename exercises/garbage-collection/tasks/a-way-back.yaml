@@ -7,7 +7,7 @@ task: >-
   noticed only after $(limit.releases) releases, and that the administrator complains about more than $(limit.sets) ReplicaSets.
 stage: front-page
 cluster: {nodes: 1}
-panels: [Owners, Cluster]
+panels: [Owners+revisions, Cluster]
 changes:
   web.yaml: {"replicas: 2\n": "replicas: 2\n  revisionHistoryLimit: 0\n", "photo-shop:1.0": "photo-shop:2.1"}
 files:

@@ -1,1 +1,2 @@
 stage: built-front-page
+panels: [Registry, Cluster]

@@ -141,6 +141,8 @@ export class Stage {
       // Scrolling down is less of a burden than scrolling sideways.
       return Math.min(maxScale, across < 1 ? across / 2 : across, offsetHeight / this.canvas.offsetHeight);
     };
+    // Pods stand side by side if there is room, so that a rollout or a taint does not make a node tall.
+    if (this.#arrangement === ARRANGEMENTS[0] && this.#needsWideNodes) this.#arrangement = ARRANGEMENTS[1];
     let best = scaleWith(this.#arrangement);
     for (const arrangement of this.#otherArrangements()) {
       if (best >= 1) break;
@@ -165,6 +167,11 @@ export class Stage {
     this.#drawWires(duration);
   }
 
+  get #needsWideNodes() {
+    const crowded = ".k8s-lp-nodes :is(.k8s-lp-pods > :nth-child(2), .k8s-lp-head > .k8s-lp-note)";
+    return !this.scene.dataset.style && Boolean(this.scene.querySelector(crowded));
+  }
+
   /** Each trial makes the browser lay the scene out, so those that cannot change it are left out. */
   #otherArrangements() {
     const current = this.#arrangement;
@@ -177,12 +184,13 @@ export class Stage {
 
   #drawWires(duration) {
     const links = this.entrances.map((to) => ["visitors", to, "route"]);
-    // From below the nodes, an owner's lines would seem to pass through the Service.
-    const maxOwned = this.canvas.classList.contains("k8s-lp-narrow") ? 0 : MAX_OWNER_WIRES;
+    // From below the Service, the lines of owners and data would cross those that requests take.
+    const isNarrow = this.canvas.classList.contains("k8s-lp-narrow");
     for (const { dataset } of this.#movingParts()) {
       const own = JSON.parse(dataset.links ?? "[]");
       for (const [to, kind] of own) {
-        if (kind !== "owns" || own.length <= maxOwned) links.push([dataset.key, to, kind]);
+        const isInTheWay = isNarrow ? ["owns", "uses"].includes(kind) : kind === "owns" && own.length > MAX_OWNER_WIRES;
+        if (!isInTheWay) links.push([dataset.key, to, kind]);
       }
     }
     const drawn = links.filter(([from, to]) => this.#boxes.has(from) && this.#boxes.has(to));
@@ -203,7 +211,7 @@ export class Stage {
 
 /** The point in front of a box at which blocked lines end, apart from the lines that arrive. */
 function barrierOf(box) {
-  const point = { x: box.row.x - 20, y: box.y + box.height / 2 + 9, width: 0, height: 0 };
+  const point = { x: box.row.x - 7, y: box.y + box.height - 7, width: 0, height: 0 };
   return { ...point, row: point };
 }
 

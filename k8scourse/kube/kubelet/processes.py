@@ -11,7 +11,6 @@ from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
-from http import HTTPStatus
 from itertools import takewhile
 from posixpath import basename, join
 from typing import NamedTuple
@@ -46,6 +45,7 @@ from k8scourse.kube.kubelet.pod_network import PodNetwork
 from k8scourse.kube.kubelet.runtime import (
     INIT_CONTAINERS,
     RUNNING,
+    ClientRequest,
     ContainerRuntime,
     ExecRecord,
     ObservedResponse,
@@ -82,7 +82,7 @@ from k8scourse.kube.shell.commands import ExecResult, ProcessExit, ProcessHistor
 from k8scourse.kube.shell.etcd_programs import PROGRAMS as ETCD_PROGRAMS
 from k8scourse.kube.shell.filesystem import FileSystem, StoredFile
 from k8scourse.kube.shell.kernel import PACKAGE_LOG
-from k8scourse.kube.shell.machine import FOREVER, OPEN, OPEN_INPUT, SECOND, Machine, NetworkReply
+from k8scourse.kube.shell.machine import FOREVER, OPEN_INPUT, SECOND, Machine, NetworkReply
 from k8scourse.kube.shell.network_programs import PROGRAMS as NETWORK_PROGRAMS
 from k8scourse.kube.shell.paths import DEFAULT_PATH, absolute, is_within
 from k8scourse.kube.shell.process import Demand, file_sizes
@@ -129,8 +129,7 @@ class Processes:
         self.applications = Applications(self, context)
         self.execs: tuple[ExecRecord, ...] = ()
         """The latest commands of clients, which leave no trace in any object."""
-        self.last_failure: tuple[str, NetworkReply] | None = None
-        """The URL and the result of the latest request of a client that failed."""
+        self.last_request: ClientRequest | None = None
         self.stale_endpoints = StaleEndpoints(context)
         self.updates = FileUpdates(self, context)
         self._server_machines: dict[tuple[str, str], _ServerMachine] = {}
@@ -316,8 +315,7 @@ class Processes:
 
     def deliver(self, url: str, reply: NetworkReply, client: str) -> None:
         """Let a request from the address *client* take effect, after it has been traced."""
-        if reply.outcome != OPEN or (reply.code or 0) >= HTTPStatus.INTERNAL_SERVER_ERROR:
-            self.last_failure = url, reply
+        self.last_request = ClientRequest(client, url, reply)
         self.access_logs.add(url, reply, client)
         self.applications.apply(reply.effects)
 

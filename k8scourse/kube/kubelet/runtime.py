@@ -8,12 +8,13 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from hashlib import sha256
+from http import HTTPStatus
 from typing import NamedTuple
 
 from k8scourse.kube.images.application import Exit, Launch
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.shell.commands import ProcessExit
-from k8scourse.kube.shell.machine import NetworkReply
+from k8scourse.kube.shell.machine import OPEN, NetworkReply
 from k8scourse.kube.shell.process import Demand
 from k8scourse.kube.shell.updates import FileUpdate
 from k8scourse.kube.storage.disks import Files
@@ -107,6 +108,18 @@ class ExecRecord(NamedTuple):
     exit_code: int | None
     """None if it could not start."""
     written: tuple[str, ...] = ()
+
+
+class ClientRequest(NamedTuple):
+    """A connection that a client's command has opened, or has tried to open, from the address `source`."""
+
+    source: str
+    url: str
+    reply: NetworkReply
+
+    @property
+    def has_failed(self) -> bool:
+        return self.reply.outcome != OPEN or (self.reply.code or 0) >= HTTPStatus.INTERNAL_SERVER_ERROR
 
 
 class PostStart(NamedTuple):

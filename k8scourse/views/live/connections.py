@@ -7,10 +7,14 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.reasons.words import enumeration, statement
+from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.kubelet.runtime import ClientRequest
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.networking.policies.endpoints import Endpoint
 from k8scourse.kube.networking.policies.verdict import NO_RULE, RULE, RuleMatch
+from k8scourse.kube.shell.machine import TIMED_OUT
 from k8scourse.views.live.scene import Card, Flow, News, Objects, Scene, Stage
 from k8scourse.views.policies.connection_graph import Arrow, ConnectionGraph, Peer, connection_graph
 
@@ -19,6 +23,7 @@ if TYPE_CHECKING:
 
 _LEGEND = {"open": "allowed: no policy applies", "allowed": "allowed by a policy", "blocked": "blocked"}
 _MAX_STEPS = 4
+_UNFRAMED = ("", "kube-system")
 
 
 class ConnectionStage(Stage):
@@ -29,6 +34,8 @@ class ConnectionStage(Stage):
     _told: ConnectionGraph | None = None
     """The graph whose changes have had their captions."""
     _is_enforced = True
+    _tried: tuple[str, str] | None = None
+    """The keys of the two ends of the connection that the learner's last command has tried."""
     _policies: Sequence[Object] = ()
 
     def tells_about(self, kind: str, author: str) -> bool:
@@ -40,9 +47,23 @@ class ConnectionStage(Stage):
         self._graph = connection_graph(cluster, shows_ranges=not self.hides_causes)
         yield from ()
 
+    def begin_story(self) -> None:
+        self._tried = None
+
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         if self._graph is self._told:
             yield from self.observe_first(cluster)
+        yield from self._changes(cluster)
+        kubelet = cluster.view.find_component(Kubelet)
+        request = kubelet and kubelet.tools.processes.last_request
+        is_new, self._request = request is not self._request, request
+        if request and is_new and self._graph and (arrow := _arrow_of(cluster, self._graph, request)):
+            self._tried = _ends(arrow)
+            result = "allowed" if arrow.allowed else "blocked"
+            caption = f"**{arrow.client.name}** tried to connect to **{arrow.server.name}**, which is {result}."
+            yield News(caption, self._tried)
+
+    def _changes(self, cluster: BaseCluster) -> Iterator[News]:
         before, graph = self._told, self._graph
         self._told = graph
         policies = [policy["spec"] for policy in cluster.view.informers.list("networkpolicies.networking.k8s.io")]
@@ -91,13 +112,16 @@ class ConnectionStage(Stage):
     def _line(self, arrow: Arrow) -> str:
         if not arrow.allowed:
             return "blocked"
+        if _ends(arrow) == self._tried:
+            return "tried"
         return "open" if arrow.is_unrestricted or self.hides_causes else "allowed"
 
     def _column(self, side: str, peers: Sequence[Peer], graph: ConnectionGraph) -> list[Card]:
         cards = []
+        namespaces = {peer.endpoint.namespace for peer in peers} - set(_UNFRAMED)
         for namespace, group in groupby(peers, lambda peer: peer.endpoint.namespace):
             members = [self._peer(side, peer, graph) for peer in group]
-            if namespace in ("", "kube-system"):
+            if namespace in _UNFRAMED or len(namespaces) == 1:
                 cards += members
             else:
                 cards.append(
@@ -116,6 +140,7 @@ class ConnectionStage(Stage):
             details.append(f"{arrow.client.name} → {arrow.server.name} is {result}. {reason}")
         policies = {policy.name for arrow in arrows for policy in arrow.sides[0 if is_client else 1].policies}
         blocked = [arrow.server.name for arrow in arrows if is_client and not arrow.allowed]
+        tried = [arrow for arrow in arrows if _ends(arrow) == self._tried and is_client]
         scope = f"-n {peer.group}" if peer.endpoint.namespace else "-A"
         return Card(
             key,
@@ -126,11 +151,40 @@ class ConnectionStage(Stage):
             notes=[f"{'egress' if is_client else 'ingress'}: {', '.join(sorted(policies))}"]
             if policies and not self.hides_causes
             else (),
+            tags=[f"{'got through to' if one.allowed else 'failed to reach'} {one.server.name}" for one in tried],
             links=[(_key("Server", arrow.server), self._line(arrow)) for arrow in arrows if is_client],
             relation=f"cannot reach {', '.join(blocked)}" if blocked else "",
             details=details,
             command=f"kubectl describe networkpolicies {scope}",
         )
+
+
+def _arrow_of(cluster: BaseCluster, graph: ConnectionGraph, request: ClientRequest) -> Arrow | None:
+    """Return the drawn connection that stands for a request, or None if there is none with the same result."""
+    source = cluster.view.network.at(request.source)
+    address = next(iter(request.reply.addresses), "")
+    services = [one for one in cluster.view.informers.list("services") if one["spec"].get("clusterIP") == address]
+    target = cluster.view.network.at(address) if address and not services else None
+
+    def is_target(server: Endpoint) -> bool:
+        if target is not None:
+            return _are_alike(server, target)
+        return any(_selects(service, server) for service in services)
+
+    is_allowed = request.reply.outcome != TIMED_OUT
+    arrows = [one for one in graph.arrows if _are_alike(one.client.endpoint, source) and one.allowed == is_allowed]
+    # The internet comes last, and stands for every outside address.
+    return next((arrow for arrow in reversed(arrows) if is_target(arrow.server.endpoint)), None)
+
+
+def _are_alike(one: Endpoint, other: Endpoint) -> bool:
+    return (one.namespace, one.labels) == (other.namespace, other.labels)
+
+
+def _selects(service: Object, endpoint: Endpoint) -> bool:
+    selector = service["spec"].get("selector")
+    is_near = service["metadata"]["namespace"] == endpoint.namespace
+    return bool(selector) and is_near and selector.items() <= endpoint.labels.items()
 
 
 def _cause(arrow: Arrow) -> str:

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 _PREFIX = "/registry/"
 _LISTED_KINDS = ("Namespace", "Deployment", "ReplicaSet", "Pod", "Service", "ConfigMap", "Secret")
 _MAX_KEYS = 6
-_MAX_PODS_ON_NODE = 4
+_MAX_PODS_ON_NODE = 3
 _MAX_NODES = 3
 _MAX_FILES = 3
 _SYSTEM_PODS = "kubectl get pods -n kube-system"
@@ -39,15 +39,17 @@ _NOTES = {
     "kube-apiserver": Note("API server", ["It checks each request, and is the only client of etcd."], _SYSTEM_PODS),
     "kube-scheduler": Note("Scheduler", ["It writes the name of a node into each new Pod."], _SYSTEM_PODS),
     "kube-controller-manager": Note("Controllers", ["They create what the stored objects ask for."], _SYSTEM_PODS),
+    "kubelet": Note("kubelet", ["It runs the Pods that name its node."], "kubectl get pods -o wide"),
     "etcd": Note("etcd", ["It stores each object under a key. These keys were written last."], _SYSTEM_PODS),
 }
 
 
 class _Key(NamedTuple):
-    """A key of etcd, and whether its object has been deleted."""
+    """A key of etcd, whether its object has been deleted, and how far a Pod has come."""
 
     text: str
     is_deleted: bool
+    progress: str = ""
 
 
 class ControlPlaneStage(Stage):
@@ -122,7 +124,7 @@ class ControlPlaneStage(Stage):
         if files := list(self._files()):
             parts.append(Box("//files", "", "below", shape="row", members=files))
         else:
-            parts.append(Arrow("kubelets", "up", "kubelets watch", link))
+            parts.append(Arrow("kubelets", "up", "watch", link))
             parts.append(Box("//nodes", "", "below", shape="row", members=list(_nodes(objects))))
         return diagram_scene("control-plane", parts)
 
@@ -146,7 +148,7 @@ class ControlPlaneStage(Stage):
         rows = []
         for position, key in enumerate(self._keys):
             is_new = position >= len(self._keys) - self._changed
-            rows.append(Row(key.text, style="gone" if key.is_deleted else "new" if is_new else "code"))
+            rows.append(Row(key.text, key.progress, "gone" if key.is_deleted else "new" if is_new else "code"))
         aside = f"revision {self._revision}"
         is_stopped = self._inventory is not None and "etcd" not in self._inventory.programs and not self.hides_causes
         if self._members:
@@ -165,7 +167,7 @@ class ControlPlaneStage(Stage):
         listed = {key: obj for key, obj in objects.items() if obj["kind"] in _LISTED_KINDS and _is_own(obj)}
         known = self._listed or {}
         written = [obj for key, obj in listed.items() if _version(obj) != _version(known.get(key))]
-        changes = [_Key(_key_text(cluster, obj), False) for obj in sorted(written, key=_version)]
+        changes = [_Key(_key_text(cluster, obj), False, _progress(obj)) for obj in sorted(written, key=_version)]
         changes += [_Key(_key_text(cluster, obj), True) for key, obj in known.items() if key not in listed]
         if changes:
             texts = {key.text for key in changes}
@@ -218,6 +220,12 @@ def _version(obj: Object | None) -> int:
     return int(obj["metadata"]["resourceVersion"]) if obj else 0
 
 
+def _progress(obj: Object) -> str:
+    if obj["kind"] != "Pod":
+        return ""
+    return f"on {node}" if (node := obj["spec"].get("nodeName")) else "no node"
+
+
 def _key_text(cluster: BaseCluster, obj: Object) -> str:
     """Return an object's key without the prefix that all keys have, and with a Pod's name shortened."""
     resource = cluster.view.registry.kind(obj["apiVersion"], obj["kind"]).group_resource
@@ -231,8 +239,8 @@ def _nodes(objects: Objects) -> Iterator[Box]:
     busiest = sorted(nodes, key=lambda node: not on_node[key_of(node)])[:_MAX_NODES]
     for node in (node for node in nodes if node in busiest):
         own = on_node[key_of(node)]
-        members = [
-            Box(key_of(pod), short_name(pod), state=pod_state(pod), shape="pod") for pod in own[:_MAX_PODS_ON_NODE]
-        ]
+        members = [Box(actor_key("kubelet", label_of(node)), "kubelet", shape="agent", note=_NOTES["kubelet"])]
+        for pod in own[:_MAX_PODS_ON_NODE]:
+            members.append(Box(key_of(pod), short_name(pod), state=pod_state(pod), shape="pod"))
         aside = pluralize(len(own), "Pod") if len(own) > _MAX_PODS_ON_NODE else ""
         yield Box(key_of(node), label_of(node), kind="Node", aside=aside, shape="node", members=members)

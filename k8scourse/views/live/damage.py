@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from http import HTTPStatus
-from typing import TYPE_CHECKING
+from textwrap import shorten
+from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.explain.checks import find_problems
 from k8scourse.analysis.reasons.words import Severity
-from k8scourse.kube.shell.machine import NetworkReply
+from k8scourse.kube.kubelet.runtime import ClientRequest
+from k8scourse.kube.machinery.reasons import Code
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -15,6 +17,26 @@ if TYPE_CHECKING:
 _ROUTES = {"Ingress": "ingresses.networking.k8s.io", "HTTPRoute": "httproutes.gateway.networking.k8s.io"}
 _MAX_ROUTES = 4
 ORDER_REQUEST = "/orders#method=POST&body=picture%3Dalps"
+_MAX_ERROR_LENGTH = 44
+
+
+class Refusal(NamedTuple):
+    """A write that the API server has rejected at a `time` in nanoseconds, with the start of its error."""
+
+    time: int
+    namespace: str
+    request: str
+    error: str
+
+
+def refusal_since(cluster: BaseCluster, first_decision: int) -> Refusal | None:
+    """Return the latest rejected write of a client, among the journal's entries from an index onward."""
+    for decision in reversed(list(cluster.view.journal.since(first_decision))):
+        reason = decision.reason
+        if reason.code == Code.REQUEST_REJECTED and not decision.component:
+            error = shorten(reason.facts["error"], _MAX_ERROR_LENGTH, placeholder=" …")
+            return Refusal(decision.time, reason.subject[1], reason.facts["request"], error)
+    return None
 
 
 def broken_routes(cluster: BaseCluster) -> dict[str, str]:
@@ -31,10 +53,10 @@ def broken_routes(cluster: BaseCluster) -> dict[str, str]:
     return problems
 
 
-def failed_request(url: str, reply: NetworkReply) -> str:
+def failed_request(request: ClientRequest) -> str:
     """Return the caption for a request that a command has sent without success."""
-    result = f"got the status {reply.code}" if reply.code else f"failed: {reply.outcome}"
-    return f"A request to `{url.partition('#')[0]}` {result}."
+    result = f"got the status {request.reply.code}" if request.reply.code else f"failed: {request.reply.outcome}"
+    return f"A request to `{request.url.partition('#')[0]}` {result}."
 
 
 def orders_fail(cluster: BaseCluster) -> bool:

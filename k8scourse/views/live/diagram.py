@@ -14,7 +14,7 @@ from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.live.scene import Figure, Note, Scene, State
 
 RowStyle = Literal[
-    "text", "status", "result", "code", "new", "gone", "fixed", "writable", "changed", "refused", "absent"
+    "text", "status", "result", "code", "new", "gone", "fixed", "writable", "changed", "refused", "absent", "error"
 ]
 _MAX_DOTS = 102
 
@@ -41,6 +41,24 @@ class Dots(NamedTuple):
     text: str
 
 
+class Tags(NamedTuple):
+    """Labels, or the terms of a selector, after a word that says which."""
+
+    title: str
+    terms: Sequence[str]
+
+
+class Entry(NamedTuple):
+    """A key with a value that may need several lines, and what the last command has done to it."""
+
+    key: str
+    value: str
+    change: Literal["", "new", "gone"] = ""
+
+
+Line = Row | Meter | Dots | Tags | Entry
+
+
 @dataclass(frozen=True, slots=True)
 class Box:
     """A component or an object. A box with *members* is the ground on which they stand.
@@ -57,7 +75,7 @@ class Box:
     area: str = ""
     kind: str = ""
     aside: str = ""
-    rows: Sequence[Row | Meter | Dots] = ()
+    rows: Sequence[Line] = ()
     state: State = "plain"
     shape: str = "box"
     members: Sequence[Box | Arrow] | None = None
@@ -98,11 +116,18 @@ def _lines(parts: Sequence[Box | Arrow], indent: str = "") -> Iterator[str]:
 
 
 def _describe(box: Box) -> str:
-    facts = [box.aside]
-    for row in box.rows:
-        is_deleted = isinstance(row, Row) and row.style == "gone"
-        facts.append(f"{row.text} {'deleted' if is_deleted else getattr(row, 'aside', '')}".strip())
+    facts = [box.aside, *map(_row_text, box.rows)]
     return f"{box.kind} {box.name}: {', '.join(filter(None, facts))}".strip().removesuffix(":")
+
+
+def _row_text(row: Line) -> str:
+    if isinstance(row, Tags):
+        return f"{row.title} {' '.join(row.terms)}"
+    if isinstance(row, Entry):
+        return f"{row.key} deleted" if row.change == "gone" else f"{row.key}={row.value}"
+    if isinstance(row, Row):
+        return f"{row.text} {'deleted' if row.style == 'gone' else row.aside}".strip()
+    return row.text
 
 
 def _diagram(name: str, parts: Sequence[Box | Arrow], is_interactive: bool) -> Html:
@@ -139,7 +164,13 @@ def _aside(text: str) -> Html | None:
     return element("small", text) if text else None
 
 
-def _row(row: Row | Meter | Dots) -> Html:
+def _row(row: Line) -> Html:
+    if isinstance(row, Tags):
+        terms = [element("span", term, class_="k8s-lp-tag") for term in row.terms]
+        return element("span", element("small", row.title), terms, class_="k8s-md-tags")
+    if isinstance(row, Entry):
+        parts = element("code", row.key), " ", element("span", row.value)
+        return element("span", parts, class_="k8s-md-entry", data_change=row.change or None)
     if isinstance(row, Meter):
         return element("span", row.text, class_="k8s-md-meter", style=f"--share:{min(max(row.share, 0), 1):.0%}")
     if isinstance(row, Dots):

@@ -12,13 +12,13 @@ from k8scourse.analysis.scheduling.node_filtering import filter_reasons_by_node
 from k8scourse.kube.machinery.status import not_found
 from k8scourse.views.drawing.markup import Child, Html, element, prose, style_sheet, view
 from k8scourse.views.drawing.picture import Picture
-from k8scourse.views.live.scene import MAX_CARDS, Card, Scene, Stage
+from k8scourse.views.live.scene import MAX_CARDS, Card, Scene, Stage, waiting_room
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 _COLORS = 6
-_NOTE_LENGTH = 24
+_NOTE_LENGTH = 20
 _LABEL_LENGTH = 12
 _SHORT_KINDS = {
     "HorizontalPodAutoscaler": "Autoscaler",
@@ -43,9 +43,7 @@ class Drawing:
     def html(self, scene: Scene) -> Html:
         """Render the columns that have content."""
         side = self._cards(scene.owners) + self._cards(scene.data)
-        if scene.unscheduled:
-            title = element("span", "Waiting for a node", class_="k8s-lp-kind")
-            side.append(element("div", title, self._cards(scene.unscheduled), class_="k8s-lp-tray", data_uid="tray"))
+        side += self._cards([waiting_room(scene.unscheduled)] if scene.unscheduled else [])
         columns = {
             "routes": self._cards(scene.routes),
             "services": self._cards(scene.services),
@@ -57,7 +55,7 @@ class Drawing:
             if cards:
                 children.append(element("div", cards, class_=f"k8s-lp-column k8s-lp-{name}", data_uid=name))
         for depth, level in enumerate(scene.levels):
-            if level:
+            if level or (scene.titles and not scene.is_empty):
                 title = element("b", scene.titles[depth], class_="k8s-lp-title") if scene.titles else None
                 cards = self._cards(level)
                 children.append(element("div", title, cards, class_="k8s-lp-column k8s-lp-level", data_uid=depth))
@@ -79,15 +77,16 @@ class Drawing:
 
     def _card(self, card: Card) -> Html:
         namespace = card.key.split("/")[1]
-        kind = _SHORT_KINDS.get(card.kind, card.kind) + ("" if namespace in ("", "default") else f" in {namespace}")
+        place = None if namespace in ("", "default") else element("span", f" in {namespace}", class_="k8s-lp-namespace")
+        kind = _SHORT_KINDS.get(card.kind, card.kind)
         badges = []
         for badge in card.badges:
             color = badge.color % _COLORS if badge.color >= 0 else "none"
             badges.append(element("i", badge.text, data_color=color, data_ready=str(badge.is_ready).lower()))
         notes = [element("span", _breakable(note), class_="k8s-lp-note") for note in card.notes]
         content: Child = (
-            element("span", kind, class_="k8s-lp-kind") if kind != "Pod" or not card.badges else None,
-            element("b", card.label, class_="k8s-lp-long" if len(card.label) > _LABEL_LENGTH else None),
+            element("span", kind, place, class_="k8s-lp-kind") if kind != "Pod" or not card.badges else None,
+            element("b", _breakable(card.label), class_="k8s-lp-long" if len(card.label) > _LABEL_LENGTH else None),
             element("span", badges, class_="k8s-lp-badges", aria_hidden="true") if badges else None,
             element("span", _breakable(card.status) if card.kind == "Pod" else card.status, class_="k8s-lp-status")
             if card.status
@@ -104,7 +103,7 @@ class Drawing:
             content,
             class_="k8s-lp-head" if is_group else f"k8s-lp-{shape}",
             type="button" if is_button else None,
-            style=None if card.meter is None else f"--meter:{card.meter:.1%}",
+            style=_style_of(card),
             title=_describe(card),
             data_uid=card.uid,
             data_key=card.key,
@@ -118,6 +117,12 @@ class Drawing:
             return drawn
         pods = element("div", self._cards(card.members), class_="k8s-lp-pods")
         return element("div", drawn, pods, class_="k8s-lp-node", data_uid=f"{card.uid}-pods", data_state=card.state)
+
+
+def _style_of(card: Card) -> str | None:
+    declarations = [f"grid-area:{card.place}"] if card.place else []
+    declarations += [] if card.meter is None else [f"--meter:{card.meter:.1%}"]
+    return ";".join(declarations) or None
 
 
 def _breakable(text: str) -> list[Child]:

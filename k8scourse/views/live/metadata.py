@@ -1,58 +1,113 @@
-"""The labels and annotations of the learner's objects."""
+"""The labels and annotations of the learner's objects, and the revisions that a Deployment's annotations describe."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import replace
-from math import ceil
+from collections.abc import Iterator, Mapping
+from textwrap import shorten
 
+from k8scourse.analysis.system_objects import is_system
+from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.views.live.changes import entry_text
-from k8scourse.views.live.relations import OwnerStage
-from k8scourse.views.live.scene import OWNERS, Card, Objects, Scene, card_of, controller_key
+from k8scourse.kube.machinery.text import pluralize
+from k8scourse.views.live import settings
+from k8scourse.views.live.diagram import Box, Entry, Row, Tags, diagram_scene
+from k8scourse.views.live.relations import revision_of
+from k8scourse.views.live.scene import (
+    OWNERS,
+    Objects,
+    Scene,
+    Stage,
+    controller_key,
+    key_of,
+    label_of,
+    pod_state,
+)
 
-_MAX_ENTRIES = 6
-_BOOKKEEPING = ("/last-applied-configuration", "/desired-replicas", "/max-replicas", "/revision-history")
-_PER_COLUMN = 2
-_MAX_COLUMNS = 3
+_KINDS = ("Ingress", "Service", "ConfigMap", *OWNERS, "Pod")
+_BOOKKEEPING = ("/last-applied-configuration", "deployment.kubernetes.io/revision")
+_CHANGE_CAUSE = "kubernetes.io/change-cause"
+_MAX_ANNOTATIONS = 6
+_MAX_REVISIONS = 4
+_MAX_VALUE_LENGTH = 80
 
 
-class MetadataStage(OwnerStage):
-    """Lists each object's metadata, to the right of the owner from whose template it comes."""
+class MetadataStage(Stage):
+    """Lists each object's labels and annotations, and marks the annotations that the last command has changed.
 
-    def needs(self, kind: str) -> bool:
-        return kind in ("Pod", "Service", "Ingress", "ConfigMap", *OWNERS)
+    With the field `revisions`, it also lists what `kubectl rollout history` would.
+    """
+
+    kinds = _KINDS
+    has_preview = False
+    invitation = "Labels are blue, and annotations yellow. Select an object to learn more about it."
+    _latest: Objects | None = None
+    _before: Objects | None = None
+    """The objects before the last command."""
+
+    def begin_story(self) -> None:
+        self._before = self._latest
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
-        owners = set(map(controller_key, objects.values()))
-        shown = {}
-        templates = set()
-        for key, obj in objects.items():
-            metadata = obj["metadata"]
-            # One Pod stands for its replicas, and an old ReplicaSet is only a record.
-            likeness = (controller_key(obj) or key, str(metadata.get("labels")), str(metadata.get("annotations")))
-            is_old = obj["kind"] == "ReplicaSet" and key not in owners
-            if likeness not in templates and not is_old:
-                shown[key] = obj
-            templates.add(likeness)
-        levels = super().scene(shown, queues).levels
-        if len(levels) == 1:
-            rows = max(_PER_COLUMN, ceil(len(levels[0]) / _MAX_COLUMNS))
-            levels = [levels[0][start : start + rows] for start in range(0, len(levels[0]), rows)]
-        legend = {"none": "Legend:", "label": "a label", "annotation": "an annotation"} if levels else {}
-        hint = "Objects appear here with their labels and annotations."
-        return Scene(levels=levels, hint=hint, legend=legend, style="metadata")
+        self._latest = objects
+        own = [obj for obj in objects.values() if obj["kind"] in _KINDS and not is_system(obj)]
+        boxes = []
+        for obj in sorted(own, key=lambda obj: (_KINDS.index(obj["kind"]), key_of(obj))):
+            if obj["kind"] != "Pod" and not controller_key(obj):
+                boxes.append(self._box(obj))
+            if obj["kind"] == "Deployment" and "revisions" in self.fields and not self.hides_causes:
+                boxes.append(_revisions(obj, own))
+        boxes += self._pod_boxes([obj for obj in own if obj["kind"] == "Pod"])
+        if not boxes:
+            return Scene(hint="Objects appear here with their labels and annotations.")
+        return diagram_scene("metadata", [Box("//objects", "", "objects", shape="stack", members=boxes)])
 
-    def _object(self, obj: Object) -> Card:
-        card = card_of(obj, "plain", "and any like it" if obj["kind"] == "Pod" and controller_key(obj) else "")
-        if self.hides_causes:
-            return card
-        return replace(card, tags=_entries(obj, "labels"), notes=_entries(obj, "annotations"))
+    def _pod_boxes(self, pods: list[Object]) -> Iterator[Box]:
+        """Yield one box for the replicas that have the same metadata."""
+        groups: dict[tuple[str, str, str], list[Object]] = {}
+        for pod in sorted(pods, key=lambda pod: (pod["metadata"]["creationTimestamp"], key_of(pod))):
+            metadata = pod["metadata"]
+            likeness = controller_key(pod) or key_of(pod), str(metadata.get("labels")), str(metadata.get("annotations"))
+            groups.setdefault(likeness, []).append(pod)
+        for first, *others in groups.values():
+            facts = [f"and {len(others)} like it"] if others else []
+            facts += [] if self.hides_causes else [first["spec"]["containers"][0]["image"].rpartition("/")[2]]
+            yield self._box(first, " · ".join(facts))
+
+    def _box(self, obj: Object, aside: str = "") -> Box:
+        rows: list[Row | Tags | Entry] = []
+        if labels := self._known(obj, settings.labels(obj["metadata"].get("labels"))):
+            rows.append(Tags("labels", labels))
+        if obj["kind"] == "Service" and (selector := self._known(obj, settings.labels(obj["spec"].get("selector")))):
+            rows.append(Tags("selects", selector))
+        if not self.hides_causes:
+            rows += self._annotation_rows(obj)
+        state = pod_state(obj) if obj["kind"] == "Pod" else "plain"
+        return Box(key_of(obj), label_of(obj), kind=obj["kind"], aside=aside, rows=rows, state=state, shape="object")
+
+    def _annotation_rows(self, obj: Object) -> list[Row | Entry]:
+        present = _annotations(obj)
+        earlier = present if self._before is None else _annotations(self._before.get(key_of(obj)))
+        rows: list[Row | Entry] = []
+        for key, value in sorted({**earlier, **present}.items()):
+            change = "gone" if key not in present else "new" if earlier.get(key) != value else ""
+            rows.append(Entry(key, shorten(value, _MAX_VALUE_LENGTH, placeholder=" …"), change))
+        if len(rows) > _MAX_ANNOTATIONS:
+            rows[_MAX_ANNOTATIONS - 1 :] = [Row(f"{len(rows) - _MAX_ANNOTATIONS + 1} more annotations")]
+        return rows
 
 
-def _entries(obj: Object, field: str) -> list[str]:
-    entries = obj["metadata"].get(field) or {}
-    texts = [entry_text(key, entries[key]) for key in sorted(entries) if not key.endswith(_BOOKKEEPING)][:_MAX_ENTRIES]
-    if len(entries) > len(texts):
-        texts.append(f"{len(entries) - len(texts)} not shown")
-    return texts
+def _annotations(obj: Object | None) -> dict[str, str]:
+    entries = get_path(obj, "metadata.annotations") or {}
+    return {key: value for key, value in entries.items() if not key.endswith(_BOOKKEEPING)}
+
+
+def _revisions(deployment: Object, objects: list[Object]) -> Box:
+    """Return the latest revisions of a Deployment, each with its change cause."""
+    replica_sets = [obj for obj in objects if obj["kind"] == "ReplicaSet" and controller_key(obj) == key_of(deployment)]
+    rows = []
+    for replica_set in sorted(replica_sets, key=revision_of)[-_MAX_REVISIONS:]:
+        cause = _annotations(replica_set).get(_CHANGE_CAUSE, "<none>")
+        replicas = replica_set["spec"]["replicas"]
+        pods = pluralize(replicas, "Pod") if replicas else ""
+        rows.append(Row(f"{revision_of(replica_set)}  {cause}", pods, "new" if replicas else "code"))
+    return Box(f"//revisions of {key_of(deployment)}", "Revisions", aside="change cause", rows=rows, shape="list")

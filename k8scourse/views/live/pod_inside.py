@@ -3,30 +3,35 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterator
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.processes import Processes
 from k8scourse.kube.kubelet.runtime import ExecRecord
-from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.fieldpath import all_fields, get_path
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import subject_of
+from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.kube.shell.machine import Machine
 from k8scourse.views.live.diagram import Arrow, Box, Row, diagram_scene
 from k8scourse.views.live.scene import (
+    DATA_REFERENCES,
     News,
     Note,
     Objects,
     Scene,
     Stage,
     State,
+    key_beside,
     key_of,
     label_of,
     pod_state,
+    short_name,
 )
 
 if TYPE_CHECKING:
@@ -36,18 +41,38 @@ _PROBES = {"startupProbe": "startup", "livenessProbe": "liveness", "readinessPro
 _SERVICE_ACCOUNT_MOUNT = "/var/run/secrets/"
 _MAX_COMMAND_LENGTH = 60
 _MAX_SETTINGS = 3
+_MAX_OUTPUT_LINES = 6
+_HIDDEN = "••••••"
+_PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff")
 _ABOUT_CONTAINERS = "A container has its own files and its own user. Its Pod gives it a network."
+
+
+class _Inside(NamedTuple):
+    """What a container has at run time, and no object records."""
+
+    variables: Mapping[str, str] = {}
+    user: str = ""
+    files: Sequence[Row] = ()
+    last_words: str = ""
 
 
 class PodStage(Stage):
     """Shows the Pod on which the learner has last run a command, or else the newest one that runs the shop.
 
-    Its `fields` choose the rows: `files`, `settings` and `probes`.
+    Its `fields` choose the rows: `files`, `settings`, `probes` and `log`. With `manifest`, it shows the Pod's file.
     """
 
     has_preview = False
     invitation = "This is the inside of one Pod. Select a container to learn more about it."
     _last_exec: ExecRecord | None = None
+    _insides: Mapping[str, _Inside] = {}
+    """What was last seen in each container. The kubelet forgets a Pod before its last frames are drawn."""
+    _shown: Object | None = None
+    _shown_before: Object | None = None
+    """The Pod that was drawn before the last command."""
+
+    def begin_story(self) -> None:
+        self._shown_before = self._shown
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         yield from super().observe(cluster)
@@ -67,11 +92,11 @@ class PodStage(Stage):
         processes = _processes(cluster)
         pods = [obj for obj in objects.values() if obj["kind"] == "Pod" and not is_system(obj) and not is_terminal(obj)]
         if not pods:
-            return Scene(hint="The containers of a Pod appear here.")
-        pod = max(pods, key=lambda pod: self._interest(processes, pod))
+            return Scene(hint="There is no Pod. Its containers would appear here.")
+        pod = self._shown = max(pods, key=lambda pod: self._interest(processes, pod))
         # Ephemeral containers stay in a Pod after they have ended, and only the latest is of interest.
         containers = [*pod["spec"]["containers"][:2], *pod["spec"].get("ephemeralContainers", ())[-1:]][-2:]
-        members: list[Box | Arrow] = [self._container(processes, pod, container) for container in containers]
+        members: list[Box | Arrow] = [self._container(cluster, pod, container, objects) for container in containers]
         if len(containers) > 1:
             shared = ["one network"]
             if target := containers[-1].get("targetContainerName"):
@@ -85,39 +110,116 @@ class PodStage(Stage):
         box = Box(
             key_of(pod), label_of(pod), "pod", "Pod", aside, state=pod_state(pod), shape="containers", members=members
         )
-        return diagram_scene("pod", [box])
+        sources = [] if self.hides_causes else list(self._sources(cluster, pod, objects))
+        above = [Box("//sources", "", "sources", shape="row", members=sources)] if sources else []
+        return diagram_scene("pod", [*above, *_arrow_from(sources, pod), box])
 
-    def _interest(self, processes: Processes, pod: Object) -> tuple[bool, bool, bool, int]:
+    def _sources(self, cluster: BaseCluster, pod: Object, objects: Objects) -> Iterator[Box]:
+        """Yield the file from which a Pod was created, or the objects from which its variables can come."""
+        document = cluster.view.origins.document(subject_of(pod)) if "manifest" in self.fields else None
+        if document is not None:
+            note = Note(document.source, ["The Pod was created from this manifest."], f"cat {document.source}")
+            yield Box(f"File//{document.source}", document.source, kind="Manifest", shape="source", note=note)
+            return
+        if "settings" not in self.fields:
+            return
+        for obj in objects.values():
+            is_near = obj["metadata"].get("namespace") == pod["metadata"]["namespace"]
+            if obj["kind"] in ("ConfigMap", "Secret") and is_near and not is_system(obj):
+                yield _data_box(obj)
+
+    def _interest(self, processes: Processes, pod: Object) -> tuple[bool, bool, bool, int, str]:
         """Order Pods so that the one that the learner is working on comes last."""
         touched = parse_time(pod["metadata"]["creationTimestamp"])
         if self._last_exec and self._last_exec.pod == pod["metadata"]["uid"]:
             touched = self._last_exec.time + 1
         runs_shop = processes.image(pod["spec"]["containers"][0]).application is not None
-        return runs_shop, pod_state(pod) != "terminating", bool(pod["spec"].get("ephemeralContainers")), touched
+        is_debugged = bool(pod["spec"].get("ephemeralContainers"))
+        return runs_shop, pod_state(pod) != "terminating", is_debugged, touched, key_of(pod)
 
-    def _container(self, processes: Processes, pod: Object, container: Object) -> Box:
+    def _container(self, cluster: BaseCluster, pod: Object, container: Object, objects: Objects) -> Box:
         name = container["name"]
+        metadata = pod["metadata"]
+        key = _container_key(metadata["uid"], name)
         status = _status_of(pod, name)
         state, text = _container_state(status)
-        restarts = status.get("restartCount", 0)
-        rows = [Row(text, pluralize(restarts, "restart") if restarts else "", "status")]
+        is_ephemeral = container in pod["spec"].get("ephemeralContainers", ())
+        restarts = pluralize(status["restartCount"], "restart") if status.get("restartCount") else ""
+        rows = [Row(text, "ephemeral" if is_ephemeral else restarts, "status")]
+        inside = _Inside() if is_ephemeral or state == "starting" else self._inside(cluster, pod, container)
         if not self.hides_causes:
-            rows.append(Row(container["image"].rpartition("/")[2], "image", "code"))
-            rows += _settings(container) if "settings" in self.fields else ()
+            rows.append(_image_row(container, status))
+            rows += _settings(pod, container, inside.variables, objects) if "settings" in self.fields else ()
+            rows += _removed_settings(self._shown_before, pod, container)
             rows += _probes(container) if "probes" in self.fields else ()
-        user = ""
-        if container in pod["spec"].get("ephemeralContainers", ()):
-            rows[0] = rows[0]._replace(aside="ephemeral")
-            rows += [Row(shlex.join(container["command"]), style="writable")] if container.get("command") else []
-        elif "files" in self.fields and (target := processes.running(pod, container)):
-            machine = processes.machine(*target, target[3].started_at)
-            user = "root" if machine.identity.user == 0 else f"user {machine.identity.user}"
-            rows += _files(container, machine, processes.execs_in(target))
-        metadata = pod["metadata"]
+            if inside.last_words and state == "failing" and text not in _PULL_ERRORS:
+                rows.append(Row(inside.last_words, "log", "error"))
+        if is_ephemeral and container.get("command"):
+            rows.append(Row(shlex.join(container["command"]), style="writable"))
+            output = _log_of(cluster, pod, container, _MAX_OUTPUT_LINES) if state == "done" else ""
+            rows += [Row(" ".join(line.split()), style="code") for line in output.splitlines()]
         namespace = "" if metadata["namespace"] == "default" else f" -n {metadata['namespace']}"
         note = Note(f"Container {name}", [_ABOUT_CONTAINERS], f"kubectl describe pod {metadata['name']}{namespace}")
-        key = _container_key(metadata["uid"], name)
-        return Box(key, name, aside=user, rows=rows, state=state, shape="container", note=note)
+        return Box(key, name, aside=inside.user, rows=[*rows, *inside.files], state=state, shape="container", note=note)
+
+    def _inside(self, cluster: BaseCluster, pod: Object, container: Object) -> _Inside:
+        processes = _processes(cluster)
+        key = _container_key(pod["metadata"]["uid"], container["name"])
+        inside = self._insides.get(key, _Inside())
+        target = processes.running(pod, container)
+        if target and target[2].uid == pod["metadata"]["uid"]:
+            inside = _Inside(processes.variables(*target) if "settings" in self.fields else {})
+            if "files" in self.fields:
+                machine = processes.machine(*target, target[3].started_at)
+                user = "root" if machine.identity.user == 0 else f"user {machine.identity.user}"
+                inside = inside._replace(user=user, files=list(_files(container, machine, processes.execs_in(target))))
+        elif "log" in self.fields:
+            inside = inside._replace(last_words=_log_of(cluster, pod, container, 1) or inside.last_words)
+        self._insides = {**self._insides, key: inside}
+        return inside
+
+
+def _log_of(cluster: BaseCluster, pod: Object, container: Object, lines: int) -> str:
+    """Return the last lines of a container's log, or "" if it has never run or is gone."""
+    try:
+        return cluster.view.component(Kubelet).queries.log(pod, container["name"], {"tailLines": str(lines)}).strip()
+    except ApiError:
+        return ""
+
+
+def _removed_settings(earlier: Object | None, pod: Object, container: Object) -> Iterator[Row]:
+    """Yield the variables that a container had in the Pod that this one replaces."""
+    if earlier is None or short_name(earlier) != short_name(pod):
+        return
+    kept = {variable["name"] for variable in container.get("env") or ()}
+    for old in earlier["spec"]["containers"]:
+        for variable in old.get("env") or ():
+            if old["name"] == container["name"] and variable["name"] not in kept:
+                yield Row(f"{variable['name']}={variable.get('value', '…')}", "removed", "gone")
+
+
+def _arrow_from(sources: Sequence[Box], pod: Object) -> list[Arrow]:
+    """Return the arrow from a Pod's manifest, or from the objects of its settings once it refers to one."""
+    if any(source.kind == "Manifest" for source in sources):
+        return [Arrow("source", "down", "describes")]
+    names = {name for path, name in all_fields(pod["spec"]) if path[-2:] in DATA_REFERENCES}
+    is_used = any(source.name in names for source in sources)
+    return [Arrow("source", "down", "read when a container starts")] if is_used else []
+
+
+def _image_row(container: Object, status: Object) -> Row:
+    name = container["image"].rpartition("/")[2]
+    # Right after a change, the kubelet's message still quotes the previous image.
+    waiting = get_path(status, "state.waiting") or {}
+    if waiting.get("reason") in _PULL_ERRORS and f'{name}"' in waiting.get("message", ""):
+        return Row(name, "cannot be pulled", "refused")
+    return Row(name, "image", "code")
+
+
+def _data_box(obj: Object) -> Box:
+    entries = list((obj.get("data") or {}).items())[:_MAX_SETTINGS]
+    rows = [Row(key, _HIDDEN if obj["kind"] == "Secret" else value, "fixed") for key, value in entries]
+    return Box(key_of(obj), label_of(obj), kind=obj["kind"], rows=rows, shape="source")
 
 
 def _files(container: Object, machine: Machine, execs: list[ExecRecord]) -> Iterator[Row]:
@@ -176,16 +278,21 @@ def _folders(container: Object, directory: str) -> list[str]:
     return [folder for folder in dict.fromkeys([directory.rstrip("/"), *own[:2], "/tmp", "/dev/shm"]) if folder]
 
 
-def _settings(container: Object) -> list[Row]:
-    rows = []
-    for variable in container.get("env") or ():
-        source = variable.get("valueFrom") or {}
-        if reference := source.get("configMapKeyRef") or source.get("secretKeyRef"):
-            kind = "Secret" if "secretKeyRef" in source else "ConfigMap"
-            rows.append(Row(variable["name"], f"from {kind} {reference['name']}", "fixed"))
+def _settings(pod: Object, container: Object, received: Mapping[str, str], objects: Objects) -> Iterator[Row]:
+    """Yield a row for each variable. *received* are the values that the program got when it started."""
+    for variable in (container.get("env") or ())[:_MAX_SETTINGS]:
+        name = variable["name"]
+        reference = get_path(variable, "valueFrom.configMapKeyRef")
+        if get_path(variable, "valueFrom.secretKeyRef"):
+            yield Row(name, _HIDDEN, "fixed")
+        elif not reference:
+            yield Row(name, variable.get("value", ""), "fixed")
+        elif name not in received:
+            yield Row(name, f"from {reference['name']}", "fixed")
         else:
-            rows.append(Row(variable["name"], variable.get("value", ""), "fixed"))
-    return rows[:_MAX_SETTINGS]
+            source = objects.get(key_beside(pod, "ConfigMap", reference["name"]))
+            is_current = get_path(source, ("data", reference["key"])) == received[name]
+            yield Row(name, received[name], "fixed") if is_current else Row(name, f"still {received[name]}", "writable")
 
 
 def _probes(container: Object) -> Iterator[Row]:

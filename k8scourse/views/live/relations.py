@@ -11,12 +11,15 @@ from k8scourse.analysis.access.subjects import is_default, subject_of
 from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.apiserver.authorization.rbac import AccessCheck, find_grant
+from k8scourse.kube.machinery.duration import SECOND, human_duration
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import parse_quantity
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.views.live.scene import (
+    OWNERS,
     Card,
     Flow,
     News,
@@ -33,14 +36,20 @@ from k8scourse.views.live.wording import cause_of, event_for
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
-_BOOKKEEPING = ("Event", "Lease", "Endpoints")
+_BOOKKEEPING = ("Event", "Lease", "Endpoints", "EndpointSlice")
+_JOB_TRACKING = "batch.kubernetes.io/job-tracking"
+_SINGLES_PER_ROW = 3
+_MAX_DEPTH = 8
 _BINDINGS = ("RoleBinding", "ClusterRoleBinding")
 _ROLES = ("Role", "ClusterRole")
 _MAX_RULES = 4
 
 
 class OwnerStage(Stage):
-    """Puts each object to the right of its owner."""
+    """Draws trees, with each object to the right of its owner."""
+
+    _depths: Mapping[str, int] = {}
+    """The column of each object so far, in which it stays when it or its owner is deleted."""
 
     def needs(self, kind: str) -> bool:
         return kind not in _BOOKKEEPING
@@ -49,7 +58,7 @@ class OwnerStage(Stage):
         by_uid = {obj["metadata"]["uid"]: obj for obj in objects.values()}
         cards: dict[str, Card] = {}
         dependents: dict[str, list[str]] = {}
-        for obj in sorted(objects.values(), key=key_of):
+        for obj in sorted(objects.values(), key=_tree_order):
             metadata = obj["metadata"]
             if not (metadata.get("namespace") and self.needs(obj["kind"]) and _is_from_a_user(obj)):
                 continue
@@ -61,22 +70,61 @@ class OwnerStage(Stage):
                     cards[uid] = self._object(by_uid[uid]) if uid in by_uid else _lost_owner(reference, obj)
         for uid, owned in dependents.items():
             cards[uid] = pointing(cards[uid], "owns", [cards[dependent] for dependent in owned])
-        return Scene(levels=_by_depth(cards, dependents), hint="Objects and their owners appear here.")
+        forest = _Forest(cards, dependents)
+        forest.arrange({uid: depth for uid, depth in self._depths.items() if uid not in by_uid})
+        self._depths = forest.depths
+        return Scene(levels=forest.levels, hint="Objects and their owners appear here.", style="owners")
 
     def _object(self, obj: Object) -> Card:
-        finalizers = [f"finalizer {name}" for name in obj["metadata"].get("finalizers") or ()]
+        # The Job controller protects each of its Pods for a moment, which has nothing to do with deleting owners.
+        names = [name for name in obj["metadata"].get("finalizers") or () if name != _JOB_TRACKING]
+        finalizers = [f"finalizer {name}" for name in names]
         if obj["kind"] == "Pod":
-            notes = [pluralize(len(finalizers), "finalizer")] if finalizers else []
-            return replace(self._pod(obj), notes=notes, links=())
-        if obj["kind"] in ("CronJob", "Job"):
-            return replace(batch_card(obj), notes=finalizers)
+            return replace(self._pod(obj), notes=finalizers, links=())
         if obj["kind"] == "ResourceQuota":
             return _quota(obj)
-        replicas = get_path(obj, "spec.replicas")
-        return replace(
-            card_of(obj, "plain", f"{pluralize(replicas, 'replica')} desired" if isinstance(replicas, int) else ""),
-            notes=finalizers,
-        )
+        card = batch_card(obj) if obj["kind"] in ("CronJob", "Job") else _workload(obj)
+        return replace(card, notes=finalizers or ([] if self.hides_causes else self._cleanup(obj)))
+
+    def _cleanup(self, obj: Object) -> list[str]:
+        """Say what an object's own settings will delete."""
+        if obj["kind"] == "Deployment" and "revisions" in self.fields:
+            return [f"history limit {obj['spec']['revisionHistoryLimit']}"]
+        return _time_to_live(obj, self._time)
+
+
+def revision_of(obj: Object) -> int:
+    """Return the revision of a Deployment's ReplicaSet, or 0."""
+    revision = get_path(obj, ("metadata", "annotations", "deployment.kubernetes.io/revision")) or ""
+    return int(revision) if revision.isdecimal() and obj["kind"] == "ReplicaSet" else 0
+
+
+def _tree_order(obj: Object) -> tuple[bool, int, str]:
+    return obj["kind"] != "Service", revision_of(obj), key_of(obj)
+
+
+def _workload(obj: Object) -> Card:
+    replicas = get_path(obj, "spec.replicas")
+    if not isinstance(replicas, int):
+        return card_of(obj, "plain", "")
+    conditions = get_path(obj, "status.conditions") or ()
+    if obj["kind"] == "ReplicaSet" and any(condition["type"] == "ReplicaFailure" for condition in conditions):
+        return card_of(obj, "failing", "Cannot create Pods")
+    if revision := revision_of(obj):
+        return card_of(obj, "plain" if replicas else "done", f"revision {revision}" + ("" if replicas else ", old"))
+    return card_of(obj, "plain", pluralize(replicas, "replica"))
+
+
+def _time_to_live(obj: Object, time: int) -> list[str]:
+    """Say how long a Job has left at a *time* in nanoseconds."""
+    ttl = get_path(obj, "spec.ttlSecondsAfterFinished")
+    if obj["kind"] != "Job" or not isinstance(ttl, int):
+        return []
+    for condition in get_path(obj, "status.conditions") or ():
+        if condition["type"] in ("Complete", "Failed") and condition["status"] == "True":
+            left = parse_time(condition["lastTransitionTime"]) + ttl * SECOND - time
+            return [f"TTL: {human_duration(max(left, 0))} left"]
+    return [f"TTL: {human_duration(ttl * SECOND)}"]
 
 
 def _quota(quota: Object) -> Card:
@@ -84,8 +132,8 @@ def _quota(quota: Object) -> Card:
     used = get_path(quota, "status.used") or {}
     limits = {name: limit for name, limit in (get_path(quota, "status.hard") or {}).items() if name in used}
     is_full = any(parse_quantity(used[name]).as_float() >= parse_quantity(limits[name]).as_float() for name in limits)
-    notes = [f"{used[name]} of {limit} {name.removeprefix('count/')}" for name, limit in limits.items()]
-    return replace(card_of(quota, "failing" if is_full else "plain", "Full" if is_full else ""), notes=notes)
+    uses = [f"{used[name]} of {limit} {name.removeprefix('count/')}" for name, limit in limits.items()]
+    return card_of(quota, "failing" if is_full else "plain", ("Full: " if is_full else "") + ", ".join(uses))
 
 
 def _lost_owner(reference: Object, dependent: Object) -> Card:
@@ -94,20 +142,48 @@ def _lost_owner(reference: Object, dependent: Object) -> Card:
     return Card(key, reference["uid"], reference["kind"], reference["name"], "terminating", "No longer exists")
 
 
-def _by_depth(cards: Mapping[str, Card], dependents: Mapping[str, list[str]]) -> list[list[Card]]:
-    """Arrange the cards depth first, so that the lines of a tree do not cross."""
-    owned = {uid for uids in dependents.values() for uid in uids}
-    # Objects that own each other have no root, and so start from any of them.
-    starts = sorted(cards, key=lambda uid: (uid in owned, uid not in dependents))
-    stack = [(uid, 0) for uid in reversed(starts)]
-    unplaced = dict(cards)
-    levels: dict[int, list[Card]] = {}
-    while stack:
-        uid, depth = stack.pop()
-        if uid in unplaced:
-            levels.setdefault(depth, []).append(unplaced.pop(uid))
-            stack += [(dependent, depth + 1) for dependent in reversed(dependents.get(uid, []))]
-    return list(levels.values())
+class _Forest:
+    """Gives each card a column, and the rows of its dependents, so that no lines cross."""
+
+    def __init__(self, cards: Mapping[str, Card], dependents: Mapping[str, list[str]]) -> None:
+        self._cards = cards
+        self._dependents = dependents
+        self._columns: dict[int, list[Card]] = {}
+        self._row = 1
+        self.depths: dict[str, int] = {}
+
+    @property
+    def levels(self) -> list[list[Card]]:
+        return [self._columns[depth] for depth in sorted(self._columns)]
+
+    def arrange(self, start_depths: Mapping[str, int]) -> None:
+        """Place all trees. A root begins in the first column unless *start_depths* names another."""
+        owned = {uid for uids in self._dependents.values() for uid in uids}
+        linked = {*owned, *self._dependents}
+        # A workload keeps its own row while it has no Pods, so that it does not jump.
+        single = [uid for uid, card in self._cards.items() if uid not in linked and card.kind not in OWNERS]
+        for start in range(0, len(single), _SINGLES_PER_ROW):
+            for depth, uid in enumerate(single[start : start + _SINGLES_PER_ROW]):
+                self._put(uid, depth, self._row, self._row + 1)
+            self._row += 1
+        # Objects that own each other have no root, and so start from any of them.
+        for uid in sorted(self._cards, key=lambda uid: uid in owned):
+            if uid not in self.depths:
+                self._place_tree(uid, start_depths.get(uid, 0))
+
+    def _place_tree(self, uid: str, depth: int) -> None:
+        first_row = self._row
+        self.depths[uid] = depth
+        for dependent in self._dependents.get(uid, ()) if depth < _MAX_DEPTH else ():
+            if dependent not in self.depths:
+                self._place_tree(dependent, depth + 1)
+        self._row = max(self._row, first_row + 1)
+        self._put(uid, depth, first_row, self._row)
+
+    def _put(self, uid: str, depth: int, first_row: int, end_row: int) -> None:
+        self.depths[uid] = depth
+        card = replace(self._cards[uid], place=f"{first_row}/{depth + 1}/{end_row}")
+        self._columns.setdefault(depth, []).append(card)
 
 
 class RoleStage(Stage):
@@ -115,15 +191,14 @@ class RoleStage(Stage):
 
     kinds = (*_BINDINGS, *_ROLES, "ServiceAccount", "Pod")
     _seen = 0
-    _next_decision = 0
-    _request: Card | None = None
+    _asked: Card | None = None
     _path: tuple[str, ...] = ()
 
     def tells_about(self, kind: str, author: str) -> bool:
         return kind != "Pod" and self.needs(kind)
 
     def begin_story(self) -> None:
-        self._request = None  # Its answer may no longer be true.
+        self._asked = None  # Its answer may no longer be true.
         self._path = ()
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
@@ -155,7 +230,7 @@ class RoleStage(Stage):
             action += f" {info.name}"
         place = f"in {info.namespace}" if info.namespace else "cluster-wide"
         card = Card("//request", "request", "Request", f"{user}: {action}", "failing", "Forbidden", [place])
-        self._request = replace(card, state="ready", status="Allowed") if check.allowed else card
+        self._asked = replace(card, state="ready", status="Allowed") if check.allowed else card
         self._path = ()
         who = f"the user **{user}**" if user == check.user.name else f"the ServiceAccount **{user}**"
         sentence = f"The **API server** {'allows' if check.allowed else 'forbids'} {who} to `{action}` {place}"
@@ -164,7 +239,7 @@ class RoleStage(Stage):
         binding, entry, role = match.grant
         subject = subject_of(entry, match.grant.namespace)
         self._path = (f"{subject.kind}/{subject.namespace}/{subject.name}", key_of(binding), key_of(role or binding))
-        self._request = replace(self._request, links=[(self._path[0], "allowed")])
+        self._asked = replace(self._asked, links=[(self._path[0], "allowed")])
         return f"{sentence}, because of the {binding['kind']} **{binding['metadata']['name']}**."
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
@@ -190,7 +265,7 @@ class RoleStage(Stage):
                 roles[key] = replace(_role(key, objects), state="pending", status="No binding refers to it")
         who = [pointing(named(key, objects), "is a subject of", cards) for key, cards in subjects.items()]
         hint = "Only the built-in roles and bindings exist. Yours appear here."
-        requests = [self._request] if self._request else []
+        requests = [self._asked] if self._asked else []
         flows = [Flow((request.key, *self._path), answered=True) for request in requests if self._path]
         clients = requests if self.hides_causes else [*_pods_with_identity(own, who), *requests]
         return Scene(levels=[clients, who, bindings, list(roles.values())], hint=hint, flows=flows, style="roles")

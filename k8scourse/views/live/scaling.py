@@ -183,7 +183,8 @@ class _Moment:
         total = sum(self._usage.values())
         style = "flow" if total >= 4 * _MILLICORES_PER_DOT else "plain"
         yield Arrow("arrive", "right", style=style)
-        rows = [Dots(total // _MILLICORES_PER_DOT, f"{total}m in all" if self._usage else "not measured")]
+        amount = f"{total}m in all" if self.time == self.cluster.now else f"about {total}m in all"
+        rows = [Dots(total // _MILLICORES_PER_DOT, amount if self._usage else "not measured")]
         yield Box("Load//cpu", "CPU load", "work", rows=rows, note=_LOAD_NOTE)
         yield Arrow("serve", "right", style=style)
 

@@ -31,7 +31,8 @@ from k8scourse.kube.machinery.fieldpath import Path, all_fields, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import Html
-from k8scourse.views.live.damage import broken_routes, failed_request
+from k8scourse.views.live import settings
+from k8scourse.views.live.damage import Refusal, broken_routes, failed_request, refusal_since
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -50,6 +51,7 @@ BUDGET = "PodDisruptionBudget"
 _KINDS = ("Node", "Namespace", "Pod", "Service", "EndpointSlice", BUDGET, *ROUTES, *OWNERS, *SCALERS, *DATA)
 _QUEUE_PLACES = 20
 _BUSY_MILLICORES = 50
+_NOTABLE_CORES = 0.5
 _MAX_POD_NAME = 18
 _CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
 _STARTING = ("ContainerCreating", "PodInitializing", "Pending")
@@ -104,6 +106,8 @@ class Card:
     """Whether a Pod needs more CPU than it can count on."""
     is_assumed: bool = False
     """Whether a Pod is only assumed to run, because its image, program or probe is not simulated."""
+    place: str = ""
+    """The CSS grid area of a card in a tree."""
     details: Sequence[str] = ()
     command: str = ""
     """What a click shows, after `details`, if the card is not one Kubernetes object."""
@@ -201,9 +205,11 @@ def short_name(pod: Object) -> str:
     return label_of(pod).partition("…")[0].rstrip("-")
 
 
-def actor_key(author: str) -> str:
+def actor_key(author: str, node: str = "") -> str:
     """Return the key of the program to which the author of a write belongs. A client is "", and stands for kubectl."""
-    is_program = author in ("kube-apiserver", "kube-scheduler", "kubelet", "etcd")
+    if author == "kubelet":
+        return f"Program//kubelet of {node}"
+    is_program = author in ("kube-apiserver", "kube-scheduler", "etcd")
     return f"Program//{author if is_program else 'kube-controller-manager' if author else 'kubectl'}"
 
 
@@ -299,9 +305,13 @@ class Stage:
     _taints: Sequence[Object] = ()
     _busy: Mapping[str, int] = field(default_factory=dict)
     _strained: Mapping[str, _Strain] = field(default_factory=dict)
+    _time: int = 0
+    """The time of the scene that is being built, in nanoseconds."""
     _is_api_down: bool = False
     _servers: ContainerServers | None = None
-    _failure: object = None
+    _request: object = None
+    _refusal: Refusal | None = None
+    _next_decision: int = 0
     _routes_checked_at: int = 0
     _broken_routes: Mapping[str, str] = field(default_factory=dict)
 
@@ -340,10 +350,10 @@ class Stage:
             yield News(caption, [key_of(pod)], cause=statement(strain, limit=_cpu_limit(pod)))
 
     def _observe_damage(self, cluster: BaseCluster, kubelet: Kubelet) -> Iterator[News]:
-        failure = kubelet.tools.processes.last_failure
-        if failure is not None and failure is not self._failure:
-            self._failure = failure
-            yield News(failed_request(*failure))
+        request = kubelet.tools.processes.last_request
+        if request is not self._request:
+            self._request = request
+            yield from [News(failed_request(request))] if request and request.has_failed else []
         # Visitors show by themselves whether a route works.
         if cluster.view.visitors or self.hides_causes or self._routes_checked_at == cluster.revision:
             return
@@ -357,6 +367,8 @@ class Stage:
 
     def observe_first(self, cluster: BaseCluster) -> Iterator[News]:
         """Take in what must have happened before any new write."""
+        self._refusal = refusal_since(cluster, self._next_decision) or self._refusal
+        self._next_decision = cluster.view.journal.end
         if self._is_api_down and not cluster.view.api_problem:
             self._is_api_down = False
             yield News("The **API server** answers again.")
@@ -386,6 +398,7 @@ class Stage:
         if "ports" in self.fields:
             self._ports = {**self._ports, **_listening_ports(cluster, objects)}
         self._note_assumed_probes(cluster, objects)
+        self._time = time
         return self.scene(objects, _queues_at(cluster, objects, time))
 
     def _note_assumed_probes(self, cluster: BaseCluster, objects: Objects) -> None:
@@ -431,7 +444,7 @@ class Stage:
         for kind in (*ROUTES, "Service", *OWNERS, *SCALERS, *DATA):
             for obj in sorted(by_kind[kind], key=key_of):
                 if kind in ROUTES:
-                    route = replace(_route(obj), tags=self._annotations(obj) if "annotations" in self.fields else [])
+                    route = replace(_route(obj), tags=self._settings(obj))
                     scene.routes.append(replace(route, state="failing") if route.key in self._broken_routes else route)
                 elif kind == "Service":
                     scene.services.append(self._service(obj, by_kind["EndpointSlice"], objects))
@@ -447,6 +460,8 @@ class Stage:
                         scene.routes.append(_queue(obj, queues[key_of(obj)], pods_by_owner))
         if not self.hides_causes:
             scene.owners.extend(map(_budget, by_kind[BUDGET]))
+            if self._refusal and self._refusal.time <= self._time:
+                scene.owners.append(_refused(self._refusal))
         if any(card and card.is_assumed for node in scene.nodes for card in node.members or ()):
             scene = replace(scene, legend={ASSUMED: "Assumed to run: its program or probe is not simulated"})
         return _by_namespace(scene, by_kind["Namespace"]) if "namespaces" in self.fields else scene
@@ -458,19 +473,8 @@ class Stage:
         outputs = [output for output in self.printed if obj["metadata"]["name"] in output]
         return [text for text, pattern in facts.items() if any(re.search(pattern, output) for output in outputs)]
 
-    def _labels(self, obj: Object, labels: Mapping[str, str] | None) -> list[str]:
-        facts = {}
-        for key, value in (labels or {}).items():
-            if key != "pod-template-hash" and "kubernetes.io/" not in key:
-                facts[f"{key}={value}"] = rf"{re.escape(key)}(=|: ){re.escape(value)}\b"
-        return self._known(obj, facts)
-
-    def _annotations(self, obj: Object) -> list[str]:
-        facts = {}
-        for key, value in (obj["metadata"].get("annotations") or {}).items():
-            if not key.startswith("kubectl.kubernetes.io/"):
-                facts[f"{key.rpartition('/')[2]}: {value}"] = rf"{re.escape(key)}: +{re.escape(value)}"
-        return self._known(obj, facts)
+    def _settings(self, obj: Object) -> list[str]:
+        return self._known(obj, settings.named_settings(obj, self.fields))
 
     def with_room(self, scene: Scene) -> Scene:
         """Give each node as many places as it has needed since `begin_story`, so that nodes do not move."""
@@ -484,6 +488,7 @@ class Stage:
     def begin_story(self) -> None:
         """Forget what belonged to the previous command, so that the nodes can shrink."""
         self._room = {}
+        self._refusal = None
         self._busy = {}  # Usage has no history, so the steps of a command cannot show it.
 
     def _color(self, pod: Object) -> int:
@@ -533,21 +538,21 @@ class Stage:
         if not notes and key_of(pod) in self._busy:
             notes = [f"uses {self._busy[key_of(pod)]}m CPU"]
         if not (notes or self.hides_causes):
-            notes = _tolerated(pod, self._taints)
-        tags = self._labels(pod, pod["metadata"].get("labels")) if "labels" in self.fields else []
+            notes = self._placement(pod)
+        tags = self._settings(pod)
         ports = sorted(self._ports.get(pod["metadata"]["uid"], ()))
         tags += self._known(pod, {f"listens on {port}": rf"\b{port}\b" for port in ports})
-        # Only a large request explains where a Pod fits.
-        cpu = pod_requests(pod).get("cpu")
-        is_notable = cpu is not None and (cpu.as_float() >= 0.5 or "capacity" in self.fields)
-        if cpu is not None and is_notable and not (notes or self.hides_causes or is_terminal(pod)):
-            notes.append(f"requests {cpu.as_float():g} CPU")
         card = card_of(pod, pod_state(pod), pod_status_text(pod))
         if self._is_assumed(pod):
             card = replace(card, is_assumed=True)
             notes = [ASSUMED]
         is_strained = key_of(pod) in self._strained
         return replace(card, notes=notes, tags=tags, badges=badges, links=links, is_strained=is_strained)
+
+    def _placement(self, pod: Object) -> list[str]:
+        """Return a note about what lets a Pod onto a node, or keeps it off."""
+        cores = large_request(pod)
+        return tolerated(pod, self._taints) or ([f"requests {cores:g} CPU"] if cores else [])
 
     def _is_assumed(self, pod: Object) -> bool:
         """Return whether a Pod runs or has completed only by assumption. A failure is always simulated."""
@@ -570,9 +575,8 @@ class Stage:
             taint_text(taint).removeprefix("node.kubernetes.io/"): re.escape(taint["key"])
             for taint in self._taints_of(node, bool(waiting))
         }
-        labels = self._labels(node, node["metadata"].get("labels")) if "node-labels" in self.fields else []
         card = card_of(node, "plain" if status.startswith("Ready") else "failing", " · ".join(facts))
-        return replace(card, notes=self._known(node, taints), tags=labels)
+        return replace(card, notes=self._known(node, taints), tags=self._settings(node))
 
     def _taints_of(self, node: Object, has_waiting_pods: bool) -> list[Object]:
         """Return a node's taints. That of the control plane matters only to a waiting Pod, or in their lesson."""
@@ -598,7 +602,7 @@ class Stage:
             else card_of(service, "failing", "No endpoints")
         )
         is_in_question = "labels" in self.fields or not (endpoints or self.hides_causes)
-        selector = self._labels(service, spec.get("selector")) if is_in_question else []
+        selector = self._known(service, settings.labels(spec.get("selector"))) if is_in_question else []
         ports = {}
         for port in spec.get("ports", ()) if "ports" in self.fields else ():
             ports[f"{port['port']} → {port.get('targetPort')}"] = rf"(?i)targetPort: +{port.get('targetPort')}\b"
@@ -617,7 +621,7 @@ class Stage:
         badges = [Badge("", self._color(pod), is_pod_ready(pod)) for pod in sorted(active, key=self._color)]
         badges += [Badge("", -1, False)] * min(desired - len(badges), MAX_CARDS)
         card = card_of(owner, "unready" if ready < desired else "plain", f"{ready} ready, {desired} desired")
-        return replace(card, badges=badges if len(badges) <= MAX_CARDS else (), links=links)
+        return replace(card, badges=badges if len(badges) <= MAX_CARDS else (), tags=self._settings(owner), links=links)
 
 
 def card_of(obj: Object, state: State, status: str) -> Card:
@@ -625,6 +629,11 @@ def card_of(obj: Object, state: State, status: str) -> Card:
     if "deletionTimestamp" in obj["metadata"]:
         return Card(key_of(obj), obj["metadata"]["uid"], obj["kind"], label_of(obj), "terminating", "Terminating")
     return Card(key_of(obj), obj["metadata"]["uid"], obj["kind"], label_of(obj), state, status)
+
+
+def waiting_room(pods: Sequence[Card]) -> Card:
+    """Return the group of the Pods that have no node."""
+    return Card("//unscheduled", "unscheduled", "", "Waiting for a node", "pending", members=pods)
 
 
 def batch_card(obj: Object) -> Card:
@@ -656,12 +665,12 @@ def _listening_ports(cluster: BaseCluster, objects: Objects) -> dict[str, frozen
 
 
 def _by_namespace(scene: Scene, namespaces: Sequence[Object]) -> Scene:
-    """Put the Services and Pods inside their namespaces, in place of the Pods on their nodes."""
+    """Put the objects inside their namespaces, in place of the Pods on their nodes."""
     pods = [*(pod for node in scene.nodes for pod in node.members or () if pod), *scene.unscheduled]
     groups = []
     for namespace in namespaces:
         name = namespace["metadata"]["name"]
-        members = [card for card in (*scene.services, *pods) if card.key.split("/")[1] == name]
+        members = [card for card in (*scene.services, *scene.owners, *pods) if card.key.split("/")[1] == name]
         if not name.startswith("kube-") and name not in ADDON_NAMESPACES:
             groups.append(replace(card_of(namespace, "plain", ""), members=members))
     return Scene(routes=scene.routes, nodes=groups, style="namespaces")
@@ -679,6 +688,12 @@ def _cpu_limit(pod: Object) -> int:
     return sum(limit_of(pod, container, "cpu").milli_value() for container in pod["spec"]["containers"])
 
 
+def _refused(refusal: Refusal) -> Card:
+    """Return the card of a request that has changed nothing, so that no object shows it."""
+    key = f"/{refusal.namespace}/refused request"
+    return Card(key, key, "Request", refusal.request, "failing", refusal.error or "Refused")
+
+
 def _budget(budget: Object) -> Card:
     allowed = get_path(budget, "status.disruptionsAllowed") or 0
     card = card_of(budget, "plain" if allowed else "unready", f"allows {pluralize(allowed, 'eviction')}")
@@ -692,7 +707,7 @@ def top_owner(pod: Object, objects: Objects) -> str:
     return above if above in objects else key
 
 
-def _tolerated(pod: Object, taints: Sequence[Object]) -> list[str]:
+def tolerated(pod: Object, taints: Sequence[Object]) -> list[str]:
     """Return a note about the taints that a Pod tolerates, if there are any."""
     notes = set()
     for taint in taints:
@@ -702,6 +717,13 @@ def _tolerated(pod: Object, taints: Sequence[Object]) -> list[str]:
     if len(notes) > 1:
         return [f"tolerates {len(notes)} taints"]
     return [f"tolerates {note}" for note in notes]
+
+
+def large_request(pod: Object) -> float:
+    """Return the cores that a Pod requests, or 0 if they are too few to explain where it fits."""
+    cpu = pod_requests(pod).get("cpu")
+    cores = 0 if cpu is None or is_terminal(pod) else cpu.as_float()
+    return cores if cores >= _NOTABLE_CORES else 0
 
 
 def _free_capacity(node: Object, pods: list[Object]) -> str:

@@ -10,7 +10,7 @@ from k8scourse.kube.component_helpers.project_images import running_pods
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.shop.photo_shop.orders import PRINTED, WAITING
-from k8scourse.views.live.scene import Badge, Card, News, Objects, Scene, Stage
+from k8scourse.views.live.scene import Badge, Card, News, Objects, Scene, Stage, large_request, tolerated, waiting_room
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -66,14 +66,19 @@ class ShopStage(Stage):
         scene = super().scene({key: obj for key, obj in objects.items() if key not in _CLIENTS}, queues)
         nodes = [node for node in scene.nodes if node.members or node.label != "control-plane"]
         nodes.sort(key=lambda node: not node.label.startswith("n"))
-        if scene.unscheduled:
-            nodes.append(Card("//unscheduled", "unscheduled", "", "Waiting for a node", members=scene.unscheduled))
+        nodes += [waiting_room(scene.unscheduled)] if scene.unscheduled else []
         services = sorted(scene.services, key=lambda service: service.label != "web")
         return Scene(
             services=[self._small_service(service) for service in services],
             nodes=[self._small_node(node) for node in nodes],
             style="shop",
         )
+
+    def _placement(self, pod: Object) -> list[str]:
+        if "taints" in self.fields and tolerated(pod, self._taints):
+            return ["toleration"]
+        cores = large_request(pod)
+        return [f"{cores:g} CPU"] if cores and "capacity" in self.fields else []
 
     def _small_service(self, service: Card) -> Card:
         if not self._is_shop or service.label != "redis" or service.state == "failing":
@@ -87,7 +92,7 @@ class ShopStage(Stage):
         if node.state == "failing":
             node = replace(node, status="NotReady", notes=(), members=pods)  # Its taints would only repeat that.
         else:
-            node = replace(node, status="", members=pods)
+            node = replace(node, status=node.status if "capacity" in self.fields else "", members=pods)
         if node.label in self._powered_off:
             return replace(node, state="failing", status=node.status or "No power")
         return node

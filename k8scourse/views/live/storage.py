@@ -29,6 +29,7 @@ from k8scourse.views.live.scene import (
     key_beside,
     key_of,
     label_of,
+    pod_state,
 )
 
 if TYPE_CHECKING:
@@ -95,14 +96,14 @@ class StorageStage(Stage):
             return sorted((obj for obj in objects.values() if obj["kind"] == kind and not is_system(obj)), key=key_of)
 
         volumes = {key_of(obj): self._volume(obj) for obj in of_kind(_VOLUME)}
-        claims = {key_of(obj): self._claim(obj, volumes) for obj in of_kind(_CLAIM)}
+        claims = {key_of(obj): self._claim(obj, volumes, of_kind("Pod")) for obj in of_kind(_CLAIM)}
         pods_by_node: dict[str, list[Card]] = {}
         for pod in of_kind("Pod"):
             has_data = claim_names(pod) or get_path(pod, "metadata.labels.app") in _STORING_APPS
             # Beside the visitors' frame, the other Pods would make the picture too small to read.
             if self._has_visitors and not has_data:
                 continue
-            keys = [key_beside(pod, _CLAIM, name) for name in claim_names(pod)]
+            keys = _claim_keys(pod)
             used = [
                 claims.setdefault(key, named(key, objects)) for key in keys if key in claims or not self.hides_causes
             ]
@@ -114,7 +115,8 @@ class StorageStage(Stage):
         # Until the first claim, the cluster's own default class would only be an unexplained box.
         classes = [obj for obj in of_kind("StorageClass") if self._has_had_claims or not _is_default(obj)]
         columns.append(self._in_classes(_in_order_of(columns[-1], volumes), classes, objects))
-        return Scene(levels=columns, hint="Pods appear here with their claims and volumes.", style="storage")
+        hint = "Pods appear here with their claims and volumes."
+        return Scene(levels=columns, titles=("Pods", "Claims", "Volumes"), hint=hint, style="storage")
 
     def _tags(self, obj: Object) -> list[str]:
         store = self._stores.get(obj["metadata"]["uid"])
@@ -141,14 +143,22 @@ class StorageStage(Stage):
 
     def _with_phase(self, obj: Object, size: str, notes: list[str]) -> Card:
         phase = get_path(obj, "status.phase") or "Pending"
-        notes = [f"{size}, {access_modes(obj['spec'].get('accessModes'))}", *notes]
-        return replace(card_of(obj, _STATES.get(phase, "failing"), phase), notes=() if self.hides_causes else notes)
+        card = card_of(obj, _STATES.get(phase, "failing"), phase)
+        if self.hides_causes:
+            return card
+        return replace(
+            card, status=f"{card.status}, {size} {access_modes(obj['spec'].get('accessModes'))}", notes=notes
+        )
 
-    def _claim(self, claim: Object, volumes: Mapping[str, Card]) -> Card:
+    def _claim(self, claim: Object, volumes: Mapping[str, Card], pods: list[Object]) -> Card:
         spec = claim["spec"]
         volume = volumes.get(f"{_VOLUME}//{spec.get('volumeName')}")
         notes = [f"class {spec['storageClassName']}"] if volume is None and spec.get("storageClassName") else []
-        card = self._with_phase(claim, f"requests {get_path(spec, 'resources.requests.storage')}", notes)
+        card = self._with_phase(claim, get_path(spec, "resources.requests.storage"), notes)
+        # ReadWriteOnce limits a volume to one node, and not to one Pod.
+        users = sum(key_of(claim) in _claim_keys(pod) for pod in pods if pod_state(pod) == "ready")
+        if users > 1 and spec.get("accessModes") == ["ReadWriteOnce"] and not self.hides_causes:
+            card = replace(card, state="unready", notes=[f"{users} Pods on one disk"])
         return pointing(card, "refers to", [volume] if volume else [])
 
     def _volume(self, volume: Object) -> Card:
@@ -172,6 +182,10 @@ class StorageStage(Stage):
         if storage_class["volumeBindingMode"] == "Immediate":
             notes.append("binding: Immediate")
         return replace(card_of(storage_class, "plain", ""), notes=() if self.hides_causes else notes)
+
+
+def _claim_keys(pod: Object) -> list[str]:
+    return [key_beside(pod, _CLAIM, name) for name in claim_names(pod)]
 
 
 def _is_default(storage_class: Object) -> bool:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.reasons.words import capitalized, enumeration, has_flag
 from k8scourse.analysis.system_objects import is_system
+from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.simulation.journal import Decision, Occasion, Reason
@@ -141,7 +142,9 @@ def steps_since(
             if write.old or write.new:
                 _put(objects, write.key, write.new)
         keys = [event.key for event in group.events]
-        keys += [actor_key(group.author)] if group.author or group.is_command else []
+        if group.author or group.is_command:
+            nodes = {get_path(objects.get(key), "spec.nodeName") or "" for key in keys}
+            keys += sorted({actor_key(group.author, node) for node in nodes})
         is_main = group.is_essential or group.events[0].rank == MAIN_RANK
         steps.append(Step(group.caption, keys, group.time, dict(objects), group.is_command, group.cause, is_main))
     return steps

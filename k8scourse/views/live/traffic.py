@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+from dataclasses import dataclass
 from http import HTTPStatus
 from itertools import pairwise
 from math import gcd
@@ -10,8 +12,10 @@ from typing import TYPE_CHECKING, Any
 from k8scourse.analysis.reasons.links import gist
 from k8scourse.analysis.reasons.words import capitalized, with_causes
 from k8scourse.kube.machinery.duration import SECOND
+from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking import request_trace
-from k8scourse.views.live.scene import Objects, pod_state
+from k8scourse.views.live.damage import orders_fail
+from k8scourse.views.live.scene import ROUTES, Objects, pod_state
 from k8scourse.views.live.wording import event_for
 
 if TYPE_CHECKING:
@@ -20,6 +24,7 @@ if TYPE_CHECKING:
 
 MAX_BARS = 80
 MAX_PAGE_LENGTH = 50_000
+_SERVING_KINDS = ("Pod", "Service", "EndpointSlice", *ROUTES)
 _BAR_SECONDS = (1, 2, 5, 10)
 _PHRASES = {status.value: status.phrase for status in HTTPStatus}
 _ERRORS = {
@@ -31,7 +36,32 @@ _ERRORS = {
 }
 
 
-def traffic_at(cluster: BaseCluster, objects: Objects, time: int, *, is_result: bool = True) -> dict[str, Any] | None:
+@dataclass
+class Audience:
+    """The visitors as the `fields` of a picture describe them.
+
+    They also place `orders`, are `strangers` who should get no page, or are told about in `plain` words.
+    """
+
+    fields: Collection[str] = ()
+    _orders_fail: bool = False
+
+    def at(self, cluster: BaseCluster, objects: Objects, time: int, *, is_result: bool = True) -> dict[str, Any] | None:
+        """Return the same as `traffic_at`, for these visitors."""
+        traffic = traffic_at(cluster, objects, time, is_result=is_result, is_plain="plain" in self.fields)
+        if traffic is None:
+            return None
+        # An order can be traced only in the present, so the frames on the way there keep the previous result.
+        if "orders" in self.fields and time == cluster.now:
+            self._orders_fail = orders_fail(cluster)
+        if self._orders_fail and not traffic["error"]:
+            traffic["share"] = "Every order fails"
+        return _as_strangers(traffic) if "strangers" in self.fields else traffic
+
+
+def traffic_at(
+    cluster: BaseCluster, objects: Objects, time: int, *, is_result: bool = True, is_plain: bool = False
+) -> dict[str, Any] | None:
     """Return some requests, the page of one, and the counts so far, or None if the cluster has no visitors.
 
     *time* is in nanoseconds. Requests see only the result of all steps at that moment. Until then, which *is_result*
@@ -41,12 +71,12 @@ def traffic_at(cluster: BaseCluster, objects: Objects, time: int, *, is_result: 
     if visitors is None:
         return None
     visits = cluster.view.visits(time if is_result else time - SECOND // visitors.config.rate)
-    if not is_result and all(visit.is_answered for visit in visits):
+    if not is_result and visits and all(visit.is_answered for visit in visits):
         # A page must not stand beside a picture in which no Pod is left that could have served it.
         has_server = any(_reaches_ready_pod(visit, objects) for visit in visits)
         visits = visits if has_server else cluster.view.visits(time)
-    # One failure among many successes is what a learner needs to notice. A page should name a Pod that is drawn.
-    shown = min(visits, key=lambda visit: (visit.is_answered, not _reaches_ready_pod(visit, objects)), default=None)
+    # One failure among many successes is what a learner needs to notice. Otherwise, it is the newest Pod's page.
+    shown = max(visits, key=lambda visit: (not visit.is_answered, _novelty(visit, objects)), default=None)
     moving = visits if is_result else [visit for visit in visits if _reaches_ready_pod(visit, objects)]
     answered, failed = visitors.counts(time)
     seconds = (answered + failed) // visitors.config.rate
@@ -59,7 +89,7 @@ def traffic_at(cluster: BaseCluster, objects: Objects, time: int, *, is_result: 
         "error": _error(shown) if shown else _ERRORS[request_trace.NO_SUCH_NAME],
         "share": _share(visits),
         "is_answered": bool(shown and shown.is_answered),
-        "trouble": _trouble(visits, objects),
+        "trouble": _trouble(visits, objects, is_plain),
         "answered": answered,
         "failed": failed,
         "assumed": visitors.assumed_count(time),
@@ -68,7 +98,7 @@ def traffic_at(cluster: BaseCluster, objects: Objects, time: int, *, is_result: 
     }
 
 
-def as_strangers(traffic: dict[str, Any]) -> dict[str, Any]:
+def _as_strangers(traffic: dict[str, Any]) -> dict[str, Any]:
     """Return the traffic of visitors who should get no page, so that each one that they get counts as damage."""
     share = traffic["share"] if traffic["error"] else "Strangers see this"
     return traffic | {"is_unwanted": True, "share": share, "bars": [1 - failed for failed in traffic["bars"]]}
@@ -79,13 +109,26 @@ def _reaches_ready_pod(visit: Visit, objects: Objects) -> bool:
     return last is not None and last["kind"] == "Pod" and pod_state(last) == "ready"
 
 
-def _trouble(visits: list[Visit], objects: Objects) -> dict[str, tuple[str, str]]:
+def _novelty(visit: Visit, objects: Objects) -> tuple[str, ...]:
+    """Order visits by the age and the image of their Pod. One that is not drawn as ready comes first."""
+    if not _reaches_ready_pod(visit, objects):
+        return ()
+    pod = objects[visit.path[-1]]
+    return pod["metadata"]["creationTimestamp"], pod["spec"]["containers"][0]["image"]
+
+
+def serving_objects(objects: Objects) -> list[Object]:
+    """Return the objects on which the result of a request depends."""
+    return [obj for _, obj in sorted(objects.items()) if obj["kind"] in _SERVING_KINDS]
+
+
+def _trouble(visits: list[Visit], objects: Objects, is_plain: bool) -> dict[str, tuple[str, str]]:
     """Return a caption and a cause for each way in which requests fail, by a key that is the same for each replica."""
     captions = {}
     for visit in visits:
         # Until its host name exists, nobody visits the application.
         has_failed = not visit.is_answered and visit.outcome != request_trace.NO_SUCH_NAME
-        if has_failed and visit.why and (event := event_for(visit.why, objects, shows_causes=True)):
+        if has_failed and visit.why and (event := event_for(visit.why, objects, shows_causes=True, is_plain=is_plain)):
             key = repr(sorted(gist(with_causes(visit.why)), key=repr))
             captions.setdefault(key, (capitalized(event.sentence.replace("{}", event.subject)), event.cause))
     return captions

@@ -101,7 +101,8 @@ def test_tools_and_private_files_are_shown_only_if_they_reach_the_image() -> Non
 
 def test_an_annotation_of_a_deployment_does_not_reach_its_pods() -> None:
     lines = example("MetadataView").describe().splitlines()
-    assert [line.split()[0] for line in lines if "storefront" in line] == ["Deployment", "ReplicaSet"]
+    assert [line.split()[0] for line in lines if "storefront" in line] == ["Deployment"]
+    assert any(line.startswith("Pod") for line in lines)
 
 
 @pytest.mark.parametrize(

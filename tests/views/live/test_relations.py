@@ -22,7 +22,7 @@ def owner_scenes(command):
 def test_objects_are_to_the_right_of_their_owners():
     levels = owner_scenes("expose deployment web --port=80")[-1].levels
     kinds = [[card.kind for card in level] for level in levels]
-    assert kinds == [["Deployment", "Service"], ["ReplicaSet", "EndpointSlice"], ["Pod", "Pod"]]
+    assert kinds == [["Service", "Deployment"], ["ReplicaSet"], ["Pod", "Pod"]]
     assert [key for key, _ in levels[1][0].links] == [pod.key for pod in levels[2]]
 
 

@@ -117,6 +117,10 @@ class ImageBuilder:
             self._publish(build, name)
         return build
 
+    def is_published(self, name: str) -> bool:
+        """Return whether the nodes can get an image that was built here."""
+        return isinstance(self._images.get(_with_tag(name)), Image)
+
     def _publish(self, build: Build, name: str) -> None:
         self._images[_with_tag(name)] = self._with_application(as_image(build))
         reserve_repository(_with_tag(name), self._images, is_built=True)

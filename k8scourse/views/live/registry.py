@@ -1,0 +1,76 @@
+"""How an image travels: from the learner's computer to the registry, and from there to the Pods."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from k8scourse.analysis.system_objects import is_system
+from k8scourse.kube.component_helpers.pod_status import is_terminal
+from k8scourse.kube.images.behavior import REGISTRY, is_in_registry
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.views.live.diagram import Arrow, Box, Row, diagram_scene
+from k8scourse.views.live.scene import News, Note, Objects, Scene, Stage, key_of, label_of, pod_state, pod_status_text
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+_COMPUTER = "Images//computer"
+_REGISTRY = "Images//registry"
+_COMPUTER_NOTE = Note("Your computer", ["`docker build` and `docker tag` change only this list."], "docker images")
+_REGISTRY_NOTE = Note("Registry", ["It has what was pushed, and the nodes pull from it."], "kubectl describe pods")
+_MAX_IMAGES = 3
+_MAX_PODS = 4
+
+
+class RegistryStage(Stage):
+    """Shows the images that the learner has built and pushed, and the Pods that ask for them."""
+
+    kinds = ("Pod",)
+    has_preview = False
+    invitation = "An image goes from your computer to the registry, and from there to the nodes."
+    _built: tuple[str, ...] = ()
+    _pushed: tuple[str, ...] = ()
+
+    def observe_first(self, cluster: BaseCluster) -> Iterator[News]:
+        # A node can pull an image only after it has been pushed.
+        names = cluster.control.image_builder.names if cluster.view.images_revision else []
+        for name in (name for name in names if name not in self._built):
+            self._built += (name,)
+            yield News(f"**Your computer** has the image `{name}`.", [_COMPUTER], is_command=True)
+        for name in (name for name in names if is_in_registry(name) and name not in self._pushed):
+            if cluster.control.image_builder.is_published(name):
+                self._pushed += (name,)
+                yield News(f"**You** pushed `{name}` to the registry.", [_REGISTRY], is_command=True)
+
+    def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:
+        pods = [obj for obj in objects.values() if obj["kind"] == "Pod" and not is_system(obj) and not is_terminal(obj)]
+        pods = sorted(pods, key=lambda pod: pod["metadata"]["creationTimestamp"])[-_MAX_PODS:]
+        wanted = [image for image in map(_image_of, pods) if is_in_registry(image)]
+        missing = [image for image in dict.fromkeys(wanted) if image not in self._pushed]
+        stored = [Row(_path_of(name), style="fixed") for name in self._pushed[-_MAX_IMAGES:]]
+        stored += [Row(_path_of(name), "not here", "refused") for name in missing[:1] if not self.hides_causes]
+        built = [Row(name, style="fixed") for name in self._built[-_MAX_IMAGES:]]
+        parts = [
+            Box(_COMPUTER, "Your computer", "computer", rows=built or [Row("no images")], note=_COMPUTER_NOTE),
+            Arrow("push", "right", "push", "decision" if self._pushed else "plain"),
+            Box(_REGISTRY, REGISTRY, "registry", rows=stored or [Row("no images")], note=_REGISTRY_NOTE),
+            Arrow("pull", "down", "pull", "broken" if missing else "decision" if wanted else "plain"),
+            Box("//cluster", "Cluster", "cluster", shape="workers", members=list(map(_pod_box, pods))),
+        ]
+        return diagram_scene("registry", parts)
+
+
+def _pod_box(pod: Object) -> Box:
+    image = _image_of(pod)
+    origin = "from the registry" if is_in_registry(image) else ""
+    rows = [Row(pod_status_text(pod), style="status"), Row(_path_of(image), origin, "code")]
+    return Box(key_of(pod), label_of(pod), kind="Pod", rows=rows, state=pod_state(pod), shape="object")
+
+
+def _image_of(pod: Object) -> str:
+    return pod["spec"]["containers"][0]["image"]
+
+
+def _path_of(image: str) -> str:
+    return image.removeprefix(f"{REGISTRY}/")

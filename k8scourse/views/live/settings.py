@@ -1,0 +1,95 @@
+"""The settings that a card shows if its lesson names them.
+
+Each function returns short texts, and for each a pattern that finds the setting in kubectl's output. A diagnosis task
+shows a setting only after the learner has printed it.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Collection, Mapping
+
+from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.objects import Object
+
+Facts = dict[str, str]
+
+
+def labels(entries: Mapping[str, str] | None) -> Facts:
+    """Return the labels, or the terms of a selector, that a person has chosen."""
+    facts = {}
+    for key, value in (entries or {}).items():
+        if key != "pod-template-hash" and "kubernetes.io/" not in key:
+            facts[f"{key}={value}"] = rf"{re.escape(key)}(=|: ){re.escape(value)}\b"
+    return facts
+
+
+def _annotations(obj: Object) -> Facts:
+    """Return an object's annotations, without the prefixes of their keys."""
+    facts = {}
+    for key, value in (obj["metadata"].get("annotations") or {}).items():
+        if not key.startswith("kubectl.kubernetes.io/"):
+            facts[f"{key.rpartition('/')[2]}: {value}"] = rf"{re.escape(key)}: +{re.escape(value)}"
+    return facts
+
+
+def _own_labels(obj: Object) -> Facts:
+    return labels(obj["metadata"].get("labels"))
+
+
+def _node_selector(pod: Object) -> Facts:
+    return labels(pod["spec"].get("nodeSelector"))
+
+
+def _probes(pod: Object) -> Facts:
+    facts = {}
+    for name in ("startup", "liveness", "readiness"):
+        if any(f"{name}Probe" in container for container in pod["spec"]["containers"]):
+            facts[f"{name} probe"] = f"(?i){name}"
+    return facts
+
+
+def _hooks(pod: Object) -> Facts:
+    hook = get_path(pod, "spec.containers[0].lifecycle.preStop")
+    if not hook:
+        return {}
+    seconds = get_path(hook, "sleep.seconds")
+    return {f"preStop waits {seconds}s" if seconds else "preStop hook": "preStop"}
+
+
+def _reached_limit(pod: Object) -> Facts:
+    """Return the memory limit of a container that was killed for exceeding it."""
+    limits = {one["name"]: get_path(one, "resources.limits.memory") for one in pod["spec"]["containers"]}
+    for status in get_path(pod, "status.containerStatuses") or ():
+        endings = [get_path(status, (field, "terminated", "reason")) for field in ("state", "lastState")]
+        if "OOMKilled" in endings and (limit := limits.get(status["name"])):
+            return {f"limit: {limit}": "OOMKilled"}
+    return {}
+
+
+def _strategy(workload: Object) -> Facts:
+    strategy = get_path(workload, "spec.strategy.type")
+    return {strategy: strategy} if strategy else {}
+
+
+_BY_KIND: Mapping[str, Mapping[str, Callable[[Object], Facts]]] = {
+    "Pod": {
+        "labels": _own_labels,
+        "node-labels": _node_selector,
+        "probes": _probes,
+        "hooks": _hooks,
+        "capacity": _reached_limit,
+    },
+    "Node": {"node-labels": _own_labels},
+    "Deployment": {"strategy": _strategy},
+    **{kind: {"annotations": _annotations} for kind in ("Gateway", "Ingress", "HTTPRoute")},
+}
+
+
+def named_settings(obj: Object, fields: Collection[str]) -> Facts:
+    """Return the settings of an object that the given fields of a picture ask for."""
+    facts: Facts = {}
+    for field, read in _BY_KIND.get(obj["kind"], {}).items():
+        if field in fields:
+            facts |= read(obj)
+    return facts
