@@ -22,7 +22,7 @@ from k8scourse.views.live.preview import Preview, preview_caption
 from k8scourse.views.live.relations import OwnerStage, RoleStage
 from k8scourse.views.live.scene import News, Objects, Scene, Stage
 from k8scourse.views.live.story import Step, before_last_command, objects_at, steps_since
-from k8scourse.views.live.traffic import Audience, serving_objects
+from k8scourse.views.live.traffic import Audience, shows_result
 from k8scourse.widgets.base import CourseWidget, Message
 from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
 
@@ -88,7 +88,7 @@ class LivePicture(CourseWidget):
     ) -> None:
         self._stage = self._stage_type(hides_causes, fields)
         self._time = cluster.now
-        self._audience = Audience(fields)
+        self._audience = Audience(fields, hides_causes)
         self._store = cluster.view.store
         self._revision = before_last_command(cluster) if has_history else cluster.revision
         self._next_decision = 0 if self._revision < cluster.revision else cluster.view.journal.end
@@ -288,13 +288,13 @@ class LivePicture(CourseWidget):
         """Return the frames on the way to the present, which has *marks*."""
         scenes = [self._scene_of(step.objects, step.time) for step in steps]
         throughout = marks._replace(met=marks.met & self._marks.met)
+        earlier = steps[0].objects if steps else {}
         results = {step.time: step for step in steps}
         frames = []
         for index, step in enumerate(steps):
             is_last = index + 1 == len(steps)
             is_result = step is results[step.time]
-            # Later steps of the same moment may only tidy up, for example by deleting a volume after its Pod.
-            is_decided = is_result or serving_objects(step.objects) == serving_objects(results[step.time].objects)
+            is_decided = is_result or shows_result(step.objects, earlier, results[step.time].objects)
             traffic = self._traffic(step.objects, step.time, is_result=is_decided)
             is_present = is_last and step.time == self.cluster.now
             frame = self._frame(scenes[index], traffic, step.time, marks if is_present else throughout)
@@ -303,6 +303,7 @@ class LivePicture(CourseWidget):
                 self._command_time = step.time
             frames.append(self._numbered(frame, news, step.time - self._command_time) | {"is_main": step.is_main})
             if is_result:
+                earlier = step.objects
                 frames += self._news_from_visitors(frame)
         return frames
 

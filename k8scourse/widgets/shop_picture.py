@@ -19,7 +19,7 @@ from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.live.preview import Preview
 from k8scourse.views.live.scene import News, Scene
 from k8scourse.views.live.shop import ShopStage
-from k8scourse.views.live.traffic import traffic_at
+from k8scourse.views.live.traffic import Audience
 from k8scourse.widgets.base import Message
 from k8scourse.widgets.frames import Marks, PlayedTest
 from k8scourse.widgets.live_picture import LivePicture
@@ -166,7 +166,7 @@ class FinalePicture(ShopPicture):
         return replace(scene, flows=moment.flows)
 
     def _step(self, moment: Moment, scene: Scene) -> Message:
-        traffic = traffic_at(moment.cluster, self._stage.objects_of(moment.cluster), moment.cluster.now)
+        traffic = Audience().at(moment.cluster, self._stage.objects_of(moment.cluster), moment.cluster.now)
         marks = Marks(frozenset(self._finale.goal_ids.values()))
         step = self._numbered(self._frame(scene, traffic, moment.cluster.now, marks), News(moment.caption, moment.keys))
         since = step["seconds"] - moment.seconds

@@ -202,7 +202,7 @@ def test_an_image_is_missing_in_the_registry_until_it_is_pushed() -> None:
     assert "my-shop:1.1 not here" in frames_after(picture, script)[-1]
     frames = frames_after(picture, f"docker push {name}; kubectl rollout status deployment/web")
     assert not any("not here" in frame for frame in frames)
-    assert "Ready my-shop:1.1 from the registry" in frames[-1]
+    assert "Ready my-shop:1.1 registry" in frames[-1]
 
 
 def test_annotations_are_marked_by_the_last_command_and_describe_the_revisions() -> None:

@@ -112,8 +112,6 @@ def _message(message: Data, start: complex, end: complex, ahead: int, data: Data
     middle = (start + end) / 2 + offset
     is_cut = [message["from"], message["to"]] in data["cuts"]
     is_unheard = any(node["node"] == message["to"] and node["role"] == "down" for node in data["nodes"])
-    stop = middle if is_cut else end - direction * (_MEMBER + 10) + offset
-    frames = [_translate(start + direction * _MEMBER + offset), _translate(stop)]
     if message["response"]:
         label = "no" if message["rejected"] else "ok"
     elif message["name"] == "AppendEntries":
@@ -126,6 +124,9 @@ def _message(message: Data, start: complex, end: complex, ahead: int, data: Data
     if is_cut or is_unheard:
         tone = "lost"
     width = 12 + 8 * len(label)
+    clearance = _MEMBER + 10 + abs(direction.real) * (width / 2 - 8)  # It must not cover the member's text.
+    stop = middle if is_cut else end - direction * clearance + offset
+    frames = [_translate(start + direction * _MEMBER + offset), _translate(stop)]
     return element(
         "g",
         element("rect", x=-width // 2, y=-9, width=width, height=18, rx=9),

@@ -147,6 +147,7 @@ class ConnectionStage(Stage):
             key,
             side,
             peer.name,
+            state="failing" if any(not arrow.allowed for arrow in tried) else "plain",
             status="" if is_client else f"{peer.port}/{peer.protocol}",
             notes=[f"{'egress' if is_client else 'ingress'}: {', '.join(sorted(policies))}"]
             if policies and not self.hides_causes

@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 _PREFIX = "/registry/"
 _LISTED_KINDS = ("Namespace", "Deployment", "ReplicaSet", "Pod", "Service", "ConfigMap", "Secret")
 _MAX_KEYS = 6
+_ROW_LENGTH = 30
 _MAX_PODS_ON_NODE = 3
 _MAX_NODES = 3
 _MAX_FILES = 3
@@ -148,7 +149,8 @@ class ControlPlaneStage(Stage):
         rows = []
         for position, key in enumerate(self._keys):
             is_new = position >= len(self._keys) - self._changed
-            rows.append(Row(key.text, key.progress, "gone" if key.is_deleted else "new" if is_new else "code"))
+            progress = key.progress if len(key.text + key.progress) <= _ROW_LENGTH else ""
+            rows.append(Row(key.text, progress, "gone" if key.is_deleted else "new" if is_new else "code"))
         aside = f"revision {self._revision}"
         is_stopped = self._inventory is not None and "etcd" not in self._inventory.programs and not self.hides_causes
         if self._members:

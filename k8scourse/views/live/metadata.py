@@ -110,4 +110,4 @@ def _revisions(deployment: Object, objects: list[Object]) -> Box:
         replicas = replica_set["spec"]["replicas"]
         pods = pluralize(replicas, "Pod") if replicas else ""
         rows.append(Row(f"{revision_of(replica_set)}  {cause}", pods, "new" if replicas else "code"))
-    return Box(f"//revisions of {key_of(deployment)}", "Revisions", aside="change cause", rows=rows, shape="list")
+    return Box(f"//revisions of {key_of(deployment)}", "Revisions and their change causes", rows=rows, shape="list")

@@ -63,7 +63,7 @@ class RegistryStage(Stage):
 
 def _pod_box(pod: Object) -> Box:
     image = _image_of(pod)
-    origin = "from the registry" if is_in_registry(image) else ""
+    origin = "registry" if is_in_registry(image) else ""
     rows = [Row(pod_status_text(pod), style="status"), Row(_path_of(image), origin, "code")]
     return Box(key_of(pod), label_of(pod), kind="Pod", rows=rows, state=pod_state(pod), shape="object")
 

@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING, Any
 from k8scourse.analysis.reasons.links import gist
 from k8scourse.analysis.reasons.words import capitalized, with_causes
 from k8scourse.kube.machinery.duration import SECOND
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.networking import request_trace
 from k8scourse.views.live.damage import orders_fail
-from k8scourse.views.live.scene import ROUTES, Objects, pod_state
+from k8scourse.views.live.scene import ROUTES, Objects, pod_state, short_name
 from k8scourse.views.live.wording import event_for
 
 if TYPE_CHECKING:
@@ -38,19 +38,39 @@ _ERRORS = {
 
 @dataclass
 class Audience:
-    """The visitors as the `fields` of a picture describe them.
+    """Follows the visitors from frame to frame.
 
-    They also place `orders`, are `strangers` who should get no page, or are told about in `plain` words.
+    Attributes:
+        fields: Those of the picture. The visitors may also place `orders`, be `strangers` who should get no page, or
+            be told about in `plain` words.
+        hides_causes: Whether the learner is to find out why requests fail.
     """
 
     fields: Collection[str] = ()
+    hides_causes: bool = False
     _orders_fail: bool = False
+    _latest: tuple[int, list[Visit]] | None = None
+    """The time and the requests of the last result. A command at the same time starts from them."""
 
     def at(self, cluster: BaseCluster, objects: Objects, time: int, *, is_result: bool = True) -> dict[str, Any] | None:
-        """Return the same as `traffic_at`, for these visitors."""
-        traffic = traffic_at(cluster, objects, time, is_result=is_result, is_plain="plain" in self.fields)
-        if traffic is None:
+        """Return some requests, the page of one, and the counts so far, or None if the cluster has no visitors.
+
+        *time* is in nanoseconds. Requests see only the result of all steps at that moment. Until then, which
+        *is_result* says, the earlier requests go on to those of their Pods that are still in *objects*.
+        """
+        visitors = cluster.view.visitors
+        if visitors is None:
             return None
+        if is_result:
+            visits = cluster.view.visits(time)
+            self._latest = time, visits
+        else:
+            visits = self._earlier_visits(cluster, visitors, objects, time)
+        moving = visits if is_result else [visit for visit in visits if _reaches_ready_pod(visit, objects)]
+        traffic = _results(visitors, visits, objects, time)
+        traffic["requests"] = [{"path": visit.path, "answered": visit.is_answered} for visit in moving]
+        traffic["trouble"] = _trouble(visits, objects, "plain" in self.fields)
+        traffic["share"] = _share(visits, self.hides_causes)
         # An order can be traced only in the present, so the frames on the way there keep the previous result.
         if "orders" in self.fields and time == cluster.now:
             self._orders_fail = orders_fail(cluster)
@@ -58,38 +78,29 @@ class Audience:
             traffic["share"] = "Every order fails"
         return _as_strangers(traffic) if "strangers" in self.fields else traffic
 
-
-def traffic_at(
-    cluster: BaseCluster, objects: Objects, time: int, *, is_result: bool = True, is_plain: bool = False
-) -> dict[str, Any] | None:
-    """Return some requests, the page of one, and the counts so far, or None if the cluster has no visitors.
-
-    *time* is in nanoseconds. Requests see only the result of all steps at that moment. Until then, which *is_result*
-    says, the earlier requests go on to those of their Pods that are still in *objects*.
-    """
-    visitors = cluster.view.visitors
-    if visitors is None:
-        return None
-    visits = cluster.view.visits(time if is_result else time - SECOND // visitors.config.rate)
-    if not is_result and visits and all(visit.is_answered for visit in visits):
+    def _earlier_visits(self, cluster: BaseCluster, visitors: Visitors, objects: Objects, time: int) -> list[Visit]:
+        if self._latest and self._latest[0] == time:
+            visits = self._latest[1]
+        else:
+            visits = cluster.view.visits(time - SECOND // visitors.config.rate)
         # A page must not stand beside a picture in which no Pod is left that could have served it.
+        is_page = bool(visits) and all(visit.is_answered for visit in visits)
         has_server = any(_reaches_ready_pod(visit, objects) for visit in visits)
-        visits = visits if has_server else cluster.view.visits(time)
+        return cluster.view.visits(time) if is_page and not has_server else visits
+
+
+def _results(visitors: Visitors, visits: list[Visit], objects: Objects, time: int) -> dict[str, Any]:
     # One failure among many successes is what a learner needs to notice. Otherwise, it is the newest Pod's page.
     shown = max(visits, key=lambda visit: (not visit.is_answered, _novelty(visit, objects)), default=None)
-    moving = visits if is_result else [visit for visit in visits if _reaches_ready_pod(visit, objects)]
     answered, failed = visitors.counts(time)
     seconds = (answered + failed) // visitors.config.rate
     bar_seconds = next((length for length in _BAR_SECONDS if length * MAX_BARS >= seconds), _BAR_SECONDS[-1])
     return {
         "url": visitors.config.url,
-        "requests": [{"path": visit.path, "answered": visit.is_answered} for visit in moving],
         "entrances": shown.path[:1] if shown else (),
         "page": _page(visits, shown),
         "error": _error(shown) if shown else _ERRORS[request_trace.NO_SUCH_NAME],
-        "share": _share(visits),
         "is_answered": bool(shown and shown.is_answered),
-        "trouble": _trouble(visits, objects, is_plain),
         "answered": answered,
         "failed": failed,
         "assumed": visitors.assumed_count(time),
@@ -117,9 +128,21 @@ def _novelty(visit: Visit, objects: Objects) -> tuple[str, ...]:
     return pod["metadata"]["creationTimestamp"], pod["spec"]["containers"][0]["image"]
 
 
-def serving_objects(objects: Objects) -> list[Object]:
-    """Return the objects on which the result of a request depends."""
-    return [obj for _, obj in sorted(objects.items()) if obj["kind"] in _SERVING_KINDS]
+def shows_result(objects: Objects, start: Objects, end: Objects) -> bool:
+    """Return whether a step between the objects at the *start* and the *end* of its moment already decides what visitors get.
+
+    It does once a workload has lost its last server, or once the remaining steps only tidy up.
+    """
+    return not _servers(start) <= _servers(objects) or _serving(objects) == _serving(end)
+
+
+def _servers(objects: Objects) -> set[str]:
+    pods = [obj for obj in objects.values() if obj["kind"] == "Pod"]
+    return {short_name(pod) for pod in pods if pod_state(pod) in ("ready", "terminating")}
+
+
+def _serving(objects: Objects) -> Objects:
+    return {key: obj for key, obj in objects.items() if obj["kind"] in _SERVING_KINDS}
 
 
 def _trouble(visits: list[Visit], objects: Objects, is_plain: bool) -> dict[str, tuple[str, str]]:
@@ -141,11 +164,16 @@ def _page(visits: list[Visit], shown: Visit | None) -> str:
     return shown.page[:MAX_PAGE_LENGTH] if shown else ""
 
 
-def _share(visits: list[Visit]) -> str:
+def _share(visits: list[Visit], hides_causes: bool) -> str:
     """Say how many requests fail, if only some do."""
-    failed = sum(not visit.is_answered for visit in visits)
-    divisor = gcd(failed, len(visits))
-    return f"for {failed // divisor} of {len(visits) // divisor} visitors" if 0 < failed < len(visits) else ""
+    failed = [visit for visit in visits if not visit.is_answered]
+    if len(failed) in (0, len(visits)):
+        return ""
+    divisor = gcd(len(failed), len(visits))
+    share = f"for {len(failed) // divisor} of {len(visits) // divisor}"
+    # That Pod is no longer drawn, so nothing else would explain the failure.
+    is_stale = all(visit.why and visit.why.code == Code.ENDPOINT_STALE for visit in failed)
+    return f"{share} by a stopped Pod" if is_stale and not hides_causes else f"{share} visitors"
 
 
 def _error(visit: Visit) -> str:
