@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from http import HTTPStatus
-from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.explain.checks import find_problems
@@ -21,7 +20,7 @@ _MAX_ERROR_LENGTH = 44
 
 
 class Refusal(NamedTuple):
-    """A write that the API server has rejected at a `time` in nanoseconds, with the start of its error."""
+    """A write that the API server has rejected at a `time` in nanoseconds, with its error if that is short."""
 
     time: int
     namespace: str
@@ -34,7 +33,7 @@ def refusal_since(cluster: BaseCluster, first_decision: int) -> Refusal | None:
     for decision in reversed(list(cluster.view.journal.since(first_decision))):
         reason = decision.reason
         if reason.code == Code.REQUEST_REJECTED and not decision.component:
-            error = shorten(reason.facts["error"], _MAX_ERROR_LENGTH, placeholder=" …")
+            error = reason.facts["error"] if len(reason.facts["error"]) <= _MAX_ERROR_LENGTH else ""
             return Refusal(decision.time, reason.subject[1], reason.facts["request"], error)
     return None
 

@@ -129,7 +129,7 @@ def _novelty(visit: Visit, objects: Objects) -> tuple[str, ...]:
 
 
 def shows_result(objects: Objects, start: Objects, end: Objects) -> bool:
-    """Return whether a step between the objects at the *start* and the *end* of its moment already decides what visitors get.
+    """Return whether a step between the *start* and the *end* of its moment already decides what visitors get.
 
     It does once a workload has lost its last server, or once the remaining steps only tidy up.
     """
