@@ -125,6 +125,9 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
     identity = f"{chapter.name}/{folder.absolute().name if has_notebook else path.stem}"
     text, document = _read(path)
     content = document.value
+    if content.get("kind") == EXAM:
+        # Up to release 0.3.0, this was how an instructor declared an exam.
+        content = {"type": EXAM, **{key: value for key, value in content.items() if key != "kind"}}
     is_in_project = not has_notebook and (chapter / project.FILE).is_file()
     if problem := type_problem(content, has_notebook=has_notebook, is_in_project=is_in_project):
         _raise_violations(path, document, identity, [Violation(("type",), False, problem)])

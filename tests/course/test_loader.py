@@ -106,6 +106,11 @@ def test_what_does_not_fit_together_is_a_fault(tmp_path: Path, old: str, new: st
     assert fault in faults(tmp_path, EXERCISE.replace(old, new, 1))
 
 
+def test_an_exam_that_an_earlier_release_declared_still_loads(tmp_path: Path) -> None:
+    folder = write_exercise(tmp_path, "{title: Exam, kind: exam, minutes: 5, topics: {rbac: easy}}", "")
+    assert load_task(folder, strict=True).policy.is_timed
+
+
 def test_text_that_is_not_yaml_is_one_fault(tmp_path: Path) -> None:
     assert faults(tmp_path, "title: [a\n").startswith(f"{tmp_path}/chapter/small/exercise.yaml:2: is not YAML: ")
 
