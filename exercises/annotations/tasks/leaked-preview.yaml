@@ -51,7 +51,7 @@ goals:
   do: [{shell: "kubectl exec deployment/web -- wget -qO- -T 3 http://preview.example 2>&1 || true"}]
   expect:
   - output: {contains: 403 Forbidden}
-  - field: {kind: Ingress, name: preview, path: "metadata.annotations['nginx.ingress.kubernetes.io/allowlist-source-range']", equals: $(fault.network)}
+  - admits: {url: "http://preview.example/", only: $(fault.network)}
   hints: ["Allow exactly `$(fault.network)`."]
 takeaway: >-
   Strangers are refused, and the staff are not. This is what had been wrong: $(fault.why) That caused no error, so only a request could

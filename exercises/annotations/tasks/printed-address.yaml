@@ -23,7 +23,7 @@ goals:
   do:
   - show: "**Customers** open the address from the poster."
   - shell: curl -sSi -m 3 http://$(host)/ || true
-  expect: [{page: {status: 302}}, {output: {matches: '(?s).*Location: http://shop.example/?(\s.*)?'}}]
+  expect: [{page: {status: [302, 303, 307]}}, {output: {matches: '(?s).*Location: http://shop.example/?(\s.*)?'}}]
   hints:
   - You need a second Ingress for the new host. It must name a backend, although no request will reach it.
   - Give it the annotation `nginx.ingress.kubernetes.io/temporal-redirect`, with the shop's URL as its value.

@@ -25,29 +25,32 @@ rules:
   allow: [{kind: Deployment, name: web}, {kind: Pod}]
 panels: [Cluster, Pod+probes]
 goals:
-- goal: Visitors see the gallery, and the containers are not restarted.
+- goal: Visitors see the gallery of version 2.0, and the containers are not restarted.
   feedback: A liveness probe also counts its failures while the program is still starting. `kubectl events --types=Warning` shows them.
   test: Start new Pods
   do:
-  - shell: kubectl delete pods -l app=web; sleep 60
+  - shell: kubectl scale deployment web --replicas=2; kubectl delete pods -l app=web; sleep 60
   - show: New Pods have had a minute to start.
-  expect: [{gallery: 6}, {count: {kind: Pod, selector: app=web, where: {"status.containerStatuses[0].restartCount": 0}, equals: 2}}]
+  expect:
+  - gallery: 6
+  - count: {kind: Pod, selector: app=web, where: {"status.containerStatuses[0].restartCount": 0}, equals: 2}
+  - page: {contains: v2}
   hints:
   - The program needs ten seconds to start, and the probe gives up sooner.
   - Add a `startupProbe` with the same `httpGet`, whose `periodSeconds` times `failureThreshold` is well over ten.
-- goal: The liveness probe still checks `/healthz`, and gives up as quickly as before.
+- goal: The liveness probe still checks `/healthz`, begins within two minutes, and gives up as quickly as before.
   after: [1]
   feedback: A hanging program is restarted after `periodSeconds` times `failureThreshold`, so raising either also delays that.
   expect:
   - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].livenessProbe.httpGet.path", equals: /healthz}
-  - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].livenessProbe.periodSeconds", equals: $(period)}
-  - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].livenessProbe.failureThreshold", equals: 2}
+  - probe: {kind: Deployment, name: web, type: liveness, no_slower: true, begins_within: 120}
   hints: ["A startup probe delays the liveness probe without weakening it."]
 - goal: No request fails when a third replica is added.
   after: [1]
   feedback: A Pod gets requests as soon as it is ready. Without a probe that holds this back, that is as soon as its container runs.
   test: Add a replica
   do:
+  - shell: kubectl scale deployment web --replicas=2; sleep 5
   - start_visitors: http://web
   - shell: kubectl scale deployment web --replicas=3; sleep 40
   - show: A **third replica** is added.

@@ -38,8 +38,7 @@ goals:
 - goal: An intruder in `web` cannot save a tool as `$(path)`.
   after: [1]
   feedback: Every user may write to that directory, and to an `emptyDir` that is mounted there. The `restricted` standard does not change this.
-  do: [{shell: "kubectl exec deployment/web -- sh -c 'echo tool > $(path) && echo the intruder has saved the tool' 2>&1 || true"}]
-  expect: [{output: {not_contains: has saved}}]
+  expect: [{intruder: {selector: app=web, cannot_write: $(path)}}]
   hints: ["One more setting in `securityContext` makes all files of the image read-only."]
 takeaway: >-
   The shop is open again. The API server admits the Pods because their manifest promises not to be root, and the kubelet starts them because

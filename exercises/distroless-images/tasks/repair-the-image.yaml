@@ -36,7 +36,10 @@ files:
   app/Dockerfile: {}
 opening: [kubectl get pods]
 rules:
-  allow: [{kind: Deployment, name: web}, {kind: Pod}, {rule: containers}]
+  allow: [{kind: Deployment, name: web, fields: ["spec.template.spec.containers[0].image"]}, {kind: Pod}, {rule: containers}]
+  limits:
+  - {says: "Repair `app/Dockerfile`", kind: Deployment, name: web,
+    fields: ["spec.template.spec.containers[0].env", "spec.template.spec.containers[0].command"]}
 goals:
 - goal: Visitors see the gallery.
   feedback: >-
@@ -57,7 +60,7 @@ goals:
   feedback: The last `FROM` decides what the image contains.
   test: Send the intruder
   do: [{shell: "kubectl delete pods -l app=web; sleep 30; kubectl exec deployment/web -- sh -c 'echo the intruder has a shell' 2>&1 || true"}]
-  expect: [{output: {contains: executable file not found}}]
+  expect: [{intruder: {selector: app=web, finds_no: [shell]}}]
   hints: [Keep the distroless base in the last stage.]
 takeaway: >-
   The shop is back, and still has no shell. The instruction was in the Dockerfile all along, but in the build stage, and the last stage

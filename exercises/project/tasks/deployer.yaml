@@ -39,8 +39,7 @@ goals:
         - {apiGroups: [apps], resources: [replicasets], verbs: [get, list, watch]}
   hints: ["Read `kubectl auth can-i --list --as=system:serviceaccount:shop:deployer`."]
 - goal: The Pods of `web` have no API token, because the shop never calls the Kubernetes API.
-  do: [{kubectl: "get pods -n shop -l app=web -o jsonpath={.items[*].spec.volumes[*].name}"}]
-  expect: [{output: {not_contains: kube-api-access}}]
+  expect: [{intruder: {namespace: shop, selector: app=web, finds_no: [token]}}]
   hints: ["`automountServiceAccountToken: false` belongs in the `spec` of the Pod template."]
 takeaway: The pipeline has no direct access to Secrets. It can still change what a Pod mounts, so protect its token.
 solution:

@@ -29,19 +29,17 @@ goals:
 - goal: An intruder finds no shell in the image.
   after: [1]
   feedback: The last `FROM` decides what the image contains.
-  expect: [{image: {has_shell: false}}]
+  expect: [{intruder: {namespace: shop, selector: "app in (web,albums)", finds_no: [shell]}}]
   hints: ["Run `pip` in a first stage, and copy the libraries from it into the distroless stage."]
 - goal: An intruder in `web` is not root, and the cluster would refuse an image in which they were.
   after: [1]
   feedback: One setting in the security context makes the kubelet check the user.
-  do: [{kubectl: "get deployment web -n shop -o jsonpath={..runAsNonRoot}"}]
-  expect: [{output: {contains: "true"}}]
+  expect: [{intruder: {namespace: shop, selector: app=web, finds_no: [root]}}]
   hints: ["Set `runAsNonRoot` in the `securityContext`. Select a UID with `USER` in the image, or with `runAsUser`."]
 - goal: An intruder in `web` cannot write to any of the image's directories.
   after: [1]
   feedback: Even a user other than root may write to `/tmp`.
-  expect:
-  - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem", equals: true}
+  expect: [{intruder: {namespace: shop, selector: app=web, finds_no: [writable image]}}]
   hints: ["Set `readOnlyRootFilesystem` in the container's `securityContext`."]
 takeaway: >-
   Every part of the shop is now yours, and visitors get the same page. The build stage kept the tools out of the image, and the security context

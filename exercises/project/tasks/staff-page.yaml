@@ -26,11 +26,11 @@ goals:
   hints:
   - An annotation applies to every path of its Ingress, and the gallery must stay public.
   - Add a second Ingress to `shop/routes.yaml`, with the same host and the path `/staff`. Give only this one the annotation.
-- goal: The staff can still log in there.
+- goal: The staff can still log in there, from every address of the office and from no other.
   after: [1]
   feedback: The range in the annotation must include the addresses of the staff.
   do: [{shell: "curl -sS -m 3 -u staff:sesame http://shop.example/staff || true"}]
-  expect: [{output: {contains: "Orders: "}}]
+  expect: [{output: {contains: "Orders: "}}, {admits: {url: "http://shop.example/staff", only: 192.0.2.0/24}}]
   hints: ["The value of `nginx.ingress.kubernetes.io/allowlist-source-range` is the range of the office."]
 - goal: A colleague who sees an attack finds your email address in the annotation `shop.example/on-call` of the Deployment `web`.
   feedback: The Deployment and its Pod template each have their own `metadata`. Any address will do.

@@ -3,12 +3,11 @@ type: diagnosis
 variables:
   fault:
   - name: second
-    key: dedicated
     taints: ["dedicated=gpu:NoSchedule", "billing=hourly:NoSchedule"]
     tolerations: "- {key: dedicated, value: gpu, effect: NoSchedule}\n        - {key: billing, value: hourly, effect: NoSchedule}"
     why: The node has two taints, and the Pod tolerates only one.
-  - {name: value, key: dedicated, taints: ["dedicated=prints:NoSchedule"], tolerations: "- {key: dedicated, value: prints, effect: NoSchedule}", why: The taint has another value than the toleration.}
-  - {name: key, key: reserved, taints: ["reserved=gpu:NoSchedule"], tolerations: "- {key: reserved, value: gpu, effect: NoSchedule}", why: The taint has another key than the toleration.}
+  - {name: value, taints: ["dedicated=prints:NoSchedule"], tolerations: "- {key: dedicated, value: prints, effect: NoSchedule}", why: The taint has another value than the toleration.}
+  - {name: key, taints: ["reserved=gpu:NoSchedule"], tolerations: "- {key: reserved, value: gpu, effect: NoSchedule}", why: The taint has another key than the toleration.}
 task: >-
   Your provider has replaced the GPU node with a newer one, and since then no order has been printed. The provider manages the node, so
   leave it as it is. `worker` still needs its GPU, which the limit `nvidia.com/gpu` asks for.
@@ -60,9 +59,9 @@ goals:
   do:
   - shell: kubectl taint nodes gpu-2 team=search:NoSchedule; kubectl delete pods -l app=worker; sleep 40
   - show: The node is **reserved for another team**, and the Pod of `worker` is replaced. It should stay away.
-  - check: &stays-off [{count: {kind: Pod, selector: app=worker, where: {status.phase: Running}, equals: 0}}]
-  - shell: kubectl taint nodes gpu-2 --overwrite team- $(fault.key)=search:NoSchedule; kubectl delete pods -l app=worker; sleep 40
-  expect: *stays-off
+  expect:
+  - count: {kind: Pod, selector: app=worker, where: {status.phase: Running}, equals: 0}
+  - tolerates_only: {deployment: worker, node: gpu-2}
   hints: [Write one toleration for each taint of the node.]
 takeaway: >-
   The orders are printed again. The scheduler's message says only that a taint is in the way, so you had to compare the node with the Pod.

@@ -8,7 +8,7 @@ from typing import Any
 
 from k8scourse.api import Cluster
 from k8scourse.cluster.manifests import items_of
-from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path, remove_path
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, get_path, remove_path
 from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import ManifestError, read_documents
@@ -121,3 +121,8 @@ def as_manifest(obj: Object) -> Object:
     for path in (*_ADDED_FIELDS, *_ADDED_FIELDS_BY_KIND.get(obj["kind"], ())):
         obj = remove_path(obj, path)
     return obj
+
+
+def has_api_token(pod: Object) -> bool:
+    """Return whether a Pod has a volume with a ServiceAccount token, under any name."""
+    return any(path[-1] == "serviceAccountToken" for path, _ in all_fields(pod["spec"]))

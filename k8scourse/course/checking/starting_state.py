@@ -19,6 +19,7 @@ from k8scourse.course.checking.answers import is_empty
 from k8scourse.course.checking.keywords import (  # noqa: F401 (Importing them registers their keywords.)
     access_bounds,
     behavior_steps,
+    bounds,
     load_steps,
     readiness_history,
     same_application,

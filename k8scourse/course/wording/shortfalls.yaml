@@ -29,6 +29,18 @@ ready_pods_out_of_bounds: the number of ready Pods was {count} at one point
 gateway_missing: there is no Gateway `{gateway}` with an address
 traffic_differs: of 100 requests for `{url}`, {outcomes}
 link_broken: some visitors get a page that links to `{url}`, and requests for that {outcome}
+probe_slower: the {probe} probe needs {seconds} seconds to give up, and it needed {before} before
+probe_late: the {probe} probe begins only {seconds} seconds after its container has started
+no_pod_selected: no Pod has the label `{selector}`
+shell_found: the image `{image}` has the shell `{shell}`
+token_found: a Pod has an API token
+root_allowed: "the container `{container}` may run as root, because `runAsNonRoot: true` does not apply to it"
+image_writable: the container `{container}` can write to the directories of its image
+path_writable: the container `{container}` can write `{path}`
+toleration_broad: ["a toleration with `operator: Exists` accepts any value", "of the key `{key}`"]
+toleration_unneeded: the Pods tolerate `{taint}`, which is not a taint of `{node}`
+address_refused: the address {address} is refused, although it is in `{range}`
+address_admitted: the address {address} is let in, although it is not in `{range}`
 load_exceeds: the load results in {amount:.0f} {unit}
 
 # Incidents
@@ -56,6 +68,7 @@ update_drops_requests:
 - "{has_failed_hook:if}Their `preStop` hook failed. Does the image have what the hook needs?"
 web_missing: No ready Pod has the label `app=web`.
 reached_from_outside: From the namespace `default`, the intruder reached {targets:all}.
+open_to_strangers: Your policies allow {connection}.
 reached_from_web: From a Pod of `web`, the intruder reached {targets:all}.
 
 # Shipping a program

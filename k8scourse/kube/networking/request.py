@@ -7,6 +7,7 @@ ready.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from copy import copy
 from dataclasses import replace
@@ -54,6 +55,7 @@ OUTSIDE = "outside"
 WORKSTATION = "your computer"
 _EXTERNAL_CLIENTS = {OUTSIDE: "198.51.100.1", WORKSTATION: "192.0.2.200"}
 """A stranger and the learner's terminal have public addresses in different networks (RFC 5737)."""
+_ADDRESS = re.compile(r"\d+\.\d+\.\d+\.\d+")
 _CONTROL_PLANE_PORTS = (2379, 2380, 6443, 8443, 10250)
 CONTROLLER = Client("ingress-controller", "")
 """The client identity for requests that the Ingress controller originates."""
@@ -168,6 +170,9 @@ class Tracer:
         if self.source in _EXTERNAL_CLIENTS:
             return Client(_EXTERNAL_CLIENTS[self.source], "", in_cluster=False, attempt=attempt)
         kind, _, name = self.source.partition("/")
+        if kind == OUTSIDE and _ADDRESS.fullmatch(name):
+            self.source = OUTSIDE
+            return Client(name, "", in_cluster=False, attempt=attempt)
         if kind == "node" and name:
             node = self._objects.get("nodes", name)
             if node is None:

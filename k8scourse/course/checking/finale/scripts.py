@@ -8,15 +8,21 @@ from http import HTTPStatus
 
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import cut_power
+from k8scourse.course.checking.clients import client_policies, exact_selectors, first_excess
 from k8scourse.course.checking.finale.incident import URL, Incident
+from k8scourse.course.checking.objects import has_api_token
 from k8scourse.course.checking.phases import PHASES, apply_phase
+from k8scourse.course.wording.network import describe_connection
 from k8scourse.course.wording.shortfalls import Shortfall, shortfall
 from k8scourse.kube.component_helpers.taints import OUT_OF_SERVICE
+from k8scourse.kube.images.starting import find_shell
+from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.fieldpath import all_fields, get_path
 from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.networking import request_trace
+from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS, INGRESS
 from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.shop.photo_shop.albums import sample_pictures
 from k8scourse.views.live.damage import ORDER_REQUEST
@@ -30,7 +36,8 @@ _SERVERS = ("web", "albums")
 _ALBUMS = "Service/shop/albums"
 _REDIS = "Service/shop/redis"
 _PIPELINE = f"-n {NAMESPACE} --as=system:serviceaccount:{NAMESPACE}:deployer"
-_INTERNET = "tcp://203.0.113.9:443"
+_TRUSTED_NAMESPACES = (NAMESPACE, "studio", "keda")
+_PRIVATE_RANGES = ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16")
 _DEFACED = (
     '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 40 30"><path d="M0 0h40v30H0z" fill="#b00"/>'
     '<path d="M12 7l16 16m0-16L12 23" stroke="#fff" stroke-width="4"/></svg>'
@@ -228,6 +235,10 @@ def _intruder(shop: Cluster) -> Incident:
         _attack_from_outside(attack)
     if attack.reached:
         attack.problems.append(shortfall("reached_from_outside", targets=tuple(attack.reached)))
+    elif opening := _open_to_strangers(attack.cluster):
+        attack.reached.append("an open port")
+        attack.problems.append(opening)
+        attack.show(f"Another stranger would get in. {opening}", [INTRUDER])
     _attack_from_web(attack)
     return attack
 
@@ -253,11 +264,12 @@ def _attack_from_outside(attack: Incident) -> None:
 def _attack_from_web(attack: Incident) -> None:
     pods = attack.ready_pods("web")
     gains = []
-    if any(_has_token(pod) for pod in pods):
+    if any(map(has_api_token, pods)):
         gains.append("an API token")
-    if any(attack.cluster.kubectl(f"exec -n {NAMESPACE} {pod['metadata']['name']} -- sh -c true").ok for pod in pods):
+    processes = attack.cluster.view.component(Kubelet).tools.processes
+    if any(find_shell(processes.image(container)) for pod in pods for container in pod["spec"]["containers"]):
         gains.append("a shell")
-    if any(_connects(attack, f"{NAMESPACE}/{pod['metadata']['name']}", _INTERNET) for pod in pods):
+    if pods and _reaches_internet(attack.cluster):
         gains.append("the internet")
     attack.reached += gains
     if gains:
@@ -271,8 +283,22 @@ def _redis_url(pod: Object) -> str:
     return f"tcp://{pod['status']['podIP']}:6379"
 
 
-def _has_token(pod: Object) -> bool:
-    return any(path[-1] == "serviceAccountToken" for path, _ in all_fields(pod["spec"]))
+def _open_to_strangers(cluster: Cluster) -> Shortfall | None:
+    """Return a connection to `albums` or Redis that any possible Pod outside the shop could make, or None."""
+    specs = []
+    for app in ("albums", "redis"):
+        specs += client_policies(cluster, NAMESPACE, {"app": app}, namespaces=_TRUSTED_NAMESPACES)
+    excess = first_excess(cluster, specs, INGRESS)
+    return excess and shortfall("open_to_strangers", connection=describe_connection(excess, DIRECTIONS))
+
+
+def _reaches_internet(cluster: Cluster) -> bool:
+    """Return whether the Pods of `web` can connect to any port of any public address."""
+    peers = [{"namespaceSelector": {}}, *({"ipBlock": {"cidr": cidr}} for cidr in _PRIVATE_RANGES)]
+    specs = []
+    for selector in exact_selectors(cluster, NAMESPACE, {"app": "web"}):
+        specs.append({"namespace": NAMESPACE, "podSelector": selector, "egress": [{"to": peers}]})
+    return first_excess(cluster, specs, EGRESS) is not None
 
 
 def _connects(attack: Incident, source: str, url: str) -> bool:

@@ -17,13 +17,12 @@ from k8scourse.kube.component_helpers.http_messages import Effect
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.images.builder.folders import read_folder
 from k8scourse.kube.images.listening import volume_at
-from k8scourse.kube.images.starting import exec_error
+from k8scourse.kube.images.starting import find_shell
 from k8scourse.kube.kubelet.runtime import find_container
 from k8scourse.kube.machinery.cron import parse_schedule
 from k8scourse.kube.machinery.duration import HOUR, SECOND
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.shell.paths import DEFAULT_PATH
 from k8scourse.kube.shell.tree import File, walk
 from k8scourse.shop.packages import MANIFEST_FOLDER, SECRET, SECRET_KEY, SOURCE_FOLDER
 from k8scourse.simulation.journal import Reason
@@ -32,7 +31,6 @@ from k8scourse.views.live.scene import key_of
 _PATIENCE = 600
 """The seconds for which an incident waits for Pods. The scheduler may take five minutes to try one again."""
 _NEW_PASSWORD = "changed-by-the-owner"
-_SHELLS = ("sh", "bash", "/busybox/sh")
 
 
 @lru_cache(maxsize=15)
@@ -225,7 +223,7 @@ def _break_in(launch: Launch) -> None:
         image = launch.processes.image(container)
         if not launch.processes.server_machine(*target).identity.user:
             problems["root"] = shortfall("runs_as_root", container=container["name"])
-        if shell := next((name for name in _SHELLS if exec_error(image, name, DEFAULT_PATH) is None), None):
+        if shell := find_shell(image):
             problems["a shell"] = shortfall("has_shell", image=container["image"], shell=shell)
     launch.reached += problems
     launch.problems += problems.values()

@@ -12,13 +12,13 @@ from k8scourse.analysis.access.special_verbs import all_rows
 from k8scourse.analysis.access.subjects import parse_subject
 from k8scourse.analysis.policies.bounds import PolicyComparison, TooComplexError
 from k8scourse.course.checking.answer_cluster import AnswerBackend, answer_backend
-from k8scourse.course.checking.clients import client_policies
+from k8scourse.course.checking.clients import client_policies, reference_policies
 from k8scourse.course.wording.fields import Argument, ordinal
 from k8scourse.course.wording.network import describe_connection
 from k8scourse.course.wording.permissions import describe_request
 from k8scourse.kube.machinery.fieldpath import Path
 from k8scourse.kube.networking.policies.network import ClusterNetwork
-from k8scourse.kube.networking.policies.policy_index import PolicyIndex, index_policies
+from k8scourse.kube.networking.policies.policy_index import PolicyIndex
 from k8scourse.kube.networking.policies.rules import DIRECTIONS, INGRESS
 from k8scourse.kube.networking.policies.verdict import Connection, evaluate_connection
 from k8scourse.scenario.context import ScenarioContext
@@ -55,29 +55,19 @@ def connections(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
     directions = (argument["direction"],) if "direction" in argument else DIRECTIONS
     try:
         if "permitted" in argument:
-            permitted = _reference_policies(argument["permitted"])
+            permitted = reference_policies(argument["permitted"])
             # The cluster has no IPv6, so nothing is required there, but a dual-stack cluster would allow it.
             comparison = PolicyComparison(network, [network.book, permitted], with_ipv6=True)
             if extra := comparison.first_extra(network.book, permitted, directions):
                 return UnmetExpectation(_excess_connection(network, permitted, extra, directions))
         if "required" in argument:
-            required = _reference_policies(argument["required"])
+            required = reference_policies(argument["required"])
             comparison = PolicyComparison(network, [network.book, required])
             if extra := comparison.first_extra(required, network.book, directions):
                 return UnmetExpectation(_missing_connection(network, extra, directions))
     except TooComplexError as error:
         return UnmetExpectation(Counterexample("policies with only the selectors that the task needs", str(error)))
     return None
-
-
-def _reference_policies(specs: Sequence[Argument]) -> PolicyIndex:
-    """Parse policy specs, each of which applies to the directions whose key it has."""
-    policies = []
-    for spec in specs:
-        metadata = {"name": "reference", "namespace": spec.get("namespace", "default")}
-        types = [direction for direction in DIRECTIONS if direction in spec]
-        policies.append({"kind": "NetworkPolicy", "metadata": metadata, "spec": {**spec, "policyTypes": types}})
-    return index_policies(policies)
 
 
 def _excess_connection(

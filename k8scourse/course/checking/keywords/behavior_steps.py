@@ -29,7 +29,21 @@ def probe(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpecta
         return UnmetExpectation(shortfall("probe_missing", title=title(argument), probe=argument["type"]))
     if (container, name) in blind_probes(answer_backend(context).cluster, workload):
         return UnmetExpectation(shortfall("probe_blind", title=title(argument), probe=argument["type"]))
+    delay = container[name].get("initialDelaySeconds", 0)
+    if delay > argument.get("begins_within", delay):
+        return UnmetExpectation(shortfall("probe_late", probe=argument["type"], seconds=delay))
+    if argument.get("no_slower"):
+        start = answer_backend(context).start.fork()
+        original = start.get(argument["kind"], argument["name"], namespace=argument.get("namespace", "default"))
+        before = _seconds_to_fail(pod_spec(original)["containers"][0][name])
+        if (seconds := _seconds_to_fail(container[name])) > before:
+            return UnmetExpectation(shortfall("probe_slower", probe=argument["type"], seconds=seconds, before=before))
     return None
+
+
+def _seconds_to_fail(settings: Mapping[str, Any]) -> int:
+    """Return how long a stored probe needs to give up on a program that hangs."""
+    return max(settings["periodSeconds"], settings["timeoutSeconds"]) * settings["failureThreshold"]
 
 
 @expectation("schedule")

@@ -61,10 +61,12 @@ def gallery(context: ScenarioContext, count: int) -> UnmetExpectation | None:
 def page(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
     """Check the status or the text of the page that each of the next visitors gets."""
     cluster = answer_backend(context).cluster
-    status, text = argument.get("status", HTTPStatus.OK), argument.get("contains", "")
+    status = argument.get("status", HTTPStatus.OK)
+    statuses = status if isinstance(status, list) else [status]
+    text = argument.get("contains", "")
     visits = simulated(cluster.view.visits(cluster.now))
     for code in [visit.code for visit in visits] or [None]:
-        if code != status:
+        if code not in statuses:
             reason = next((visit.why for visit in visits if visit.code == code), None)
             found = shortfall("page_status", status=code) if code else shortfall("page_unanswered")
             return UnmetExpectation(found, reason=reason)
@@ -116,9 +118,18 @@ def on_volume(context: ScenarioContext, counts: Mapping[str, int]) -> UnmetExpec
 
 @expectation("not_in_layers")
 def not_in_layers(context: ScenarioContext, text: str) -> UnmetExpectation | None:
-    """Check that no layer of the last build has a file with the text, even one that a later layer hides."""
-    build = answer_backend(context).image_builder.last
-    for layer in build.layers if build else ():
+    """Check that no layer has a file with the text, even one that a later layer hides.
+
+    It looks at the built images that Pods use, or else at the last one.
+    """
+    backend = answer_backend(context)
+    builds = []
+    for pod in backend.cluster.view.informers.list("pods"):
+        builds += [backend.image_builder.find_build(container["image"]) for container in pod["spec"]["containers"]]
+    layers = []
+    for build in list(filter(None, builds)) or filter(None, [backend.image_builder.last]):
+        layers += build.layers
+    for layer in layers:
         for path, node in walk(layer.files):
             if isinstance(node, File) and text in (node.content or ""):
                 return UnmetExpectation(shortfall("text_in_layer", path=path))

@@ -1,0 +1,108 @@
+"""Expectations about every container, toleration or address, where a few examples would miss one (docs/tasks.md)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from http import HTTPStatus
+from ipaddress import IPv4Address, IPv4Network
+from typing import Any
+
+from k8scourse.api import Cluster
+from k8scourse.course.checking.answer_cluster import answer_backend, simulated
+from k8scourse.course.checking.objects import has_api_token
+from k8scourse.course.wording.shortfalls import Shortfall, shortfall
+from k8scourse.kube.images.starting import find_shell
+from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.networking.request import OUTSIDE
+from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.keywords import UnmetExpectation, expectation
+
+_ADDRESS_RANGE = re.compile(r"\d+\.\d+\.\d+\.\d+(?:/\d+)?")
+_LAST_ADDRESS = 2**32 - 1
+
+
+@expectation("intruder")
+def intruder(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
+    """Check what someone finds who can run code in any container of the selected Pods."""
+    cluster = answer_backend(context).cluster
+    pods = []
+    for pod in cluster.list("pods", namespace=argument.get("namespace", "default"), selector=argument["selector"]):
+        if not get_path(pod, "metadata.deletionTimestamp"):
+            pods.append(pod)
+    if not pods:
+        return UnmetExpectation(shortfall("no_pod_selected", selector=argument["selector"]))
+    for pod in pods:
+        for container in pod["spec"]["containers"]:
+            if found := next(_openings(cluster, pod, container, argument), None):
+                return UnmetExpectation(found)
+    return None
+
+
+def _openings(cluster: Cluster, pod: Object, container: Object, argument: Mapping[str, Any]) -> Iterator[Shortfall]:
+    """Yield what a container offers an intruder, of the things that the goal rules out."""
+    processes = cluster.view.component(Kubelet).tools.processes
+    forbidden = argument.get("finds_no", ())
+    name = container["name"]
+    settings = {**(pod["spec"].get("securityContext") or {}), **(container.get("securityContext") or {})}
+    if "shell" in forbidden and (shell := find_shell(processes.image(container))):
+        yield shortfall("shell_found", image=container["image"], shell=shell)
+    if "token" in forbidden and has_api_token(pod):
+        yield shortfall("token_found")
+    if "root" in forbidden and not settings.get("runAsNonRoot"):
+        yield shortfall("root_allowed", container=name)
+    if "writable image" in forbidden and not settings.get("readOnlyRootFilesystem"):
+        yield shortfall("image_writable", container=name)
+    path = argument.get("cannot_write")
+    target = processes.running(pod, container)
+    if path and target and not processes.server_machine(*target).write_error(path):
+        yield shortfall("path_writable", container=name, path=path)
+
+
+@expectation("tolerates_only")
+def tolerates_only(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
+    """Check that each toleration of a Deployment names the key and the value of one of a node's taints."""
+    node = context.find({"kind": "Node", "name": argument["node"]})
+    taints = {(taint["key"], taint.get("value", "")) for taint in get_path(node, "spec.taints") or ()}
+    deployment = context.find({"kind": "Deployment", "name": argument["deployment"]})
+    for toleration in get_path(deployment, "spec.template.spec.tolerations") or ():
+        key = toleration.get("key", "")
+        if key.startswith("node.kubernetes.io/") and "tolerationSeconds" in toleration:
+            continue  # Every Pod gets these, and a template may only set their time.
+        if toleration.get("operator") == "Exists":
+            return UnmetExpectation(shortfall("toleration_broad", key=key))
+        if (key, toleration.get("value", "")) not in taints:
+            taint = f"{key}={toleration.get('value', '')}"
+            return UnmetExpectation(shortfall("toleration_unneeded", taint=taint, node=argument["node"]))
+    return None
+
+
+@expectation("admits")
+def admits(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
+    """Check that the addresses in a range, and no others on the internet, get past the Ingresses to a URL."""
+    cluster = answer_backend(context).cluster
+    permitted = IPv4Network(argument["only"])
+    for address in _boundary_addresses(cluster, permitted):
+        [trace] = simulated([cluster.request(f"{OUTSIDE}/{address}", argument["url"])])
+        is_refused = trace.code in (None, HTTPStatus.FORBIDDEN)
+        if address in permitted and is_refused:
+            return UnmetExpectation(shortfall("address_refused", address=str(address), range=str(permitted)))
+        if address not in permitted and not is_refused:
+            return UnmetExpectation(shortfall("address_admitted", address=str(address), range=str(permitted)))
+    return None
+
+
+def _boundary_addresses(cluster: Cluster, permitted: IPv4Network) -> list[IPv4Address]:
+    """Return one address for each interval that no annotation of an Ingress divides."""
+    ranges = [permitted]
+    for ingress in cluster.view.informers.list("ingresses.networking.k8s.io"):
+        for text in _ADDRESS_RANGE.findall(" ".join((ingress["metadata"].get("annotations") or {}).values())):
+            with suppress(ValueError):
+                ranges.append(IPv4Network(text, strict=False))
+    starts = {0}
+    for network in ranges:
+        starts |= {int(network.network_address), min(int(network.broadcast_address) + 1, _LAST_ADDRESS)}
+    return [IPv4Address(start) for start in sorted(starts)]
