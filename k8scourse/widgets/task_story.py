@@ -153,7 +153,8 @@ class TaskStory:
         if not recorded:
             return None
         failure = as_sentence(recorded.failure.found) if recorded.failure else ""
-        return PlayedTest(goal, recorded.moments, recorded.started, failure)
+        moments = [(moment.caption, moment.cluster) for moment in recorded.moments]
+        return PlayedTest(goal, moments, recorded.started, failure)
 
     def _play(self, panels: PanelTabs, tests: list[PlayedTest], *, stays: bool, adds: set[str]) -> None:
         cluster = self._attempt.cluster
