@@ -120,12 +120,14 @@ def on_volume(context: ScenarioContext, counts: Mapping[str, int]) -> UnmetExpec
 def not_in_layers(context: ScenarioContext, text: str) -> UnmetExpectation | None:
     """Check that no layer has a file with the text, even one that a later layer hides.
 
-    It looks at the built images that Pods use, or else at the last one.
+    It looks at the learner's images that Pods use, or else at the last one.
     """
     backend = answer_backend(context)
+    given = backend.start.control.image_builder
     builds = []
     for pod in backend.cluster.view.informers.list("pods"):
-        builds += [backend.image_builder.find_build(container["image"]) for container in pod["spec"]["containers"]]
+        images = [container["image"] for container in pod["spec"]["containers"]]
+        builds += [backend.image_builder.find_build(image) for image in images if given.find_build(image) is None]
     layers = []
     for build in list(filter(None, builds)) or filter(None, [backend.image_builder.last]):
         layers += build.layers
