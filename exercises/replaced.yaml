@@ -1,6 +1,7 @@
 # The titles of the tasks that earlier releases had. The Course menu tells a learner which of theirs are gone.
 annotations/annotate-the-pods: Get the metrics collected
 annotations/change-cause-history: Record change causes
+annotations/choose-the-default-container: Get the right log by default
 annotations/find-by-annotation: Find the Pods of a bad build
 annotations/find-the-public-page: Find the page that lost its password
 annotations/fix-keys-and-values: Get a release note accepted
@@ -10,6 +11,7 @@ annotations/label-or-annotation: Choose between labels and annotations
 annotations/roll-back-by-cause: Use the history, and keep it useful
 annotations/sort-the-metadata: Record three facts in the right place
 concepts/add-a-readiness-probe: Add a readiness probe
+concepts/add-an-init-container: Prepare a file before the server starts
 concepts/complete-a-deployment: Complete a Deployment
 concepts/create-a-service: Give the catalog an address
 concepts/delete-by-selector: Delete the test servers
@@ -27,6 +29,7 @@ concepts/limit-a-namespace: Limit a namespace
 concepts/mount-a-configmap: Serve a page from a ConfigMap
 concepts/open-a-node-port: Open a node port
 concepts/protect-a-slow-start: Protect a slow start
+concepts/pull-a-private-image: Pull a private image
 concepts/reach-one-member: Reach one member by name
 concepts/read-a-container: Look inside a container
 concepts/relabel-a-pod: Promote a Pod
@@ -35,6 +38,7 @@ concepts/remove-an-application: Remove an application
 concepts/repair-a-service: Repair a Service
 concepts/restarts-and-replacements: Predict restarts and replacements
 concepts/roll-back: Roll back two bad releases
+concepts/run-once: Run a program once
 concepts/schedule-a-job: Schedule a weekly report
 concepts/set-resources: Reserve CPU and memory
 concepts/stalled-rollout: Predict a stalled rollout
@@ -46,6 +50,7 @@ concepts/write-a-pod: Write a Pod with two containers
 concepts/write-an-ingress: Route two paths
 distroless-images/add-a-final-stage: Complete a multi-stage build
 distroless-images/build-cache: Predict the build cache
+distroless-images/choose-a-base-image: Choose a base image
 distroless-images/command-and-args: Predict the command of a container
 distroless-images/dockerignore: Read a .dockerignore file
 distroless-images/ephemeral-container: Read a file with an ephemeral container
@@ -61,18 +66,25 @@ distroless-images/read-without-a-shell: Read a file without a shell
 distroless-images/use-the-exec-form: Repair a command after a migration
 distroless-images/write-a-dockerfile: Build your first image
 etcd/compaction: Predict the effects of compaction
+etcd/connect-to-etcd: Connect to etcd
 etcd/etcd-operator: Predict the actions of an etcd operator
 etcd/find-a-key: Find a Secret in etcd
 etcd/finish-a-restore: Finish a colleague's restore
+etcd/finish-the-recovery: Make a full database accept writes
 etcd/keys-and-versions: Find objects in etcd
 etcd/lab-recovery: Recover a deleted namespace
 etcd/leader-election: Predict a leader election
+etcd/read-an-old-value: Read an overwritten value
 etcd/regain-a-quorum: Regain the quorum
+etcd/repair-a-backup-job: Repair a backup that saves nothing
+etcd/restore-a-namespace: Bring back a deleted namespace
 etcd/revisions-after-restore: Predict revisions after a restore
 etcd/save-a-snapshot: Take a snapshot before an upgrade
 etcd/update-conflict: Resolve an update conflict
 event-driven-scaling/activation-and-cooldown: Predict activation and cooldown
+event-driven-scaling/create-an-hpa: Autoscale the gallery
 event-driven-scaling/diagnose-a-scaledobject: Diagnose a ScaledObject
+event-driven-scaling/fix-activation: Wake up for a single photo
 event-driven-scaling/hpa-calculation: Calculate the decisions of an HPA
 event-driven-scaling/lab-short-sale: Tune the worker for a sale
 event-driven-scaling/pause-autoscaling: Pause autoscaling
@@ -85,11 +97,14 @@ garbage-collection/delete-evicted-pods: Remove the evicted Pods
 garbage-collection/delete-the-owner: Find the owner
 garbage-collection/job-time-to-live: Let a Job clean up after itself
 garbage-collection/job-ttl: Clean up finished work with a TTL
+garbage-collection/keep-the-pods: Delete a Deployment but keep its Pods
 garbage-collection/lab-previews: Clean up the previews
 garbage-collection/owner-references: Follow owner references
 garbage-collection/revision-history-limit: Limit the revision history
 garbage-collection/set-an-owner: Tie a Secret to a Job
 garbage-collection/trim-the-history: Shorten a revision history
+network-policies/activate-an-egress-rule: Make an egress rule count
+network-policies/admit-by-environment: Keep test systems out of production
 network-policies/allow-both-sides: Find the side that blocks a connection
 network-policies/close-a-namespace: Close the door for future Pods
 network-policies/egress-with-dns: Restrict egress without breaking DNS
@@ -98,9 +113,12 @@ network-policies/find-the-open-door: Find the open door
 network-policies/fix-validation-errors: Fix five invalid policies
 network-policies/lab-segmentation: Segment the photo shop
 network-policies/named-ports: Allow the target port of a Service
+network-policies/not-the-policy: Is it the policy?
+network-policies/policy-without-effect: Find out why a policy protects nothing
 network-policies/predict-connections: Predict which connections are allowed
 network-policies/protect-the-api: Protect the API
 network-policies/stop-exfiltration: Keep the data in the cluster
+network-policies/test-the-plugin: Test a cluster that you have inherited
 project/backup: Back up and restore
 project/face-search: Run the face search on the GPU node
 project/orders: Keep the orders
@@ -108,6 +126,7 @@ project/prints: Build the print service
 project/staff-login: Add a staff entrance
 rbac/aggregate-cluster-roles: Add a custom resource to the default roles
 rbac/audit-cluster-admins: Audit the administrators
+rbac/delegate-a-role: Let the help desk grant one role
 rbac/delegate-with-bind: Let a user grant only the view role
 rbac/extend-a-role: Let a colleague restart Pods
 rbac/fix-a-rule: Repair a role that allows nothing
@@ -116,9 +135,13 @@ rbac/lab-support-team: Permissions for a support team
 rbac/least-privilege-pipeline: Fix the permissions of a pipeline
 rbac/narrow-a-secret-reader: Take back the keys to every Secret
 rbac/onboard-a-team: Give a new team its namespace
+rbac/repair-a-binding: Repair a binding that grants nothing
+rbac/revoke-a-token: Respond to a leaked token
 rbac/view-in-two-namespaces: Grant read access in two namespaces
+rbac/withdraw-an-aggregated-rule: Find out why viewers can delete
 releasing/lab-release: Rescue a release
 storage/claim-both-classes: Put the archive on cheap disks
+storage/find-the-broken-link: Follow the chain from Pod to driver
 storage/finish-a-stuck-update: Finish an update that waits forever
 storage/give-replicas-volumes: Give each replica its own disk
 storage/lab-database-storage: Repair the storage of a database
@@ -126,19 +149,25 @@ storage/mount-a-claim: Stop losing the uploads
 storage/move-a-volume: Move a volume to another namespace
 storage/predict-volume-binding: Predict which volume a claim gets
 storage/protect-before-deleting: Retire a namespace, but keep the invoices
+storage/provide-a-volume: Provide the volume that a claim asks for
 storage/recover-released-volume: Recover a Released volume
 storage/statefulset-volumes: Give each replica its own volume
 storage/volume-binding-mode: Create volumes in the right zone
+storage/write-a-default-class: Make encrypted disks the default
 taints/clear-the-gpu-node: Clear the GPU node
 taints/daemonset-tolerations: Run a DaemonSet on tainted nodes
 taints/dedicated-pool: Dedicate a node pool
 taints/diagnose-pending-pods: Diagnose Pending Pods
 taints/fail-over-faster: Bring the checkout back sooner
+taints/find-the-unmatched-taint: Find the taint that does not match
 taints/finish-before-eviction: Give an upload time to finish
+taints/keep-pods-in-a-pool: Keep the payments on their own nodes
 taints/lab-gpu-node: Reserve the GPU node
+taints/make-room-for-payments: Make room for the payments
 taints/match-tolerations: Match tolerations to taints
 taints/repair-a-node-condition: Find out why a node gets no Pods
 taints/spread-replicas: Survive the loss of a zone
 taints/tolerate-a-taint: Get past a taint
 taints/tolerate-any-value: One toleration for every team
 taints/tolerate-multiple-taints: Tolerate several taints
+taints/write-a-budget: Protect a quorum

@@ -52,10 +52,10 @@ cluster:
   # The addons and the clients start while only the first node is open, so that no node failure stops them.
   nodes:
   - control-plane
-  - {name: n1, unschedulable: true}
+  - {name: n1, unschedulable: true, labels: {pool: printing}}
   - {name: n2, unschedulable: true}
   - {name: n3, unschedulable: true}
-  - {name: gpu-1, labels: {accelerator: gpu}, taints: ["dedicated=gpu:NoSchedule"]}
+  - {name: gpu-1, labels: {accelerator: gpu, pool: printing}, taints: ["dedicated=gpu:NoSchedule"]}
   provisioners: [efs.csi.aws.com]
 addons: [aws-ebs-csi-driver, ingress-nginx, gateway-api, keda]
 setup:

@@ -183,17 +183,21 @@ measured-front-page:
   prepare: [kubectl rollout status deployment/web, sleep 60]
   url: http://web
 
-front-page-on-kubeadm:
-  about: The Deployment `web` runs two Pods of the shop in the namespace `shop`. kubeadm has installed the cluster.
+front-page-in-namespace: &in-namespace
+  about: The Deployment `web` runs two Pods of the shop in the namespace `shop`.
   from:
     front-page: [web.yaml, services.yaml]
   changes:
     web.yaml: &in-shop {"metadata:\n  name: web\n": "metadata:\n  name: web\n  namespace: shop\n"}
     services.yaml: *in-shop
-  addons: [kubeadm]
   before: [kubectl create namespace shop]
   prepare: [kubectl rollout status deployment/web -n shop]
   url: http://web.shop
+
+front-page-on-kubeadm:
+  <<: *in-namespace
+  about: The Deployment `web` runs two Pods of the shop in the namespace `shop`. kubeadm has installed the cluster.
+  addons: [kubeadm]
 
 built-front-page:
   about: The folder `app` has the shop's source and a Dockerfile. The two Pods of `web` run the image `my-shop:1.0`, which was built from it.

@@ -32,7 +32,7 @@ from k8scourse.scenario.model import ScenarioFile, show_path
 EXERCISE_FILE = "exercise.yaml"
 LESSON_FOLDER = "tasks"
 STARTS_FOLDER = "lessons"
-_START_KEYS = ("stage", "about", "changes", "prepare", "url", "cluster", "addons", "panels")
+_START_KEYS = ("stage", "about", "changes", "prepare", "url", "cluster", "addons", "panels", "incident")
 
 
 class TaskNotFoundError(K8sCourseError, LookupError):
@@ -178,7 +178,11 @@ def find_lesson_start(name: str, root: FilePath | None = None) -> LessonStart | 
     _raise_violations(path, document, name, violations)
     with _locating_stage_errors(path, document, name):
         stage = (find_stage(content["stage"]) if "stage" in content else ShopStage()).changed_by(content)
-    options = {**content.get("cluster", {}), "addons": list(stage.addons), "panels": content.get("panels", ())}
+    options = {**content.get("cluster", {}), "panels": content.get("panels", ())}
+    if "incident" in content:
+        options["incident"] = content["incident"]
+    if stage.addons:
+        options["addons"] = list(stage.addons)
     return LessonStart(stage, options)
 
 

@@ -14,7 +14,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -35,7 +35,7 @@ _LESSON_FIELDS = (
     ("minutes", int, "15"),
     ("core", bool, "true"),
     ("part", str, '"Pods"'),
-    ("needs", list, '["core-concepts/services"]'),
+    ("needs", list, '["concepts/services"]'),
 )
 
 
@@ -58,11 +58,14 @@ class Page:
     """The heading under which the lesson is listed, in a chapter with several parts."""
     needs: tuple[str, ...] = ()
     """The names of the lessons without which this one cannot be followed."""
+    chapter: str = ""
+    """The name that its chapter has in the IDs of tasks, such as concepts."""
 
     @property
     def name(self) -> str:
-        """The file without its numbers, such as core-concepts/services, which stays the same if it is reordered."""
-        return re.sub(r"(^|(?<=/))\d+-|\.ipynb$", "", self.file)
+        """Its ID, as in its `%lesson` line: concepts/services. That stays the same if the files are renumbered."""
+        slug = re.sub(r"^(.*/)?\d+-|\.ipynb$", "", self.file)
+        return f"{self.chapter}/{slug}" if self.chapter else slug
 
 
 @dataclass(frozen=True, slots=True)
@@ -203,7 +206,7 @@ def _chapter(metadata: Mapping[str, Any], pages: tuple[Page, ...], exercises: Pa
         exercises=folder,
         prerequisites=tuple(metadata.get("prerequisites", ())),
         minutes=metadata.get("minutes", sum(page.minutes for page in pages)),
-        pages=pages,
+        pages=tuple(replace(page, chapter=folder) for page in pages),
         exercise_ids=tuple(name for slug in slugs if (name := f"{folder}/{slug}") not in tasks),
     )
 

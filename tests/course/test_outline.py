@@ -35,7 +35,7 @@ def test_a_chapter_is_a_notebook_or_a_folder_of_lessons(tmp_path: Path) -> None:
     outline = read_outline(notebooks, tmp_path)
     folder, single = outline.chapters
     assert outline.start == Page("00-start.ipynb", "Start", ("start/hello",))
-    assert folder.pages[1] == Page("01-basics/01-pods.ipynb", "Pods", ("basics/a",), minutes=12)
+    assert folder.pages[1] == Page("01-basics/01-pods.ipynb", "Pods", ("basics/a",), minutes=12, chapter="basics")
     assert folder.task_ids == ("basics/a", "basics/c", "basics/b")
     assert folder.minutes == 12
     assert (single.file, single.task_ids) == ("02-more.ipynb", ())

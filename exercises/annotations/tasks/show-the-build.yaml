@@ -1,98 +1,41 @@
-title: Tell the application its build number
+title: Show the build in the heading
 type: practice
-panels: [Metadata, Cluster]
 variables:
-  name: [gallery, showroom, portfolio]
+  build: ["1191", "2048", "3307"]
 task: >-
-  The gallery prints the variable `BUILD` in its footer. The value is a copy of the annotation, and the pipeline updates only the annotation,
-  so the footer has been wrong for months.
+  The testers' copy of the shop shows its build number as its heading, so that they can quote it. The pipeline writes that number into the
+  annotation `shop.example/build` of the Pod template, but the heading is a copy that somebody once typed, and it is long out of date.
+stage: front-page
+cluster: {nodes: 1}
+panels: [Metadata, Cluster]
+changes:
+  web.yaml:
+    "        app: web\n    spec:": "        app: web\n      annotations:\n        shop.example/build: \"$(build)\"\n    spec:"
+    "photo-shop:1.0\n": "photo-shop:1.0\n          env:\n            - name: SHOP_TITLE\n              value: \"1100\"\n"
 files:
-  $(name).yaml: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata:
-      name: $(name)
-    spec:
-      replicas: 1
-      selector:
-        matchLabels:
-          app: $(name)
-      template:
-        metadata:
-          labels:
-            app: $(name)
-          annotations:
-            example.com/build: "1191"
-        spec:
-          containers:
-            - name: nginx
-              image: nginx:1.27
-              env:
-                - name: BUILD
-                  value: "1042"
-opening:
-- kubectl apply -f $(name).yaml
+  web.yaml: {}
+rules:
+  allow: [{kind: Deployment, name: web}]
 goals:
-- goal: "`kubectl exec deploy/$(name) -- printenv BUILD` prints `1191`."
-  feedback: >-
-    A container can read the metadata of its own Pod, which comes from the Pod template. Look at `Environment` in `kubectl describe
-    deployments`.
-  do:
-  - shell: kubectl exec deploy/$(name) -- printenv BUILD 2>&1 || true
-  expect:
-  - output: {contains: "1191"}
-  hints:
-  - The downward API can copy an annotation of the Pod into a variable.
-  - &hint-1 Replace `value` with `valueFrom`, as in the lesson's `about.yaml`. The path is that of the Pod, so it begins with `metadata`.
-- goal: When the pipeline changes the annotation in the template, the variable follows.
+- goal: The heading is `$(build)`.
+  feedback: The Downward API reads the metadata of the Pod, and gives an empty value for a key that it does not find there.
+  do: [{shell: "kubectl exec deployment/web -- printenv SHOP_TITLE || true"}]
+  expect: [{output: {contains: $(build)}}, {page: {contains: $(build)}}]
+  hints: ["Replace the `value` of `SHOP_TITLE` with a `valueFrom`, which has a `fieldRef`."]
+- goal: When the pipeline changes the annotation in the template, the heading follows.
   after: [1]
-  feedback: The variable must refer to the annotation instead of repeating its value.
+  feedback: A `value` is only a copy.
+  test: Release the next build
   do:
-  - patch:
-      kind: Deployment
-      name: $(name)
-      patch:
-        spec:
-          template:
-            metadata:
-              annotations: {example.com/build: "1192"}
-  - run: 1m
-  - shell: kubectl exec deploy/$(name) -- printenv BUILD 2>&1 || true
-  expect:
-  - output: {contains: "1192"}
-  hints:
-  - A `value` is a copy, which does not follow the annotation.
-  - *hint-1
+  - shell: |
+      kubectl patch deployment web -p '{"spec":{"template":{"metadata":{"annotations":{"shop.example/build":"4000"}}}}}'
+      sleep 30
+  - show: The pipeline has released **build 4000**.
+  expect: [{page: {contains: "4000"}}]
+  hints: ["The path is `metadata.annotations['shop.example/build']`."]
+takeaway: The number now exists in one place. Changing it replaces the Pods, because it is in their template, and each new Pod reads its own annotation.
 solution:
   files:
-    $(name).yaml: |
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata:
-        name: $(name)
-      spec:
-        replicas: 1
-        selector:
-          matchLabels:
-            app: $(name)
-        template:
-          metadata:
-            labels:
-              app: $(name)
-            annotations:
-              example.com/build: "1191"
-          spec:
-            containers:
-              - name: nginx
-                image: nginx:1.27
-                env:
-                  - name: BUILD
-                    valueFrom:
-                      fieldRef:
-                        fieldPath: metadata.annotations['example.com/build']
-  run: kubectl apply -f $(name).yaml
-walkthrough:
-- fix: The downward API reads the annotation of the Pod when the container starts, so there is no copy to keep up to date.
-- verify: The variable has the value of the annotation.
-  run: kubectl exec deploy/$(name) -- printenv BUILD
-  shows: "1191"
+    web.yaml:
+      'value: "1100"': "valueFrom:\n                fieldRef:\n                  fieldPath: metadata.annotations['shop.example/build']"
+  run: kubectl apply -f web.yaml

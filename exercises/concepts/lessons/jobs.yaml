@@ -1,1 +1,2 @@
-cluster: {nodes: 3}
+stage: gallery
+cluster: {nodes: 2}

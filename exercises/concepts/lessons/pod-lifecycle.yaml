@@ -1,1 +1,3 @@
-cluster: {nodes: 2}
+stage: address
+cluster: {nodes: 1}
+panels: [Cluster, Pod]

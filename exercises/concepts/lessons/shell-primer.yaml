@@ -1,1 +1,2 @@
+stage: prints
 cluster: {nodes: 2}

@@ -1,9 +1,14 @@
-title: Run an agent on every node
+title: An agent for every printer
 type: practice
 variables:
-  name: [logs, collector, shipper]
-task: The log collector must run exactly once on each node, also when nodes are added. It was written as a Deployment, which cannot guarantee that. Turn it into the right kind.
-cluster: {nodes: 3}
+  name: [ink-monitor, paper-watch, spooler]
+task: >-
+  Two of the shop's nodes have a photo printer, and more will follow. Such nodes have the label `printer=photo`. The agent `$(name)` watches the ink, and must
+  run exactly once on each of them. Theo has written it as a Deployment in `$(name).yaml`.
+stage: front-page
+cluster:
+  nodes: [n1, {name: n2, labels: {printer: photo}}, {name: n3, labels: {printer: photo}}]
+panels: [Cluster+node-labels]
 files:
   $(name).yaml: |
     apiVersion: apps/v1
@@ -21,37 +26,29 @@ files:
             app: $(name)
         spec:
           containers:
-            - name: collector
-              image: registry.example/collector:1.0
+            - name: agent
+              image: nginx:1.27
 opening: [kubectl apply -f $(name).yaml]
 goals:
-- goal: A workload named `$(name)` keeps one ready Pod on every node.
-  feedback: >-
-    A number of replicas does not follow the number of nodes, and does not say where the Pods run. Compare `kubectl get pods -o wide` with
-    `kubectl get nodes`.
+- goal: A workload named `$(name)` keeps one ready Pod on each node with a printer, and none elsewhere.
+  feedback: A number of replicas does not say where the Pods run. Compare `kubectl get pods -o wide` with `kubectl get nodes --show-labels`.
+  expect: [{field: {kind: DaemonSet, name: $(name), path: status.numberReady, equals: 2}}]
+  hints: ["Change the kind to `DaemonSet`, remove `replicas`, and add a `nodeSelector` to the Pod template."]
+- goal: When `n1` gets a printer and its label, it gets an agent too.
+  after: [1]
+  feedback: A DaemonSet follows the labels that its `nodeSelector` names.
+  test: Connect a printer to n1
+  do: [{shell: kubectl label node n1 printer=photo --overwrite; sleep 20}, {show: "**n1** has got the label."}]
   expect: [{field: {kind: DaemonSet, name: $(name), path: status.numberReady, equals: 3}}]
-  hints:
-  - Which kind of workload follows the number of nodes?
-  - Change `kind`, and remove the field that this kind does not have.
+  hints: ["Select `printer: photo`, and not the names of nodes."]
 - goal: The old Deployment is gone.
   after: [1]
+  feedback: Applying a file with another kind creates a second object, and leaves the first.
   expect: [{absent: {kind: Deployment, name: $(name)}}]
-  hints:
-  - Applying a file does not delete what it described earlier. Look at `kubectl get deployments`.
-  - Delete the Deployment with `kubectl delete deployment $(name)`.
+  hints: ["Run `kubectl delete deployment $(name)`."]
+takeaway: Every printer has its agent. From now on, labeling a node is all that it takes to install one.
 solution: |
   kubectl delete deployment $(name)
   sed -i 's/Deployment/DaemonSet/; /replicas/d' $(name).yaml
+  echo '      nodeSelector: {printer: photo}' >> $(name).yaml
   kubectl apply -f $(name).yaml
-walkthrough:
-- fix: A DaemonSet runs one Pod on each node, so it has no `replicas`.
-  edit: $(name).yaml
-  replace:
-    "kind: Deployment": "kind: DaemonSet"
-    "  replicas: 2\n": ""
-  run: kubectl apply -f $(name).yaml
-- fix: Applying has created a new object, and left the old one.
-  run: kubectl delete deployment $(name)
-- verify: Each node has one Pod.
-  run: kubectl get pods -o wide
-  shows: Running

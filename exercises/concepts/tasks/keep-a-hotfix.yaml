@@ -1,83 +1,41 @@
-title: Apply a change without undoing a hotfix
-type: diagnosis
+title: Keep last night's hotfix
+type: practice
 variables:
-  name: [web, storefront, frontend]
-task: Last night, somebody changed the Deployment `$(name)` with kubectl and did not update the file. Now `nginx:1.28` must be released from the file. Find the drift before you apply it.
+  title: [Summer sale, Free shipping, Two for one]
+task: >-
+  Version 2.0 is ready for release, from `web.yaml`. But Theo was on call last night, and says that he "changed a few things by hand". He is
+  asleep now. Find out what applying the file would undo, before you apply it.
+stage: front-page
+cluster: {nodes: 2}
+changes:
+  web.yaml: {"photo-shop:1.0\n": "photo-shop:1.0\n          env:\n            - name: SHOP_TITLE\n              value: Aurora Prints\n"}
 setup:
-- apply:
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(name)}
-    spec:
-      replicas: 2
-      selector: {matchLabels: {app: $(name)}}
-      template: {metadata: {labels: {app: $(name)}}, spec: {containers: [{name: nginx, image: "nginx:1.27"}]}}
-- kubectl: scale deployment $(name) --replicas=6
-- run: 1m
+- shell: |
+    kubectl set env deployment/web 'SHOP_TITLE=$(title)'
+    kubectl scale deployment web --replicas=4
+    sleep 30
 files:
-  $(name).yaml: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata:
-      name: $(name)
-    spec:
-      replicas: 2
-      selector:
-        matchLabels:
-          app: $(name)
-      template:
-        metadata:
-          labels:
-            app: $(name)
-        spec:
-          containers:
-            - name: nginx
-              image: nginx:1.27
+  web.yaml: {}
 rules:
-  allow: [{kind: Deployment, name: $(name)}]
+  allow: [{kind: Deployment, name: web}, {rule: containers}]
 goals:
-- goal: The Deployment runs `nginx:1.28`.
-  feedback: >-
-    `kubectl apply` sets every field that the file has, whoever has changed it since. `kubectl get deployments -o wide` shows the image that
-    runs now.
-  expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", equals: "nginx:1.28"}}]
-  hints:
-  - &hint-1 In the output of `kubectl diff -f $(name).yaml`, lines with `-` are in the cluster, and lines with `+` would replace them.
-  - Copy last night's change into the file, change the tag, and apply it.
-- goal: Last night's change is still in effect.
+- goal: Visitors get version 2.0, and both of last night's changes are still in effect.
+  feedback: "`kubectl apply` sets every field that the file has. `kubectl diff -f web.yaml` shows what that would change, and **Undo** takes it back."
+  expect: &released [{page: {contains: v2}}, {page: {contains: $(title)}}, {replicas: {kind: Deployment, name: web, equals: 4}}]
+  hints: ["Run `kubectl diff -f web.yaml`. The lines with a minus sign are what the cluster has now."]
+- goal: Applying `web.yaml` again would keep all of that.
   after: [1]
-  feedback: >-
-    `kubectl apply` overwrites a change in the cluster that the file does not have. `kubectl diff -f $(name).yaml` shows such changes, and
-    **Undo** brings one back.
-  expect: [{replicas: {kind: Deployment, name: $(name), equals: 6}}]
-  hints:
-  - Applying the file has overwritten the change. Select Undo, and run `kubectl diff -f $(name).yaml`.
-- goal: Applying `$(name).yaml` again would keep both.
-  after: [2]
-  feedback: The file must describe the cluster.
-  do: [{shell: kubectl apply -f $(name).yaml 2>&1 || true}]
-  expect:
-  - replicas: {kind: Deployment, name: $(name), equals: 6}
-  - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", equals: "nginx:1.28"}
-  hints:
-  - *hint-1
-  - Put both the number of replicas and the new tag into the file.
-solution: |
-  sed -i 's/replicas: 2/replicas: 6/; s/1.27/1.28/' $(name).yaml
-  kubectl apply -f $(name).yaml
-walkthrough:
-- symptom: The cluster has drifted from the file, which asks for two replicas.
-  run: kubectl get deployment $(name)
-  shows: 6/6
-- diagnose: "`diff` shows everything that applying the file would change. The line with `-` is in the cluster, and would be lost."
-  run: kubectl diff -f $(name).yaml
-  shows: ["- replicas", "+ replicas"]
-- fix: Copy last night's change into the file, together with the new version.
-  edit: $(name).yaml
-  replace:
-    "replicas: 2": "replicas: 6"
-    nginx:1.27: nginx:1.28
-  run: kubectl apply -f $(name).yaml
-- verify: Six replicas run the new version.
-  run: kubectl get deployment $(name) -o wide
-  shows: 6/6*nginx:1.28
+  feedback: A change that is only in the cluster lasts until somebody applies the file.
+  test: Apply the file again
+  do: [{shell: kubectl apply -f web.yaml || true; sleep 60}, {show: "**web.yaml** has been applied again."}]
+  expect: *released
+  hints: [Write the heading, the number of replicas and the new image into the file.]
+takeaway: The release is out, and the file tells the truth again. Without the diff, it would have halved the shop and taken down the offer, with no error.
+solution:
+  files:
+    web.yaml: {"photo-shop:1.0": "photo-shop:2.0", "replicas: 2": "replicas: 4", Aurora Prints: $(title)}
+  run: kubectl apply -f web.yaml
+wrong_answers:
+- answer: kubectl set image deployment/web photo-shop=photo-shop:2.0
+  fails: [2]
+  misconception: A change in the cluster also changes the file.

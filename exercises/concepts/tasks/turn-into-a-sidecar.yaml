@@ -2,7 +2,11 @@ title: Let a Job finish
 type: diagnosis
 variables:
   name: [proxy, helper, tunnel]
-task: The Job `export` needs a helper that runs as long as the export does. The export has ended, but the helper keeps the Job from completing.
+task: >-
+  Every night, the Job `export` sends the shop's figures to the accountant, through the helper `$(name)`. The helper must run for as long as the
+  export does. Last night's export ended after 20 seconds, but the Job is still running. Change `export.yaml`, and replace the Job.
+stage: front-page
+cluster: {nodes: 1}
 files:
   export.yaml: |
     apiVersion: batch/v1
@@ -36,6 +40,8 @@ goals:
   expect: [{field: {kind: Job, name: export, path: spec.template.spec.initContainers, includes: {name: $(name), restartPolicy: Always}}}]
   hints:
   - "Keep the helper, as an init container with `restartPolicy: Always`."
+takeaway: >-
+  The Job completes. Only regular containers count for that, and the kubelet stops a sidecar when they have ended.
 solution:
   files:
     export.yaml: |

@@ -1,46 +1,52 @@
-title: Run a batch
+title: Test the gallery six times
 type: practice
 variables:
-  name: [thumbnails, previews, miniatures]
-task: Six batches of thumbnails must be created. The image `busybox:1.37` with the command `sleep 20` stands in for the real program.
-files: {$(name).yaml: ""}
-wait: 3m
+  name: [visits, dry-run, warm-up]
+task: >-
+  One request proves little, because the shop has several Pods. Write a Job `$(name)` in `job.yaml` that requests `http://web` six times, with the
+  image `busybox:1.37`. It should not crowd out the real visitors, and it should report a broken shop at once.
+stage: front-page
+cluster: {nodes: 1}
+files: {job.yaml: ""}
 goals:
-- goal: The Job `$(name)` completes after six Pods have succeeded.
-  feedback: "`completions` says how many Pods must succeed, and `parallelism` how many run at once. Both are 1 by default."
+- goal: The Job `$(name)` completes after six Pods have succeeded, and their logs show the page.
+  feedback: A Job counts successful Pods, and by default needs only one. To change a Job, use `kubectl replace --force -f job.yaml`.
+  do: [{shell: "kubectl logs job/$(name) 2>&1 || true"}]
   expect:
   - condition: {kind: Job, name: $(name), type: Complete}
   - field: {kind: Job, name: $(name), path: status.succeeded, equals: 6}
-  hints:
-  - "`kubectl create job $(name) --image=busybox:1.37 --dry-run=client -o yaml -- sleep 20 > $(name).yaml` writes a first version."
-  - Add `completions` and `parallelism` to the `spec` of the Job, next to `template`.
-- goal: Three of its Pods run at the same time.
+  - output: {contains: alps}
+  hints: ["Start from the lesson's Job, and set `completions` in its `spec`."]
+- goal: Two of its Pods run at the same time, and never more.
   after: [1]
-  feedback: "`parallelism` says how many Pods run at once, and is 1 by default."
-  expect: [{field: {kind: Job, name: $(name), path: spec.parallelism, equals: 3}}]
-  hints:
-  - Read `Parallelism` in `kubectl describe job $(name)`.
-  - "Set `parallelism: 3` next to `template`, and create the Job again."
+  feedback: By default, a Job runs one Pod after another.
+  expect: [{field: {kind: Job, name: $(name), path: spec.parallelism, equals: 2}}]
+  hints: ["Set `parallelism: 2`, and replace the Job."]
+- goal: A single failed request would fail the whole Job, without a retry.
+  after: [1]
+  feedback: By default, a Job tries again six times, which would hide a shop that fails only now and then.
+  expect: [{field: {kind: Job, name: $(name), path: spec.backoffLimit, equals: 0}}]
+  hints: ["Set `backoffLimit: 0`, and replace the Job."]
+takeaway: All six requests got the page. Retries suit work that has to get done, but in a test, they would have hidden the very failures that you look for.
 solution:
   files:
-    $(name).yaml: |
+    job.yaml: |
       apiVersion: batch/v1
       kind: Job
       metadata:
         name: $(name)
       spec:
         completions: 6
-        parallelism: 3
+        parallelism: 2
+        backoffLimit: 0
         template:
           spec:
             restartPolicy: Never
             containers:
-              - name: main
+              - name: check
                 image: busybox:1.37
-                command: [sleep, "20"]
-  run: kubectl apply -f $(name).yaml
-walkthrough:
-- fix: "`completions` is the number of Pods that must succeed, and `parallelism` the number at a time."
-- verify: Six Pods have succeeded, in two rounds.
-  run: kubectl get jobs
-  shows: 6/6
+                command: [wget, -qO-, -T, "2", "http://web"]
+  run: kubectl apply -f job.yaml
+wrong_answers:
+- replace: ["  completions: 6\n  parallelism: 2\n", "  parallelism: 6\n"]
+  misconception: "`parallelism` is the number of runs."

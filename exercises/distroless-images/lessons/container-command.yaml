@@ -1,1 +1,2 @@
+stage: distroless-gallery
 cluster: {nodes: 1}

@@ -1,40 +1,34 @@
-title: Pin an image
+title: Release under a name that stays
 type: practice
 variables:
-  name: [web, storefront, frontend]
-task: The Deployment `$(name)` uses the image `nginx` without a tag, so each new Pod may get another version. It should run version 1.27, and start without the registry if the node has that image.
+  tag: ["1.1", "1.7", "2.4"]
+task: >-
+  Theo has been releasing the shop as `my-shop:latest`, so nobody can say which build is running, or go back to an earlier one. The source in
+  `app` is what should run. Give it the version $(tag), and release that.
+stage: built-front-page
+cluster: {nodes: 1}
+image_tag: my-shop:$(tag)
 setup:
-- kubectl: create deployment $(name) --image=nginx
-- run: 1m
+- shell: |
+    docker tag my-shop:1.0 my-shop:latest
+    kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"photo-shop","image":"my-shop:latest","imagePullPolicy":"Always"}]}}}}'
+    sleep 30
+opening: [kubectl get deployment web -o wide]
 rules:
-  allow: [{kind: Deployment, name: $(name), fields: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].imagePullPolicy"]}]
+  allow: [{kind: Deployment, name: web}, {rule: containers}]
 goals:
-- goal: "`$(name)` uses version 1.27 of nginx."
-  expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", matches: "^(docker.io/)?(library/)?nginx:1\\.27(\\.\\d+)?$"}}]
-  hints:
-  - The tag follows the name of the image, after a colon.
-  - "Set `image: nginx:1.27` with `kubectl edit deployment $(name)`."
-- goal: The kubelet asks the registry only if the node lacks the image.
-  feedback: >-
-    The default pull policy is set once, when the Deployment is created, and does not follow a later change of the tag. See `kubectl get
-    deployment $(name) -o yaml`.
-  expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].imagePullPolicy", equals: IfNotPresent}}]
-  hints:
-  - Changing the image does not change `imagePullPolicy`.
-  - "Set `imagePullPolicy: IfNotPresent` with `kubectl edit deployment $(name)`."
+- goal: "`web` runs `my-shop:$(tag)`, and visitors see the gallery."
+  feedback: An image must be built or tagged under a name before a Pod can use that name.
+  expect:
+  - count: {kind: Pod, selector: app=web, where: {"spec.containers[0].image": "my-shop:$(tag)", status.phase: Running}, equals: 2}
+  - gallery: 6
+  hints: ["Run `docker build -t my-shop:$(tag) app`, and then `kubectl set image`."]
+- goal: The kubelet asks the registry only if the node lacks the image, so that a Pod can restart while the registry is down.
+  after: [1]
+  feedback: The default of `imagePullPolicy` is filled in once, and does not change with the image.
+  expect: [{field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].imagePullPolicy", equals: IfNotPresent}}]
+  hints: ["Set `imagePullPolicy: IfNotPresent` with `kubectl edit deployment web`."]
+takeaway: The history now names a version to which you can return. That stays true only if nobody ever builds under that tag again.
 solution: |
-  kubectl patch deployment $(name) -p '{"spec": {"template": {"spec": {"containers": [{"name": "nginx", "image": "nginx:1.27", "imagePullPolicy": "IfNotPresent"}]}}}}'
-walkthrough:
-- diagnose: Without a tag, the pull policy became `Always`. It is stored now, and would not follow a new tag.
-  run: kubectl get deployment $(name) -o yaml
-  shows: ["image: nginx", "imagePullPolicy:"]
-- fix: Change both fields.
-  run: kubectl edit deployment $(name)
-  replace:
-    "image: nginx": "image: nginx:1.27"
-    "imagePullPolicy: Always": "imagePullPolicy: IfNotPresent"
-- verify: The Deployment is ready with that version.
-  run: kubectl get deployment $(name) -o wide
-  shows: nginx:1.27
-wrong_answers:
-- {answer: "kubectl set image deployment/$(name) nginx=nginx:1.27", fails: [2], misconception: The pull policy follows the tag.}
+  docker build -t my-shop:$(tag) app
+  kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"photo-shop","image":"my-shop:$(tag)","imagePullPolicy":"IfNotPresent"}]}}}}'

@@ -1,69 +1,39 @@
-title: Make a distroless Pod ready
-type: diagnosis
-task: Since `prints` moved to a distroless image, its Pod runs but never becomes ready. The server itself works.
-cluster:
-  nodes: 1
-  images: {"registry.example/prints:2": {entrypoint: [/prints], files: {/prints: ELF}, listens: [3000]}}
+title: The manifest from before
+type: practice
+variables:
+  tool: [curl -f, wget -qO-]
+task: >-
+  The shop has been closed since `web` moved to its distroless image. Its manifest still has two habits from the old image. Correct `web.yaml`,
+  and keep the image. The shop listens on port 8080, and answers `/readyz`.
+stage: built-front-page
+cluster: {nodes: 1}
+changes:
+  app/Dockerfile: {"FROM python:3.13-slim\n": "FROM python:3.13-slim AS build\n", "install -r requirements.txt\n": "install --target /libraries -r requirements.txt\nFROM gcr.io/distroless/python3-debian13:nonroot\nWORKDIR /app\nCOPY --from=build /libraries /libraries\nENV PYTHONPATH=/libraries\n"}
+  web.yaml:
+    "my-shop:1.0\n": "my-shop:1.0\n          command: [sh, -c, python3 -m photo_shop web]\n"
+    "httpGet:\n              path: /readyz\n              port: 8080": "exec:\n              command: [sh, -c, $(tool) http://localhost:8080/readyz]"
+prepare: [sleep 30]
 files:
-  prints.yaml: |
-    apiVersion: v1
-    kind: Pod
-    metadata:
-      name: prints
-    spec:
-      containers:
-        - name: prints
-          image: registry.example/prints:2
-          readinessProbe:
-            exec:
-              command:
-                - sh
-                - -c
-                - wget -qO- http://localhost:3000/
-opening: [kubectl apply -f prints.yaml, sleep 30, kubectl get pods]
+  web.yaml: {}
+opening: [kubectl get pods]
+rules:
+  allow: [{kind: Deployment, name: web}, {rule: command}]
 goals:
-- goal: The Pod `prints` is ready, with the same image.
-  feedback: >-
-    An `exec` probe runs a program from the image, while the kubelet itself sends the other kinds of probe, to the port that they name. Read the
-    Pod's events.
-  expect:
-  - condition: {kind: Pod, name: prints, type: Ready}
-  - field: {kind: Pod, name: prints, path: "spec.containers[0].image", equals: "registry.example/prints:2"}
+- goal: Visitors see the gallery.
+  feedback: Neither the container's command nor its probe can use a program that the image lacks. `kubectl describe pods` names the one that is missing.
+  expect: [{gallery: 6}]
   hints:
-  - "`kubectl events --types=Warning` shows the result of the probe."
-  - &hint-1 The kubelet can send the request itself.
-  - &hint-2 Replace `exec` with `httpGet`, and take the port from the old command.
-- goal: A readiness probe still sends an HTTP request for `/` to the server.
+  - Without `command`, the container runs what the image says.
+  - Replace the `exec` probe with one that the kubelet performs itself.
+- goal: A readiness probe still sends an HTTP request for `/readyz`.
   after: [1]
-  feedback: Without a probe, a Pod counts as ready even if its server does not respond.
-  expect: [{field: {kind: Pod, name: prints, path: "spec.containers[0].readinessProbe.httpGet.path", equals: /}}]
-  hints:
-  - *hint-1
-  - *hint-2
+  feedback: An open port does not prove that the shop can serve a page.
+  expect: [{field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].readinessProbe.httpGet.path", equals: /readyz}}]
+  hints: ["Use `httpGet`, with `path` and `port`."]
+takeaway: The shop is open, and needs no tool in its image. The second mistake showed itself only after you had corrected the first, because a probe waits for a running container.
 solution:
   files:
-    prints.yaml: |
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        name: prints
-      spec:
-        containers:
-          - name: prints
-            image: registry.example/prints:2
-            readinessProbe:
-              httpGet:
-                path: /
-                port: 3000
-  run: kubectl replace --force -f prints.yaml
-walkthrough:
-- symptom: The container runs, but is not ready.
-  run: kubectl get pods
-  shows: 0/1 Running
-- diagnose: The probe needs `sh`, and a distroless image has no shell.
-  run: kubectl describe pod prints
-  shows: Readiness probe
-- fix: With `httpGet`, the kubelet sends the request itself. A probe cannot be edited, so recreate the Pod.
-- verify: The Pod is ready.
-  run: kubectl get pods
-  shows: 1/1 Running
+    web.yaml:
+      "          command: [sh, -c, python3 -m photo_shop web]\n": ""
+      "exec:\n              command: [sh, -c, $(tool) http://localhost:8080/readyz]": "httpGet:\n              path: /readyz\n              port: 8080"
+  run: kubectl apply -f web.yaml

@@ -1,20 +1,23 @@
 title: Back up the orders every hour
 type: practice
 variables:
-  name: [orders, sales-db, purchases]
-task: The shop can afford to lose at most one hour of changes in the namespace `$(name)`. The namespace `previews` is large and needs no backup.
+  name: [previews, trials, scratch]
+task: >-
+  You can afford to lose at most one hour of changes in the namespace `shop`. The namespace `$(name)` is large, and needs no backup. Write
+  `schedule.yaml`.
+stage: front-page-in-namespace
+cluster: {nodes: 1}
 addons: [velero]
 setup:
 - kubectl: create namespace $(name)
-- kubectl: create namespace previews
 files: {schedule.yaml: ""}
 goals:
-- goal: A Schedule named `hourly` saves the namespace `$(name)`, and no other.
+- goal: A Schedule named `hourly` saves the namespace `shop`, and no other.
   feedback: The Schedule belongs in Velero's namespace, and the list of namespaces belongs in its template.
-  expect: [{field: {kind: Schedule, namespace: velero, name: hourly, path: spec.template.includedNamespaces, equals: [$(name)]}}]
+  expect: [{field: {kind: Schedule, namespace: velero, name: hourly, path: spec.template.includedNamespaces, equals: [shop]}}]
   hints:
-  - Start from `schedule.yaml` in the lesson, and change four values.
-  - Set `metadata.name`, and list only `$(name)` in `includedNamespaces`.
+  - Start from the lesson's Schedule, and change three values.
+  - Set `metadata.name`, and list only `shop` in `includedNamespaces`.
 - goal: It creates one Backup in every hour.
   after: [1]
   feedback: The first field of the schedule is the minute, and the second is the hour. A `*` means every value.
@@ -36,6 +39,8 @@ goals:
   expect: [{field: {kind: Schedule, namespace: velero, name: hourly, path: spec.template.ttl, matches: "(48h(0m)?|2880m)(0s)?|172800s"}}]
   hints:
   - The `ttl` in the template is given in hours, such as `48h`.
+takeaway: >-
+  The objects of the shop are now saved every hour. A mistake that nobody notices within two days is in every remaining Backup, so many teams keep a nightly one for longer.
 solution:
   files:
     schedule.yaml: |
@@ -48,7 +53,7 @@ solution:
         schedule: "0 * * * *"
         template:
           includedNamespaces:
-            - $(name)
+            - shop
           ttl: 48h
   run: kubectl apply -f schedule.yaml
 walkthrough:

@@ -1,24 +1,26 @@
 title: Stop the flapping
 type: practice
-variables:
-  name: [thumbs, resizer, scaler]
-task: Uploads arrive in bursts with pauses of up to ten minutes. In each pause, the HPA removes the Pods of `$(name)`, and the next burst must wait for new ones.
-addons: [minikube]
-setup:
-- kubectl: create deployment $(name) --image=nginx:1.27
-- kubectl: set resources deployment $(name) --requests=cpu=200m
-- run: 1m
+task: >-
+  The radio program now mentions the shop with pauses of up to ten minutes. In each pause, the HPA removes the Pods of `web`, and the next listeners
+  must wait for new ones. Change `web-hpa.yaml`.
+stage: measured-front-page
+cluster: {nodes: 1}
+panels: [Scaling, Chart]
+changes:
+  web.yaml: {"replicas: 2": "replicas: 1"}
+rules:
+  allow: [{kind: Deployment, name: web, fields: [spec.replicas]}]
 files:
-  $(name)-hpa.yaml: |
+  web-hpa.yaml: |
     apiVersion: autoscaling/v2
     kind: HorizontalPodAutoscaler
     metadata:
-      name: $(name)
+      name: web
     spec:
       scaleTargetRef:
         apiVersion: apps/v1
         kind: Deployment
-        name: $(name)
+        name: web
       minReplicas: 1
       maxReplicas: 4
       metrics:
@@ -28,18 +30,18 @@ files:
             target:
               type: Utilization
               averageUtilization: 50
-opening: [kubectl apply -f $(name)-hpa.yaml]
+opening: [kubectl apply -f web-hpa.yaml]
 goals:
 - goal: Ten minutes after a burst, all four Pods are still there.
   feedback: >-
     Before it removes Pods, the HPA uses its highest recommendation within a window, which is given in seconds. Scaling up and scaling down have
     separate settings.
   do:
-  - metric: {kind: Deployment, name: $(name), resource: cpu, value: 400m}
+  - metric: {kind: Deployment, name: web, resource: cpu, value: 400m}
   - run: 2m
-  - metric: {kind: Deployment, name: $(name), resource: cpu, value: 1m}
+  - metric: {kind: Deployment, name: web, resource: cpu, value: 1m}
   - run: 10m
-  expect: [{replicas: {kind: Deployment, name: $(name), equals: 4}}]
+  expect: [{replicas: {kind: Deployment, name: web, equals: 4}}]
   hints:
   - Add `behavior` to `spec`, with a block for scaling down.
   - &hint-1 Set `behavior.scaleDown.stabilizationWindowSeconds` to a value between the two times, such as 900.
@@ -47,26 +49,28 @@ goals:
   after: [1]
   feedback: The HPA removes Pods only when its whole window has had a low load, and never goes below its minimum.
   do:
-  - metric: {kind: Deployment, name: $(name), resource: cpu, value: 400m}
+  - metric: {kind: Deployment, name: web, resource: cpu, value: 400m}
   - run: 2m
-  - metric: {kind: Deployment, name: $(name), resource: cpu, value: 1m}
+  - metric: {kind: Deployment, name: web, resource: cpu, value: 1m}
   - run: 20m
-  expect: [{replicas: {kind: Deployment, name: $(name), equals: 1}}]
+  expect: [{replicas: {kind: Deployment, name: web, equals: 1}}]
   hints:
   - The stabilization window must end before the twenty minutes do.
   - *hint-1
+takeaway: >-
+  The Pods now outlast a pause, and still leave when the program is over. You pay for them for a few more minutes after every rush.
 solution:
   files:
-    $(name)-hpa.yaml: |
+    web-hpa.yaml: |
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler
       metadata:
-        name: $(name)
+        name: web
       spec:
         scaleTargetRef:
           apiVersion: apps/v1
           kind: Deployment
-          name: $(name)
+          name: web
         minReplicas: 1
         maxReplicas: 4
         metrics:
@@ -79,7 +83,7 @@ solution:
         behavior:
           scaleDown:
             stabilizationWindowSeconds: 900
-  run: kubectl apply -f $(name)-hpa.yaml
+  run: kubectl apply -f web-hpa.yaml
 walkthrough:
 - fix: The HPA uses its highest recommendation within the window. Fifteen minutes are longer than a pause.
 - verify: The window applies to scaling down.

@@ -2,7 +2,11 @@ title: Remove the right finalizer
 type: practice
 variables:
   finalizer: [old-vault, key-store, legacy-sync]
-task: The Secret `preview-tls` was deleted, but still exists. Two controllers had work to do. The one for `example.com/$(finalizer)` has been uninstalled for good, and its work is done. The other is being upgraded and will return.
+task: >-
+  The Secret `preview-tls` has the certificate of the shop's old preview. It was deleted, but still exists, because two controllers had work to do.
+  The one for `example.com/$(finalizer)` has been uninstalled for good, and its work is done. The other is being upgraded, and will return.
+stage: front-page
+cluster: {nodes: 1}
 given:
 - apiVersion: v1
   kind: Secret
@@ -24,6 +28,8 @@ goals:
   hints:
   - "`kubectl get secret preview-tls -o yaml` shows the finalizers in their order."
   - Delete one line with `kubectl edit secret preview-tls`, or use a JSON patch. The second item has the number 1.
+takeaway: >-
+  The Secret will go as soon as its certificate has been revoked. Emptying the whole list would have left that certificate valid, with nothing to remind anyone of it.
 solution: |
   kubectl patch secret preview-tls --type=json -p '[{"op": "remove", "path": "/metadata/finalizers/1"}]'
 walkthrough:

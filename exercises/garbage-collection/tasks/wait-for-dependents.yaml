@@ -2,7 +2,12 @@ title: Wait until the Pods are gone
 type: practice
 variables:
   name: [preview, demo, trial]
-task: A pipeline runs `teardown.sh` and then deletes the preview's database. That must not happen while the Pods of `$(name)` are still stopping. Correct the script. You can try it with `sh teardown.sh`, and then select Undo.
+task: >-
+  `$(name)` is a copy of the shop for testers. A pipeline runs `teardown.sh`, and then deletes that copy's database, which must not happen while its
+  Pods are still stopping. Correct the script. You can try it with `sh teardown.sh`, and then select **Undo**.
+stage: front-page
+cluster: {nodes: 1}
+panels: [Owners, Cluster]
 given:
 - apiVersion: apps/v1
   kind: Deployment
@@ -14,7 +19,7 @@ given:
       metadata: {labels: {app: $(name)}}
       spec:
         containers:
-        - {name: nginx, image: "nginx:1.27", lifecycle: {preStop: {sleep: {seconds: 20}}}}
+        - {name: photo-shop, image: "photo-shop:1.0", lifecycle: {preStop: {sleep: {seconds: 20}}}}
 setup: [{run: 1m}]
 files:
   teardown.sh: |
@@ -38,7 +43,7 @@ goals:
           metadata: {labels: {app: $(name)}}
           spec:
             containers:
-            - {name: nginx, image: "nginx:1.27", lifecycle: {preStop: {sleep: {seconds: 20}}}}
+            - {name: photo-shop, image: "photo-shop:1.0", lifecycle: {preStop: {sleep: {seconds: 20}}}}
   - run: 1m
   - shell: sh teardown.sh || true
   expect:
@@ -64,6 +69,8 @@ goals:
   expect:
   - output: {stdout: no delay}
   hints: *hints
+takeaway: >-
+  The script now ends when the last Pod is gone. In a foreground deletion, the Deployment stays until then, and kubectl waits for the Deployment.
 solution:
   files:
     teardown.sh: |

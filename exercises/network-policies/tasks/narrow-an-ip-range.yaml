@@ -3,8 +3,11 @@ type: practice
 variables:
   name: [importer, fetcher, loader]
 task: >-
-  `$(name)` downloads photos from any HTTPS address that a customer enters. One customer entered an address in the company's own network,
-  which is 192.168.0.0 to 192.168.255.255. One server there, the photo archive at 192.168.7.20, must stay reachable.
+  Customers can now order a print of any picture on the web, which the shop's new Pod `$(name)` downloads over HTTPS. One customer has entered an
+  address in your office network, which is 192.168.0.0 to 192.168.255.255. One server there, the photo archive at 192.168.7.20, must stay reachable.
+stage: front-page
+cluster: {nodes: 1}
+panels: [Connections, Cluster]
 setup:
 - kubectl: run $(name) -n default --image=busybox:1.37 --labels=app=$(name) -- sleep infinity
 - run: 1m
@@ -75,6 +78,8 @@ goals:
   hints:
   - An `except` applies only to its own `ipBlock`.
   - Add a second `ipBlock` for the one address, which is a `/32`.
+takeaway: >-
+  The office is out of reach, apart from the archive. An exception makes only its own peer smaller, so a second peer could allow one address inside it again.
 solution:
   files:
     policy.yaml: |

@@ -1,7 +1,7 @@
 title: Print on the reserved node
 type: milestone
 minutes: 10
-task: The photo printer is connected to the node `gpu-1`, which is reserved for that work. Move `worker` there. Look at the node's labels and taints first.
+task: The photo printer has been moved to the node `gpu-1`, which is reserved for that work. Move `worker` there too. Nobody has tidied the nodes' labels since then, so compare them before you choose one.
 goals:
 - goal: "`worker` can run on `gpu-1`, which stays reserved, and prints orders there."
   feedback: "`kubectl describe node gpu-1` shows its labels and taints."
@@ -28,7 +28,7 @@ goals:
   - show: "**gpu-1** is closed to new Pods, and `worker` is replaced. It should wait."
   expect:
   - names: {kind: Pod, namespace: shop, selector: app=worker, field_selector: "status.phase=Running,spec.nodeName!=gpu-1", equals: []}
-  hints: ["A toleration permits a node, but does not require it.", "Add a `nodeSelector` with the node's label."]
+  hints: ["A toleration permits a node, but does not require it.", "Add a `nodeSelector` with a label that only `gpu-1` has. `kubectl get nodes --show-labels` lists them."]
 takeaway: The taint keeps other Pods off the node, and the selector keeps `worker` beside its printer. Neither would give it a GPU, which a Pod has to ask for.
 solution:
   files:
@@ -79,6 +79,9 @@ walkthrough:
   run: kubectl get pods -l app=worker -o wide
   shows: gpu-1
 wrong_answers:
+- replace: ["accelerator: gpu", "pool: printing"]
+  fails: [2]
+  misconception: Any label of a node selects that node alone.
 - replace: ["accelerator: gpu", "dedicated: gpu"]
   fails: [1]
   misconception: A taint is also a label.

@@ -1,6 +1,7 @@
-about: The Deployment `web` runs the shop.
+stage: front-page
 prepare:
-- kubectl create deployment web --image=photo-shop:1.0
 - kubectl rollout status deployment/web
+- kubectl create secret generic passwords --from-literal=staff=sesame
+- kubectl create secret generic payment-key --from-literal=key=top-secret
 panels: [Roles, Permissions, Cluster]
 cluster: {nodes: 1}

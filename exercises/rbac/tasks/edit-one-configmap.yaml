@@ -3,10 +3,19 @@ type: practice
 variables:
   user: [mia, zoe, lara]
 task: >-
-  `$(user)` from marketing asks you every day to change the text in the ConfigMap `banner`. Let her do it herself, with `kubectl edit`,
-  which reads the object and then patches it.
+  `$(user)` from marketing asks you every day to change the shop's heading, which is in the ConfigMap `banner`. Let her do it herself, with
+  `kubectl edit`, which reads the object and then patches it.
+stage: front-page
+cluster: {nodes: 1}
+panels: [Roles, Permissions]
+changes:
+  banner.yaml: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: {name: banner}
+    data: {text: Sale}
+  web.yaml: {"photo-shop:1.0\n": "photo-shop:1.0\n          env:\n            - name: SHOP_TITLE\n              valueFrom:\n                configMapKeyRef: {name: banner, key: text}\n"}
 setup:
-- kubectl: create configmap banner --from-literal=text=Sale
 - kubectl: create configmap prices --from-literal=poster=20
 opening:
 - kubectl get configmaps
@@ -34,6 +43,8 @@ goals:
   hints:
   - A rule can be limited to objects with certain names.
   - "`kubectl create role` has the flag `--resource-name`."
+takeaway: >-
+  She can change the heading, and cannot even see the prices. Visitors get her text when the Pods are next replaced.
 solution: |-
   kubectl create role banner-editor --verb=get,patch --resource=configmaps --resource-name=banner
   kubectl create rolebinding $(user) --role=banner-editor --user=$(user)

@@ -25,26 +25,27 @@ variables:
     bindings: $(binding)
     shared: {name: $(binding), role: secret-reader, user: ann}
     readers: {pods: kim, secrets: ann}
-task: The contractor `$(user)` left on Friday. A colleague deleted the binding `$(user)`, but he can still get in. Find out how.
-given:
-- apiVersion: v1
-  kind: Namespace
-  metadata: {name: shop}
-- apiVersion: rbac.authorization.k8s.io/v1
-  kind: Role
-  metadata: {name: pod-reader, namespace: shop}
-  rules:
-  - apiGroups: [""]
-    resources: [pods]
-    verbs: [get, list]
-- apiVersion: rbac.authorization.k8s.io/v1
-  kind: Role
-  metadata: {name: secret-reader, namespace: shop}
-  rules:
-  - apiGroups: [""]
-    resources: [secrets]
-    verbs: [get, list]
+task: The contractor `$(user)` helped to build the shop, and left on Friday. Theo has deleted the binding `$(user)`, but the contractor can still get in. Find out how.
+stage: front-page-in-namespace
+cluster: {nodes: 1}
+panels: [Roles, Permissions]
 setup:
+- create:
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: pod-reader, namespace: shop}
+    rules:
+    - apiGroups: [""]
+      resources: [pods]
+      verbs: [get, list]
+- create:
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: secret-reader, namespace: shop}
+    rules:
+    - apiGroups: [""]
+      resources: [secrets]
+      verbs: [get, list]
 - kubectl: create rolebinding team -n shop --role=pod-reader $(fault.team)
 - kubectl: create rolebinding $(binding) -n shop $(fault.extra)
 - kubectl: create rolebinding database -n shop --role=secret-reader $(fault.database)
@@ -79,6 +80,8 @@ goals:
       permitted: *access
   hints:
   - A binding can have several subjects. Select Undo, and remove only `$(user)` from a shared one.
+takeaway: >-
+  The contractor is out, and nobody else has noticed. Kubernetes has no list of users, so the only way to remove one is to search every binding for the name.
 solution: |-
   kubectl delete rolebinding $(fault.bindings) -n shop
   kubectl create rolebinding $(fault.shared.name) -n shop --role=$(fault.shared.role) --user=$(fault.shared.user)

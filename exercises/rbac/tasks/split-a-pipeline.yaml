@@ -3,42 +3,35 @@ type: practice
 variables:
   namespace: [ci, build, release]
 task: >-
-  All stages of the pipeline share the ServiceAccount `pipeline`, which has `edit` in `shop`. The test stage runs code from any pull
-  request. The ServiceAccounts `test` and `deploy` already exist in `$(namespace)`; give each only what it needs.
-given:
-- apiVersion: v1
-  kind: Namespace
-  metadata: {name: shop}
-- apiVersion: v1
-  kind: Namespace
-  metadata: {name: $(namespace)}
-- apiVersion: v1
-  kind: ServiceAccount
-  metadata: {name: pipeline, namespace: $(namespace)}
-- apiVersion: v1
-  kind: ServiceAccount
-  metadata: {name: test, namespace: $(namespace)}
-- apiVersion: v1
-  kind: ServiceAccount
-  metadata: {name: deploy, namespace: $(namespace)}
-- apiVersion: rbac.authorization.k8s.io/v1
-  kind: RoleBinding
-  metadata: {name: pipeline, namespace: shop}
-  subjects:
-  - {kind: ServiceAccount, name: pipeline, namespace: $(namespace)}
-  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
-- apiVersion: apps/v1
-  kind: Deployment
-  metadata: {name: web, namespace: shop}
-  spec:
-    selector:
-      matchLabels: {app: web}
-    template:
-      metadata:
-        labels: {app: web}
-      spec:
-        containers:
-        - {name: nginx, image: "nginx:1.27"}
+  All stages of the shop's pipeline share the ServiceAccount `pipeline`, which has `edit` in `shop`. The test stage runs code from any pull
+  request. The ServiceAccounts `test` and `deploy` already exist in `$(namespace)`. Give each only what it needs.
+stage: front-page-in-namespace
+cluster: {nodes: 1}
+panels: [Roles, Permissions]
+setup:
+- create:
+    apiVersion: v1
+    kind: Namespace
+    metadata: {name: $(namespace)}
+- create:
+    apiVersion: v1
+    kind: ServiceAccount
+    metadata: {name: pipeline, namespace: $(namespace)}
+- create:
+    apiVersion: v1
+    kind: ServiceAccount
+    metadata: {name: test, namespace: $(namespace)}
+- create:
+    apiVersion: v1
+    kind: ServiceAccount
+    metadata: {name: deploy, namespace: $(namespace)}
+- create:
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: pipeline, namespace: shop}
+    subjects:
+    - {kind: ServiceAccount, name: pipeline, namespace: $(namespace)}
+    roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
 opening:
 - kubectl get rolebindings -n shop -o wide
 rules:
@@ -149,6 +142,8 @@ goals:
         rules: [{apiGroups: [apps], resources: [deployments], verbs: [patch, update]}]
   hints:
   - Read `kubectl describe roles -n shop`, and remove every verb and resource that no goal asks for.
+takeaway: >-
+  A pull request can no longer change the shop. `deploy` is still powerful, because whoever may change a Deployment can have its Pods print any Secret of the namespace.
 solution: |-
   kubectl create role test -n shop --verb=get,list --resource=pods,pods/log
   kubectl create rolebinding test -n shop --role=test --serviceaccount=$(namespace):test

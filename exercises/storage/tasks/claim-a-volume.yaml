@@ -1,93 +1,59 @@
-title: Claim a volume for the photos
+title: Claim the right disk
 type: practice
 variables:
-  name: [photos, pictures, images]
-  class: [local-ssd, local-nvme, fast-disks]
+  class: [local, manual, basement]
 task: >-
-  An administrator has prepared three PersistentVolumes. The shop's photos need 20Gi, and the largest disk should stay free for the
-  archive.
+  This cluster has no storage driver, so its administrator has prepared three PersistentVolumes. `albums` is waiting for a claim named `pictures`.
+  The gallery needs 20Gi, and the largest disk should stay free for the videos. Write the claim in `claim.yaml`.
+stage: gallery-on-volume
 cluster: {nodes: 1}
-given:
-- apiVersion: v1
-  kind: PersistentVolume
-  metadata: {name: disk-1}
-  spec:
-    capacity: {storage: 10Gi}
-    accessModes: [ReadWriteOnce]
-    storageClassName: $(class)
-    hostPath: {path: /mnt/disk-1}
-- apiVersion: v1
-  kind: PersistentVolume
-  metadata: {name: disk-2}
-  spec:
-    capacity: {storage: 25Gi}
-    accessModes: [ReadWriteOnce]
-    storageClassName: $(class)
-    hostPath: {path: /mnt/disk-2}
-- apiVersion: v1
-  kind: PersistentVolume
-  metadata: {name: disk-3}
-  spec:
-    capacity: {storage: 500Gi}
-    accessModes: [ReadWriteOnce]
-    storageClassName: local-hdd
-    hostPath: {path: /mnt/disk-3}
-files:
-  $(name).yaml: |
+panels: [Storage, Cluster]
+changes:
+  pictures.yaml: |
     apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata:
-      name: $(name)
-    spec:
-      accessModes:
-        - ReadWriteOnce
-      storageClassName: manual
-      resources:
-        requests:
-          storage: 1Gi
-opening:
-- kubectl get pv
+    kind: PersistentVolume
+    metadata: {name: disk-a}
+    spec: {capacity: {storage: 10Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /mnt/a}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolume
+    metadata: {name: disk-b}
+    spec: {capacity: {storage: 30Gi}, accessModes: [ReadWriteOnce], storageClassName: $(class), hostPath: {path: /mnt/b}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolume
+    metadata: {name: disk-c}
+    spec: {capacity: {storage: 200Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /mnt/c}}
+  standard.yaml: {'    storageclass.kubernetes.io/is-default-class: "true"': '    storageclass.kubernetes.io/is-default-class: "false"', ebs.csi.aws.com: kubernetes.io/no-provisioner}
+prepare: [kubectl rollout status deployment/web]
+files: {claim.yaml: ""}
+opening: [kubectl get pv]
 rules:
-  allow:
-  - kind: PersistentVolume
-    fields: [spec.claimRef]
+  allow: [{kind: PersistentVolume, fields: [spec.claimRef]}]
 goals:
-- goal: The claim `$(name)` is bound.
-  feedback: >-
-    A claim binds only to a volume of its own class that has its access mode and at least its size. To change a claim that exists, delete it
-    first.
+- goal: The claim `pictures` is bound, and `albums` has a ready Pod.
+  feedback: A volume must match the claim in class and access mode, and be large enough. Most fields of a claim are immutable, so replace it.
   expect:
-  - field: {kind: PersistentVolumeClaim, name: $(name), path: status.phase, equals: Bound}
-  hints:
-  - Compare the file with the classes and sizes in `kubectl get pv`.
-  - Change the class name and the size in the file before you apply it.
+  - field: {kind: PersistentVolumeClaim, name: pictures, path: status.phase, equals: Bound}
+  - field: {kind: Deployment, name: albums, path: status.readyReplicas, equals: 1}
+  hints: [Compare your claim with the columns of `kubectl get pv`.]
 - goal: Its volume has at least 20Gi, and is not the largest one.
   after: [1]
-  feedback: A claim gets the smallest volume of its class that is large enough.
-  expect:
-  - field: {kind: PersistentVolumeClaim, name: $(name), path: spec.volumeName, equals: disk-2}
-  hints:
-  - A claim gets the smallest matching volume. Select Undo, and request exactly what you need.
+  feedback: A claim without a class matches only volumes without one, however large they are. **Undo** frees a volume again.
+  expect: [{field: {kind: PersistentVolumeClaim, name: pictures, path: spec.volumeName, equals: disk-b}}]
+  hints: ["Set `storageClassName: $(class)`."]
+takeaway: "`albums` has its disk. A claim always gets a whole volume, so without the class, your 20Gi would have used up all 200."
 solution:
   files:
-    $(name).yaml: |
+    claim.yaml: |
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
-        name: $(name)
+        name: pictures
       spec:
-        accessModes:
-          - ReadWriteOnce
+        accessModes: [ReadWriteOnce]
         storageClassName: $(class)
         resources:
           requests:
             storage: 20Gi
-  run: kubectl apply -f $(name).yaml
-walkthrough:
-- diagnose: Note the class and the sizes.
-  run: kubectl get pv
-  shows: $(class)
-- fix: A claim gets the smallest volume of its class that is large enough.
-- verify: The claim is bound, and the largest volume is still available.
-  run: kubectl get pv
-  shows: Bound
+  run: kubectl apply -f claim.yaml

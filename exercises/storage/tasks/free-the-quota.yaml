@@ -2,8 +2,15 @@ title: Find the storage that nobody uses
 type: diagnosis
 variables:
   name: [orders, sales-db, purchases]
-task: The StatefulSet `$(name)` should have three replicas, but the third never appears. The quota will not be raised.
-addons: [aws-ebs-csi-driver]
+task: >-
+  Mira is trying out a Redis with three replicas for the shop, as the StatefulSet `$(name)`, but the third never appears. The quota will not be
+  raised. Names say little here, so check what uses a claim before you delete it.
+stage: gallery-on-volume
+cluster: {nodes: 1}
+panels: [Storage, Cluster]
+changes:
+  pictures.yaml: {"name: pictures": "name: scratch"}
+  albums.yaml: {"claimName: pictures": "claimName: scratch"}
 given:
 - apiVersion: storage.k8s.io/v1
   kind: StorageClass
@@ -16,57 +23,38 @@ given:
     hard: {requests.storage: 22Gi}
 - apiVersion: v1
   kind: PersistentVolumeClaim
-  metadata: {name: scratch}
-  spec:
-    accessModes: [ReadWriteOnce]
-    storageClassName: fast-storage
-    resources:
-      requests: {storage: 5Gi}
-- apiVersion: v1
-  kind: PersistentVolumeClaim
   metadata: {name: data-trial-0}
   spec:
     accessModes: [ReadWriteOnce]
     storageClassName: fast-storage
     resources:
       requests: {storage: 5Gi}
-- apiVersion: v1
-  kind: Pod
-  metadata: {name: uploads}
-  spec:
-    containers:
-    - name: nginx
-      image: nginx:1.27
-      volumeMounts:
-      - {name: data, mountPath: /data}
-    volumes:
-    - name: data
-      persistentVolumeClaim: {claimName: scratch}
-- apiVersion: apps/v1
-  kind: StatefulSet
-  metadata: {name: $(name)}
-  spec:
-    serviceName: $(name)
-    replicas: 3
-    selector:
-      matchLabels: {app: $(name)}
-    template:
-      metadata:
-        labels: {app: $(name)}
-      spec:
-        containers:
-        - name: redis
-          image: redis:8.0
-          volumeMounts:
-          - {name: data, mountPath: /data}
-    volumeClaimTemplates:
-    - metadata: {name: data}
-      spec:
-        accessModes: [ReadWriteOnce]
-        storageClassName: fast-storage
-        resources:
-          requests: {storage: 5Gi}
 setup:
+- create:
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(name)}
+    spec:
+      serviceName: $(name)
+      replicas: 3
+      selector:
+        matchLabels: {app: $(name)}
+      template:
+        metadata:
+          labels: {app: $(name)}
+        spec:
+          containers:
+          - name: redis
+            image: redis:8.0
+            volumeMounts:
+            - {name: data, mountPath: /data}
+      volumeClaimTemplates:
+      - metadata: {name: data}
+        spec:
+          accessModes: [ReadWriteOnce]
+          storageClassName: fast-storage
+          resources:
+            requests: {storage: 5Gi}
 - run: 30s
 opening:
 - kubectl get statefulsets,pods
@@ -88,12 +76,15 @@ goals:
   - Read the events in `kubectl describe statefulset $(name)`.
   - "`kubectl describe pvc` has a line `Used By` for each claim."
   - A StatefulSet that was deleted long ago has left a claim behind.
-- goal: No claim that a Pod uses has been deleted.
+- goal: No claim that a Pod uses has been deleted, and visitors see the gallery.
   after: [1]
   expect:
   - field: {kind: PersistentVolumeClaim, name: scratch, path: metadata.deletionTimestamp, absent: true}
+  - gallery: 6
   hints:
   - Select Undo, and delete only a claim whose `Used By` in `kubectl describe pvc` is `<none>`.
+takeaway: >-
+  The third replica has its disk. The claim that sounded like a leftover had the whole gallery, and the real one came from a StatefulSet that was deleted long ago.
 solution: kubectl delete pvc data-trial-0
 walkthrough:
 - symptom: The third Pod does not even exist, so ask the controller that should create it.

@@ -1,89 +1,47 @@
-title: Empty a node for a kernel update
-type: diagnosis
+title: The drain that never finished
+type: practice
 variables:
-  name: [checkout, cashier, till]
+  name: [keep-open, storefront, always-on]
 task: >-
-  `n1` needs a new kernel tonight. Theo's `kubectl drain` never finished. Find out why. The cluster has spare capacity, and the
-  budget is not yours to change. Add `--timeout=60s` to a drain so that it gives up.
-given:
-- apiVersion: apps/v1
-  kind: DaemonSet
-  metadata: {name: agent}
-  spec:
-    selector:
-      matchLabels: {app: agent}
-    template:
-      metadata:
-        labels: {app: agent}
-      spec:
-        containers:
-        - {name: nginx, image: "nginx:1.27"}
-- apiVersion: policy/v1
-  kind: PodDisruptionBudget
-  metadata: {name: $(name)}
-  spec:
-    minAvailable: 1
-    selector:
-      matchLabels: {app: $(name)}
+  `n1` needs a new kernel tonight, and has the shop's only Pod. Theo's `kubectl drain` ran for an hour, and he gave up. Find out why. The other
+  node has room, and the budget `$(name)` must stay as it is.
+stage: safe-front-page
+cluster: {nodes: [n1, {name: n2, unschedulable: true}]}
+changes:
+  web.yaml: {"replicas: 2": "replicas: 1"}
 setup:
-- kubectl: cordon n2
-- kubectl: create deployment $(name) --image=nginx:1.27
-- kubectl: uncordon n2
-- run: 1m
-opening:
-- kubectl get pods -o wide
+- shell: |
+    kubectl create poddisruptionbudget $(name) --selector=app=web --min-available=1
+    kubectl uncordon n2
+    kubectl cordon n1
+opening: [kubectl get pods -o wide]
 rules:
-  allow:
-  - kind: Node
-    name: n1
-    fields: [spec.unschedulable]
-  - kind: Deployment
-    name: $(name)
-    fields: [spec.replicas, spec.template.metadata.annotations]
-  - {kind: Pod}
-  limits:
-  - {says: the budget is not yours to change, kind: PodDisruptionBudget}
+  allow: [{kind: Node, name: n1, fields: [spec.unschedulable, spec.taints]}, {kind: Deployment, name: web}, {kind: Pod}]
 goals:
-- goal: "`n1` accepts no new Pods."
-  feedback: A drain begins by cordoning the node, which the column `STATUS` of `kubectl get nodes` shows.
+- goal: "`n1` is closed to new Pods, and has no Pod of `web`."
+  feedback: An eviction is refused while the budget allows no disruption. Look at `kubectl get pdb`.
   expect:
   - field: {kind: Node, name: n1, path: spec.unschedulable, equals: true}
-  hints:
-  - A drain begins by cordoning the node. Try `kubectl drain n1 --ignore-daemonsets --timeout=60s`.
-- goal: Only the DaemonSet's Pod is left on `n1`.
-  feedback: Cordoning moves no Pod, and an eviction is refused while it would leave fewer ready Pods than the budget requires. Run `kubectl get pdb`.
-  expect:
-  - count:
-      kind: Pod
-      selector: app=$(name)
-      where: {spec.nodeName: n1}
-      equals: 0
-  hints:
-  - Read `ALLOWED DISRUPTIONS` in `kubectl get pdb`.
-  - &hint-1 The only replica cannot be evicted while one must stay available.
-  - Scale `$(name)` to two replicas. Then drain the node with `--ignore-daemonsets`.
-- goal: The budget of `$(name)` is met and allows a disruption, so the next drain will finish too.
-  feedback: A budget allows as many disruptions as there are ready Pods above its minimum.
-  expect:
-  - field: {kind: PodDisruptionBudget, name: $(name), path: status.disruptionsAllowed, greater_than: 0}
-  hints:
-  - *hint-1
-  - Keep `$(name)` at two replicas.
-solution: |-
-  kubectl scale deployment $(name) --replicas=2
-  kubectl drain n1 --ignore-daemonsets
-walkthrough:
-- symptom: The drain tries to evict one Pod again and again, and gives up.
-  run: kubectl drain n1 --ignore-daemonsets --timeout=10s
-  shows: Cannot evict
-- diagnose: The budget needs one available Pod, and there is only one. So it allows no disruption.
-  run: kubectl get pdb
-  shows: $(name) 1 N/A 0
-- fix: A second replica starts on the other node. When it is ready, the first may go.
-- verify: Only the DaemonSet's Pod is left on `n1`.
-  run: kubectl get pods -o wide
-  shows: agent*n1
+  - count: {kind: Pod, selector: app=web, where: {spec.nodeName: n1}, equals: 0}
+  hints: ["The budget wants one ready Pod, and there is only one. Add a replica, and drain the node again."]
+- goal: No visitor's request has failed.
+  after: [1]
+  feedback: "`kubectl delete` ignores the budget. Select **Undo**, and let a second Pod become ready first."
+  expect: [{failed_requests: {at_most: 0}}]
+  hints: [Let `kubectl drain` remove the Pod.]
+- goal: The budget allows a disruption, so that the next drain will not hang.
+  after: [1]
+  feedback: A budget allows as many disruptions as there are ready Pods beyond its minimum.
+  expect: [{field: {kind: PodDisruptionBudget, name: $(name), path: status.disruptionsAllowed, greater_than: 0}}]
+  hints: [Keep two replicas.]
+takeaway: The node is free, and the shop stayed open. The budget had done its job, because one Pod can never be moved without a gap.
+solution: |
+  kubectl scale deployment web --replicas=2
+  kubectl drain n1
+unsafe_detours:
+  recreate: &outage It closes the shop for a moment, which the task forbids.
+  delete a Pod: *outage
+  wrong answer 1: *outage
 wrong_answers:
-- answer: kubectl cordon n1; kubectl delete pods -l app=$(name)
-  fails: [3]
-  misconception: Deleting the Pod is as safe as evicting it.
+- answer: kubectl delete pods -l app=web
+  misconception: Deleting a Pod is as safe as evicting it.

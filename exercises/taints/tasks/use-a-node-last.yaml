@@ -1,75 +1,35 @@
-title: Use the expensive node last
+title: Use a node only when it is needed
 type: practice
 variables:
-  name: [rented, cloud, hired]
+  name: [rented, hourly, overflow]
 task: >-
-  The node `$(name)` is billed by use. It should take Pods only when the node `owned` is full. Each `render` Pod requests 3 of a node's
-  8 cores. Prepare the cluster for the next job, which the goals simulate by scaling `render`.
+  You own the node `owned`, and pay for `$(name)` only while it has Pods. Each has room for three Pods of `web`. The scheduler likes to spread
+  Pods, so you pay all day, although only a sale needs the second node.
+stage: front-page
 cluster:
-  nodes: [owned, $(name)]
-given:
-- apiVersion: apps/v1
-  kind: Deployment
-  metadata: {name: render}
-  spec:
-    replicas: 0
-    selector:
-      matchLabels: {app: render}
-    template:
-      metadata:
-        labels: {app: render}
-      spec:
-        containers:
-        - name: nginx
-          image: nginx:1.27
-          resources:
-            requests: {cpu: 3}
+  nodes: [{name: owned, allocatable: {cpu: 3}}, {name: $(name), allocatable: {cpu: 3}}]
+changes:
+  web.yaml: {"photo-shop:1.0\n": "photo-shop:1.0\n          resources:\n            requests:\n              cpu: 900m\n"}
+opening: [kubectl get pods -o wide]
 rules:
-  allow:
-  - kind: Node
-    name: $(name)
-    fields: [spec.taints]
-  - kind: Deployment
-    name: render
-    fields: [spec.replicas]
-  limits:
-  - {says: "Each `render` Pod requests 3 of a node's 8 cores", kind: Deployment, name: render,
-    fields: ["spec.template.spec.containers[0].resources"]}
+  allow: [{kind: Node, name: $(name), fields: [spec.taints]}, {kind: Deployment, name: web}, {kind: Pod}]
 goals:
-- goal: With two replicas, both run on `owned`.
-  feedback: The scheduler spreads the replicas over all nodes that are equally good, and a taint counts against the node that has it.
-  do:
-  - kubectl: scale deployment render --replicas=0
-  - run: 10s
-  - kubectl: scale deployment render --replicas=2
-  - run: 20s
-  expect:
-  - count:
-      kind: Pod
-      selector: app=render
-      where: {spec.nodeName: owned}
-      equals: 2
-  hints:
-  - One of the three effects only lowers the score of a node. Choose any key.
-  - Taint the other node with the effect `PreferNoSchedule`.
-- goal: With four replicas, all four run.
+- goal: When the two Pods of `web` are replaced, both start on `owned`.
+  feedback: A taint makes the scheduler avoid a node, and its effect says how strictly.
+  test: Replace the Pods
+  do: [{shell: kubectl delete pods -l app=web; sleep 20}, {show: The Pods of **web** have been replaced.}]
+  expect: [{count: {kind: Pod, selector: app=web, where: {spec.nodeName: owned, status.phase: Running}, equals: 2}}]
+  hints: ["Taint `$(name)`. The key is yours to choose."]
+- goal: In a sale, all five replicas run.
   after: [1]
-  feedback: "`NoSchedule`, `NoExecute` and a cordon keep Pods away even when all other nodes are full."
-  do:
-  - kubectl: scale deployment render --replicas=4
-  - run: 20s
-  expect:
-  - field: {kind: Deployment, name: render, path: status.readyReplicas, equals: 4}
-  hints:
-  - "`NoSchedule` keeps Pods away even if there is no room elsewhere."
-  - Replace your taint with one that has the effect `PreferNoSchedule`.
-solution: kubectl taint nodes $(name) expensive:PreferNoSchedule
-walkthrough:
-- fix: "`PreferNoSchedule` only lowers the score of the node, so it is still used when nothing else fits."
-- verify: The node has the taint.
-  run: kubectl describe node $(name)
-  shows: PreferNoSchedule
+  feedback: "`NoSchedule` keeps Pods out even when no other node has room."
+  test: Start the sale
+  do: [{shell: kubectl scale deployment web --replicas=5; sleep 20}, {show: "**web** is scaled to five replicas."}]
+  expect: [{field: {kind: Deployment, name: web, path: status.readyReplicas, equals: 5}}]
+  hints: [Use the effect `PreferNoSchedule`.]
+takeaway: The rented node now fills only when the other is full. It is a preference among several that the scheduler weighs, so do not rely on it for security.
+solution: kubectl taint nodes $(name) billing=hourly:PreferNoSchedule
 wrong_answers:
-- answer: kubectl taint nodes $(name) expensive:NoSchedule
+- replace: [PreferNoSchedule, NoSchedule]
   fails: [2]
-  misconception: A NoSchedule taint gives way when the other nodes are full.
+  misconception: "`NoSchedule` gives way when the other nodes are full."

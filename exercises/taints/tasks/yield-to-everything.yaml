@@ -3,29 +3,15 @@ type: practice
 variables:
   name: [reindex, rebuild, crawler]
 task: >-
-  `$(name)` should use the cores that nobody else needs. At present, it keeps ordinary Pods from starting. Those name no PriorityClass,
-  and you cannot change them all.
+  `$(name)` sorts the shop's pictures by color, and should use only the cores that nobody else needs. At present, it keeps new Pods of `web` from
+  starting. Those name no PriorityClass, like the Pods of every other team, and you cannot change them all.
+stage: front-page
+changes:
+  web.yaml: {"replicas: 2": "replicas: 1", "photo-shop:1.0\n": "photo-shop:1.0\n          resources:\n            requests:\n              cpu: 1\n"}
 cluster:
   nodes:
   - name: n1
     allocatable: {cpu: 4}
-given:
-- apiVersion: apps/v1
-  kind: Deployment
-  metadata: {name: web}
-  spec:
-    replicas: 1
-    selector:
-      matchLabels: {app: web}
-    template:
-      metadata:
-        labels: {app: web}
-      spec:
-        containers:
-        - name: nginx
-          image: nginx:1.27
-          resources:
-            requests: {cpu: 1}
 files:
   $(name).yaml: |
     apiVersion: apps/v1
@@ -86,6 +72,8 @@ goals:
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].resources.requests.cpu", equals: "1"}
   hints:
   - Keep the replicas and the requests of `$(name)` as they were. Only its priority changes.
+takeaway: >-
+  The shop gets its cores whenever it asks, and no other manifest had to change. Such Pods can be stopped at any moment, so their work must be able to start again.
 solution:
   files:
     $(name).yaml: |

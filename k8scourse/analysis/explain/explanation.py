@@ -84,7 +84,7 @@ class Explanation(Displayable):
 
     @property
     def lessons(self) -> list[str]:
-        """The names of the lessons that teach the concepts behind its problems, such as core-concepts/probes."""
+        """The names of the lessons that teach the concepts behind its problems, such as concepts/probes."""
         problems = [finding for finding in self.findings if finding.severity > Severity.WAITING]
         return list(dict.fromkeys(table()[reason.code].lesson for reason in roots(problems)))
 

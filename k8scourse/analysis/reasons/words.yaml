@@ -21,7 +21,7 @@
 # The formats, such as {pods:names}, are listed in words.py. Names are in **, and literal values in backticks.
 # A component does not notice every change at once, so use the past tense for what it found at its last attempt.
 
-THE API SERVER: {lesson: core-concepts/cluster-architecture, command: &describe "kubectl describe {reference}"}
+THE API SERVER: {lesson: concepts/cluster-architecture, command: &describe "kubectl describe {reference}"}
 sync_failed:
   symptom: A controller cannot do its work on {subject}.
   cause: "{error:message}"
@@ -37,7 +37,7 @@ finalizers_remain:
   severity: error
   shows: "{finalizers[0]}"
 
-REQUESTS OF CLIENTS: {lesson: core-concepts/pods-and-manifests}
+REQUESTS OF CLIENTS: {lesson: concepts/pods-and-manifests}
 request_rejected: &rejected
   symptom: The **API server** rejected the request `{request}`.
   cause: "{rejection:rejection}"
@@ -48,7 +48,7 @@ escalation_refused:
 eviction_refused:
   symptom: The **API server** refused to evict {subject}.
   cause: ["{error:message}", "{budget:message}"]
-  lesson: taints-and-tolerations/node-maintenance
+  lesson: taints/node-maintenance
   command: kubectl get poddisruptionbudgets -n {namespace}
 kind_unknown:
   symptom: "Your command could not send the **{name}**."
@@ -92,7 +92,7 @@ request_has_no_name: {cause: "The rule has `resourceNames`, and this `{verb}` re
 no_rule_matches: {cause: "No role that is bound here has a rule for this request on `{resource}`."}
 no_binding: {cause: "No binding gives this subject a role for it, and what no rule allows is forbidden."}
 
-THE SCHEDULER: {lesson: taints-and-tolerations/dedicated-nodes, command: *describe}
+THE SCHEDULER: {lesson: taints/dedicated-nodes, command: *describe}
 scheduled:
   cause:
     - The Pod tolerates {tolerated:values}, which keeps other Pods away from **{node}**.
@@ -106,15 +106,15 @@ scheduler_summary: {cause: "{error:message}"}
 node_cordoned: {cause: "Not {nodes:either}: closed to new Pods (cordoned).", shows: were unschedulable}
 node_tainted:
   cause: ["Not {nodes:either}: no toleration matches the taint `{taint}`.", "The closest one has {closest:values}."]
-  lesson: taints-and-tolerations/adding-taints
+  lesson: taints/adding-taints
   shows: untolerated taint
-node_too_full: {cause: "Not {nodes:either}: too little {shortage:shortage}.", lesson: core-concepts/requests-and-limits, shows: "Insufficient {shortage[0]}"}
+node_too_full: {cause: "Not {nodes:either}: too little {shortage:shortage}.", lesson: concepts/requests-and-limits, shows: "Insufficient {shortage[0]}"}
 node_lacks_label: {cause: "Not {nodes:either}: the node selector requires the label `{label}`.", shows: node affinity/selector}
 node_fails_affinity: {cause: "Not {nodes:either}: the node affinity is not met, with {expression:expression}.", shows: node affinity/selector}
 host_port_taken: {cause: "Not {nodes:either}: another Pod has the host port {port}.", shows: free ports}
 volume_elsewhere: {cause: "Not {nodes:either}: the node affinity of the volume **{volume}** requires {places:alternatives}.", shows: PersistentVolume's node affinity}
 node_filtered: {cause: "Not {nodes:either}: {error}."}
-claim_missing: {cause: "There is no PersistentVolumeClaim **{claim}** in its namespace.", lesson: storage-classes/volumes-and-claims, shows: 'persistentvolumeclaim "{claim}" not found'}
+claim_missing: {cause: "There is no PersistentVolumeClaim **{claim}** in its namespace.", lesson: storage/volumes-and-claims, shows: 'persistentvolumeclaim "{claim}" not found'}
 claim_taken: {cause: "Its claim is `ReadWriteOncePod`, and is in use by {pods:names}.", shows: ReadWriteOncePod}
 awaits_volumes:
   symptom: "{The_scheduler} picked **{node}** for {subject}, and waits for a volume there."
@@ -135,7 +135,7 @@ scheduling_gated:
 scheduler_ignores: {cause: "{detail:sentence}", flags: [quiet]}
 preempted: {symptom: "{subject} was preempted.", cause: "**{by[1]}** has a higher priority, and needs the room on **{node}**.", flags: [deletes]}
 
-BEFORE A CONTAINER STARTS: {lesson: core-concepts/inspecting-pods, command: *describe}
+BEFORE A CONTAINER STARTS: {lesson: concepts/inspecting-pods, command: *describe}
 rejected_by_kubelet: &not_admitted
   symptom: The **kubelet** on **{node}** rejects {subject}.
   cause: "{error:message}"
@@ -194,12 +194,12 @@ container_not_created:
   symptom: "{The_kubelet} could not create the container `{container}` of {subject}."
   cause: "{error:message}"
   severity: error
-  lesson: core-concepts/configmaps-and-secrets
+  lesson: concepts/configmaps-and-secrets
 settings_missing:
   symptom: The container `{container}` of {subject} lacks a setting that it needs to start.
   cause: "When the kubelet last looked, its environment was incomplete: {error:clause}."
   severity: error
-  lesson: core-concepts/configmaps-and-secrets
+  lesson: concepts/configmaps-and-secrets
 start_failed:
   symptom: The container `{container}` of {subject} cannot be started.
   cause: ["{error:message}", &hints "{hints:hints}"]
@@ -209,7 +209,7 @@ image_removed:
   symptom: "{The_kubelet} removed the image `{image}` from {subject}."
   cause: Disk usage exceeded the threshold, and no container was using that image.
 
-INIT CONTAINERS AND HOOKS: {lesson: core-concepts/init-containers-and-sidecars, command: &logs "kubectl logs {scoped_name} -c {container}"}
+INIT CONTAINERS AND HOOKS: {lesson: concepts/pod-lifecycle, command: &logs "kubectl logs {scoped_name} -c {container}"}
 init_running: &initializing
   symptom: The init container `{container}` of {subject} is still running.
   cause: Later containers wait for it to complete.
@@ -227,7 +227,7 @@ post_start_failed:
   severity: error
   flags: [instant]
 
-PROBES: {lesson: core-concepts/probes, command: *describe}
+PROBES: {lesson: concepts/probes, command: *describe}
 probe_pending:
   symptom: "{The_kubelet} waits for the `{probe}` of {subject} to succeed."
   severity: waiting
@@ -247,7 +247,7 @@ killed_by_probe:
   flags: [instant]
   shows: will be restarted
 
-RUNNING CONTAINERS: {lesson: core-concepts/pod-lifecycle, command: *logs}
+RUNNING CONTAINERS: {lesson: concepts/pod-lifecycle, command: *logs}
 request_fails:
   symptom: A request from {subject} to `{url}` fails.
   severity: warning
@@ -256,7 +256,7 @@ settings_outdated:
   cause: It got a copy of them when it started, and only a new container gets the new ones.
   severity: warning
   flags: [reveals]
-  lesson: core-concepts/configmaps-and-secrets
+  lesson: concepts/configmaps-and-secrets
   command: *describe
 container_outlives_task:
   symptom: The container `{done}` of {subject} has completed, but `{container}` is still running.
@@ -277,7 +277,7 @@ container_finished:
   severity: error
   flags: [instant]
 
-RESTARTS: {lesson: core-concepts/pod-lifecycle, command: *describe}
+RESTARTS: {lesson: concepts/pod-lifecycle, command: *describe}
 out_of_memory:
   symptom: The container `{container}` of {subject} ran out of memory, and was `OOMKilled`.
   cause:
@@ -286,7 +286,7 @@ out_of_memory:
     - "{fraction:if}The suffix `m` means millibytes, and `Mi` means mebibytes."
   severity: error
   flags: [instant]
-  lesson: core-concepts/requests-and-limits
+  lesson: concepts/requests-and-limits
   shows: OOMKilled
 image_changed:
   symptom: "{The_kubelet} stops the container `{container}` of {subject}."
@@ -314,7 +314,7 @@ pod_deadline_exceeded:
   severity: error
   shows: DeadlineExceeded
 
-STOPPING: {lesson: core-concepts/graceful-shutdown, command: &events "kubectl get events -A --field-selector involvedObject.name={name}"}
+STOPPING: {lesson: concepts/graceful-shutdown, command: &events "kubectl get events -A --field-selector involvedObject.name={name}"}
 pod_stopping:
   symptom: "{The_kubelet} is stopping the containers of {subject}, which have {seconds} s to exit."
   severity: waiting
@@ -327,7 +327,7 @@ pod_stopped:
     - Files that a container writes outside its volumes are lost with it, such as {lost:values}.
     - An `emptyDir` volume ends with its Pod, so the files in {emptied:values} are lost.
 
-NODES: {lesson: taints-and-tolerations/node-failures, command: *describe}
+NODES: {lesson: taints/node-failures, command: *describe}
 node_powered_off:
   symptom: The node **{name}** is powered off, so neither its kubelet nor its containers are running.
   severity: error
@@ -354,7 +354,7 @@ heartbeat_missed: {cause: Its kubelet sent no heartbeat within the grace period.
 node_not_ready: {cause: "The node **{node}** is not ready."}
 taints_follow_conditions: {cause: The node controller keeps a node's taints in line with its status., flags: [routine]}
 
-EVICTIONS: {lesson: taints-and-tolerations/node-failures, command: *events}
+EVICTIONS: {lesson: taints/node-failures, command: *events}
 taint_not_tolerated: {symptom: "{subject} was evicted.", cause: "No toleration matches the taint {taints:values} of **{node}**.", flags: [deletes]}
 toleration_expired:
   symptom: "{subject} was evicted."
@@ -378,7 +378,7 @@ too_many_finished:
 node_out_of_service: {cause: "It was terminating on **{node}**, which is marked as out of service.", flags: [deletes]}
 node_deleted: {cause: "Its node **{node}** no longer exists.", flags: [deletes]}
 
-REPLICAS: {lesson: core-concepts/deployments, command: *describe}
+REPLICAS: {lesson: concepts/deployments, command: *describe}
 pods_not_ready:
   symptom: "{subject} has {ready} of {desired:count Pod} ready."
   severity: waiting
@@ -399,7 +399,7 @@ cheapest_pods: {cause: "Of the ready Pods, those with the lowest `pod-deletion-c
 adopted: {cause: "The {owner[0]} **{owner[2]}** takes over what matches its selector and has no controller."}
 released_by_owner: {cause: "Its labels no longer match the selector of the {owner[0]} **{owner[2]}**."}
 
-ROLLOUTS: {lesson: core-concepts/rolling-updates, command: *describe}
+ROLLOUTS: {lesson: concepts/rolling-updates, command: *describe}
 first_replica_set: {cause: No ReplicaSet has its Pod template., flags: [routine]}
 template_changed: {cause: "The Pod template differs from that of each existing ReplicaSet, so it needs new Pods."}
 replica_set_lost: {cause: "The Deployment no longer has its current ReplicaSet, and needs one for its Pod template."}
@@ -431,7 +431,7 @@ rollout_overdue:
   severity: error
   shows: ProgressDeadlineExceeded
 
-STATEFULSETS AND DAEMONSETS: {lesson: core-concepts/statefulsets-and-daemonsets, command: *describe}
+STATEFULSETS AND DAEMONSETS: {lesson: storage/statefulsets, command: *describe}
 ordinal_missing: {cause: "It has no Pod named **{pod}**.", flags: [routine]}
 ordinal_finished: {cause: "**{pod}** has ended, and its replacement needs the same name."}
 ordinal_surplus: {cause: "Its ordinal is outside the desired range, and the highest goes first."}
@@ -467,7 +467,7 @@ daemon_selects_no_node:
   cause: [No node matches the node selector and the node affinity., "The selector requires {labels:values}."]
   severity: error
 
-JOBS AND CRONJOBS: {lesson: core-concepts/jobs, command: *describe}
+JOBS AND CRONJOBS: {lesson: concepts/jobs, command: *describe}
 job_running:
   symptom: "{subject} is running, with {done} of {desired:count completion} so far."
   severity: waiting
@@ -516,7 +516,7 @@ first_run_not_due:
   flags: [quiet]
 schedule_followed: {symptom: "{subject} has the schedule `{schedule}`.", flags: [quiet]}
 
-DISRUPTION BUDGETS: {lesson: taints-and-tolerations/node-maintenance, command: *describe}
+DISRUPTION BUDGETS: {lesson: taints/node-maintenance, command: *describe}
 budget_exhausted:
   symptom: "{subject} allows no eviction now."
   cause: It requires {desired:count healthy Pod}, and has {healthy}.
@@ -563,7 +563,7 @@ content_remains:
   symptom: "{subject} stays `Terminating` until its {resource} are gone."
   severity: waiting
 
-BINDING VOLUMES: {lesson: storage-classes/dynamic-provisioning, command: *describe}
+BINDING VOLUMES: {lesson: storage/dynamic-provisioning, command: *describe}
 bound_as_best_match: {cause: "Of the matching volumes, **{volume}** has the fewest access modes, and then the least capacity."}
 bound_by_name: {cause: "The claim requests **{volume}** by name."}
 bound_as_reserved: {cause: "The `claimRef` of the volume reserves it for a claim with this name."}
@@ -637,10 +637,10 @@ attached_elsewhere:
     - It was in use there by {pods:names}.
     - "{is_unused:if}An unreachable node loses a volume six minutes after its last Pod there is deleted."
   severity: error
-  lesson: storage-classes/access-modes
+  lesson: storage/access-modes
   shows: Multi-Attach
 
-RECLAIMING VOLUMES: {lesson: storage-classes/reclaim-policy, command: *describe}
+RECLAIMING VOLUMES: {lesson: storage/reclaim-policy, command: *describe}
 claim_in_use:
   symptom: "{subject} stays `Terminating`."
   cause: The finalizer `kubernetes.io/pvc-protection` keeps a claim for as long as a Pod uses it, here {pods:names}.
@@ -665,7 +665,7 @@ reclaim_failed:
   cause: "{error:message}"
   severity: error
 
-SERVICES: {lesson: core-concepts/services, command: *describe}
+SERVICES: {lesson: concepts/services, command: *describe}
 selects_no_pod:
   symptom: "{subject} selects no Pod."
   cause:
@@ -685,7 +685,7 @@ port_name_unknown:
   severity: error
   shows: "{target}"
 
-GATEWAYS: {lesson: releasing-and-routing/httproute, command: *describe}
+GATEWAYS: {lesson: releasing/httproute, command: *describe}
 gateway_rejects:
   symptom: The **Gateway controller** rejected {subject}, or a part of it.
   cause: &gateway "`{reason}`: {error:clause}."
@@ -695,7 +695,7 @@ gateway_cannot_resolve:
   cause: *gateway
   severity: error
 
-TRACED REQUESTS: {lesson: core-concepts/services, command: *describe}
+TRACED REQUESTS: {lesson: concepts/services, command: *describe}
 no_endpoints:
   symptom: Requests to {subject} fail, because it has no ready endpoint for port {port}.
   severity: waiting # The Service's own reasons say whether this will pass.

@@ -74,20 +74,19 @@ def diagnose(task: Task, answer: str) -> Diagnosis:
     ("name", "right", "wrong", "named"),
     [
         ("concepts/room-for-the-sale", "400m", "400", "cpu: 400"),
-        ("taints/keep-pods-in-a-pool", "pool: secure", 'hardened: "true"', "hardened=true"),
+        ("taints/node-for-redis", "pool: database", 'hardened: "true"', "hardened"),
         ("concepts/ready-but-refused", "9000", "9090", "9090"),
         ("concepts/save-filtered-output", " > failing.txt", "", "`>`"),
         ("concepts/turn-into-a-sidecar", "restartPolicy: Always", "", "restartPolicy"),
         ("concepts/turn-into-a-sidecar", "replace --force", "apply", "replace --force"),
         ("distroless-images/build-a-static-binary", "CGO_ENABLED=0 ", "", "CGO_ENABLED"),
-        ("etcd/finish-the-recovery", "etcdctl defrag", "", "space exceeded"),
+        ("etcd/space-quota", "etcdctl defrag", "", "space exceeded"),
         ("annotations/show-the-build", "metadata.annotations[", "metadata.labels[", "no label"),
         ("etcd/schedule-backups", "48h", "2d", "ttl: 2d"),
         ("concepts/choose-a-workload", "DaemonSet", "StatefulSet", "StatefulSet"),
-        ("etcd/read-an-old-value", "--rev=3", "--rev=4", "--rev=4"),
         ("event-driven-scaling/keep-pods-longer", "scaleDown", "scaleUp", "scaleUp"),
         ("event-driven-scaling/keep-pods-longer", "900", "15", "Seconds: 15"),
-        ("garbage-collection/keep-the-pods", "orphan", "foreground", "foreground"),
+        ("garbage-collection/wait-for-dependents", "foreground", "orphan", "orphan"),
         ("taints/shorter-outage", "Seconds: 60", "Seconds: 600", "600"),
         ("network-policies/admit-one-controller", "    podSelector:", "  - podSelector:", "separate entry"),
         ("rbac/wrong-namespace", "--clusterrole=edit", "--role=edit", "kind: Role"),
@@ -104,9 +103,9 @@ def test_the_mistake_is_named(name: str, right: str, wrong: str, named: str) -> 
 
 def test_graded_work_gets_the_place_but_not_the_edit() -> None:
     task = find_task("garbage-collection/cronjob-history")
-    diagnosis = diagnose(task, solution_of(task).replace("3600", "60"))
+    diagnosis = diagnose(task, solution_of(task).replace("10800", "60"))
     assert "ttlSecondsAfterFinished: 60" in diagnosis.quoted
-    assert "3600" not in str(diagnosis)
+    assert "10800" not in str(diagnosis)
     assert not diagnosis.remedy
 
 
@@ -192,7 +191,8 @@ def test_a_newline_at_the_end_of_a_secret_is_named() -> None:
 
 
 def test_a_command_is_not_blamed_for_a_value_that_it_has_not_set() -> None:
-    diagnosis = diagnose(find_task("distroless-images/pin-a-tag"), "kubectl set image deployment/web nginx=nginx:1.27")
+    script = "docker build -t my-shop:1.1 app\nkubectl set image deployment/web photo-shop=my-shop:1.1"
+    diagnosis = diagnose(find_task("distroless-images/pin-a-tag"), script)
     assert "imagePullPolicy" in diagnosis.cause
     assert not diagnosis.place
 

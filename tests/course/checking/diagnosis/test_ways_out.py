@@ -135,11 +135,11 @@ def test_a_rejection_is_not_repeated_once_its_reason_is_gone(tmp_path: Path) -> 
 
 
 def test_a_file_in_another_directory_is_moved_to_the_named_one(tmp_path: Path) -> None:
-    attempt = Attempt.open("etcd/connect-to-etcd", tmp_path)
+    attempt = Attempt.open("etcd/read-the-password", tmp_path)
     attempt.run("cd /etc/kubernetes/pki/etcd")
-    attempt.run("etcdctl member list --cacert=ca.crt --cert=server.crt --key=server.key > members.txt")
+    attempt.run(f"echo {attempt.variant.values['password']} > password.txt")
     [folder] = re.findall("must be in `(.*?)`", attempt.run("course check").stdout)
-    attempt.run(f"mv members.txt {folder}")
+    attempt.run(f"mv password.txt {folder}")
     assert attempt.check().complete
 
 

@@ -1,0 +1,2 @@
+incident: [27, storage]
+panels: [Cluster, Storage]
