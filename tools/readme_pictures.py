@@ -18,7 +18,7 @@ from playwright.sync_api import Page, expect
 from workbench_in_browser import WorkbenchPage
 
 IMAGES = ROOT / "docs" / "images"
-RELEASE_LESSON = "notebooks/01-core-concepts/15-rolling-updates.ipynb"
+RELEASE_LESSON = "notebooks/01-core-concepts/13-rolling-updates.ipynb"
 SCALING_LESSON = "notebooks/08-event-driven-scaling/02-keda.ipynb"
 SETUP = "sleep 15; clear\n"
 

@@ -6,7 +6,7 @@ title: Kubernetes in one day
 roster: false   # anyone can open the assignments, with their name as their ID
 
 assignments:
-  morning:   # chapter 1, lessons 1, 3, 4, 6, 7, 9 and 10
+  morning:   # chapter 1, lessons 1 and 3 to 8
     chapters: [concepts]
     tasks:
     - concepts/pod-that-returns
@@ -17,7 +17,7 @@ assignments:
     - concepts/shop-in-the-wrong-place
     - concepts/missing-step
     - concepts/from-pod-to-deployment
-  afternoon:   # chapter 1, lessons 12 to 15, 19 and 20
+  afternoon:   # chapter 1, lessons 10 to 13, 16 and 17
     chapters: [concepts]
     tasks:
     - concepts/ready-but-refused
