@@ -57,7 +57,7 @@ goals:
   after: [restarted]
   feedback: The Deployment and its Pod template each have their own `metadata`, and Pods get only that of the template.
   expect: [{field: {kind: Deployment, name: web, path: "spec.template.metadata.annotations['shop.example/owner']", equals: $(owner)}}]
-  hints: ["Adding this annotation to the Pod template is itself a rollout, so you need no separate restart. `kubectl edit` can make all changes at once."]
+  hints: ["Adding this annotation to the Pod template is itself a rollout, so you need no separate restart. `kubectl edit` or `kubectl patch` can make all changes at once."]
 takeaway: >-
   The heading has changed, and the history says why. Any annotation in the Pod template starts a rollout, so the one that you needed anyway
   did the work of `kubectl rollout restart`.

@@ -52,3 +52,16 @@ solution: |
   sed -i 's/Deployment/DaemonSet/; /replicas/d' $(name).yaml
   echo '      nodeSelector: {printer: photo}' >> $(name).yaml
   kubectl apply -f $(name).yaml
+walkthrough:
+- fix: The new kind is another object, so delete the Deployment.
+  run: kubectl delete deployment $(name)
+- fix: A DaemonSet has no replicas, and its node selector says which nodes get a Pod.
+  edit: $(name).yaml
+  replace:
+    "kind: Deployment": "kind: DaemonSet"
+    "  replicas: 2\n": ""
+    "      containers:": "      nodeSelector:\n        printer: photo\n      containers:"
+  run: kubectl apply -f $(name).yaml
+- verify: Two nodes have the label, and each has its agent.
+  run: kubectl get daemonsets
+  shows: printer=photo

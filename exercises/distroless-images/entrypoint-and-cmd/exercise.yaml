@@ -65,15 +65,27 @@ goals:
 takeaway: >-
   Both programs run from one image. `ENTRYPOINT` has what never changes, and `CMD` the default that `args` may replace. A build checks
   neither, so start an image before you release it.
-solution: |
-  sed -i '$d' app/Dockerfile
-  echo 'ENTRYPOINT ["python3", "-m", "photo_shop"]' >> app/Dockerfile
-  echo 'CMD ["web"]' >> app/Dockerfile
-  docker build -t my-shop:$(tag) app
-  kubectl set image deployment web albums photo-shop=my-shop:$(tag)
+solution:
+  files:
+    app/Dockerfile: |
+      FROM python:3.13-slim AS build
+      COPY requirements.txt .
+      RUN pip install --target /libraries -r requirements.txt
+
+      FROM gcr.io/distroless/python3-debian13
+      WORKDIR /app
+      COPY --from=build /libraries /libraries
+      ENV PYTHONPATH=/libraries
+      COPY photo_shop photo_shop
+      USER 10001:10001
+      ENTRYPOINT ["python3", "-m", "photo_shop"]
+      CMD ["web"]
+  run: |
+    docker build -t my-shop:$(tag) app
+    kubectl set image deployment web albums photo-shop=my-shop:$(tag)
 alternatives:
 - description: The program's default role is web.
-  replace: ["echo 'CMD [\"web\"]' >> app/Dockerfile\n", ""]
+  replace: ["CMD [\"web\"]\n", ""]
 - description: The interpreter can have its full path.
   replace: ['"python3"', '"/usr/bin/python3"']
 wrong_answers:
@@ -83,12 +95,6 @@ wrong_answers:
 - replace: ['ENTRYPOINT ["python3", "-m", "photo_shop"]', ENTRYPOINT python3 -m photo_shop]
   fails: released
   misconception: The shell form works without a shell.
-- replace: [docker build, "sed -i 's|gcr.io/distroless/python3-debian13|python:3.13-slim|' app/Dockerfile\ndocker build"]
+- replace: [gcr.io/distroless/python3-debian13, "python:3.13-slim"]
   fails: no-shell
   misconception: Any small base image is distroless.
-equivalent_mutants:
-- {mutation: drop line 1, reason: A later instruction overrides an earlier one.}
-- {mutation: "line 1: *", reason: A later instruction overrides an earlier one.}
-- {mutation: drop line 3, reason: The program's default role is web.}
-- {mutation: swap lines 2 and 3, reason: The order of the two instructions does not matter.}
-- {mutation: swap lines 3 and 4, reason: The program's default role is web.}
