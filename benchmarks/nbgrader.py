@@ -107,7 +107,7 @@ def points_of(folder: Path) -> tuple[dict[str, float], dict[str, float]]:
             " join submitted_notebook n on n.assignment_id = s.id join grade g on g.notebook_id = n.id group by 1"
         )
         theirs = dict(rows.fetchall())
-    with (folder / "grades/lab" / "class.csv").open(newline="", encoding="utf-8") as file:
+    with (folder / "grades/lab" / "final-grades.csv").open(newline="", encoding="utf-8") as file:
         ours = {row["learner"]: float(row["earned"]) for row in csv.DictReader(file)}
     return theirs, ours
 

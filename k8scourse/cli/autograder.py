@@ -23,6 +23,7 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.assigned import with_record, write_record
 from k8scourse.grading.classroom.course import Assignment, Course
+from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner, read_roster, read_secret
 from k8scourse.grading.execution.batch import entries_of
 from k8scourse.grading.execution.grader import Grader, GradingEntry
@@ -106,7 +107,7 @@ def write_autograder(folder: Path, course: Course, assignment: Assignment) -> Pa
         settings = {
             "assignment": assignment.name,
             "penalties": {task.id: task.assigned_penalty for task in assignment.exercises},
-            "regrade": sorted(assignment.regrade),
+            "regrade": sorted(assignment.policy.regrade),
             "omitted": sorted({*assignment.dropped, *(question.id for question in assignment.questions)}),
             "dropped_faults": sorted(assignment.dropped_faults),
             "accept_variant": sorted(assignment.accept_variant),
@@ -168,7 +169,7 @@ def grade_submission(home: Path) -> dict[str, Any]:
         name=settings["assignment"],
         exercises=tuple(with_record(find_task(name), source).with_penalty(penalty) for name, penalty in penalties),
         submissions=home / "submission",
-        regrade=frozenset(settings["regrade"]),
+        policy=GradingPolicy(regrade=frozenset(settings["regrade"])),
         dropped=frozenset(settings["omitted"]),
         dropped_faults=frozenset(settings["dropped_faults"]),
     )
@@ -176,7 +177,7 @@ def grade_submission(home: Path) -> dict[str, Any]:
         assignment.exercises,
         settings["known"],
         secret,
-        regrade=assignment.regrade,
+        regrade=assignment.policy.regrade,
         dropped_faults=assignment.dropped_faults,
         accept_variant=frozenset(settings["accept_variant"]),
     )

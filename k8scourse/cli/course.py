@@ -1,4 +1,7 @@
-"""Create a course, and assign and grade exercises. The settings are in course.yaml."""
+"""Create a course, and assign and grade exercises. The settings are in course.yaml.
+
+What needs the simulator is imported where it is used, because `grade` leaves the simulator to its workers.
+"""
 
 from __future__ import annotations
 
@@ -12,11 +15,9 @@ from pathlib import Path
 from rich.console import Console
 from rich.progress import track
 
-from k8scourse.cli import autograder, grade, review, task
+from k8scourse.cli import autograder, grade, review
 from k8scourse.cli.grade import GradingJob, UsageError
 from k8scourse.cli.subparsers import SubParsers
-from k8scourse.course.authoring.exam_validation import exam_errors
-from k8scourse.course.authoring.validation import blocking_errors
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.loader import exercise_ids, find_task, load_all, load_solution, task_ids
 from k8scourse.course.outline import course_outline
@@ -32,7 +33,6 @@ from k8scourse.grading.classroom.course import (
     load_course,
 )
 from k8scourse.grading.classroom.csv_tables import read_table
-from k8scourse.grading.classroom.handouts import MOODLE_UPLOAD, PREVIEW_FOLDER, RECIPIENTS, hand_out
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.classroom.scaffold import PLANS, copy_exercise, create_course
 from k8scourse.grading.gradebook.book import Gradebook
@@ -74,7 +74,8 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     copy = add("copy", _copy, "copy a built-in exercise into the course, to adapt it")
     copy.add_argument("source", metavar="EXERCISE", help="see `k8scourse task list`")
     copy.add_argument("target", metavar="FOLDER/SLUG", help="the name of the copy")
-    task.add_variants_option(add("check", _check, "validate the configuration and your own exercises"))
+    check = add("check", _check, "validate the configuration and your own exercises")
+    check.add_argument("--variants", type=int, metavar="N", help="number of variants to validate")
     add("assign", _assign, "write the file for your learners to handouts/ASSIGNMENT")
     grade.add_run_options(add("grade", _grade, "grade the submissions and write the results to grades/ASSIGNMENT"))
     review.add_options(add("review", _review, "open a page to review the class and grade pending answers"))
@@ -154,14 +155,18 @@ def _copy(args: argparse.Namespace) -> int:
 
 
 def _check(args: argparse.Namespace) -> int:
+    from k8scourse.cli import task
+
     course = _load(args)
     counts = pluralize(len(course.learners or ()), "learner"), pluralize(len(course.assignments), "assignment")
     print(f"{COURSE_FILE} is valid: {', '.join(counts)}")
     exercises = load_all([one.folder for one in course.own_exercises.values()], with_solutions=True)
-    return task.validate(exercises, args.variants, sys.stdout)
+    return task.validate(exercises, args.variants or task.VARIANTS, sys.stdout)
 
 
 def _assign(args: argparse.Namespace) -> int:
+    from k8scourse.grading.classroom.handouts import MOODLE_UPLOAD, PREVIEW_FOLDER, RECIPIENTS, hand_out
+
     course, assignment = _load_assignment(args)
     _validate_own_exercises(course, assignment)
     if errors := _exam_errors(course, [one for one in assignment.exercises if isinstance(one, Exam)]):
@@ -187,7 +192,7 @@ def _assign(args: argparse.Namespace) -> int:
     else:
         print(f"Wrote {pluralize(len(files), 'file')} to {folder}. Send each learner their own; see {RECIPIENTS}.")
     if (folder / MOODLE_UPLOAD).is_file():
-        _describe_moodle_upload(folder)
+        _describe_moodle_upload(folder / MOODLE_UPLOAD, folder / RECIPIENTS)
     identity = "their ID from the roster's `learner` column" if course.learners else "their name"
     print(f"Learners choose Open assignment in the Course menu, and enter {identity}.")
     if (folder / PREVIEW_FOLDER).is_dir():
@@ -195,14 +200,16 @@ def _assign(args: argparse.Namespace) -> int:
     return 0
 
 
-def _describe_moodle_upload(folder: Path) -> None:
-    print(f'To send them through Moodle, choose "Upload multiple feedback files in a zip" with {MOODLE_UPLOAD}.')
-    absent = [row.cell(0) for row in read_table(folder / RECIPIENTS).rows if row.cells[-1] == "no"]
-    print_attention({"not in the worksheet, so send the file yourself": absent}, sys.stdout, RECIPIENTS)
+def _describe_moodle_upload(upload: Path, recipients: Path) -> None:
+    print(f'To send them through Moodle, choose "Upload multiple feedback files in a zip" with {upload.name}.')
+    absent = [row.cell(0) for row in read_table(recipients).rows if row.cells[-1] == "no"]
+    print_attention({"not in the worksheet, so send the file yourself": absent}, sys.stdout, recipients.name)
 
 
 def _validate_own_exercises(course: Course, assignment: Assignment) -> None:
     """Refuse an exercise that fails validation."""
+    from k8scourse.course.authoring.validation import blocking_errors
+
     own = [one for one in assignment.exercises if one.source_id in course.own_exercises and not isinstance(one, Exam)]
     errors = [f"{one.id}: {error}" for one in own for error in blocking_errors(one, load_solution(one))]
     if errors:
@@ -213,6 +220,8 @@ def _validate_own_exercises(course: Course, assignment: Assignment) -> None:
 
 def _exam_errors(course: Course, exams: Sequence[Exam]) -> list[str]:
     """Verify that each learner's exam is broken, diagnosable and solvable."""
+    from k8scourse.course.authoring.exam_validation import exam_errors
+
     ids = [learner.id for learner in course.learners] if course.learners else ["anyone"]
     pairs = [(exam, learner) for exam in exams for learner in ids]
     shown = track(

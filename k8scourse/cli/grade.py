@@ -35,9 +35,9 @@ from k8scourse.grading.execution.workers import WorkerClosedError, WorkerPool, W
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.history import current_author
+from k8scourse.grading.gradebook.uploads import EVERYONE
 from k8scourse.grading.lms.detection import FOLDERS, SYSTEMS, UnknownLayoutError
 from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
-from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.lms.nbgrader import check_release
 from k8scourse.grading.lms.timestamps import normalize_timestamp
 from k8scourse.grading.reconciliation import Reconciliation
@@ -49,12 +49,11 @@ from k8scourse.grading.reports.console import (
     with_progress,
 )
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
-from k8scourse.grading.reports.live_view import FILE as PAGE
-from k8scourse.grading.reports.live_view import POLL_SECONDS, LabProgress, lines, write_live_page
+from k8scourse.grading.reports.live_view import POLL_SECONDS, LabProgress, lines
 from k8scourse.grading.reports.losses import fallen_grades, loss_warnings, summarize_losses, write_losses
-from k8scourse.grading.reports.output_folder import ALL_ATTENTION, DOWNLOADS, HAND_INS, LOSSES, STATE, open_output
+from k8scourse.grading.reports.output_folder import ALL_ATTENTION, HAND_INS, LOSSES, STATE, open_output
 from k8scourse.grading.reports.outputs import Outputs, output_names
-from k8scourse.grading.reports.sanity_checks import Attention, grading_warnings, has_secret_mismatch
+from k8scourse.grading.reports.sanity_checks import Attention, grading_warnings
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.submissions.archives import UnreadableArchiveError
 from k8scourse.grading.submissions.collection import collect
@@ -105,7 +104,7 @@ def add_run_options(parser: argparse.ArgumentParser, *, has_modes: bool = True) 
         action="append",
         default=[],
         metavar="[LEARNER=]TIME",
-        help="when the files without a time arrived; the gradebook remembers it for these answers",
+        help="when the files without a time arrived, or a learner's corrected time; the gradebook remembers it",
     )
     add("--dask", metavar="ADDRESS", help="grade on the Dask cluster at this address, or `local`")
     add("--author", metavar="NAME", help="author to record in the gradebook history (default: current user)")
@@ -162,7 +161,7 @@ class GradingJob:
                 assignment.exercises,
                 course.exercise_ids,
                 course.secret,
-                regrade=assignment.regrade,
+                regrade=policy.regrade,
                 questions=assignment.questions,
                 dropped_faults=assignment.dropped_faults,
                 accept_variant=assignment.accept_variant,
@@ -182,7 +181,6 @@ class GradingJob:
             if self.sheet is None:
                 yield entries_of(submissions, self.roster)
             else:
-                self.sheet.recall(self.out / DOWNLOADS)
                 entries = entries_of(self.sheet.add_metadata(submissions), self.roster, self.sheet.accounts)
                 yield self.sheet.with_standings(entries)
 
@@ -207,53 +205,39 @@ def _grade(args: argparse.Namespace, job: GradingJob, out: TextIO) -> int:
             submissions = (entry.submission for entry in entries if entry.submission and entry.on_roster)
             check_release(args.exchange, (path for submission in submissions for path in submission.notebooks))
         folder.claim(STATE)
-        return _grade_entries(args, job, _with_received_times(entries, args.received, job.rules), folder, out)
+        return _grade_entries(args, job, entries, folder, out)
 
 
-def _with_received_times(
-    entries: Sequence[GradingEntry], values: Sequence[str], rules: GradingPolicy
-) -> list[GradingEntry]:
-    """Give the times of `--received` to the files that have none."""
-    ids = [entry.learner.id for entry in entries]
+def _received_times(entries: Sequence[GradingEntry], values: Sequence[str], rules: GradingPolicy) -> dict[str, str]:
+    """Return the times of `--received` by learner. Raises UsageError."""
+    ids = [entry.learner.id for entry in entries if entry.submission and entry.on_roster]
     times = {}
     for value in values:
         learner, _, text = value.rpartition("=")
-        times[learner] = normalize_timestamp(text, rules.zone)
-        if not times[learner]:
+        if not normalize_timestamp(text, rules.zone):
             raise UsageError(f'--received: "{text}" is not a time such as 2030-03-02 09:30')
-        if learner and learner not in ids:
-            raise UsageError(f'--received: there is no learner "{learner}"; {suggest(learner, ids)}')
-
-    def time_of(learner: str, arrival: SubmissionTime) -> SubmissionTime:
-        # A time for the whole class does not overrule what the LMS says about a file.
-        for_class = times.get("", "") if arrival.late is None else ""
-        return arrival._replace(at=arrival.at or times.get(learner, for_class))
-
-    return [
-        entry._replace(submission=entry.submission and entry.submission.with_times(partial(time_of, entry.learner.id)))
-        for entry in entries
-    ]
+        if learner not in ("", EVERYONE, *ids):
+            raise UsageError(f'--received: there is no submission of "{learner}"; {suggest(learner, ids)}')
+        times[learner] = text
+    return times
 
 
 def _grade_entries(
     args: argparse.Namespace, job: GradingJob, entries: Sequence[GradingEntry], folder: OutputFolder, out: TextIO
 ) -> int:
+    received = _received_times(entries, args.received, job.rules)
     results = SqliteResultCache(job.out / RESULTS)
     job = replace(job, grader=replace(job.grader, results=results, memory=job.out / RESULTS))
     gradebook = Gradebook(job.gradebook, job.overrides)
     journal = GradeJournal(job.out / FILE)
     pool, jobs = _create_pool(args, len(entries))
     try:
+        entries, attention = gradebook.date_uploads(entries, job.rules, received, dry_run=args.dry_run)
         _grade_with_progress(job.grader, entries, journal, pool, jobs)
         if shared_ids := _shared_ids(entries, journal):
             entries = [one if one.submission else one._replace(unmatched=shared_ids) for one in entries]
             _grade_with_progress(job.grader, entries, journal, pool, jobs)
         outputs = Outputs(job.out, job.grader.items, entries, journal, gradebook)
-        if job.grader.secret and has_secret_mismatch(outputs.raw_scores()):
-            raise UsageError(
-                "no notebook matches the variants derived from the secret, so no grade was written; "
-                "use the secret and roster with which the variants were assigned"
-            )
         update = (
             outputs.raw_scores(),
             outputs.people,
@@ -261,7 +245,6 @@ def _grade_entries(
             current_author(args.author, args.reason),
             job.rules,
         )
-        attention: Attention = {}
         if shared_ids:
             attention["two people may have typed this ID (move each file into its learner's folder)"] = [*shared_ids]
         if _graded_before(job) and not gradebook.has_grades(list(outputs.titles)):
@@ -282,8 +265,6 @@ def _grade_entries(
             attention |= fallen_grades(changes)
             outputs.write_run_attention(attention)
             save_hand_ins(job.out / HAND_INS, hand_ins)
-            if job.sheet is not None:
-                job.sheet.remember(job.out / DOWNLOADS)
             attention |= grading_warnings(outputs.scores_and_grades())
             attention |= loss_warnings(outputs.scores_and_grades(), outputs.people, job.assignment, reconciliation)
             _write_outputs(job, outputs, reconciliation, attention, out)
@@ -346,10 +327,10 @@ def _create_pool(args: argparse.Namespace, learners: int) -> tuple[GradingPool, 
 
 def _watch(args: argparse.Namespace, job: GradingJob, out: TextIO, *, rounds: int | None = None) -> int:
     """Poll the submissions folder until interrupted, or for *rounds* iterations."""
-    open_output(job.out).claim([FILE, PAGE])
+    open_output(job.out).claim([FILE])
     lab, journal = LabProgress(), GradeJournal(job.out / FILE)
     pool, shown = WorkerPool(args.jobs), ""
-    print(f"watching {job.submissions}; live report: {job.out / PAGE}; press Ctrl-C to stop", file=out)
+    print(f"watching {job.submissions}; press Ctrl-C to stop", file=out)
     try:
         for _ in itertools.count() if rounds is None else range(rounds):
             with job.entries(args.system) as entries:
@@ -357,7 +338,6 @@ def _watch(args: argparse.Namespace, job: GradingJob, out: TextIO, *, rounds: in
                 for _ in grade_class(job.grader, entries, journal, pool, args.jobs, keep=True):
                     pass
             lab.update(journal.read(list(people)))
-            write_live_page(job.out, lab, people, job.grader.exercises)
             text = "\n".join(map(printable, lines(lab, people, job.grader.exercises)))
             if text != shown:
                 print(f"\n{text}", file=out, flush=True)
@@ -376,7 +356,7 @@ def _write_outputs(
     write_losses(job.out / LOSSES, reconciliation)
     with atomic_write(job.out / ALL_ATTENTION) as file:
         file.writelines(f"{line}\n" for line in attention_lines(attention))
-    print_class(outputs.scores_and_grades(), outputs.people, outputs.statistics, out)
+    print_class(outputs.marks(), outputs.people, outputs.statistics, out)
     print(summarize_losses(reconciliation), file=out)
     print_attention(attention, out, ALL_ATTENTION)
     counts = pluralize(len(outputs.people), "learner"), pluralize(len(outputs.exercises), "exercise")

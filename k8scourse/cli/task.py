@@ -45,7 +45,8 @@ def _add_subcommands(parser: argparse.ArgumentParser) -> None:
             "folder or a task's file, validate that correct answers are accepted and incorrect ones rejected."
         ),
     )
-    add_variants_option(check)
+    text = f"number of variants to validate (default: {VARIANTS})"
+    check.add_argument("--variants", type=int, default=VARIANTS, metavar="N", help=text)
     check.add_argument("--quick", action="store_true", help="validate one variant, without mutants")
     build = verbs.add_parser("build", help="write the learner's notebook of each exercise")
     build.add_argument("--check", action="store_true", help="only report outdated notebooks")
@@ -55,12 +56,6 @@ def _add_subcommands(parser: argparse.ArgumentParser) -> None:
         verb.add_argument(
             "paths", nargs="*", type=Path, metavar="PATH", help=f"task files or folders (default: all){notebooks}"
         )
-
-
-def add_variants_option(parser: argparse.ArgumentParser) -> None:
-    """Add the option that sets how many variants are validated."""
-    text = f"number of variants to validate (default: {VARIANTS})"
-    parser.add_argument("--variants", type=int, default=VARIANTS, metavar="N", help=text)
 
 
 def main(args: argparse.Namespace, *, out: TextIO | None = None) -> int:

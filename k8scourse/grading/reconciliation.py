@@ -20,7 +20,7 @@ from k8scourse.grading.classroom.course import Assignment
 from k8scourse.grading.classroom.policy import apply_extension, extension_of
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.lms.layout import SubmissionTime
-from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride, is_withdrawn
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 
 FAILED_GOAL = "a goal that Check also failed"
@@ -115,7 +115,7 @@ class Reconciliation:
         due: datetime | None,
     ) -> None:
         lost = mark.points - (mark.earned or 0)
-        grade = replace(grade, at=grade.at or mark.submitted)  # The gradebook remembers a time that the files lack.
+        grade = replace(grade, at=grade.at or mark.submitted)  # An earlier upload may have the same answer.
         if decision.earned is not None and decision.fingerprint == grade.fingerprint:
             reasons = {DECISION: grade.points - decision.earned + sum(decision.deductions.values())}
             if grade.status == "written":
@@ -127,7 +127,7 @@ class Reconciliation:
             raise _UnexplainedError(f"the attempt that counts has a maximum of {mark.points} points; {_REVIEW}")
         elif lost <= 0:
             return
-        elif decision.withdrawn and (grade.attempt_id in decision.withdrawn or grade.fingerprint in decision.withdrawn):
+        elif is_withdrawn(grade, decision.withdrawn):
             reasons = {DECISION: lost}
         else:
             reasons = self._reasons(learner, grade, mark, due, compares_all=not decision.withdrawn)
@@ -153,7 +153,7 @@ class Reconciliation:
         self._compare_variants(grade, [receipt for receipt, _ in hand_ins if name in receipt.items])
         claims = [(receipt.claims[name], arrival) for receipt, arrival in hand_ins if name in receipt.claims]
         late = {LATE: self._late_cost(grade, grade.at, due)}
-        if claims and name in self._assignment.regrade and _is_for_other_version(claims[-1][0], grade):
+        if claims and name in self._assignment.policy.regrade and _is_for_other_version(claims[-1][0], grade):
             return {DECISION: grade.points - (grade.earned or 0), **late}
         if compares_all:
             self._compare_scores(grade, mark, due, claims)

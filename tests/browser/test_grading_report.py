@@ -15,7 +15,6 @@ from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.reports.item_analysis import class_statistics
-from k8scourse.grading.reports.live_view import LabProgress, write_live_page
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.statistics import statistics_page
@@ -42,7 +41,8 @@ def report_page(tmp_path: Path) -> Path:
     entry = GradingEntry(learner, find_submissions(tmp_path / "submissions")[0])
     grades = Grader(exercises, [PLACE_ID, PREDICT_ID]).grade(entry, InProcess())
     path = tmp_path / "report.html"
-    path.write_text(report(grades, learner, {exercise.id: exercise for exercise in exercises}), "utf-8")
+    ((_, final),) = with_final_grades([grades])
+    path.write_text(report(grades, learner, {exercise.id: exercise for exercise in exercises}, final), "utf-8")
     return path
 
 
@@ -51,7 +51,7 @@ def test_axe_finds_nothing_and_no_name_becomes_a_script(page: Page, report_page:
     page.emulate_media(color_scheme="dark" if scheme == "dark" else "light")
     page.goto(report_page.as_uri())
     assert axe_findings(page, page.locator("html")) == []
-    assert page.title() == "<script>document.title = 'broken'</script>: 0 of 4 points"  # Unread work is pending.
+    assert page.title() == "<script>document.title = 'broken'</script>: Pending"  # b.ipynb was not read.
     assert page.locator("h1").inner_text() == "<script>document.title = 'broken'</script>"
 
 
@@ -64,9 +64,9 @@ def test_a_narrow_window_needs_no_sideways_scrolling(page: Page, report_page: Pa
 EVIL = "</pre></style></title><script>document.title = 'broken'</script><img src=x onerror=\"document.title='broken'\">"
 
 
-def test_no_page_about_a_class_runs_what_a_learner_wrote(page: Page, tmp_path: Path) -> None:
-    """The pages for the class, for the lab and for friends, full of markup in names, answers and reasons."""
-    root = make_exercises(tmp_path / "exercises")
+def test_no_page_about_a_class_runs_what_a_learner_wrote(page: Page, tmp_path: Path, report_page: Path) -> None:
+    """The page for the class, full of markup in names, answers and reasons."""
+    root = tmp_path / "exercises"
     exercise = find_task(PLACE_ID, root)
     text = pod(exercise.variant("self-study").values["app"], selector="") + f"# {EVIL}\n"
     people = {name: Learner(name, EVIL) for name in ("ada", "bob")}
@@ -76,20 +76,15 @@ def test_no_page_about_a_class_runs_what_a_learner_wrote(page: Page, tmp_path: P
         entry = GradingEntry(person, find_submissions(tmp_path / "s")[-1])
         graded = Grader([exercise], [PLACE_ID]).grade(entry, InProcess())
         records.append(replace(graded, grades=(replace(graded.grades[0], misconceptions=(EVIL,)),)))
-    lab = LabProgress()
-    lab.update(records)
-    write_live_page(tmp_path, lab, people, [exercise])
-    live = tmp_path / "live.html"
-    live.write_text(live.read_text("utf-8").replace('http-equiv="refresh"', 'name="refresh"'), "utf-8")  # stand still
     statistics = class_statistics(with_final_grades(records), people, [exercise])
     (tmp_path / "statistics.html").write_text(statistics_page(Site("Test", "x", ["lab"], "lab"), statistics), "utf-8")
-    for name in ("statistics.html", "live.html"):
-        page.goto((tmp_path / name).as_uri())
-        for summary in page.locator("summary").all():
-            summary.click()
-        assert page.evaluate("[document.scripts.length, document.images.length]") == [int(name == "statistics.html"), 0]
-        assert page.title() != "broken"
-        assert "onerror" in page.locator("main").inner_text(), "it is shown as the text that it is"
-        assert axe_findings(page, page.locator("html")) == [], name
+    page.goto((tmp_path / "statistics.html").as_uri())
+    for summary in page.locator("summary").all():
+        summary.click()
+    assert page.evaluate("[document.scripts.length, document.images.length]") == [1, 0]
+    assert page.title() != "broken"
+    assert "onerror" in page.locator("main").inner_text(), "it is shown as the text that it is"
+    assert axe_findings(page, page.locator("html")) == []
+    page.goto(report_page.as_uri())
     page.evaluate("document.head.appendChild(document.createElement('script')).text = `document.title = 'broken'`")
     assert page.title() != "broken"

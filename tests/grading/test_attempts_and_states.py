@@ -78,13 +78,13 @@ def test_choosing_among_earlier_answers_after_the_deadline_is_not_on_time(course
     assert in_moodle(course, {"b.ipynb": course.notebook("ada")}, 5) == ""
 
 
-def test_a_correction_that_cannot_reach_the_attempt_that_was_on_time_is_reported(course) -> None:
+def test_a_correction_that_cannot_reach_the_attempt_that_was_on_time_is_pending(course) -> None:
     course.settings["attempts"] = "last"
     course.assignment |= {**LATE, "regrade": [PLACE_ID]}
     in_moodle(course, {"a.ipynb": course.notebook("ada", 1)}, 1)
     hide_a_goal()
-    assert in_moodle(course, {"a.ipynb": course.notebook("ada")}, 2) == "2.7"
-    assert "check this grade" in course.attention
+    assert in_moodle(course, {"a.ipynb": course.notebook("ada")}, 2) == ""
+    assert "ada" in course.attention
 
 
 def test_an_upload_that_is_too_late_to_count_does_not_replace_the_last_one(course) -> None:
@@ -178,15 +178,63 @@ def test_work_that_was_seen_before_a_mistyped_deadline_can_be_late_for_the_right
     assert course.grade("--received", "2030-03-02 10:00")["ada"] == "2.7"
 
 
-def test_a_time_that_was_corrected_is_reported_until_the_wrong_one_is_withdrawn(course) -> None:
+def test_a_corrected_timestamp_replaces_the_wrong_one(course) -> None:
     course.assignment |= LATE
-    for time in (b"2030-02-03 10:00", b"2030-03-02 10:00"):
+    for time, total in ((b"2030-02-03 10:00", "3"), (b"2030-03-02 10:00", "2.7"), (b"2030-03-01 10:00", "3")):
         course.submit({"ada/a.ipynb": course.notebook("ada"), "ada/timestamp.txt": time})
-        assert course.grade()["ada"] == "3"
-    assert "ada" in course.attention
-    course.run("gradebook", "withdraw", "ada", PLACE_ID, "--attempt", "1", "--reason", "mistyped time")
+        assert course.grade()["ada"] == total
+
+
+def test_a_given_time_is_corrected_by_name_or_for_everyone(course) -> None:
+    course.assignment |= LATE
+    course.submit({f"{name}/a.ipynb": course.notebook(name) for name in ("ada", "bob")})
+    for time, totals in (
+        ("2030-02-03 10:00", ("3", "3")),
+        ("2030-03-09 10:00", ("3", "3")),
+        ("*=2030-03-02 10:00", ("2.7", "2.7")),
+        ("ada=2030-03-03 10:00", ("2.4", "2.7")),
+    ):
+        grades = course.grade("--received", time)
+        assert (grades["ada"], grades["bob"]) == totals
+        assert ("kept the time" in course.attention) == ("03-09" in time)
+    course.grade("--dry-run", "--received", "ada=2030-03-01")
+    assert course.grade()["ada"] == "2.4"
+
+
+def test_a_corrected_time_zone_also_moves_the_times_of_earlier_uploads(course) -> None:
+    course.assignment |= LATE
+    in_moodle(course, {"a.ipynb": course.notebook("ada")}, 2)
+    assert in_moodle(course, {"a.ipynb": course.notebook("ada", 1)}, 3) == "2.7"
+    course.settings["time_zone"] = "America/Los_Angeles"  # There, the deadline is on March 2 in UTC.
+    course.assignment["due"] = "2030-03-02 08:30"
     assert course.grade()["ada"] == "2.7"
-    assert "withdraw" not in course.attention
+    assert "does not match" not in course.attention
+
+
+def test_a_new_file_does_not_get_the_timestamp_of_the_old_one(course) -> None:
+    course.assignment |= LATE
+    for points, total in ((1, "1"), (3, "")):
+        course.submit({"ada/a.ipynb": course.notebook("ada", points), "ada/timestamp.txt": b"2030-03-01 10:00"})
+        assert course.grade()["ada"] == total
+    assert course.grade("--received", "ada=2030-03-02 10:00")["ada"] == course.grade()["ada"] == "2.7"
+
+
+def test_a_learners_time_is_for_the_emailed_file_or_else_overrules_the_lms(course) -> None:
+    course.assignment |= LATE
+    assert in_moodle(course, {"a.ipynb": course.notebook("ada", 1)}, 2) == "0.7"
+    assert course.grade("--received", "ada=2030-03-01 10:00")["ada"] == course.grade()["ada"] == "1"
+    Path("download/ada.ipynb").write_bytes(course.notebook("ada"))
+    assert course.grade()["ada"] == ""
+    assert course.grade("--received", "ada=2030-03-03 10:00")["ada"] == course.grade()["ada"] == "2.4"
+
+
+def test_a_late_upload_to_canvas_with_the_same_score_costs_nothing(course) -> None:
+    hide_a_goal()
+    course.assignment |= LATE
+    course.submit({"lovelaceada_201_7_a.ipynb": course.notebook("ada")})
+    course.grade()
+    course.submit({"lovelaceada_LATE_201_8_place.yaml": f"{course.manifest('ada')}# again\n".encode()})
+    assert course.grade("--received", "ada=2030-03-03 10:00")["ada"] == "3"
 
 
 @pytest.mark.parametrize("day", [1, 9])
@@ -208,7 +256,7 @@ def test_a_download_that_does_not_match_its_worksheet_is_reported_until_it_does(
     course.assignment |= LATE
     old, new = ({"a.ipynb": course.notebook("ada", points)} for points in (1, 3))
     in_moodle(course, old, 1)
-    for files, day, total in ((old, 2, "1"), (old, 2, "1"), (new, 1, ""), (new, 2, "2.7")):
+    for files, day, total in ((old, 2, ""), (old, 2, ""), (new, 1, ""), (new, 2, "2.7")):
         assert in_moodle(course, files, day) == total
         assert ("does not match" in course.attention) == (total != "2.7")
 
@@ -250,3 +298,32 @@ def test_the_instructor_can_accept_the_variant_of_a_mistyped_id(course) -> None:
     assert course.grade()[sender] == ""
     course.assignment["accept_variant"] = [sender]
     assert course.grade()[sender] == "1"
+
+
+@pytest.mark.parametrize("cause", ["mistyped ID", "new group"])
+def test_work_is_handed_in_although_the_assignment_was_opened_again_with_other_values(course, cause) -> None:
+    first, second = with_other_values(course)
+    course.hand_out()
+    typed = first if cause == "mistyped ID" else second
+    work(course, typed, typed)
+    if cause == "new group":
+        Path("roster.csv").write_text(f"learner,group\n{first},Team 1\n{second},Team 1\n")
+        course.hand_out()
+    opened(second, "work")
+    submission = hand_in(Path("work"), "homework")
+    assert len(submission.notes) == 1
+    course.submit({f"{second}/a.zip": submission.archive})
+    if cause == "mistyped ID":
+        assert course.grade()[second] == ""
+        course.assignment["accept_variant"] = [second]
+    assert course.grade()[second] == "3"
+
+
+def test_an_lms_gets_no_number_until_every_task_is_released(course) -> None:
+    course.settings["release"] = "manual"
+    course.assignment["exercises"] = [PLACE_ID, PREDICT_ID]
+    in_moodle(course, {"a.ipynb": course.notebook("ada")}, 1)
+    for task, exported in ((PLACE_ID, ""), (PREDICT_ID, "2.25")):
+        course.run("gradebook", "release", task, "--reason", "discussed")
+        course.grade()
+        assert course.column("moodle-grades.csv", "Identifier", "Grade")["Participant 201"] == exported

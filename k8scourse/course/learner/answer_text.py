@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterable, Mapping
+from typing import TYPE_CHECKING
 
 from k8scourse.course.tasks.answer_cells import UNANSWERED_PLACEHOLDER
 from k8scourse.course.tasks.model import Task, TaskInstance
 from k8scourse.session.actions import Action, format_log
-from k8scourse.session.session import Session
+
+if TYPE_CHECKING:
+    from k8scourse.session.session import Session
 
 _COVERED_BY_LOG = "# The workbench log above includes this part.\n"
 

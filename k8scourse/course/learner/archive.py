@@ -39,6 +39,7 @@ from k8scourse.course.learner.assignments import (
     item_claim,
     item_status,
     log_name,
+    other_logs,
     own_work,
     typed_cells,
 )
@@ -106,7 +107,7 @@ class HandIn:
     archive: bytes
     items: list[ItemStatus]
     notes: list[str]
-    """A sentence for each file that was left out."""
+    """A sentence for each file that was left out, and for work that was done with other values."""
 
 
 def open_assignment(content: bytes, learner: str, folder: Path) -> tuple[LearnerAssignment, Restored]:
@@ -166,8 +167,8 @@ def hand_in(folder: Path, name: str) -> HandIn:
     own_files = list(_files_in(folder / assignment.folder))
     paths = list(own_files)
     for item in assignment.items:
-        log = log_name(item)
-        paths += [folder / log, folder / (log.removesuffix(".jsonl") + FILES_SUFFIX)]
+        log = folder / log_name(item)
+        paths += [log, log.with_name(log.stem + FILES_SUFFIX), *other_logs(folder, item)]
     files, notes = _collect(folder, filter(Path.exists, paths))
     for path in own_files:
         if (
@@ -176,6 +177,9 @@ def hand_in(folder: Path, name: str) -> HandIn:
             and path.suffix != ".bak"
         ):
             notes.append(f"Left out: {path.name}. If it is a part of your answer, submit it as a separate file.")
+    for item in assignment.items:
+        if other_logs(folder, item):
+            notes.append(f'You did "{item.title}" with other values. Do it again, or ask your instructor to accept it.')
     keys = set(map(attempt_key, assignment.items))
     files[PROGRESS_PATH] = json.dumps(
         {key: entry for key, entry in Progress(folder).read().items() if key in keys}

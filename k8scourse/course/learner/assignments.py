@@ -76,6 +76,15 @@ def log_name(item: Item) -> str:
     return f"{ATTEMPTS_FOLDER}/{attempt_path(attempt_key(item)).as_posix()}.jsonl"
 
 
+def other_logs(folder: Path, item: Item) -> list[Path]:
+    """Return the work on other variants of an exercise whose own has none, as after a mistyped ID or a new group."""
+    own = folder / log_name(item)
+    logs = sorted(own.parent.glob(f"{own.stem.partition('@')[0]}@{'?' * len(item.variant)}.jsonl"))
+    journals = {log: Journal.from_bytes(log.read_bytes()) for log in logs}
+    started = [log for log, journal in journals.items() if has_work(journal.actions) or journal.earlier]
+    return [] if own in started else started
+
+
 def assignment_files(assignment: LearnerAssignment, read: Reader) -> dict[str, bytes]:
     """Return the files to write for a new or corrected assignment. They keep what the learner has written.
 

@@ -56,7 +56,6 @@ class Assignment:
     """The reading: built-in chapters and the instructor's own Markdown files."""
     questions: tuple[WrittenQuestion, ...] = ()
     policy: GradingPolicy = field(default_factory=GradingPolicy)
-    regrade: frozenset[str] = frozenset()
     dropped: frozenset[str] = frozenset()
     """The tasks and questions that count for nobody."""
     dropped_faults: frozenset[str] = frozenset()
@@ -281,7 +280,8 @@ def _parse_assignment(
     if extra_credit.union(dropped).issuperset(issued):
         text = "includes every exercise, so the maximum is 0; leave at least one out"
         raise file.error((*key, "drop" if dropped else "extra_credit"), text)
-    policy = replace(policy, extra_credit=extra_credit).for_tasks(exercises)
+    regrade = frozenset(_select(file, (*key, "regrade"), value.get("regrade", ()), graded_ids))
+    policy = replace(policy, extra_credit=extra_credit, regrade=regrade).for_tasks(exercises)
     return Assignment(
         name=name,
         chapters=tuple(
@@ -297,7 +297,6 @@ def _parse_assignment(
         issued_deadlines=read_deadlines(folder, name),
         has_separate_files=value.get("separate_files", bool(faults)),
         policy=replace(policy, general=replace(deadline, late=deadline.late or policy.general.late), assignment=name),
-        regrade=frozenset(_select(file, (*key, "regrade"), value.get("regrade", ()), graded_ids)),
         submissions=folder / value.get("submissions", f"submissions/{name}"),
         worksheet=folder / value["worksheet"] if "worksheet" in value else None,
         canvas_assignment=value.get("canvas_assignment", ""),

@@ -46,7 +46,6 @@ class CsvTable:
 
     header: tuple[str, ...]
     rows: tuple[CsvRow, ...]
-    separator: str
     guessed: bool
     """Whether decoding fell back to Windows-1252, so non-ASCII characters may be wrong."""
 
@@ -73,7 +72,7 @@ def read_table(path: Path) -> CsvTable:
     filled = [row for row in rows if any(cell.strip() for cell in row.cells)]
     if not filled:
         raise UnreadableTableError("is empty")
-    return CsvTable(filled[0].cells, tuple(filled[1:]), separator, guessed)
+    return CsvTable(filled[0].cells, tuple(filled[1:]), guessed)
 
 
 def _decode(data: bytes) -> tuple[str, bool]:
@@ -97,8 +96,8 @@ def _unquote_cell(cell: str) -> str:
     return kept[1] if kept else cell
 
 
-def format_csv(rows: Sequence[Sequence[str]], separator: str = ",") -> str:
+def format_csv(rows: Sequence[Sequence[str]]) -> str:
     """Format *rows* as CSV with RFC 4180 line endings."""
     file = io.StringIO(newline="")
-    csv.writer(file, delimiter=separator, lineterminator="\r\n").writerows(rows)
+    csv.writer(file, lineterminator="\r\n").writerows(rows)
     return file.getvalue()

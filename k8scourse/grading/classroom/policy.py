@@ -63,6 +63,8 @@ class GradingPolicy:
     """The exercises whose points count toward the total but not toward its maximum."""
     hidden: frozenset[str] = frozenset()
     """The exercises with hidden goals. If their best attempt counted, a learner could hand in every option."""
+    regrade: frozenset[str] = frozenset()
+    """The exercises that were corrected after they were handed out."""
 
     def for_tasks(self, tasks: Sequence[Task]) -> GradingPolicy:
         """Return the policy for an assignment with these tasks."""

@@ -35,8 +35,6 @@ from k8scourse.grading.execution.workers import (
 )
 from k8scourse.grading.sanitize import canonical_json, digest
 from k8scourse.grading.scores.grades import (
-    CLASS_VARIANT_SUBMITTED,
-    SELF_STUDY_VARIANT_SUBMITTED,
     UNCHANGED,
     UNCHANGED_TEMPLATE,
     Grade,
@@ -247,6 +245,7 @@ class _Grading:
             notebook=files[0].shown,
             at=completed.at,
             late=completed.late,
+            upload=completed.upload,
             fingerprint=_short_digest([file.text for file in files]),
         )
 
@@ -265,7 +264,7 @@ class _Grading:
         graded.sort(key=_rank)
         best_first = {}
         for grade, attempt in reversed(graded):  # Two files may differ only in how long the task was open.
-            best_first.setdefault(grade.attempt_id, (grade, attempt))
+            best_first.setdefault((grade.fingerprint, grade.upload or grade.at), (grade, attempt))
         *earlier, (grade, attempt) = reversed(best_first.values())
         self.answers[task.id] = attempt.answers
         for _, other in earlier:
@@ -286,7 +285,7 @@ class _Grading:
         attempts = self.files.attempts[task.id]
         if len(attempts) > 1:
             attempts = [one for one in attempts if not one.is_unchanged(task)] or attempts
-            attempts = [one for one in attempts if not _variant_mismatch(task, one)] or attempts
+            attempts = [one for one in attempts if not one.is_practice] or attempts
         attempts = sorted(attempts, key=lambda one: (one.arrival.at, _content_digest(one)))
         for skipped in attempts[:-MAX_ATTEMPTS]:
             reason = f"was not graded: the limit is {MAX_ATTEMPTS} attempts"
@@ -352,12 +351,11 @@ class _Grading:
             notebook=attempt.shown,
             at=attempt.arrival.at,
             late=attempt.arrival.late,
+            upload=attempt.arrival.upload,
             fingerprint=_short_digest([_content_digest(attempt)]),
             log_digest=attempt.log_digest,
             log_checksum=attempt.log_checksum,
         )
-        if reason := _variant_mismatch(task, attempt):
-            return replace(blank, status="other variant", reason=reason)
         if attempt.declared_seed and task.policy.has_notebook:  # Everyone has the same variant of a lesson's task.
             blank = replace(blank, own_variant=attempt.declared_seed == variant.seed)
         if blank.own_variant is False:
@@ -386,7 +384,8 @@ def _rank(graded: tuple[Grade, SubmittedAttempt]) -> tuple[object, ...]:
     """Order attempts by time, journal and score. The rest makes the order independent of file names."""
     grade, attempt = graded
     score = grade.points - 0.5 if grade.earned is None else grade.earned
-    return grade.at, not grade.is_continued, score, attempt.source == "log", grade.fingerprint, grade.log_checksum
+    time = not grade.at and grade.late is not False, grade.at  # Work without a time may be the latest.
+    return time, not grade.is_continued, score, attempt.source == "log", grade.fingerprint, grade.log_checksum
 
 
 def _doubted(grade: Grade, status: Status, doubt: str) -> Grade:
@@ -395,19 +394,6 @@ def _doubted(grade: Grade, status: Status, doubt: str) -> Grade:
         return replace(grade, remark="; ".join(filter(None, [grade.remark, doubt])))
     reason = f"{grade.notebook} earns {grade.earned} of {grade.points} points, but {doubt}"
     return replace(grade, earned=None, status=status, reason=reason)
-
-
-def _variant_mismatch(task: Task, attempt: SubmittedAttempt) -> str:
-    """Return a message if self-study work is graded as a class variant or vice versa, otherwise "".
-
-    Unlike using a classmate's variant, this is a setup error that would make correct answers fail.
-    """
-    declared, graded = attempt.declared_seed, attempt.variant
-    if not declared or (declared == SELF_STUDY) == (graded.seed == SELF_STUDY):
-        return ""
-    if task.variant(declared).values == graded.values:
-        return ""
-    return SELF_STUDY_VARIANT_SUBMITTED if declared == SELF_STUDY else CLASS_VARIANT_SUBMITTED
 
 
 def _content_digest(attempt: SubmittedAttempt) -> str:

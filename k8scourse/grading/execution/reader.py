@@ -61,6 +61,11 @@ class SubmittedAttempt:
     lineage: Sequence[str] = ()
     """The `Journal.lineage` of a log."""
 
+    @property
+    def is_practice(self) -> bool:
+        """Whether it was written for the self-study variant, although the learner has another one."""
+        return self.declared_seed == SELF_STUDY != self.variant.seed
+
     def continues(self, other: SubmittedAttempt) -> bool:
         """Return whether this is a later copy of the same journal, which is only ever appended to."""
         return bool(other.lineage) and other.lineage[-1] in self.lineage[:-1]

@@ -6,15 +6,15 @@ import math
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from datetime import datetime
 from itertools import islice
 from pathlib import Path
 
-from sqlalchemy import Connection, and_, bindparam
+from sqlalchemy import Connection, and_
 
-from k8scourse.grading.classroom.policy import Deadline, GradingPolicy
+from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
+from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.gradebook import history, overrides, records, rows
 from k8scourse.grading.gradebook.database import GradebookError, open_database, write_transaction
 from k8scourse.grading.gradebook.history import Author, GradebookChange, HistoryEntry
@@ -23,13 +23,12 @@ from k8scourse.grading.gradebook.tables import (
     ATTEMPTS,
     CHANGES,
     EXERCISES,
-    GOALS,
     GRADES,
     LEARNERS,
     MARKS,
     RELEASES,
 )
-from k8scourse.grading.lms.timestamps import format_timestamp
+from k8scourse.grading.gradebook.uploads import Uploads
 from k8scourse.grading.reports.exports import People
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.scores.final_grades import (
@@ -70,6 +69,23 @@ class Gradebook:
         """Close the database connections."""
         self._engine.dispose()
 
+    def date_uploads(
+        self, entries: Sequence[GradingEntry], rules: GradingPolicy, received: Mapping[str, str], *, dry_run: bool
+    ) -> tuple[list[GradingEntry], dict[str, list[str]]]:
+        """Record the uploads. Return the entries with the time of each file, and the learners for each problem.
+
+        *received* is as for `Uploads.date`. A dry run leaves the database unchanged.
+        """
+        dated = []
+        problems: defaultdict[str, list[str]] = defaultdict(list)
+        with write_transaction(self._engine, dry_run=dry_run) as connection:
+            for entry in entries:
+                uploads = Uploads(connection, entry, rules)
+                dated.append(entry._replace(submission=entry.submission and uploads.date(entry.submission, received)))
+                for problem in sorted(uploads.problems):
+                    problems[problem].append(entry.learner.id)
+        return dated, dict(problems)
+
     def write(
         self,
         graded: Iterable[LearnerGrades],
@@ -86,13 +102,11 @@ class Gradebook:
         Earlier attempts are kept even if a later collection omits them. The *rules* apply only to *exercises*.
         A dry run leaves the database unchanged.
         """
-        with write_transaction(self._engine) as connection:
+        with write_transaction(self._engine, dry_run=dry_run) as connection:
             decisions = overrides.load(connection, self.overrides_file)
             changes = _store_run(connection, graded, people, exercises, rules or GradingPolicy(), decisions, review)
             _record_changes(connection, changes, author)
-            if dry_run and (transaction := connection.get_transaction()) is not None:
-                transaction.rollback()
-            else:
+            if not dry_run:
                 self._store_edits(connection, decisions, author, applied=[exercise.id for exercise in exercises])
         return changes
 
@@ -107,7 +121,7 @@ class Gradebook:
     ) -> list[FinalGrades]:
         """Return the final grades that `write` would store, given the *decisions*. The database is left unchanged."""
         previews: list[FinalGrades] = []
-        with write_transaction(self._engine) as connection:
+        with write_transaction(self._engine, dry_run=True) as connection:
             for batch in _batches(graded):
                 _store_run(connection, batch, people, exercises, rules, decisions, review)
                 marks = _group_final_grades(rows.select(connection, MARKS, [record.learner for record in batch]))
@@ -115,8 +129,6 @@ class Gradebook:
                     FinalGrades(record.learner, tuple(marks[record.learner][grade.exercise] for grade in record.grades))
                     for record in batch
                 )
-            if (transaction := connection.get_transaction()) is not None:
-                transaction.rollback()
         return previews
 
     def overrides(self) -> Overrides:
@@ -221,12 +233,12 @@ class Gradebook:
             return dict(sorted(_attempts(connection, learner, exercise).items()))
 
     def withdraw(self, learner: str, exercise: str, author: Author, number: int | None) -> list[GradebookChange]:
-        """Stop counting an attempt. *number* counts from 1 and may be None if there is only one attempt."""
+        """Stop counting an answer. Its *number* counts from 1 and may be None if there is only one attempt."""
 
         def update(connection: Connection, before: GradeOverride) -> GradeOverride:
             _require_grade(connection, learner, exercise)
             attempt = _select_attempt(connection, learner, exercise, number)
-            return replace(before, withdrawn=tuple(sorted({*before.withdrawn, attempt.attempt_id})))
+            return replace(before, withdrawn=tuple(sorted({*before.withdrawn, attempt.fingerprint})))
 
         return self._decide(learner, exercise, author, update)
 
@@ -331,8 +343,7 @@ def _store_run(
     now = history.clock()
     for batch in _batches(graded):
         _store_results(connection, batch, people)
-        deadlines = {one.learner: rules.deadline(people[one.learner], one.standing.extension) for one in batch}
-        attempts = _update_attempts(connection, batch, deadlines, format_timestamp(now))
+        attempts = _update_attempts(connection, batch)
         released = _released_exercises(connection)
         finals = []
         for record in batch:
@@ -347,25 +358,13 @@ def _store_run(
 
 def _store_results(connection: Connection, batch: Sequence[LearnerGrades], people: People) -> None:
     ids = [record.learner for record in batch]
-    rows.upsert(
-        connection,
-        LEARNERS,
-        [records.learner_row(people[name]) for name in ids],
-        rows.select(connection, LEARNERS, ids),
-    )
-    there = rows.select(connection, GRADES, ids)
-    # Goal rows are derived from the result, so rewrite them only for changed grades.
-    grades = rows.upsert(connection, GRADES, [row for record in batch for row in records.grade_rows(record)], there)
-    if grades:
-        own = and_(GOALS.c.learner == bindparam("of_learner"), GOALS.c.exercise == bindparam("of_exercise"))
-        named = [{"of_learner": row["learner"], "of_exercise": row["exercise"]} for row in grades]
-        connection.execute(GOALS.delete().where(own), named)
-    rows.insert(connection, GOALS, [row for grade in grades for row in records.goal_rows(grade)])
+    learners = [records.learner_row(people[name]) for name in ids]
+    rows.upsert(connection, LEARNERS, learners, rows.select(connection, LEARNERS, ids))
+    grades = [records.grade_row(record.learner, grade) for record in batch for grade in record.grades]
+    rows.upsert(connection, GRADES, grades, rows.select(connection, GRADES, ids))
 
 
-def _update_attempts(
-    connection: Connection, batch: Sequence[LearnerGrades], deadlines: Mapping[str, Deadline], now: str
-) -> dict[str, dict[str, list[Grade]]]:
+def _update_attempts(connection: Connection, batch: Sequence[LearnerGrades]) -> dict[str, dict[str, list[Grade]]]:
     """Store new attempts. Return all attempts by learner and exercise, as `compute_final_grades` expects them."""
     known: defaultdict[tuple[str, str], list[rows.Row]] = defaultdict(list)
     there = rows.select(connection, ATTEMPTS, [record.learner for record in batch])
@@ -374,56 +373,25 @@ def _update_attempts(
     changed: list[rows.Row] = []
     attempts: dict[str, dict[str, list[Grade]]] = {record.learner: {} for record in batch}
     for record in batch:
-        deadline = deadlines[record.learner]
         for current in record.grades:
-            remembered = known[record.learner, current.exercise]
-            stored = []
-            grades = []
-            for grade in record.attempts(current):
-                grade = _without_disproved_time(grade, remembered, deadline)
-                seen = now
-                if _is_attempt(grade):
-                    row = records.attempt_row(record.learner, grade, remembered, now)
-                    seen = row["seen"]
-                    stored = [other for other in stored if other["answer"] != row["answer"]] + [row]
-                    grade = replace(grade, at=row["at"], late=row["late"])
-                grades.append(_on_time_if_seen_early(grade, deadline, seen))
-            absent = _absent_attempts(connection, remembered, stored, record.attempts(current))
-            changed += [{**row, "number": number} for number, row in enumerate([*absent, *stored], 1)]
-            earlier = [_remembered_attempt(row, deadline) for row in absent]
+            grades = record.attempts(current)
+            present = [records.attempt_row(record.learner, grade) for grade in grades if _is_attempt(grade)]
+            absent = _absent_attempts(connection, known[record.learner, current.exercise], present)
+            changed += [{**row, "number": number} for number, row in enumerate([*absent, *present], 1)]
+            earlier = [records.attempt_from_row(row, is_collected=False) for row in absent]
             attempts[record.learner][current.exercise] = [*earlier, *grades]
     rows.upsert(connection, ATTEMPTS, changed, there)
     return attempts
 
 
-def _remembered_attempt(row: rows.Row, deadline: Deadline) -> Grade:
-    return _on_time_if_seen_early(records.attempt_from_row(row, is_collected=False), deadline, row["seen"])
-
-
-def _on_time_if_seen_early(grade: Grade, deadline: Deadline, seen: str) -> Grade:
-    """Note that work without a time was here before its deadline. An LMS's flag does not know of every extension."""
-    if grade.at or not (seen and deadline.due) or datetime.fromisoformat(seen) > deadline.due:
-        return grade
-    return replace(grade, late=False) if deadline.is_extended or not grade.late else grade
-
-
-def _without_disproved_time(grade: Grade, remembered: Sequence[rows.Row], deadline: Deadline) -> Grade:
-    """Ignore a late time for an answer that was here on time, unless it is meant to overrule the LMS's flag."""
-    if grade.late is False or not (grade.at and deadline.due) or datetime.fromisoformat(grade.at) <= deadline.due:
-        return grade
-    undated = [row for row in remembered if row["fingerprint"] == grade.fingerprint and not row["at"]]
-    was_on_time = any(_remembered_attempt(row, deadline).late is False for row in undated)
-    return replace(grade, at="") if was_on_time else grade
-
-
 def _absent_attempts(
-    connection: Connection, remembered: Sequence[rows.Row], stored: Sequence[rows.Row], grades: Sequence[Grade]
+    connection: Connection, remembered: Sequence[rows.Row], present: Sequence[rows.Row]
 ) -> list[rows.Row]:
     """Return the remembered attempts that the submissions lack. Forget those that the instructor has replaced."""
-    times = {grade.at for grade in grades if grade.at and _is_attempt(grade)}
+    times = {row["at"] for row in present if row["at"]}
     absent = []
     for row in remembered:
-        if any(other["answer"] == row["answer"] for other in stored):
+        if any(other["answer"] == row["answer"] for other in present):
             continue
         if row["at"] in times:
             connection.execute(
@@ -542,4 +510,4 @@ def _resolve_exercises(connection: Connection, names: Sequence[str]) -> list[str
 def _record_changes(connection: Connection, changes: Sequence[GradebookChange], author: Author) -> None:
     """Append *changes* to the history."""
     noted = {"at": author.now(), "who": author.who, "why": author.why}
-    rows.insert(connection, CHANGES, [{**noted, **records.change_row(change)} for change in changes])
+    rows.insert(connection, CHANGES, [{**noted, **records.columns(change)} for change in changes])

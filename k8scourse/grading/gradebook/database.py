@@ -11,11 +11,12 @@ from sqlalchemy.engine import Engine
 from sqlalchemy.exc import ArgumentError, NoSuchModuleError, SQLAlchemyError
 
 from k8scourse.errors import K8sCourseError
+from k8scourse.grading.gradebook.tables import METADATA
 
-LATEST_REVISION = "0006"
+LATEST_REVISION = "0005"
 """The latest migration revision."""
 
-_SIGNATURE = {"grades": {"learner", "exercise", "variant", "simulator"}, "goals": {"verdict", "misconception"}}
+_SIGNATURE = {"grades": {"learner", "exercise", "fingerprint"}, "tries": {"answer", "late"}}
 """Tables and columns that every version of the gradebook has."""
 
 _LOCK = 7_829_105
@@ -73,13 +74,15 @@ def _make_sqlite_wait(engine: Engine) -> None:
 
 
 @contextmanager
-def write_transaction(engine: Engine) -> Iterator[Connection]:
-    """Open an exclusive write transaction that rolls back on error. Raises GradebookError."""
+def write_transaction(engine: Engine, *, dry_run: bool = False) -> Iterator[Connection]:
+    """Open an exclusive write transaction that rolls back on error and in a dry run. Raises GradebookError."""
     with _translate_errors(engine), engine.begin() as connection:
         if connection.dialect.name == "postgresql":
             connection.execute(text(f"SET LOCAL lock_timeout = {_LOCK_TIMEOUT_MS}"))
             connection.execute(text("SELECT pg_advisory_xact_lock(:number)"), {"number": _LOCK})
         yield connection
+        if dry_run:
+            connection.rollback()
 
 
 @contextmanager
@@ -108,7 +111,7 @@ def _is_gradebook(inspector: Inspector) -> bool:
 
 
 def _migrate(connection: Connection) -> None:
-    """Upgrade the schema, importing Alembic only if a migration is needed."""
+    """Create or upgrade the schema, importing Alembic only if a migration is needed."""
     inspector = inspect(connection)
     tables = set(inspector.get_table_names())
     # Extensions add views to otherwise empty PostgreSQL databases.
@@ -124,6 +127,11 @@ def _migrate(connection: Connection) -> None:
         raise GradebookError(
             f"gradebook: written by a newer k8scourse (schema {known}; this version supports {LATEST_REVISION})"
         )
+    if known is None:
+        METADATA.create_all(connection)
+        connection.execute(text("CREATE TABLE alembic_version (version_num VARCHAR(32) PRIMARY KEY)"))
+        connection.execute(text("INSERT INTO alembic_version VALUES (:revision)"), {"revision": LATEST_REVISION})
+        return
     from alembic import command
     from alembic.config import Config
 

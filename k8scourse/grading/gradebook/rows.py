@@ -11,8 +11,8 @@ from sqlalchemy import Connection, Table, and_, bindparam
 Row = dict[str, Any]
 
 
-def upsert(connection: Connection, table: Table, rows: Sequence[Row], existing: Sequence[Row]) -> list[Row]:
-    """Insert or update *rows* in *table* and return those that were new or changed. No rows are deleted.
+def upsert(connection: Connection, table: Table, rows: Sequence[Row], existing: Sequence[Row]) -> None:
+    """Insert or update *rows* in *table*. No rows are deleted.
 
     The caller passes the existing rows that may have the same keys, selected in the same transaction.
     """
@@ -30,7 +30,6 @@ def upsert(connection: Connection, table: Table, rows: Sequence[Row], existing: 
         ]
         connection.execute(table.update().where(found).values(values), named)
     insert(connection, table, added)
-    return [*changed, *added]
 
 
 def select(connection: Connection, table: Table, first: Sequence[str]) -> list[Row]:

@@ -29,31 +29,21 @@ GRADES = Table(
     METADATA,
     Column("learner", String(_ID), ForeignKey("learners.id"), primary_key=True),
     Column("exercise", String(_ID), ForeignKey("exercises.id"), primary_key=True),
-    Column("version", String(64), nullable=False),
-    Column("variant", String(_ID), nullable=False),
-    Column("simulator", String(64)),
     Column("status", String(32), nullable=False),
-    Column("earned", Integer),
     Column("points", Integer, nullable=False),
-    Column("reason", Text, nullable=False),
-    Column("remark", Text, nullable=False),
-    Column("notebook", Text, nullable=False),
-    Column("result", Text),
     Column("fingerprint", String(64), nullable=False, server_default=""),
 )
-"""Check results for the latest answer."""
+"""The latest answer, which is the one that an override is about."""
 
-GOALS = Table(
-    "goals",
+UPLOADS = Table(
+    "uploads",
     METADATA,
     Column("learner", String(_ID), primary_key=True),
-    Column("exercise", String(_ID), primary_key=True),
-    Column("id", String(_ID), primary_key=True),
-    Column("verdict", String(32), nullable=False),
-    Column("earned", Integer, nullable=False),
-    Column("points", Integer, nullable=False),
-    Column("misconception", Text, nullable=False),
+    Column("assignment", String(_ID), primary_key=True),
+    Column("content", Text, nullable=False),
 )
+"""Each learner's uploads by ID, as JSON."""
+
 ATTEMPTS = Table(
     "tries",
     METADATA,
@@ -68,9 +58,9 @@ ATTEMPTS = Table(
     Column("earned", Integer),
     Column("points", Integer, nullable=False),
     Column("fingerprint", String(64), nullable=False, server_default=""),
-    Column("seen", String(32), nullable=False, server_default=""),
+    Column("upload", String(64), nullable=False, server_default=""),
 )
-"""All graded attempts, keyed by digest. `seen` is when a run first saw one without a submission time."""
+"""All graded attempts, keyed by digest. An attempt is an answer in an upload, and has its time."""
 
 DECISIONS = Table(
     "decisions",

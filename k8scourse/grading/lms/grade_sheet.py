@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, tzinfo
 from pathlib import Path
@@ -17,8 +15,7 @@ from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.lms import canvas, moodle
 from k8scourse.grading.lms.grade_entry import GradeEntry, parse_number
 from k8scourse.grading.lms.layout import SubmissionTime
-from k8scourse.grading.submissions.discovery import RejectedFile, Submission, fingerprint
-from k8scourse.host.atomic import atomic_write
+from k8scourse.grading.submissions.discovery import RejectedFile, Submission
 
 
 class InvalidSheetError(K8sCourseError, ValueError):
@@ -26,11 +23,7 @@ class InvalidSheetError(K8sCourseError, ValueError):
 
 
 class GradeSheet:
-    """An LMS grade sheet and the accounts that it lists.
-
-    Attributes:
-        mismatches: How the download differs from the sheet, by the name of the sender.
-    """
+    """An LMS grade sheet and the accounts that it lists."""
 
     def __init__(self, path: Path, assignment: str = "", zone: tzinfo = UTC) -> None:
         """Read the grade sheet at *path*. Raises InvalidSheetError or OSError.
@@ -54,21 +47,8 @@ class GradeSheet:
             worksheet.accounts(zone) if worksheet else gradebook.accounts() if gradebook else {}
         )
         self._table = found
-        self._zone = zone
         self._standings = worksheet.standings(zone) if worksheet else gradebook.standings() if gradebook else {}
         self._groups = worksheet.groups() if worksheet else {}
-        self.mismatches: dict[str, str] = {}
-        self._seen: dict[str, list] = {}
-
-    def recall(self, path: Path) -> None:
-        """Read which files had which time in the previous run. A missing or damaged file is ignored."""
-        with suppress(OSError, ValueError, LookupError, TypeError):
-            self._seen = dict(json.loads(path.read_bytes())[str(self._zone)])
-
-    def remember(self, path: Path) -> None:
-        """Save what `recall` reads. Raises OSError."""
-        with atomic_write(path, durable=False) as file:
-            json.dump({str(self._zone): self._seen}, file)
 
     def add_metadata(self, submissions: Sequence[Submission]) -> list[Submission]:
         """Return *submissions* with names, email addresses and timestamps filled in from the sheet.
@@ -103,26 +83,12 @@ class GradeSheet:
         if members:
             time = max(self.known[number][1].at for number in members)
         elif account.id in self.known:
-            account, (time, _) = self.known[account.id]
+            account, arrival = self.known[account.id]
+            time = arrival.at
         else:
             return submission
-        if self.system == moodle.SYSTEM:
-            time = self._matching_time(submission, account, time)
-        return replace(submission, account=account).with_times(lambda own: own._replace(at=own.at or time))
-
-    def _matching_time(self, submission: Submission, account: Account, time: str) -> str:
-        """Return the sheet's time for the files, or "" if the sheet is older than they are. Note any mismatch."""
-        files = sorted({fingerprint(path)[:12] for path in (*submission.notebooks, *submission.other_files)})
-        seen_time, seen_files = self._seen.get(account.id, ("", []))
-        has_new_files = not set(files) <= set(seen_files)
-        if seen_time and (time < seen_time or (time == seen_time and has_new_files)):
-            self.mismatches[account.name] = "the files are newer than the worksheet"
-            return ""
-        if seen_time and time > seen_time and files == seen_files:
-            self.mismatches[account.name] = "the submission time has changed, but the files have not"
-        else:
-            self._seen[account.id] = [time, files]
-        return time
+        listed = SubmissionTime(time, source="worksheet")
+        return replace(submission, account=account).with_times(lambda own: listed if time else own)
 
     def with_standings(self, entries: Sequence[GradingEntry]) -> list[GradingEntry]:
         """Return the entries with the extensions and excuses that the sheet has."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from pathlib import Path
-from typing import NamedTuple, Protocol
+from typing import Literal, NamedTuple, Protocol
 
 from k8scourse.course.tasks.assignment_file import HAND_IN_NAME
 from k8scourse.grading.classroom.accounts import Account
@@ -20,6 +20,10 @@ class SubmissionTime(NamedTuple):
     """UTC timestamp such as 2026-11-02T08:30:00Z, or empty if unknown."""
     late: bool | None = None
     """The late flag reported by the LMS, or None if not reported."""
+    source: Literal["", "worksheet", "instructor"] = ""
+    """Where the time is from, unless it came inside the download."""
+    upload: str = ""
+    """The ID of the upload in the gradebook."""
 
 
 class Owner(NamedTuple):

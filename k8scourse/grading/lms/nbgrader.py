@@ -21,7 +21,7 @@ from k8scourse.host.output import check_replaceable
 
 SYSTEM = "nbgrader"
 
-TIMESTAMP, SECRET = "timestamp.txt", "submission_secret.txt"
+SECRET = "submission_secret.txt"
 _FEEDBACK = "feedback"
 
 _SUBMITTED = re.compile(

@@ -15,11 +15,10 @@ from rich.text import Text
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.gradebook.history import GradebookChange
 from k8scourse.grading.lms.grade_entry import format_number
-from k8scourse.grading.reports.exports import FINAL_GRADES_FILE, People
+from k8scourse.grading.reports.exports import People
 from k8scourse.grading.reports.item_analysis import MEAN_NOTE, ExerciseStatistics
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrades
-from k8scourse.grading.scores.grades import UNCHANGED, LearnerGrades
 
 MAX_ROWS = 10
 """The most learners or changes that get a table, and the most exercises in one. More would not fit on one screen."""
@@ -44,7 +43,7 @@ def with_progress(entries: Iterable[GradingEntry], total: int) -> Iterator[Gradi
 
 
 def print_class(
-    records: Iterable[tuple[LearnerGrades, FinalGrades]],
+    finals: Iterable[FinalGrades],
     people: People,
     statistics: Sequence[ExerciseStatistics],
     out: TextIO | None = None,
@@ -52,22 +51,13 @@ def print_class(
     """Print the tables of a class to *out* (by default standard output)."""
     stream = out or sys.stdout
     console = Console(file=stream, width=None if stream.isatty() else _WIDTH, highlight=False)
-    learners = Table(
-        title="Learners",
-        title_justify="left",
-        caption=f"Final grades, as in {FINAL_GRADES_FILE}",
-        caption_justify="left",
-    )
-    for name, justify in (
-        ("Learner", "left"),
-        ("Points", "right"),
-        ("Pending", "right"),
-        ("First issue", "left"),
-    ):
-        learners.add_column(name, justify="right" if justify == "right" else "left", overflow="fold")
+    learners = Table(title="Final grades", title_justify="left")
+    learners.add_column("Learner", overflow="fold")
+    for name in ("Points", "Pending"):
+        learners.add_column(name, justify="right")
     if len(people) <= MAX_ROWS:
-        for record, final in records:
-            learners.add_row(*_learner_row(record, final, people))
+        for final in finals:
+            learners.add_row(*_learner_row(final, people))
         console.print(learners)
     console.print(_exercise_table(statistics))
 
@@ -101,33 +91,14 @@ def _packed(items: Sequence[str]) -> list[list[str]]:
     return rows
 
 
-def _learner_row(record: LearnerGrades, final: FinalGrades, people: People) -> list[Text]:
-    person = people[record.learner]
+def _learner_row(final: FinalGrades, people: People) -> list[Text]:
+    person = people[final.learner]
     shown = f"{person.name} ({person.id})" if person.name else person.id
     return [
         _plain(shown),
         _plain(final.state if final.earned is None else f"{format_number(final.earned)} of {final.points}"),
         _plain(str(sum(mark.state == "pending" for mark in final.marks) or "")),
-        _plain(_first_issue(record, final)),
     ]
-
-
-def _first_issue(record: LearnerGrades, final: FinalGrades) -> str:
-    """Return the learner's most important issue, starting with pending grades and rejected files."""
-    undecided = {mark.exercise for mark in final.marks if mark.state == "pending"}
-    for grade in record.pending:
-        if grade.exercise in undecided:
-            return f"{grade.exercise}: {grade.status}: {grade.reason}"
-    for rejected in record.rejected_files:
-        return f"{rejected.file} {rejected.reason}".strip()
-    for grade in record.grades:
-        if grade.result and grade.result["problem"]:
-            return f"{grade.exercise}: {grade.reason}"
-    for grade in record.grades:
-        if grade.reason == UNCHANGED:
-            return f"{grade.exercise}: {grade.reason}"
-    remarked = next((grade for grade in record.grades if grade.remark), None)
-    return f"{remarked.exercise}: {remarked.remark}" if remarked else ""
 
 
 def _exercise_table(statistics: Sequence[ExerciseStatistics]) -> Table:

@@ -6,10 +6,8 @@ import csv
 import hashlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import Any
 
 from k8scourse.grading.classroom.roster import Learner
-from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.lms.grade_entry import format_number
 from k8scourse.grading.sanitize import canonical_json, escape_formula, printable
 from k8scourse.grading.scores.final_grades import FinalGrades
@@ -17,7 +15,7 @@ from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.host.atomic import atomic_write
 
 REPORTS = "reports"
-ANSWERS_FILE, CLASS_FILE, JSONL_FILE, FINAL_GRADES_FILE = "answers.csv", "class.csv", "grades.jsonl", "final-grades.csv"
+ANSWERS_FILE, JSONL_FILE, FINAL_GRADES_FILE = "answers.csv", "grades.jsonl", "final-grades.csv"
 ANSWER_COLUMNS = (
     *("learner", "name", "email", "exercise", "version", "variant", "status", "earned", "points"),
     *("reason", "remark", "notebook"),
@@ -37,37 +35,6 @@ def _answer_rows(record: LearnerGrades, people: People) -> Iterator[list[Cell]]:
     for grade in record.grades:
         columns = [grade.exercise, grade.version, grade.variant, grade.status, grade.earned, grade.points]
         yield [person.id, person.name, person.email, *columns, grade.reason, grade.remark, grade.notebook]
-
-
-def write_class(path: Path, records: Iterable[LearnerGrades], people: People, exercises: Sequence[GradedItem]) -> None:
-    """Write a CSV file with one row per learner and one column per exercise."""
-    header = [
-        "learner",
-        "name",
-        "email",
-        *(exercise.id for exercise in exercises),
-        "earned",
-        "points",
-        "pending",
-        "problems",
-    ]
-    write_csv(path, header, (_class_row(record, people[record.learner], exercises) for record in records))
-
-
-def _class_row(record: LearnerGrades, person: Learner, exercises: Sequence[GradedItem]) -> list[Cell]:
-    earned = {grade.exercise: grade.earned for grade in record.grades}
-    rejected_files = "; ".join(f"{item.file} {item.reason}".strip() for item in record.rejected_files)
-    own: list[Cell] = [earned.get(exercise.id) for exercise in exercises]
-    return [
-        person.id,
-        person.name,
-        person.email,
-        *own,
-        record.earned,
-        record.points,
-        len(record.pending),
-        rejected_files,
-    ]
 
 
 def write_final_grades(path: Path, marks: Iterable[FinalGrades], people: People, exercises: Sequence[str]) -> None:
@@ -110,9 +77,3 @@ def write_jsonl(path: Path, records: Iterable[LearnerGrades]) -> str:
             found.update(line.encode())
             file.write(line)
     return found.hexdigest()
-
-
-def as_json(record: LearnerGrades, person: Learner) -> str:
-    """Return one learner's grades as canonical JSON with a trailing newline."""
-    data: dict[str, Any] = {**record.to_dict(), "name": person.name, "email": person.email}
-    return f"{canonical_json(data)}\n"

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from k8scourse.grading.sanitize import printable
 from k8scourse.views.drawing import markup
 from k8scourse.views.drawing.markup import Child, Html
@@ -18,6 +20,12 @@ def prose(text: str) -> Html:
     return markup.prose(printable(text))
 
 
+def table(caption: Child, columns: Sequence[str], rows: Child) -> Html:
+    """Build a table with a header for each of its *columns*."""
+    header = element("thead", element("tr", [element("th", text, scope="col") for text in columns]))
+    return element("table", element("caption", caption), header, element("tbody", rows))
+
+
 def _printable(child: Child) -> Child:
     if child is None or isinstance(child, (Html, int)):
         return child
@@ -29,18 +37,14 @@ def is_document(content: bytes) -> bool:
     return content.startswith(document("", "").partition("<title")[0].encode())
 
 
-def document(title: str, style: str, *body: Child, refresh: int = 0) -> str:
-    """Return a standalone page without external resources. Its policy allows no script.
-
-    *style* must be trusted CSS. A nonzero *refresh* is the reload interval in seconds.
-    """
+def document(title: str, style: str, *body: Child) -> str:
+    """Return a standalone page without external resources or scripts. *style* must be trusted CSS."""
     policy = "default-src 'none'; style-src 'unsafe-inline'"
     head = (
         element("meta", charset="utf-8"),
         element("meta", name="viewport", content="width=device-width, initial-scale=1"),
         element("meta", http_equiv="Content-Security-Policy", content=policy),
         element("meta", name="color-scheme", content="light dark"),
-        element("meta", http_equiv="refresh", content=str(refresh)) if refresh else None,
         element("title", title),
         element("style", Html(style)),
     )

@@ -1,6 +1,6 @@
 """A live view of a lab session that shows how many learners have finished and who is stuck at which goal.
 
-Progress appears in the terminal and on an auto-refreshing page. Nothing is written to the gradebook.
+Progress appears in the terminal. Nothing is written to the gradebook.
 """
 
 from __future__ import annotations
@@ -8,17 +8,11 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from pathlib import Path
 
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.reports.exports import People
-from k8scourse.grading.reports.html import document, element, prose
-from k8scourse.grading.reports.report import style
 from k8scourse.grading.sanitize import digest
 from k8scourse.grading.scores.grades import UNCHANGED, Grade, LearnerGrades
-from k8scourse.host.atomic import atomic_write
-
-FILE = "live.html"
 
 POLL_SECONDS = 3
 """The interval between scans of the submissions folder."""
@@ -90,7 +84,7 @@ def lines(lab: LabProgress, people: People, exercises: Sequence[Task]) -> Iterat
     for exercise in exercises:
         yield f"{exercise.id}: {lab.done.get(exercise.id, 0)} of {len(people)} done"
     for item in lab.stuck:
-        yield f"{_display_name(item, people)}: {item.exercise}, {item.goal}, {_format_attempts(item)}"
+        yield f"{_display_name(item, people)}: {item.exercise}, {item.goal}, {_format_attempts(item)}: {item.reason}"
 
 
 def _display_name(item: StuckLearner, people: People) -> str:
@@ -100,34 +94,3 @@ def _display_name(item: StuckLearner, people: People) -> str:
 
 def _format_attempts(item: StuckLearner) -> str:
     return f"{item.attempts} {'attempt' if item.attempts == 1 else 'attempts'} in {item.minutes} min"
-
-
-def write_live_page(folder: Path, lab: LabProgress, people: People, exercises: Sequence[Task]) -> None:
-    """Write the auto-refreshing status page. Raises OSError."""
-    done = [
-        element("li", f"{exercise.title}: {lab.done.get(exercise.id, 0)} of {len(people)} done")
-        for exercise in exercises
-    ]
-    rows = [
-        element(
-            "tr",
-            element("th", _display_name(item, people), scope="row"),
-            element("td", item.exercise),
-            element("td", element("code", item.goal)),
-            element("td", _format_attempts(item), class_="short"),
-            element("td", prose(item.reason)),
-        )
-        for item in lab.stuck
-    ]
-    header = [element("th", text, scope="col") for text in ("Learner", "Exercise", "Stuck at", "Attempts", "Reason")]
-    table = element(
-        "table",
-        element("caption", "Learners who may need help"),
-        element("thead", element("tr", header)),
-        element("tbody", rows),
-    )
-    page = document(
-        "Lab progress", style(), element("h1", "Lab progress"), element("ul", done), table, refresh=POLL_SECONDS
-    )
-    with atomic_write(folder / FILE) as file:
-        file.write(page)

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from k8scourse.grading.execution import cache, journal
 from k8scourse.grading.lms import canvas, moodle
-from k8scourse.grading.reports.exports import ANSWERS_FILE, CLASS_FILE, FINAL_GRADES_FILE, JSONL_FILE
+from k8scourse.grading.reports.exports import ANSWERS_FILE, FINAL_GRADES_FILE, JSONL_FILE
 from k8scourse.host.output import OutputFolder
 
 STATE = (journal.FILE, cache.FILE, f"{cache.FILE}-wal", f"{cache.FILE}-shm")
@@ -17,8 +17,7 @@ RUN_ATTENTION = "attention.json"
 ALL_ATTENTION = "attention.txt"
 LOSSES = "lost-points.csv"
 HAND_INS = "hand-ins.json"
-DOWNLOADS = "downloads.json"
-SUMMARIES = (ANSWERS_FILE, CLASS_FILE, JSONL_FILE, FINAL_GRADES_FILE, RUN_ATTENTION, ALL_ATTENTION, LOSSES, HAND_INS)
+SUMMARIES = (ANSWERS_FILE, JSONL_FILE, FINAL_GRADES_FILE, RUN_ATTENTION, ALL_ATTENTION, LOSSES, HAND_INS)
 SHEETS = {system: f"{system}-grades.csv" for system in (canvas.SYSTEM, moodle.SYSTEM)}
 FEEDBACK = "moodle-feedback.zip"
 

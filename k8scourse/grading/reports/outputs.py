@@ -20,19 +20,16 @@ from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.grade_sheet import GradeSheet
 from k8scourse.grading.reports.exports import (
     ANSWERS_FILE,
-    CLASS_FILE,
     FINAL_GRADES_FILE,
     JSONL_FILE,
     REPORTS,
     People,
-    as_json,
     write_answers,
-    write_class,
     write_final_grades,
     write_jsonl,
 )
 from k8scourse.grading.reports.item_analysis import ExerciseStatistics, class_statistics
-from k8scourse.grading.reports.output_folder import DOWNLOADS, FEEDBACK, RUN_ATTENTION, SHEETS, SUMMARIES
+from k8scourse.grading.reports.output_folder import FEEDBACK, RUN_ATTENTION, SHEETS, SUMMARIES
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.reports.sanity_checks import SIMILAR, Attention, unmatched_warnings
 from k8scourse.grading.reports.similarity import Evaluator, find_similarities
@@ -71,11 +68,7 @@ class Outputs:
 
     def scores_and_grades(self) -> Iterator[tuple[LearnerGrades, FinalGrades]]:
         """Yield the raw scores and final grades of each learner."""
-        marks = self.marks()
-        by_learner = (
-            (record, next(item for item in marks if item.learner == record.learner)) for record in self.raw_scores()
-        )
-        return by_learner
+        return zip(self.raw_scores(), self.marks(), strict=True)
 
     @cached_property
     def statistics(self) -> list[ExerciseStatistics]:
@@ -104,15 +97,13 @@ class Outputs:
 
     def write_run_attention(self, attention: Attention) -> None:
         """Save the problems that the review page cannot derive from the grades."""
-        _write_if_changed(self.folder / RUN_ATTENTION, json.dumps(attention, indent=1) + "\n")
+        with atomic_write(self.folder / RUN_ATTENTION, durable=False) as file:
+            json.dump(attention, file, indent=1)
 
     def _sheet_warnings(self, sheet: GradeSheet) -> Attention:
         learners = sheet.learners(self.entries)
         exported = {learner.id for learner in learners.values()}
         return {
-            "the download does not match the worksheet (download both again)": [
-                f"{name}: {text}" for name, text in sheet.mismatches.items()
-            ],
             f"the export lowers a grade that is already in {sheet.system.capitalize()}": [
                 f"{learners[number].id} from {old:g} to {new:g}"
                 for number, old, new in sheet.lowered(self._sheet_entries(sheet))
@@ -128,7 +119,6 @@ class Outputs:
     def write(self) -> str:
         """Write tables and reports, and return the digest of the raw scores. Raises OSError or GradebookError."""
         write_answers(self.folder / ANSWERS_FILE, self.raw_scores(), self.people)
-        write_class(self.folder / CLASS_FILE, self.raw_scores(), self.people, self.exercises)
         write_final_grades(self.folder / FINAL_GRADES_FILE, self.marks(), self.people, list(self.titles))
         self._write_reports(self.folder / REPORTS)
         return write_jsonl(self.folder / JSONL_FILE, self.raw_scores())
@@ -140,12 +130,13 @@ class Outputs:
         tasks = digest(texts)
         for record, marks in self.scores_and_grades():
             name, person = file_name(record.learner), self.people[record.learner]
-            page, data = folder / f"{name}.html", as_json(record, person)
+            page = folder / f"{name}.html"
             # Each page ends with a digest of its inputs, so that unchanged pages need not be rendered again.
-            fingerprint = f"<!-- {digest([build_id(), tasks, data, record.answers, repr(marks)])} -->\n"
+            inputs = [build_id(), tasks, record.to_dict(), person.name, record.answers, repr(marks)]
+            fingerprint = f"<!-- {digest(inputs)} -->\n"
             if not _ends_with(page, fingerprint):
-                _write_if_changed(page, report(record, person, self.titles, marks) + fingerprint)
-            _write_if_changed(folder / f"{name}.json", data)
+                with atomic_write(page, durable=False) as file:
+                    file.write(report(record, person, self.titles, marks) + fingerprint)
 
     # LMS exports
 
@@ -157,12 +148,10 @@ class Outputs:
         return path
 
     def _sheet_entries(self, sheet: GradeSheet) -> dict[str, GradeEntry]:
-        marks = {item.learner: item.as_released() for item in self.marks()}
-        return {
-            number: _grade_entry(own, sheet)
-            for number, learner in sheet.learners(self.entries).items()
-            if (own := marks[learner.id]).marks
-        }
+        # An LMS has one number for the assignment, so a part of it would be scaled up to the whole.
+        finals = {final.learner: final for final in self.marks() if all(mark.released for mark in final.marks)}
+        learners = sheet.learners(self.entries).items()
+        return {number: _grade_entry(finals[one.id], sheet) for number, one in learners if one.id in finals}
 
     def remove_lms_files(self, sheet: GradeSheet) -> None:
         """Remove the LMS files of an earlier run, so that they are not mistaken for results of this one."""
@@ -215,10 +204,9 @@ def _grade_entry(grades: FinalGrades, sheet: GradeSheet) -> GradeEntry:
 def output_names(entries: Sequence[GradingEntry], sheet: GradeSheet | None) -> list[str]:
     """Return the files that `Outputs` writes for a class, relative to its folder."""
     names: list[str] = [*SUMMARIES]
-    learners = [file_name(entry.learner.id) for entry in entries if entry.on_roster]
-    names += (f"{REPORTS}/{learner}.{kind}" for learner in learners for kind in ("html", "json"))
+    names += (f"{REPORTS}/{file_name(entry.learner.id)}.html" for entry in entries if entry.on_roster)
     if sheet is not None:
-        names += [SHEETS[sheet.system], DOWNLOADS]
+        names.append(SHEETS[sheet.system])
     if _moodle_accounts(entries, sheet):
         names.append(FEEDBACK)
     return names
@@ -240,12 +228,3 @@ def _moodle_accounts(entries: Sequence[GradingEntry], sheet: GradeSheet | None) 
 
 def _ends_with(path: Path, text: str) -> bool:
     return path.is_file() and path.read_bytes().endswith(text.encode())
-
-
-def _write_if_changed(path: Path, text: str) -> None:
-    """Write a file only if its content has changed."""
-    data = text.encode()
-    if path.is_file() and path.stat().st_size == len(data) and path.read_bytes() == data:
-        return
-    with atomic_write(path, durable=False) as file:
-        file.write(text)

@@ -12,7 +12,7 @@ from k8scourse.course.tasks.handout import variant_id
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
-from k8scourse.grading.reports.html import Html, document, element, prose
+from k8scourse.grading.reports.html import Html, document, element, prose, table
 from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, task_text
 from k8scourse.grading.scores.final_grades import FinalGrades, points_text
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
@@ -29,30 +29,21 @@ _VERDICT_LABELS = {
 _ROWS = (("repaired", "Repaired"), ("why", "Why"), ("misconception", "Misconception"))
 
 
-def report(
-    record: LearnerGrades, person: Learner, exercises: Mapping[str, GradedItem], marks: FinalGrades | None = None
-) -> str:
-    """Render the report for *record*, using the exercise titles and the final grades, if provided."""
+def report(record: LearnerGrades, person: Learner, exercises: Mapping[str, GradedItem], marks: FinalGrades) -> str:
+    """Render a learner's raw scores and final grades, using the titles of the *exercises*."""
     named = person.name or person.id
-    total = f"{record.earned} of {record.points} points"
-    note = _pending_note(record)
-    if marks and marks.state in ("not due", "excused"):
-        total, note = marks.state.capitalize(), ""
-    elif marks and marks.earned is None and not record.pending:
-        note = f"; the latest answers, shown below, score {total}"
-        total = "The final grade is pending"
-    elif marks and marks.earned is not None:
-        is_unchanged = (marks.earned, marks.points) == (record.earned, record.points)
-        note = "" if is_unchanged or record.pending else f"; the latest answers, shown below, score {total}"
-        total = f"{marks.earned:g} of {marks.points} points"
+    total = marks.state.capitalize() if marks.earned is None else f"{marks.earned:g} of {marks.points} points"
+    note = ""
+    if marks.state in ("pending", "final") and (marks.earned, marks.points) != (record.earned, record.points):
+        graded = "the answers that are graded so far" if record.pending else "the latest answers"
+        note = f"; {graded}, shown below, score {record.earned} of {record.points} points"
     return document(
         f"{named}: {total}",
         style(),
         element("h1", named),
         element("p", person.id, class_="facts") if person.name else None,
         element("p", element("strong", total), note),
-        _final_grade_table(marks, exercises) if marks else None,
-        _overview(record.grades, exercises),
+        _overview(record.grades, marks, exercises),
         _rejected_files_section(record.rejected_files),
         [_section(grade, exercises, record.answers) for grade in record.grades if grade.status != "missing"],
     )
@@ -64,68 +55,32 @@ def style() -> str:
     return resources.files("k8scourse.grading.reports").joinpath("report.css").read_text("utf-8")
 
 
-def _pending_note(record: LearnerGrades) -> str:
-    count = len(record.pending)
-    if not count:
-        return ""
-    if count == 1:
-        return "; 1 answer is not included because it has not been graded yet"
-    return f"; {count} answers are not included because they have not been graded yet"
-
-
-# Final grade
-
-
-def _final_grade_table(marks: FinalGrades, exercises: Mapping[str, GradedItem]) -> Html | None:
-    """Render the final grades that have adjustments or comments, or return None if there are none."""
-    adjusted = [mark for mark in marks.marks if mark.notes or mark.comment]
-    if not adjusted:
-        return None
-    rows = [
-        element(
-            "tr",
-            element("th", _title_of(mark.exercise, exercises), scope="row"),
-            element("td", f"{points_text(mark)} of {mark.points}", class_="number"),
-            element("td", "; ".join(mark.notes), element("pre", mark.comment) if mark.comment else None),
-        )
-        for mark in adjusted
-    ]
-    header = [element("th", text, scope="col") for text in ("Exercise", "Points", "Reason")]
-    earned = "not yet known" if marks.earned is None else f"{marks.earned:g} of {marks.points} points"
-    caption = element("caption", f"Final grade: {earned}")
-    return element("table", caption, element("thead", element("tr", header)), element("tbody", rows))
-
-
 # Overview
 
 
-def _overview(grades: Sequence[Grade], exercises: Mapping[str, GradedItem]) -> Html:
-    rows = [
-        element(
-            "tr",
+def _overview(grades: Sequence[Grade], marks: FinalGrades, exercises: Mapping[str, GradedItem]) -> Html:
+    finals = {mark.exercise: mark for mark in marks.marks}
+    rows = []
+    for grade in grades:
+        mark = finals[grade.exercise]
+        notes = "; ".join(filter(None, [*mark.notes, "" if grade.status == "written" else grade.reason]))
+        cells = (
             element("th", _link(grade, exercises), scope="row"),
             element("td", _status(grade), class_="short"),
-            element("td", _points(grade), class_="number"),
-            element("td", prose(grade.reason)),
+            element("td", f"{points_text(mark)} of {mark.points}", class_="number"),
+            element("td", prose(notes), element("pre", mark.comment) if mark.comment else None),
         )
-        for grade in grades
-    ]
-    header = [element("th", text, scope="col") for text in ("Exercise", "Status", "Points", "First issue")]
-    caption = element("caption", "All exercises")
-    return element("table", caption, element("thead", element("tr", header)), element("tbody", rows))
+        rows.append(element("tr", cells))
+    return table("All exercises", ("Exercise", "Latest answer", "Grade", "Notes"), rows)
 
 
 def _link(grade: Grade, exercises: Mapping[str, GradedItem]) -> Html | str:
-    title = _title(grade, exercises)
+    title = _title_of(grade.exercise, exercises)
     return title if grade.status == "missing" else element("a", title, href=f"#{_anchor(grade)}")
 
 
 def _anchor(grade: Grade) -> str:
     return grade.exercise.replace("/", "-")
-
-
-def _title(grade: Grade, exercises: Mapping[str, GradedItem]) -> str:
-    return _title_of(grade.exercise, exercises)
 
 
 def _title_of(name: str, exercises: Mapping[str, GradedItem]) -> str:
@@ -171,7 +126,7 @@ def _section(grade: Grade, exercises: Mapping[str, GradedItem], answers: Mapping
     is_written = grade.status == "written"
     return element(
         "section",
-        element("h2", _title(grade, exercises), id=anchor),
+        element("h2", _title_of(grade.exercise, exercises), id=anchor),
         None if is_written else element("p", _status(grade), f", {_points(grade)} points"),
         element("p", prose(grade.reason)) if grade.result is None and grade.reason else None,
         element("p", prose(grade.remark)) if grade.remark else None,
@@ -197,10 +152,7 @@ def result_details(result: Mapping[str, Any]) -> Iterator[Html]:
         yield _problem(problem)
     if result["problem"]:
         return
-    header = [element("th", text, scope="col") for text in ("Goal", "Verdict", "Points", "Feedback")]
-    rows = [_goal_row(goal) for goal in result["goals"]]
-    caption = element("caption", "Goals")
-    yield element("table", caption, element("thead", element("tr", header)), element("tbody", rows))
+    yield table("Goals", ("Goal", "Verdict", "Points", "Feedback"), [_goal_row(goal) for goal in result["goals"]])
     yield from (_failure_details(goal) for goal in result["goals"] if goal["verdict"] == "failed")
 
 

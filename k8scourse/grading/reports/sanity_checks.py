@@ -9,40 +9,19 @@ from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.reports.similarity import IdenticalLogs
 from k8scourse.grading.scores.final_grades import UNKNOWN_TIME, FinalGrades
 from k8scourse.grading.scores.grades import (
-    CLASS_VARIANT_SUBMITTED,
-    SELF_STUDY_VARIANT_SUBMITTED,
     UNCHANGED,
     UNCHANGED_TEMPLATE,
     LearnerGrades,
 )
 from k8scourse.scenario.diagnostics import closest_match
 
-_MISMATCH_THRESHOLD = 3
-"""Two mismatches may only mean that two learners swapped notebooks."""
-
-_VARIANT_ADVICE = {
-    SELF_STUDY_VARIANT_SUBMITTED: "ask for the work on the assignment file, or set the points",
-    CLASS_VARIANT_SUBMITTED: "grade with the roster and the secret that they were assigned with",
-}
-"""Advice for the instructor about answers to a different variant. It is not shown to learners."""
-
 _PENDING = "pending, so not exported (correct the files, or set the points)"
+_OTHER_VARIANT = "pending: worked in another variant (if it is a classmate's, list the learner under `accept_variant`)"
 SIMILAR = "has a classmate's values, which is no proof of copying"
 _COPIES = "logs that are identical, or copied and continued (no points were deducted)"
 
 Attention = dict[str, list[str]]
 """The affected items, such as learners or files, for each kind of problem. A kind includes its remedy."""
-
-
-def has_secret_mismatch(records: Iterable[LearnerGrades]) -> bool:
-    """Return whether several learners submitted the wrong variant and none submitted the assigned one."""
-    foreign = 0
-    for record in records:
-        is_own = {grade.own_variant for grade in record.grades}
-        if True in is_own:
-            return False
-        foreign += False in is_own
-    return foreign >= _MISMATCH_THRESHOLD
 
 
 def unmatched_warnings(entries: Sequence[GradingEntry]) -> Attention:
@@ -83,12 +62,7 @@ def _grade_warnings(record: LearnerGrades, marks: FinalGrades) -> Iterator[tuple
         elif mark.attention == UNKNOWN_TIME:
             yield f"pending: {UNKNOWN_TIME} (use `worksheet` or `--received [LEARNER=]TIME`)", record.learner
         elif mark.earned is None and grade.status == "other variant" and grade.own_variant is False:
-            yield (
-                "pending: worked in another variant (to grade that one, list the learner under `accept_variant`)",
-                about,
-            )
-        elif mark.earned is None and grade.reason in _VARIANT_ADVICE:
-            yield f"pending: {grade.reason}; {_VARIANT_ADVICE[grade.reason]}", about
+            yield _OTHER_VARIANT, about
         elif mark.earned is None and grade.status == "written" and not mark.attention:
             yield "pending: a written answer to grade", about
         elif mark.earned is None:
@@ -117,6 +91,6 @@ def _learner_warnings(record: LearnerGrades, marks: FinalGrades) -> Iterator[tup
     for mark in marks.marks:
         if not mark.released:
             yield (
-                "not released: included in reports/, but not in LMS exports (run `k8scourse gradebook release`)",
+                "not released, so the LMS export has no grades (run `k8scourse gradebook release`)",
                 mark.exercise,
             )

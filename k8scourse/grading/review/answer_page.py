@@ -162,7 +162,7 @@ def _attempts(review: AssignmentReview, answer: Answer, action: str) -> Html | N
         at = datetime.fromisoformat(grade.at).astimezone(review.settings.rules.zone) if grade.at else None
         text = f"{number}: {points_text(grade)} of {grade.points}" + (f", {at:%Y-%m-%d %H:%M} " if at else " ")
         label = f"Withdraw attempt {number}"
-        button = element("button", "Withdraw", name="withdraw", value=grade.attempt_id, aria_label=label)
+        button = element("button", "Withdraw", name="withdraw", value=grade.fingerprint, aria_label=label)
         entries.append(element("p", text, element("strong", "withdrawn") if is_withdrawn else button))
         if len(attempts) > 1 and grade.notebook:
             entries.append(element("p", grade.notebook, class_="facts"))

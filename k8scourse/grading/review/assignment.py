@@ -315,14 +315,14 @@ class AssignmentReview:
             gradebook.settle(place.learner, self.unsettled(place.learner), author, percent, comment)
             self._note_entry(gradebook, place)
 
-    def withdraw(self, place: Place, author: Author, attempt_id: str | None) -> None:
-        """Stop counting an attempt, or count all attempts again if *attempt_id* is None. Raises K8sCourseError."""
-        numbers = {attempt.grade.attempt_id: attempt.number for attempt in self.attempts(place)}
+    def withdraw(self, place: Place, author: Author, fingerprint: str | None) -> None:
+        """Stop counting an answer, or count all attempts again if *fingerprint* is None. Raises K8sCourseError."""
+        numbers = {attempt.grade.fingerprint: attempt.number for attempt in self.attempts(place)}
         with closing(self._open_gradebook()) as gradebook:
-            if attempt_id is None:
+            if fingerprint is None:
                 gradebook.clear_withdrawals(*place, author)
-            elif attempt_id in numbers:
-                gradebook.withdraw(*place, author, numbers[attempt_id])
+            elif fingerprint in numbers:
+                gradebook.withdraw(*place, author, numbers[fingerprint])
             else:
                 raise UnknownAnswerError("the attempts have changed; choose one again")
             self._note_entry(gradebook, place)

@@ -145,7 +145,7 @@ def _release(site: Site, review: AssignmentReview) -> Html | None:
     ]
     if not boxes:
         return None
-    text = element("p", "The LMS files leave out these tasks. A release cannot be undone.", class_="facts")
+    text = element("p", "The LMS gets no grades before these are released, which cannot be undone.", class_="facts")
     controls = element("button", "Release the selected tasks"), element("progress", hidden="", aria_label="Grading")
     form = element("form", boxes, *controls, method="post", action=site.url("release"))
     return element("section", element("h2", "Release"), text, form)

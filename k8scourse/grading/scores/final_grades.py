@@ -34,7 +34,7 @@ class GradeOverride:
     fingerprint: str = ""
     """The fingerprint of the submitted answer that the points and the comment are about."""
     withdrawn: tuple[str, ...] = ()
-    """The IDs of the attempts that do not count."""
+    """The fingerprints of the answers that do not count."""
     extra_credit: bool = False
     """Whether the points may exceed the maximum."""
     deductions: Mapping[str, float] = field(default_factory=dict)
@@ -219,9 +219,8 @@ def _final_grade(
         )
     earned = round(max(0, decision.earned - sum(decision.deductions.values())), 2)
     if attempts[-1].status == "written":  # These points are the raw score, so lateness still counts.
-        first = _with_earliest_time(attempts[-1], attempts, decision.withdrawn)
+        first = _with_earliest_time(attempts[-1], attempts, deadline)
         scored = _with_late_penalty(replace(mark, earned=earned, notes=(), attention=""), first, deadline)
-        scored = _with_changed_time(scored, attempts, decision.withdrawn, deadline)
         return replace(scored, comment=decision.full_comment)
     notes = (f"set manually; previously {points_text(mark)}",)
     return replace(mark, earned=earned, notes=notes, comment=decision.full_comment, attention="", submitted="")
@@ -235,7 +234,7 @@ def _counted_attempt(
     counted = [grade for grade in attempts if grade.status != "missing" and not is_withdrawn(grade, withdrawn)]
     mark = FinalGrade(current.exercise, 0, current.points)
     if counted:
-        scored = [_score(grade, attempts, withdrawn, deadline) for grade in counted]
+        scored = [_score(grade, attempts, deadline) for grade in counted]
         counts_last = rules.counts_last(current.exercise)
         mark = _last_attempt(scored, deadline).mark if counts_last else _best_attempt(scored)
         mark = _with_better_late_attempt(mark, scored)
@@ -244,15 +243,18 @@ def _counted_attempt(
         if not collected:
             reason = f"an attempt that earned {points_text(mark)} is no longer in the submissions; {remedy}"
             return _pending(mark, "an earlier attempt is no longer in the submissions", reason)
-        if mark.earned is not None and all(own.earned != mark.earned for own in collected):
+        is_outdated = any(not grade.is_collected and grade.version != current.version for grade in counted)
+        is_absent = mark.earned is not None and all(own.earned != mark.earned for own in collected)
+        # Even if the last attempt counts, an earlier one with the same score spares it a late penalty.
+        may_be_better = (mark.is_late or not counts_last) and mark.earned not in (None, mark.points)
+        if is_outdated and (is_absent or may_be_better):
+            reason = f"an attempt was graded before the task changed, and is no longer in the submissions; {remedy}"
+            if current.exercise in rules.regrade:
+                return _pending(mark, "an earlier attempt has to be graded again", reason)
+            return replace(mark, attention=reason)
+        if is_absent:
             reason = "the attempt that counts is no longer in the submissions"
             return replace(mark, attention=f"{reason}; if it was misfiled, run `k8scourse gradebook withdraw`")
-        mark = _with_changed_time(mark, attempts, withdrawn, deadline)
-        is_outdated = any(not grade.is_collected and grade.version != current.version for grade in counted)
-        # Even if the last attempt counts, an earlier one with the same score spares it a late penalty.
-        if is_outdated and (mark.is_late or not counts_last) and mark.earned not in (None, mark.points):
-            reason = "an earlier attempt was graded before the task changed, and is no longer in the submissions"
-            return replace(mark, attention=f"{reason}; restore its file to grade it again")
     if current.status != "missing" and is_withdrawn(current, withdrawn):
         attention = "the submitted answer is withdrawn; remove its file, or run `k8scourse gradebook withdraw --clear`"
         notes = (*mark.notes, "the latest attempt was withdrawn")
@@ -271,38 +273,25 @@ class _Scored(NamedTuple):
     """Whether it is so late that it can earn nothing."""
 
 
-def _score(grade: Grade, attempts: Sequence[Grade], withdrawn: Sequence[str], deadline: Deadline) -> _Scored:
-    first = _with_earliest_time(grade, attempts, withdrawn)
+def _score(grade: Grade, attempts: Sequence[Grade], deadline: Deadline) -> _Scored:
+    first = _with_earliest_time(grade, attempts, deadline)
     mark = FinalGrade(grade.exercise, grade.earned, grade.points)
     if grade.earned is None and grade.reason and grade is not attempts[-1]:
         mark = replace(mark, attention=f"the attempt in {grade.notebook} is pending: {grade.reason}")
     return _Scored(grade, _with_late_penalty(mark, first, deadline), first.at, _penalty(first, deadline)[0] == 100)
 
 
-def _with_earliest_time(grade: Grade, attempts: Sequence[Grade], withdrawn: Sequence[str]) -> Grade:
+def _with_earliest_time(grade: Grade, attempts: Sequence[Grade], deadline: Deadline) -> Grade:
     """Return an attempt with the time at which its answer was first handed in. Every download repeats earlier work."""
-    for other in attempts:
-        is_same_answer = grade.fingerprint and other.fingerprint == grade.fingerprint
-        if is_same_answer and other.at and other.at < grade.at and not is_withdrawn(other, withdrawn):
-            grade = replace(grade, at=other.at, late=other.late)
-    return grade
-
-
-def _with_changed_time(
-    mark: FinalGrade, attempts: Sequence[Grade], withdrawn: Sequence[str], deadline: Deadline
-) -> FinalGrade:
-    """Say so if only a remembered time spares the answer a penalty. A corrected time looks like a second upload."""
-    present = _with_earliest_time(attempts[-1], [grade for grade in attempts if grade.is_collected], withdrawn)
-    first = _with_earliest_time(present, attempts, withdrawn)
-    if mark.attention or not mark.earned or _penalty(first, deadline)[0] == _penalty(present, deadline)[0]:
-        return mark
-    reason = "the answer is late now, but counts with the time that an earlier run saw"
-    return replace(mark, attention=f"{reason}; if that time was wrong, run `k8scourse gradebook withdraw`")
+    same = [other for other in attempts if grade.fingerprint and other.fingerprint == grade.fingerprint]
+    dated = [other for other in same if _penalty(other, deadline)[0] is not None]
+    first = min(dated, key=lambda other: other.at, default=grade)
+    return replace(grade, at=first.at, late=first.late)
 
 
 def is_withdrawn(grade: Grade, withdrawn: Sequence[str]) -> bool:
-    """Return whether an attempt is withdrawn. It stays withdrawn when its submission time becomes known."""
-    return grade.attempt_id in withdrawn or grade.fingerprint in withdrawn
+    """Return whether an attempt is withdrawn. Releases up to 0.3.0 named its time too."""
+    return grade.fingerprint in withdrawn or f"{grade.fingerprint}@{grade.at}" in withdrawn
 
 
 def _pending(mark: FinalGrade, note: str, attention: str) -> FinalGrade:
@@ -348,7 +337,7 @@ def _last_attempt(scored: Sequence[_Scored], deadline: Deadline) -> _Scored:
         scores = ", ".join(f"{one.grade.notebook or 'one'} scores {points_text(one.grade)}" for one in (*rivals, last))
         reason = f"only the last attempt counts, and the order is unknown: {scores}; {remedy}"
         return last._replace(mark=_pending(last.mark, "it is not known which attempt is the last", reason))
-    earlier = [one for one in accepted if "" < one.grade.at < last.grade.at]
+    earlier = [one for one in accepted if (one.grade.at or one.grade.late is False) and one.grade.at < last.grade.at]
     if not (earlier and last.grade.earned and _penalty(last.grade, deadline)[0]):
         return last
     # The last upload is late. Handing in again, as for another task, must not cost what was already earned.

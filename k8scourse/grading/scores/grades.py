@@ -25,10 +25,6 @@ UNCHANGED = "the exercise was handed in without an answer"
 """The reason recorded when an answer cell still contains the starter text."""
 UNCHANGED_TEMPLATE = "the written answer is empty"
 
-SELF_STUDY_VARIANT_SUBMITTED = "the notebook is for the self-study variant, but a class variant was graded"
-CLASS_VARIANT_SUBMITTED = "the notebook is for a class variant, but the self-study variant was graded"
-"""The reasons recorded with the status "other variant"."""
-
 FORMAT = 3
 """The version of the format that `to_dict` returns."""
 
@@ -66,6 +62,8 @@ class Grade:
     """The submission time in UTC, or "" if unknown."""
     late: bool | None = None
     """Whether the LMS flags the submission as late, or None if unknown."""
+    upload: str = ""
+    """The ID of the upload, which owns that time."""
     own_variant: bool | None = None
     """Whether the notebook declares the variant being graded, or None if it declares none."""
     fingerprint: str = ""
@@ -82,11 +80,6 @@ class Grade:
     """Whether another upload has a later copy of the same journal."""
     is_collected: bool = True
     """False for an attempt that the gradebook remembers but the current submissions lack."""
-
-    @property
-    def attempt_id(self) -> str:
-        """Identifies this attempt among those of one learner at one exercise."""
-        return f"{self.fingerprint}@{self.at}" if self.at else self.fingerprint
 
     def to_dict(self) -> dict[str, Any]:
         """Return a shallow dict that callers must not modify. `asdict` would copy the whole result."""

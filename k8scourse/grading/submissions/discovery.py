@@ -178,7 +178,8 @@ class _SubmissionBuilder:
                 return
             if not _is_by_product(path.name):
                 time = "" if depth or arrival.at else self._time_of(path, folder)
-                self._add_file(path, SubmissionTime(time) if time else arrival, depth)
+                source = "" if self.account.system else "instructor"
+                self._add_file(path, SubmissionTime(time, source=source) if time else arrival, depth)
 
     def _time_of(self, path: Path, folder: Path) -> str:
         """Return the time from the instructor or nbgrader. A timestamp file elsewhere is the learner's."""

@@ -27,7 +27,7 @@ from tests.grading.workshop import OUT, run_grade, write_workshop
 
 pytestmark = pytest.mark.slow
 
-SIGNS = dict.fromkeys(("class.csv", "final-grades.csv", "answers.csv", "grades.jsonl", "journal.jsonl"))
+SIGNS = dict.fromkeys(("final-grades.csv", "answers.csv", "grades.jsonl", "journal.jsonl"))
 
 
 def run(submissions: Path, folder: Path, root: Path, jobs: int = 1, **settings: object) -> str:
@@ -104,7 +104,7 @@ def test_a_notebook_without_answers_is_named_in_a_pending_grade(graded) -> None:
 def test_an_outdated_answer_is_open(graded) -> None:
     grade = graded.records["outdated"].grades[0]
     assert (grade.status, grade.earned) == ("other version", None)
-    assert next(row for row in rows(graded.out / "class.csv") if row["learner"] == "outdated")[PLACE_ID] == ""
+    assert next(row for row in rows(graded.out / "final-grades.csv") if row["learner"] == "outdated")[PLACE_ID] == ""
 
 
 def test_one_worker_or_two_resumed_or_not_give_the_same_bytes(graded, tmp_path) -> None:
@@ -179,9 +179,9 @@ def test_a_roster_brings_names_missing_learners_and_variants(tmp_path, graded) -
     (tmp_path / "roster.csv").write_text('learner,name\nada,"=HYPERLINK(""evil"")"\nbob,<script>x</script>\n', "utf-8")
     (tmp_path / "secret").write_text("a secret that is long enough", "utf-8")
     run(graded.submissions, tmp_path, graded.root, roster="roster.csv", secret_file="secret")
-    found = {row["learner"]: row for row in rows(tmp_path / OUT / "class.csv")}
+    found = {row["learner"]: row for row in rows(tmp_path / OUT / "final-grades.csv")}
     assert found["ada"]["name"] == '\'=HYPERLINK("evil")'
-    assert found["bob"]["pending"] == "2", "an unmatched submission may be Bob's"
+    assert found["bob"]["state"] == "pending", "an unmatched submission may be Bob's"
     assert set(found) == {"ada", "bob"}
     page = (tmp_path / OUT / "reports" / "bob.html").read_text("utf-8")
     assert "<script" not in page
@@ -192,25 +192,23 @@ def test_a_roster_brings_names_missing_learners_and_variants(tmp_path, graded) -
 
 
 def test_no_cell_of_a_csv_file_is_a_formula_and_every_row_is_whole(graded) -> None:
-    for name in ("class.csv", "answers.csv"):
+    for name in ("final-grades.csv", "answers.csv"):
         found = rows(graded.out / name)
         assert found
         for row in found:
             assert None not in row and None not in row.values()
             assert not any(value.lstrip().startswith(("=", "+", "-", "@")) for value in row.values())
-    data = (graded.out / "class.csv").read_bytes()
+    data = (graded.out / "final-grades.csv").read_bytes()
     assert data.count(b"\r\n") == len(graded.records) + 1
     assert b"\x1b" not in data
 
 
 def test_the_gradebook_has_a_row_per_learner_and_exercise(graded) -> None:
     database = sqlite3.connect(graded.out.parent / "gradebook.db")
-    count = database.execute("select count(*), sum(earned), sum(earned is null) from grades").fetchone()
+    count = database.execute("select count(*), sum(earned), sum(earned is null) from marks").fetchone()
     expected = [grade for record in graded.records.values() for grade in record.grades]
     open_grades = sum(grade.earned is None for grade in expected)
     assert count == (len(expected), sum(graded.earned.values()), open_grades)
-    verdict = "select verdict, earned from goals where learner = 'ada' and exercise = ? and id = 'place'"
-    assert database.execute(verdict, [PLACE_ID]).fetchall() == [("passed", 2)]
     assert database.execute("select count(*) from learners").fetchone() == (len(graded.records),)
     database.close()
 
@@ -224,7 +222,7 @@ def test_grading_again_replaces_and_doubles_nothing(graded, tmp_path) -> None:
         run(tmp_path / "s", tmp_path / str(number), graded.root, gradebook=url)
         database = sqlite3.connect(tmp_path / "book.db")
         counts.append(
-            [database.execute(f"select count(*) from {t}").fetchone() for t in ("learners", "grades", "goals")]
+            [database.execute(f"select count(*) from {t}").fetchone() for t in ("learners", "grades", "tries")]
         )
         database.close()
     assert counts[0] == counts[1]
@@ -232,9 +230,9 @@ def test_grading_again_replaces_and_doubles_nothing(graded, tmp_path) -> None:
 
 def test_every_report_has_a_name_of_its_own_inside_the_folder(graded) -> None:
     pages = sorted(path.name for path in (graded.out / "reports").iterdir())
-    assert len(pages) == 2 * len(graded.records)
+    assert len(pages) == len(graded.records)
     assert len({name.lower() for name in pages}) == len(pages)
-    assert all(re.fullmatch(r"[a-z0-9][a-z0-9._-]*\.(html|json)", name) for name in pages)
+    assert all(re.fullmatch(r"[a-z0-9][a-z0-9._-]*\.html", name) for name in pages)
 
 
 class Reader(HTMLParser):

@@ -12,8 +12,6 @@ from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.execution.workers import WorkerDiedError, WorkerTimeoutError
 from k8scourse.grading.scores.grades import (
-    CLASS_VARIANT_SUBMITTED,
-    SELF_STUDY_VARIANT_SUBMITTED,
     UNCHANGED,
     LearnerGrades,
 )
@@ -107,7 +105,6 @@ def test_self_study_and_class_variants_are_never_graded_as_each_other(tmp_path, 
     grade = grade_of(grades)
     assert (grade.status, grade.earned) == ("other variant", None)
     assert grade in grades.pending
-    assert grade.reason == (SELF_STUDY_VARIANT_SUBMITTED if secret else CLASS_VARIANT_SUBMITTED)
 
 
 def test_an_untouched_answer_cell_is_reported_from_a_wrong_answer(tmp_path, root, here) -> None:

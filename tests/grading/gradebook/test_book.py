@@ -168,9 +168,17 @@ def test_what_the_gradebook_does_not_have_is_reported_with_the_nearest(group) ->
 # migrations
 
 
-def test_migrations_end_with_the_tables_that_the_code_knows(url) -> None:
-    Gradebook(url, OVERRIDES).close()
+@pytest.mark.parametrize("is_old", [False, True])
+def test_a_new_or_migrated_gradebook_has_the_tables_that_the_code_knows(url, root, is_old) -> None:
     engine = create_engine(url)
+    if is_old:
+        with engine.begin() as connection:
+            for statement in Path(__file__).with_name("gradebook-0.3.0.sql").read_text("utf-8").split(";")[:-1]:
+                serial = "(number SERIAL" if url.startswith("postgres") else "(number INTEGER"
+                connection.execute(text(statement.replace("(number INTEGER", serial)))
+    own = Class(url, root)
+    assert own.grade(graded("ada", 1)) == ["ada:  -> 1 of 3"]
+    own.book.close()
     with engine.connect() as connection:
         found = inspect(connection)
         assert {*METADATA.tables, "alembic_version"} == set(found.get_table_names())

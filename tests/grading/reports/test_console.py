@@ -8,7 +8,7 @@ from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.console import MAX_LISTED, MAX_ROWS, print_attention, print_class
 from k8scourse.grading.reports.item_analysis import class_statistics
 from k8scourse.grading.reports.sanity_checks import grading_warnings
-from k8scourse.grading.scores.grades import SELF_STUDY_VARIANT_SUBMITTED, UNCHANGED, Grade, LearnerGrades
+from k8scourse.grading.scores.grades import UNCHANGED, Grade, LearnerGrades
 from k8scourse.grading.submissions.discovery import RejectedFile
 from tests.grading.classes import PLACE_ID, with_final_grades
 
@@ -24,7 +24,9 @@ def shown(root, *grades: Grade, rejected_files: tuple[RejectedFile, ...] = ()) -
     people = {record.learner: Learner(record.learner, "[red]Name[/red]\x1b[2J") for record in records}
     out = io.StringIO()
     pairs = with_final_grades(records)
-    print_class(pairs, people, class_statistics(pairs, people, [find_task(PLACE_ID, root)]), out)
+    print_class(
+        [final for _, final in pairs], people, class_statistics(pairs, people, [find_task(PLACE_ID, root)]), out
+    )
     print_attention(grading_warnings(pairs), out, "attention.txt")
     return out.getvalue()
 
@@ -44,10 +46,10 @@ def test_the_most_common_misconception_is_counted(root) -> None:
     assert row(text, PLACE_ID)[-1] == "2 x a"
 
 
-def test_pending_grades_come_before_rejected_files(root) -> None:
+def test_pending_grades_and_rejected_files_are_listed(root) -> None:
     open_grade = grade(None, "other version", reason="made for version 1")
     text = shown(root, open_grade, rejected_files=(RejectedFile("a.ipynb", "is empty"),))
-    assert "demo/place: other version: made for version 1" in text
+    assert "demo/place: made for version 1" in text
     assert "a.ipynb is empty" in shown(root, grade(0), rejected_files=(RejectedFile("a.ipynb", "is empty"),))
 
 
@@ -66,13 +68,12 @@ def test_unread_files_are_listed_up_to_a_limit(root) -> None:
 
 
 def test_an_unchanged_answer_is_reported(root) -> None:
-    assert f"demo/place: {UNCHANGED}" in shown(root, grade(0, reason=UNCHANGED))
+    assert f"{UNCHANGED}:\n  l0, demo/place" in shown(root, grade(0, reason=UNCHANGED))
 
 
 def test_answers_to_another_variant_are_listed_with_what_to_do(root) -> None:
-    reason = SELF_STUDY_VARIANT_SUBMITTED
-    text = shown(root, *(grade(None, "other variant", reason=reason) for _ in range(2)), grade(3))
-    assert text.count(f"ATTENTION: pending: {reason}; ") == 1
+    text = shown(root, *(replace(grade(None, "other variant"), own_variant=False) for _ in range(2)), grade(3))
+    assert text.count("accept_variant") == 1
     assert f"l0, {PLACE_ID}; l1, {PLACE_ID}" in text
     assert "ATTENTION" not in shown(root, grade(3))
 
@@ -90,6 +91,6 @@ def test_a_long_assignment_shows_the_exercises_with_the_lowest_results(root) -> 
     pairs = with_final_grades([LearnerGrades("ada", tuple(grades))])
     people = {"ada": Learner("ada")}
     out = io.StringIO()
-    print_class(pairs, people, class_statistics(pairs, people, tasks), out)
+    print_class([final for _, final in pairs], people, class_statistics(pairs, people, tasks), out)
     assert out.getvalue().count("demo/task-") == MAX_ROWS
     assert row(out.getvalue(), "demo/task-")[0] == tasks[-1].id

@@ -10,7 +10,7 @@ from k8scourse.grading.scores.grades import LearnerGrades
 from tests.grading.classes import PLACE_ID, answer, notebook, place, pod, solved, write
 from tests.grading.conftest import HereWorkers
 from tests.grading.execution.test_grader import grader, submit
-from tests.grading.workshop import OUT, parse, write_workshop
+from tests.grading.workshop import parse, write_workshop
 
 
 def test_attempts_and_minutes_count_from_the_first_failure(tmp_path, root, here) -> None:
@@ -29,12 +29,13 @@ def test_attempts_and_minutes_count_from_the_first_failure(tmp_path, root, here)
     assert stuck(5, pod(app, selector="")) == [("place", 1, 0)]
     assert stuck(9, pod(app, selector="")) == [("place", 1, 4)]
     assert stuck(12, pod(app, selector="\n  nodeName: n1")) == [("place", 2, 7)]
-    assert "ada: demo/place, place, 2 attempts in 7 min" in lines(lab, {"ada": Learner("ada")}, [place(root)])
+    *_, line = lines(lab, {"ada": Learner("ada")}, [place(root)])
+    assert line.startswith("ada: demo/place, place, 2 attempts in 7 min")
     assert stuck(13, pod(app)) == []
     assert lab.done == {PLACE_ID: 1}
 
 
-def test_the_page_and_the_terminal_follow_the_folder(tmp_path, root, monkeypatch) -> None:
+def test_the_terminal_follows_the_folder(tmp_path, root, monkeypatch) -> None:
     monkeypatch.setattr(command, "WorkerPool", HereWorkers)
     write(tmp_path / "lab" / "ada.ipynb", solved(place(root), place=False))
     write(tmp_path / "lab" / "bob.ipynb", notebook())
@@ -46,6 +47,5 @@ def test_the_page_and_the_terminal_follow_the_folder(tmp_path, root, monkeypatch
     assert out.getvalue().count("ada: demo/place, place, 1 attempt in 0 min") == 1, (
         "what has not changed is not repeated"
     )
-    page = (tmp_path / OUT / "live.html").read_text("utf-8")
-    assert '<meta http-equiv="refresh"' in page and "Put the pod on its node: 0 of 2 done" in page
+    assert "demo/place: 0 of 2 done" in out.getvalue()
     assert not (tmp_path / "grades/gradebook.db").exists()

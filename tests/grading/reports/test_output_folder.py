@@ -16,13 +16,14 @@ def submissions(tmp_path, root) -> Path:
 
 
 @pytest.mark.parametrize(
-    "name", ["class.csv", "final-grades.csv", "results.db", "journal.jsonl", "reports", "reports/ada.html", "live.html"]
+    "name",
+    ["answers.csv", "final-grades.csv", "results.db", "journal.jsonl", "reports", "reports/ada.html"],
 )
 def test_conflict_names_the_folder_and_changes_nothing(tmp_path, submissions, grade, capsys, root, name):
     write_workshop(tmp_path, root, submissions)
     user_file(tmp_path / OUT / name)
     before = snapshot(tmp_path)
-    grade(submissions, *(["--watch"] if name == "live.html" else []), code=2)
+    grade(submissions, code=2)
     assert f"{tmp_path / OUT}: contains {name}" in capsys.readouterr().err
     assert snapshot(tmp_path) == before
 
@@ -41,7 +42,7 @@ def test_rerun_keeps_gradebook_and_added_files(tmp_path, submissions, grade):
 
 def test_preview_does_not_claim_files_it_never_wrote(tmp_path, submissions, grade):
     grade(submissions, "--dry-run")
-    roster = user_file(tmp_path / OUT / "class.csv")
+    roster = user_file(tmp_path / OUT / "answers.csv")
     grade(submissions, code=2)
     assert roster.read_text() == "mine"
 

@@ -4,18 +4,19 @@ from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.learner.practice_exam import practice_exam
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.report import report
-from k8scourse.grading.scores.grades import SELF_STUDY_VARIANT_SUBMITTED, Grade, LearnerGrades
+from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from tests.grading.classes import with_final_grades
 
-UNJUDGED = Grade("demo/place", "v", "s", 3, None, "other variant", SELF_STUDY_VARIANT_SUBMITTED)
+UNJUDGED = Grade("demo/place", "v", "s", 3, None, "other variant", "the learner worked with other values")
 
 
 def page(*grades: Grade) -> str:
-    return report(LearnerGrades("ada", grades), Learner("ada"), {})
+    ((record, final),) = with_final_grades([LearnerGrades("ada", grades)])
+    return report(record, Learner("ada"), {}, final)
 
 
-def test_what_is_open_is_said_of_one_answer_and_of_several() -> None:
-    assert "1 answer is not included because it has not been graded yet<" in page(UNJUDGED)
-    assert "2 answers are not included because they have not been graded yet<" in page(UNJUDGED, UNJUDGED)
+def test_a_pending_grade_has_no_total() -> None:
+    assert "<title>ada: Pending</title>" in page(UNJUDGED)
 
 
 def test_a_learner_does_not_read_what_the_instructor_should_do() -> None:

@@ -63,14 +63,12 @@ def test_an_untouched_notebook_hides_no_answer_and_of_two_answers_the_best_count
     assert total() == (3, 3)
 
 
-def test_another_secret_writes_no_grade(root, grade, capsys) -> None:
-    exercise, names = place(root), ("ada", "bob", "eve")
-    Path("class.csv").write_text("\n".join(("learner", *names)), "utf-8")
-    for name in names:
-        origin = made_for(exercise, variant_for(exercise, name, "r" * 20).seed)
-        write(Path("s", name, "a.ipynb"), notebook(answer(PLACE_ID, "x"), origin=origin))
-    for letter, exit_code in (("w", 2), ("r", 0)):
-        assert not Path("grades/lab/final-grades.csv").exists()
+def test_work_for_another_secret_is_pending(root, grade) -> None:
+    exercise = place(root)
+    Path("class.csv").write_text("learner\nada\n", "utf-8")
+    origin = made_for(exercise, variant_for(exercise, "ada", "r" * 20).seed)
+    write(Path("s/ada/a.ipynb"), notebook(answer(PLACE_ID, "x"), origin=origin))
+    for letter, state in (("w", "pending"), ("r", "final")):
         Path("secret").write_text(letter * 20, "utf-8")
-        grade("s", roster="class.csv", secret_file="secret", code=exit_code)
-    assert "no notebook matches the variants" in capsys.readouterr().err
+        grade("s", roster="class.csv", secret_file="secret")
+        assert f",{state}," in Path("grades/lab/final-grades.csv").read_text("utf-8")
