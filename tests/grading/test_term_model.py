@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import io
 import shutil
 import tempfile
+import zipfile
 from contextlib import ExitStack, chdir
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
@@ -67,8 +69,10 @@ class Learner:
     first_seen: dict[object, int] = field(default_factory=dict)
     """How late each answer was when a grading run first saw it."""
     upload: int = 0
-    attempts: dict[str, dict[int, tuple[float, float]]] = field(default_factory=dict)
-    """For each item, the score of each upload when a run last graded it, before and after the late penalty."""
+    attempts: dict[str, dict[int, tuple[float, float, tuple[str, ...]]]] = field(default_factory=dict)
+    """For each item and upload, the score when a run last graded it, before and after lateness, and the answer."""
+    files: object = None
+    """The content of the latest upload."""
     decided: Answers = field(default_factory=dict)
     """The answers for which the instructor has entered 2 points."""
 
@@ -152,15 +156,20 @@ class Term(RuleBasedStateMachine):
     def hand_in(self, name: str, steps: list[str], is_next_day: bool, is_graded: bool) -> None:
         self.work(name, steps)
         self.days_late = min(self.days_late + is_next_day, 5)
-        self.uploads += 1
         learner = self.learners[name]
-        learner.submitted = dict(learner.work)
-        learner.days_late = self.days_late
-        learner.upload = self.uploads
-        folder = Path("submissions/homework", name)
-        folder.mkdir(parents=True, exist_ok=True)
-        (folder / "upload.zip").write_bytes(archive.hand_in(learner.folder, "homework").archive)
-        (folder / "timestamp.txt").write_text(f"2030-03-0{1 + self.days_late} 10:{self.uploads:02}:00 UTC")
+        upload = archive.hand_in(learner.folder, "homework").archive
+        with zipfile.ZipFile(io.BytesIO(upload)) as packed:
+            files = set(map(packed.read, packed.namelist()))
+        if files != learner.files:  # A new time for the same files would be a correction.
+            self.uploads += 1
+            learner.files = files
+            learner.submitted = dict(learner.work)
+            learner.days_late = self.days_late
+            learner.upload = self.uploads
+            folder = Path("submissions/homework", name)
+            folder.mkdir(parents=True, exist_ok=True)
+            (folder / "upload.zip").write_bytes(upload)
+            (folder / "timestamp.txt").write_text(f"2030-03-0{1 + self.days_late} 10:{self.uploads:02}:00 UTC")
         if is_graded:
             self.grade()
 
@@ -226,6 +235,10 @@ class Term(RuleBasedStateMachine):
         for name, learner in self.learners.items():
             learner.graded = learner.submitted
             expected = {item: self.earned(learner, item) for item in POINTS}
+            answers = {steps for *_, steps in learner.attempts.get(EXERCISE, {}).values()}
+            is_held = f"{name}, {EXERCISE}: an attempt was graded before" in self.course.attention
+            if is_held and "regrade" in self.course.assignment and len(answers) > 1:
+                expected[EXERCISE] = None  # The correction cannot reach an answer that was replaced.
             for item in (EXERCISE, WRITTEN):
                 compare(self.course.column("final-grades.csv", "learner", item)[name], expected[item])
                 assert expected[item] is not None or f"{name}, {item}" in self.course.attention
@@ -247,12 +260,13 @@ class Term(RuleBasedStateMachine):
         else:
             score = POINTS[item]
         attempts = learner.attempts.setdefault(item, {})
-        attempts[learner.upload] = score, max(0, score - late_cost)
+        for upload in [learner.upload, *(upload for upload, attempt in attempts.items() if attempt[2] == steps)]:
+            attempts[upload] = score, max(0, score - late_cost), steps
         if item in learner.decided:
             return 2 if learner.decided[item] == steps else None
         # The exercise has a hidden goal, so the last upload counts. One that changes no score costs nothing.
         unchanged = takewhile(lambda attempt: attempt[0] == score, reversed(attempts.values()))
-        return max(points for _, points in unchanged)
+        return max(points for _, points, _ in unchanged)
 
 
 def compare(cell: str, expected: float | None) -> None:

@@ -397,8 +397,9 @@ def _absent_attempts(
             connection.execute(
                 ATTEMPTS.delete().where(*(column == row[column.name] for column in ATTEMPTS.primary_key))
             )
-        else:
-            absent.append(row)
+        else:  # An answer that was handed in again has just been graded again.
+            same = [other for other in present if other["fingerprint"] == row["fingerprint"]]
+            absent.append(same[-1] | {key: row[key] for key in ("answer", "upload", "at", "late")} if same else row)
     return absent
 
 
