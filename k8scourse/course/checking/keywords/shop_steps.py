@@ -11,6 +11,7 @@ from k8scourse.course.checking.answer_cluster import Moment, answer_backend, sen
 from k8scourse.course.wording.shortfalls import shortfall
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.shell.tree import File, walk
 from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, VOLUMES
 from k8scourse.scenario.context import ScenarioContext
@@ -86,8 +87,11 @@ def printed(context: ScenarioContext, count: int) -> UnmetExpectation | None:
 @expectation("worker_minutes")
 def worker_minutes(context: ScenarioContext, limit: int) -> UnmetExpectation | None:
     """Check for how long all workers together run during the next hour."""
-    cluster = answer_backend(context).cluster.fork()
-    cluster.control.set_visitors(None)  # Looking at the gallery gives the workers nothing to do.
+    backend = answer_backend(context)
+    cluster = backend.cluster
+    if backend.moments is None:  # A recorded test has a copy of its own, on which the picture shows the hour.
+        cluster = cluster.fork()
+        cluster.control.set_visitors(None)  # Looking at the gallery gives the workers nothing to do.
     elapsed = 0
     used = 0
     most = 0
@@ -100,7 +104,10 @@ def worker_minutes(context: ScenarioContext, limit: int) -> UnmetExpectation | N
         most = max(most, workers)
         cluster.run(f"{step}s")
         elapsed += step
+        if elapsed == 180:
+            show(context, f"After three minutes, the workers have used **{pluralize(round(used / 60), 'minute')}**.")
     minutes = round(used / 60)
+    show(context, f"The hour is over, and the workers have used **{pluralize(minutes, 'minute')}**.")
     if minutes <= limit:
         return None
     return UnmetExpectation(shortfall("workers_cost", workers=most, minutes=minutes))
