@@ -19,7 +19,7 @@ from k8scourse import widgets
 WIDGETS = (
     "ManifestEditor", "LivePicture", "PolicyGraph", "RoleGraph", "StorageMap", "ObjectGraph", "MetadataView",
     "TrafficSplit", "LayerStack", "RaftVisualizer", "MatchTable", "WhoCan", "EscalationGraph",
-    "AccessMatrix", "DeletionSteps", "ScalingTimeline", "EtcdPerformance", "AttackSurface", "CommandExplorer",
+    "AccessMatrix", "ScalingTimeline", "EtcdPerformance", "AttackSurface", "CommandExplorer",
 )  # fmt: skip
 PAGE_WIDTH = 880
 """At this width of the window, a widget is as wide as the documentation's text, so its picture is not reduced."""

@@ -5,11 +5,9 @@ import "./styles/explorer.css";
 
 import { renderExplorer } from "./explorer.js";
 import { withFigures } from "./figures.js";
-import { renderSlider } from "./slider.js";
 import { renderView } from "./view.js";
 
 export const explorer = withFigures(renderExplorer);
-export const slider = withFigures(renderSlider);
 export const view = withFigures(renderView);
 export { renderPicture as picture } from "./picture/index.js";
 export { renderWorkbench as workbench } from "./workbench/workbench.js";

@@ -11,7 +11,6 @@ if TYPE_CHECKING:
     from k8scourse.widgets.access_matrix import AccessMatrix
     from k8scourse.widgets.attack_surface import AttackSurface
     from k8scourse.widgets.command_explorer import CommandExplorer
-    from k8scourse.widgets.deletion_steps import DeletionSteps
     from k8scourse.widgets.escalation_graph import EscalationGraph
     from k8scourse.widgets.etcd_performance import EtcdPerformance
     from k8scourse.widgets.layer_stack import LayerStack
@@ -31,7 +30,6 @@ __all__ = [
     "AccessMatrix",
     "AttackSurface",
     "CommandExplorer",
-    "DeletionSteps",
     "EscalationGraph",
     "EtcdPerformance",
     "LayerStack",
@@ -58,7 +56,6 @@ _EXPORTS = {
     "AttackSurface": "k8scourse.widgets.attack_surface",
     "LivePicture": "k8scourse.widgets.live_picture",
     "CommandExplorer": "k8scourse.widgets.command_explorer",
-    "DeletionSteps": "k8scourse.widgets.deletion_steps",
     "EscalationGraph": "k8scourse.widgets.escalation_graph",
     "EtcdPerformance": "k8scourse.widgets.etcd_performance",
     "TaskWorkbench": "k8scourse.widgets.task_workbench",

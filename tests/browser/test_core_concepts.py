@@ -10,7 +10,7 @@ from playwright.sync_api import Locator, Page, expect
 
 MAKE = """
 from k8scourse.api import Cluster
-from k8scourse.widgets import DeletionSteps, ObjectGraph
+from k8scourse.widgets import ObjectGraph
 
 WEB = '''apiVersion: apps/v1
 kind: Deployment
@@ -41,15 +41,6 @@ def test_the_browser_draws_the_object_graph_and_follows_the_cluster(run_notebook
     expect(root.locator("[data-key='Deployment/default/web']")).to_have_attribute("title", re.compile("owns Replica"))
     expect(root).to_have_attribute("data-playing", "false")
     assert_readable(root)
-
-
-def test_a_deletion_is_stepped_through_from_its_beginning(run_notebook: Run) -> None:
-    page = run_notebook([MAKE, 'DeletionSteps(cluster, "deployment/web")'])
-    root = page.locator(".k8s-slider")
-    expect(root.locator(".k8s-position")).to_have_text("before the deletion")
-    expect(root.locator("caption")).to_contain_text("after step 0 of")
-    root.get_by_role("button", name="Step").press("Enter")
-    expect(root.locator("caption")).to_contain_text("after step 1 of")
 
 
 def assert_readable(root: Locator) -> None:

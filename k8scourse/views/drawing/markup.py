@@ -150,12 +150,6 @@ def groups_table(headers: Child, bodies: Child, *, caption: str, class_: str | N
     return element("table", element("caption", caption), head, bodies, class_=class_)
 
 
-def collapsible_table(drawn: Html | None) -> Html:
-    """Render a chart's data table in a collapsed section that keeps its open state across redraws."""
-    summary = element("summary", "Show as a table", data_key="table summary")
-    return element("details", summary, drawn, data_key="table")
-
-
 # views
 
 

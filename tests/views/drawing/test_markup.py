@@ -5,7 +5,7 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
-from k8scourse.views.drawing.markup import Html, collapsible_table, element, fragment, join_html, prose, table
+from k8scourse.views.drawing.markup import Html, element, fragment, join_html, prose, table
 
 HOSTILE = "<script>alert('x')</script>&\""
 
@@ -32,7 +32,3 @@ def test_attributes_are_written_as_html_has_them() -> None:
     found = element("details", None, open=True, hidden=False, title=None, data_key="k", aria_label="a", viewBox="0")
     assert found == '<details open data-key="k" aria-label="a" viewBox="0"></details>'
     assert element("br") + element("path", d="M0 0") == '<br><path d="M0 0"/>'
-
-
-def test_a_folded_table_holds_its_place_when_the_picture_is_drawn_again() -> None:
-    assert 'data-key="table"' in collapsible_table(table(["a"], [["b"]], caption="c"))
