@@ -5,7 +5,10 @@ the learner acts --> frames play --> fast-forward --> a goal is ticked in its fr
 
 from __future__ import annotations
 
+from collections import Counter
+
 from k8scourse.analysis.reasons.words import as_sentence
+from k8scourse.cluster.base import BaseCluster
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.learner.present_goals import (
     holding_goals,
@@ -19,6 +22,7 @@ from k8scourse.course.tasks.project import EARLIER, is_added_goal
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.session.actions import Action
+from k8scourse.views.live.scene import State, pod_state
 from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
 from k8scourse.widgets.panels import PanelTabs
 
@@ -94,9 +98,16 @@ class TaskStory:
         outcomes = list(zip(self._attempt.instance.goals, result.goals, strict=True)) if result else []
         failed = next((goal for goal, outcome in outcomes if outcome.verdict == "failed"), None)
         self._played |= {goal.id for goal, _ in outcomes if goal.test} & self._passed()
-        is_unseen = failed is not None and (failed.test or failed.id in self._holding)
+        is_unseen = failed is not None and (failed.test or failed.id in self._holding or self._is_unsettled())
         test = self._record(failed) if failed and is_unseen else None
         self._play(panels, [test] if test and test.failure else [], stays=True, adds=set())
+
+    def _is_unsettled(self) -> bool:
+        """Return whether the checker has waited for Pods that the learner still sees starting or stopping."""
+        runner = self._attempt.runner
+        if runner is None or self._attempt.task.project:
+            return False
+        return _pod_states(runner.final_state.cluster) != _pod_states(self._attempt.cluster)
 
     def play_success(self, panels: PanelTabs) -> None:
         """Fast-forward the learner's cluster until the goals hold in it, and play the tests of the others."""
@@ -167,3 +178,7 @@ class TaskStory:
         if picture := panels.live:
             picture.show_marks(before)
             picture.play(tests, after, stays=stays, is_on_new_cluster=bool(self._attempt.task.project))
+
+
+def _pod_states(cluster: BaseCluster) -> Counter[State]:
+    return Counter(map(pod_state, cluster.view.informers.list("pods")))

@@ -167,6 +167,17 @@ def test_apply_by_keyboard_writes_to_the_cluster_and_can_be_undone(editor: Edito
     expect(editor.preview).to_be_visible()
 
 
+def test_a_warning_about_the_cluster_goes_with_the_command_that_resolves_it(editor: Editor) -> None:
+    editor.content.press("Control+Enter")
+    expect(editor.root.get_by_role("log")).to_contain_text("pod/gpu-pod created")
+    editor.to_end_of_line(11)
+    editor.page.keyboard.type("2")
+    expect(editor.status).to_contain_text("Apply would fail")
+    editor.root.locator(".xterm").click()
+    editor.page.keyboard.type("kubectl replace --force -f gpu-pod.yaml\n", delay=20)
+    expect(editor.status).not_to_contain_text("Apply would fail")
+
+
 def test_axe_finds_nothing_in_light_and_dark_and_with_an_error_shown(editor: Editor) -> None:
     editor.retype_effect("NoSched")
     expect(editor.status).to_contain_text("Line 9")

@@ -182,6 +182,15 @@ def test_a_goal_is_ticked_in_the_frame_in_which_the_page_returns_and_undo_passes
     assert not view.wait_until_current()["solved"]
 
 
+def test_a_failure_that_comes_only_after_waiting_is_shown_on_a_copy(tmp_path: Path) -> None:
+    view = open_task("concepts/pod-from-nothing", tmp_path)
+    view.run("kubectl run night --image=photo-shop:2.0 --labels=app=web")
+    view.send("check")
+    assert not picture_of(view).present["traffic"]["is_answered"]
+    frame = resting_frame(view)
+    assert (frame["verdict"], frame["traffic"]["is_answered"]) == ("failed", True)
+
+
 def test_a_test_that_passes_before_the_goal_that_it_builds_on_is_no_success(tmp_path: Path) -> None:
     view = open_task("event-driven-scaling/survive-the-rush", tmp_path)
     goal = view.wait_until_current()["goals"][1]

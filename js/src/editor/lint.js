@@ -1,9 +1,13 @@
 import { linter } from "@codemirror/lint";
+import { Annotation } from "@codemirror/state";
 import { element } from "../dom.js";
 import { offsetAt } from "./positions.js";
 
 /** The pause in typing after which the kernel checks the text, and previews it. */
 export const DEBOUNCE_MS = 200;
+
+/** Marks a transaction after which the same text may get other marks. */
+export const recheck = Annotation.define();
 
 /**
  * Underlines what the kernel finds in a text.
@@ -20,7 +24,8 @@ export function marks(check) {
       renderMessage: () => withCode(message),
     }));
   };
-  return linter(source, { delay: DEBOUNCE_MS, needsRefresh: (update) => update.focusChanged });
+  const needsRefresh = (update) => update.focusChanged || update.transactions.some((one) => one.annotation(recheck));
+  return linter(source, { delay: DEBOUNCE_MS, needsRefresh });
 }
 
 /** Renders a sentence with the code spans of Markdown. */

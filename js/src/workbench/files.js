@@ -1,4 +1,4 @@
-import { forEachDiagnostic } from "@codemirror/lint";
+import { diagnosticCount, forEachDiagnostic } from "@codemirror/lint";
 import { Transaction } from "@codemirror/state";
 import { EditorView, keymap, placeholder } from "@codemirror/view";
 import { Vim, vim } from "@replit/codemirror-vim";
@@ -6,7 +6,7 @@ import { button, element } from "../dom.js";
 import { assistance } from "../editor/assistance.js";
 import { folding, openAtSpec } from "../editor/generated-fields.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
-import { DEBOUNCE_MS, withCode } from "../editor/lint.js";
+import { DEBOUNCE_MS, recheck, withCode } from "../editor/lint.js";
 import { editorSetup, KEYBOARD_HINT } from "../editor/setup.js";
 import { pageEdits } from "../edits.js";
 import { markSelected, tabButton } from "./layout.js";
@@ -158,6 +158,13 @@ export class FileEditor {
     const anchor = doc.line(Math.min(number, doc.lines)).to;
     tab.view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
     tab.view.focus();
+  }
+
+  /** Asks for the marks again, because a command may have changed the cluster that they are about. */
+  recheck() {
+    for (const { view } of this.#tabs.values()) {
+      if (diagnosticCount(view.state)) view.dispatch({ annotations: recheck.of(true) });
+    }
   }
 
   cancelEdit() {

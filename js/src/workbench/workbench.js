@@ -92,6 +92,7 @@ class Workbench {
       onOpen: () => this.#announceReady(initial),
       onCommand: (line) => {
         this.panels.resume();
+        this.editor.recheck();
         this.#emit("command", line);
       },
       onInput: () => this.panels.dom.classList.remove("k8s-wb-reading"),
