@@ -5,5 +5,5 @@ prepare:
 - kubectl expose deployment preview --port=80 --target-port=8080
 - sleep 20
 url: http://preview
-panels: [Cluster, Owners]
+panels: [Owners, Cluster]
 cluster: {nodes: 2}
