@@ -35,7 +35,7 @@ EXAMPLES = (
     "concepts/service-endpoints",
     "distroless-images/multi-stage-build",
     "etcd/quorum",
-    "event-driven-scaling/scaler-fallback",
+    "event-driven-scaling/scale-to-zero",
     "garbage-collection/orphan-and-adopt",
     "network-policies/and-vs-or-selectors",
     "rbac/close-escalation-path",

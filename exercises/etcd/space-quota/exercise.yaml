@@ -7,12 +7,15 @@ variables:
   key: [log, history, cache]
 task: |
   Visitors have been getting errors since Mira released version 2.1, and `kubectl rollout undo` fails too. A monitoring tool has been writing
-  to the etcd key `$(key)` all night, and Theo has just switched it off. Its last value is still needed. etcdctl is already configured with the
-  certificates.
+  to the etcd key `$(key)` all night, and Theo has just switched it off. Its last value is still needed. This cluster does not compact
+  its history by itself, and etcdctl is already configured with the certificates.
 stage: front-page
 panels: [Control plane, Cluster]
 opening: [kubectl rollout undo deployment/web]
-cluster: {nodes: 1, etcd: {quota_bytes: 16777216}}
+cluster:
+  nodes: 1
+  etcd: {quota_bytes: 16777216}
+  flags: {kube-apiserver: {etcd-compaction-interval: 0s}}
 setup:
 - shell: kubectl set image deployment/web photo-shop=photo-shop:2.1; sleep 30
 - etcd.put: {key: settings, value: kept}
