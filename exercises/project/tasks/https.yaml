@@ -21,7 +21,7 @@ goals:
   - kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -i http://photos.example/staff", may_fail: true}
   expect: [*permanent]
   hints: ["An annotation applies to a whole Ingress, so write a second one.", "The key is `nginx.ingress.kubernetes.io/permanent-redirect`, and the value is the URL."]
-takeaway: The controller now encrypts every connection, and the shop itself has not changed.
+takeaway: Connections from visitors to the controller are now encrypted, and the shop itself has not changed. From the controller to the Pods, requests still travel as plain HTTP.
 solution:
   files:
     shop/routes.yaml: |

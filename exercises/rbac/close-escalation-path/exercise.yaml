@@ -100,9 +100,9 @@ goals:
   - *hint-1
 
 takeaway: >-
-  The shop's passwords are out of reach. Whoever may create Pods can run them as any ServiceAccount of that namespace, and so has the
+  That path to the passwords is closed. Whoever may create Pods can run them as any ServiceAccount of that namespace, and so has the
   permissions of all of them. Changing CustomResourceDefinitions is still a lot of power, so the next step is to move `$(installer)` to a
-  namespace of its own.
+  namespace of its own. Also enforce a Pod Security Standard, or a test's Pod can read the Secrets on its node.
 solution: |
   kubectl delete clusterrolebinding $(installer)
   kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions

@@ -81,7 +81,8 @@ goals:
   hints:
   - A binding can have several subjects. Select Undo, and remove only `$(user)` from a shared one.
 takeaway: >-
-  The contractor is out, and nobody else has noticed. Kubernetes has no list of users, so the only way to remove one is to search every binding for the name.
+  The contractor is out, and nobody else has noticed. Kubernetes has no list of users, so you had to search every binding for the name.
+  At work, also disable his login, because his groups have permissions too, and replace the Secrets and tokens that he could read.
 solution: |-
   kubectl delete rolebinding $(fault.bindings) -n shop
   kubectl create rolebinding $(fault.shared.name) -n shop --role=$(fault.shared.role) --user=$(fault.shared.user)

@@ -85,6 +85,7 @@ goals:
   - Select Undo, and delete only a claim whose `Used By` in `kubectl describe pvc` is `<none>`.
 takeaway: >-
   The third replica has its disk. The claim that sounded like a leftover had the whole gallery, and the real one came from a StatefulSet that was deleted long ago.
+  At work, also ask the owner first. The claim of a CronJob, or of a database that is scaled to zero, looks just as unused.
 solution: kubectl delete pvc data-trial-0
 walkthrough:
 - symptom: The third Pod does not even exist, so ask the controller that should create it.
