@@ -306,8 +306,11 @@ export class Lesson {
     const opened = protocol.ask("open", { client: kernel.clientId, ...this.#describe() });
     opened.then(({ is_new }) => is_new && this.#presenter.clearStaleWidgets(), console.warn);
     void this.sendEdits();
+    // Requests take turns, so the terminal comes first. A task must wait for its card, in which its goals appear.
+    const { task, cluster } = this.docks;
+    if (!task) void cluster?.connect(protocol);
     this.#presenter.showCards(protocol);
-    for (const dock of this.docks.all.toReversed()) void dock.connect(protocol);
+    if (task) for (const dock of [task, cluster]) void dock?.connect(protocol);
     for (const resolve of this.#waiting.splice(0)) resolve(protocol);
     this.#host.showDocks();
   }
