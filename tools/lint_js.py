@@ -10,8 +10,6 @@ from pathlib import Path
 from bundle import ROOT, BundleError, find_node, install_packages
 
 PACKAGES = ROOT / "js" / "node_modules"
-TYPED_PROJECTS = ("js", "js/src/labextension")
-"""The second adds null checks for the JupyterLab extension."""
 
 
 def packages_are_installed(folder: Path) -> bool:
@@ -28,9 +26,9 @@ def main() -> int:
     folders = [ROOT / "js"]
     if sys.argv[1:] == ["--types"]:
         folders.append(ROOT / "js" / "lab-types")
-        commands = [[PACKAGES / "typescript/bin/tsc", "--project", project] for project in TYPED_PROJECTS]
+        command = [PACKAGES / "typescript/bin/tsc", "--project", "js"]
     else:
-        commands = [[PACKAGES / "@biomejs/biome/bin/biome", "check", "--error-on-warnings", *sys.argv[1:]]]
+        command = [PACKAGES / "@biomejs/biome/bin/biome", "check", "--error-on-warnings", *sys.argv[1:]]
     try:
         node, _ = find_node()
         for folder in folders:
@@ -39,7 +37,7 @@ def main() -> int:
     except BundleError as error:
         print(f"k8scourse: {error}", file=sys.stderr)
         return 1
-    return max(subprocess.run([node, *command], cwd=ROOT, check=False).returncode for command in commands)
+    return subprocess.run([node, *command], cwd=ROOT, check=False).returncode
 
 
 if __name__ == "__main__":

@@ -23,6 +23,7 @@ export function timeSeries(canvas, spec, state) {
   const detail = element("div", { className: "k8s-detail", role: "status" });
   let width = 0;
   let selected = -1;
+  /** @type {number | null} */
   let dragStart = null;
   if (String(state.extent) !== String(extent)) Object.assign(state, { extent, domain: null });
   const domain = () => state.domain ?? spec.focus ?? extent;
@@ -73,10 +74,11 @@ export function timeSeries(canvas, spec, state) {
     cursor.style.cssText = `left:${Math.min(x, dragStart ?? x)}px;width:${Math.abs(x - (dragStart ?? x))}px`;
     cursor.hidden = tooltip.hidden = false;
   };
-  area.onpointerleave = () => {
+  const leave = () => {
     dragStart = null;
     cursor.hidden = tooltip.hidden = true;
   };
+  area.onpointerleave = leave;
   area.onpointerup = (event) => {
     if (dragStart === null) return;
     const x = pointerX(event);
@@ -84,11 +86,11 @@ export function timeSeries(canvas, spec, state) {
     else if (events.length) {
       const svg = /** @type {Element & import("@observablehq/plot").Plot} */ (panels.querySelector("[data-events]"));
       const y = event.clientY - svg.getBoundingClientRect().top;
-      const [across, down] = [svg.scale("x"), svg.scale("y")];
+      const [across, down] = /** @type {import("@observablehq/plot").Scale[]} */ ([svg.scale("x"), svg.scale("y")]);
       const distances = events.map(({ time, value }) => Math.hypot(across.apply(time) - x, down.apply(value) - y));
       select(distances.indexOf(Math.min(...distances)));
     }
-    area.onpointerleave(event);
+    leave();
   };
 
   const toolbar = element(

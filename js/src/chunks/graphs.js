@@ -14,11 +14,9 @@ export function draw(canvas, { label, dot }) {
   for (const node of svg.querySelectorAll("[id]")) node.removeAttribute("id");
   // Graphviz only estimates text widths, so center each label in its box for the font that the browser uses.
   for (const node of svg.querySelectorAll(".node")) {
-    const xs = node
-      .querySelector("path")
-      .getAttribute("d")
-      .match(/-?[\d.]+(?=,)/g)
-      .map(Number);
+    const outline = node.querySelector("path")?.getAttribute("d") ?? "";
+    const xs = outline.match(/-?[\d.]+(?=,)/g)?.map(Number);
+    if (!xs) continue;
     for (const text of node.querySelectorAll("text")) {
       text.setAttribute("x", String((Math.min(...xs) + Math.max(...xs)) / 2));
       text.setAttribute("text-anchor", "middle");

@@ -279,7 +279,8 @@ export class Picture {
     if (!response) return;
     replaceHtml(this.detailsText, response.html);
     const { left, width } = this.root.getBoundingClientRect();
-    this.details.classList.toggle("k8s-lp-right", this.#selectedNode?.getBoundingClientRect().right < left + width / 2);
+    const selected = this.#selectedNode?.getBoundingClientRect();
+    this.details.classList.toggle("k8s-lp-right", selected !== undefined && selected.right < left + width / 2);
   }
 
   #closeDetails() {

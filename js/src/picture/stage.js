@@ -74,7 +74,10 @@ export class Stage {
     arrive(this.canvas, { transform });
     this.#move(before);
     for (const node of this.scene.querySelectorAll("[data-keyframes]")) {
-      node.animate(JSON.parse(node.getAttribute("data-keyframes")), { duration: MESSAGE_MS, easing: "ease-in-out" });
+      node.animate(JSON.parse(node.getAttribute("data-keyframes") ?? "[]"), {
+        duration: MESSAGE_MS,
+        easing: "ease-in-out",
+      });
     }
   }
 
@@ -112,10 +115,10 @@ export class Stage {
   #move(before) {
     this.leaving.dataset.style = this.scene.dataset.style ?? "";
     const after = new Map(this.#movingParts().map((node) => [node, this.#boxOf(node)]));
-    const shift = (node, axis) => (before.has(node) ? before.get(node)[axis] - after.get(node)[axis] : 0);
+    const shift = (node, axis) => (before.has(node) ? before.get(node)[axis] - after.get(node)?.[axis] : 0);
     for (const node of after.keys()) {
       // A Pod already moves with its node.
-      const parent = node.parentElement.closest(".k8s-lp-node");
+      const parent = node.parentElement?.closest(".k8s-lp-node");
       const x = shift(node, "x") - shift(parent, "x");
       const y = shift(node, "y") - shift(parent, "y");
       if (!before.has(node)) arrive(node, { opacity: 0, transform: "scale(0.6)" });
@@ -133,7 +136,7 @@ export class Stage {
     const { offsetWidth, offsetHeight } = this.dom;
     if (!offsetWidth) return;
     this.canvas.classList.toggle("k8s-lp-narrow", offsetWidth < NARROW_PX);
-    const maxScale = this.dom.parentElement.querySelector(".k8s-finale-program") ? MAX_FINALE_SCALE : MAX_SCALE;
+    const maxScale = this.dom.parentElement?.querySelector(".k8s-finale-program") ? MAX_FINALE_SCALE : MAX_SCALE;
     const scaleWith = ({ columns, isStacked }) => {
       this.canvas.classList.toggle("k8s-lp-stacked", isStacked);
       this.canvas.style.setProperty("--columns", String(columns));
@@ -162,7 +165,7 @@ export class Stage {
     for (const card of this.#movingParts().filter((node) => node.matches(CARDS))) {
       // Inside a namespace, a line from a Service to a Pod never leaves the frame.
       const row = this.scene.dataset.style === "namespaces" ? null : card.closest(".k8s-lp-pods");
-      this.#boxes.set(card.dataset.key, { ...this.#boxOf(card), row: this.#boxOf(row ?? card) });
+      this.#boxes.set(card.dataset.key ?? "", { ...this.#boxOf(card), row: this.#boxOf(row ?? card) });
     }
     this.#drawWires(duration);
   }

@@ -33,7 +33,7 @@ export class AddFiles {
   #addChoice(label, properties) {
     const input = element("input", { type: "file", hidden: true, ...properties });
     input.addEventListener("change", () => {
-      const files = [...input.files].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
+      const files = [...(input.files ?? [])].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
       input.value = ""; // Otherwise, choosing the same files again would not be a change.
       void this.#add(async () => files);
     });

@@ -24,7 +24,9 @@ export class Background {
     this.root = root;
     this.connection = connection;
     this.user = user;
-    this.observer = new IntersectionObserver((entries) => (this.#isOnScreen = entries.at(-1).isIntersecting));
+    this.observer = new IntersectionObserver(
+      (entries) => (this.#isOnScreen = entries[entries.length - 1].isIntersecting),
+    );
     this.observer.observe(root);
     this.interval = setInterval(() => this.#tick(), TICK_MS);
     this.noteInput = () => (this.#lastInput = Date.now());

@@ -42,8 +42,9 @@ Vim.map("ZZ", ":wq<CR>", "normal");
 export class FileEditor {
   /** The open tabs by path. */
   #tabs = new Map();
+  /** @type {any} */
   #active = null;
-  /** The temporary tab of a command that waits for the editor. */
+  /** The temporary tab of a command that waits for the editor. @type {any} */
   #modal = null;
   #timer = 0;
   #statusText = "";

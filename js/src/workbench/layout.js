@@ -21,7 +21,7 @@ export function splitter(pane, name) {
     "aria-valuenow": 50,
   });
   // The direction depends on the width of the workbench.
-  const isRow = () => getComputedStyle(handle.parentElement).flexDirection === "row";
+  const isRow = () => getComputedStyle(handle.parentElement ?? handle).flexDirection === "row";
   const sizeOf = (node) => (isRow() ? node.offsetWidth : node.offsetHeight);
   const resize = (size) => {
     const total = sizeOf(handle.parentElement);

@@ -7,7 +7,7 @@ export class PanelPane {
   #cleanup;
   /** Whether the kernel has named a panel that is not on the screen yet. */
   isChanging = false;
-  /** The frame that the picture shows, or null if the panel has none. */
+  /** The frame that the picture shows, or null if the panel has none. @type {any} */
   frame = null;
 
   /** @param {Record<string, any>} options `onFrame()` is called when `frame` or `isChanging` has a new value. */

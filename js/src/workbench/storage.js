@@ -3,7 +3,7 @@ export function browserStorage(key) {
   return {
     get(name) {
       try {
-        return JSON.parse(localStorage.getItem(`k8scourse:${key}:${name}`));
+        return JSON.parse(localStorage.getItem(`k8scourse:${key}:${name}`) ?? "null");
       } catch {
         return null;
       }

@@ -64,7 +64,7 @@ export class TaskPane {
 
   #draw() {
     const task = this.#task;
-    const focused = this.dom.contains(document.activeElement) && document.activeElement.getAttribute("data-key");
+    const focused = this.dom.contains(document.activeElement) && document.activeElement?.getAttribute("data-key");
     const opened = [...this.body.querySelectorAll("details[open] > summary")].map((node) => node.textContent);
     const { controls, content } = task.exam
       ? this.exam.render(task)
@@ -75,7 +75,7 @@ export class TaskPane {
     this.dom.classList.toggle("k8s-wb-solved", Boolean(task.solved));
     if (this.announcer.textContent !== (task.summary ?? "")) this.announcer.textContent = task.summary ?? "";
     for (const summary of this.body.querySelectorAll("summary")) {
-      if (opened.includes(summary.textContent)) summary.closest("details").open = true;
+      if (opened.includes(summary.textContent)) summary.closest("details")?.toggleAttribute("open", true);
     }
     const sameControl = focused && this.dom.querySelector(`[data-key="${CSS.escape(focused)}"]`);
     if (sameControl instanceof HTMLElement) sameControl.focus({ preventScroll: true });

@@ -285,7 +285,7 @@ export class ShellTerminal {
     this.#print(output.endsWith("\n") ? output : `${output}\n`);
     this.xterm.scrollToBottom();
     this.log.append(element("div", {}, output.replace(COLORS, "")));
-    if (this.log.childNodes.length > MAX_LOG_ENTRIES) this.log.firstChild.remove();
+    if (this.log.childNodes.length > MAX_LOG_ENTRIES) this.log.firstChild?.remove();
   }
 
   #print(text) {

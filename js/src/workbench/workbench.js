@@ -178,7 +178,7 @@ class Workbench {
   #offerOwnProject(limits, send) {
     const { dom } = new AddFiles({ target: this.root, limits, send });
     const status = button("What runs?", () => this.terminal.run("course status"));
-    this.panels.tabs.parentElement.classList.add("k8s-wb-many-tabs");
+    this.panels.tabs.parentElement?.classList.add("k8s-wb-many-tabs");
     this.editor.dom.prepend(element("div", { className: "k8s-wb-bar k8s-wb-project" }, dom, status));
   }
 

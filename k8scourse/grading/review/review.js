@@ -43,6 +43,7 @@ function setUpTable(table) {
   const search = select("input[type=search]");
   const plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
   const visible = () => rows.filter((row) => !row.hidden);
+  /** @type {HTMLAnchorElement | null} */
   let current = null;
   const makeTabStop = (link) => {
     if (!link) return;
@@ -63,10 +64,10 @@ function setUpTable(table) {
     const isFromSearch = event.target === search && ["Enter", "ArrowDown"].includes(event.key);
     if (isFromSearch || (move && event.target === document.body)) {
       event.preventDefault();
-      current.focus();
-    } else if (move && event.target === current && !event.altKey && !event.metaKey) {
+      current?.focus();
+    } else if (move && current && event.target === current && !event.altKey && !event.metaKey) {
       event.preventDefault();
-      const row = current.closest("tr");
+      const row = /** @type {HTMLElement} */ (current.closest("tr"));
       const column = [...row.querySelectorAll("a")].indexOf(current) + move[1];
       visible()[visible().indexOf(row) + move[0]]?.querySelectorAll("a")[column]?.focus();
     }
