@@ -34,9 +34,9 @@ def report(record: LearnerGrades, person: Learner, exercises: Mapping[str, Grade
     named = person.name or person.id
     total = marks.state.capitalize() if marks.earned is None else f"{marks.earned:g} of {marks.points} points"
     note = ""
-    if marks.state in ("pending", "final") and (marks.earned, marks.points) != (record.earned, record.points):
-        graded = "the answers that are graded so far" if record.pending else "the latest answers"
-        note = f"; {graded}, shown below, score {record.earned} of {record.points} points"
+    is_adjusted = marks.state in ("pending", "final") and (marks.earned, marks.points) != (record.earned, record.points)
+    if is_adjusted and not record.pending:
+        note = f"; the latest answers, shown below, score {record.earned} of {record.points} points"
     return document(
         f"{named}: {total}",
         style(),
