@@ -376,7 +376,7 @@ too_many_finished:
   cause: There were more than {limit} finished Pods, which is the `terminated-pod-gc-threshold`.
   flags: [deletes]
 node_out_of_service: {cause: "It was terminating on **{node}**, which is marked as out of service.", flags: [deletes]}
-node_deleted: {cause: "Its node **{node}** no longer exists.", flags: [deletes]}
+node_deleted: {cause: "Its node **{node}** does not exist.", flags: [deletes]}
 
 REPLICAS: {lesson: concepts/deployments, command: *describe}
 pods_not_ready:

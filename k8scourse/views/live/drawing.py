@@ -91,7 +91,7 @@ class Drawing:
             element("span", _breakable(card.status) if card.kind == "Pod" else card.status, class_="k8s-lp-status")
             if card.status
             else None,
-            [element("span", tag, class_="k8s-lp-tag") for tag in card.tags],
+            [element("span", _breakable(tag, _LABEL_LENGTH), class_="k8s-lp-tag") for tag in card.tags],
             notes,
             element("span", card.relation, class_="k8s-lp-kind") if card.relation and not self.is_interactive else None,
         )
@@ -125,11 +125,9 @@ def _style_of(card: Card) -> str | None:
     return ";".join(declarations) or None
 
 
-def _breakable(text: str) -> list[Child]:
+def _breakable(text: str, limit: int = _NOTE_LENGTH) -> list[Child]:
     """Let a long taint, annotation or status wrap between its parts, and not inside a word."""
-    first, *rest = (
-        re.split(r"(?<=[:=/])(?=\w{4})|(?<=Container)(?=[A-Z])", text) if len(text) > _NOTE_LENGTH else [text]
-    )
+    first, *rest = re.split(r"(?<=[:=/])(?=\w{4})|(?<=Container)(?=[A-Z])", text) if len(text) > limit else [text]
     return [first, *((Html("<wbr>"), part) for part in rest)]
 
 

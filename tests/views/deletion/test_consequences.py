@@ -95,7 +95,7 @@ def test_pods_of_a_node_go_when_the_pod_garbage_collector_finds_them(web: Cluste
     deletion = what_would_be_deleted(web, "node/n1")
     found = [step for step in deletion.steps if step.by == "pod-garbage-collector-controller"]
     assert [(step.time, step.what, step.reason) for step in found] == [
-        (60 * SECOND, "gone", "Its node n1 no longer exists")
+        (60 * SECOND, "gone", "Its node n1 does not exist")
     ]
 
 
