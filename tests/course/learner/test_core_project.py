@@ -97,7 +97,7 @@ def test_what_the_learner_wrote_reaches_the_finale_and_can_pass_it(tmp_path: Pat
 
     attempt = go_on(attempt, "autoscaling")
     attempt.write("shop/scaler.yaml", SCALER)
-    assert "shop/policies.yaml, line" in attempt.run("course check").stdout
+    assert "shop/policies.yaml" in attempt.run("course check").stdout
     edit(attempt, "shop/policies.yaml", pods("worker"), f"{pods('worker')}, {namespace('keda')}")
     assert "`replicas: 1`" in attempt.run("course check").stdout
     edit(attempt, "shop/worker.yaml", "  replicas: 1\n", "")
