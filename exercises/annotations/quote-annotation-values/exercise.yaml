@@ -7,7 +7,7 @@ objectives:
 variables:
   host: [photos.example, aurora.example, gallery.example]
   build: ["2.10", "3.20", "1.40"]
-  partner: [198.51.100.0/28, 198.51.100.64/26]
+  partner: [198.51.100.128/26, 198.51.100.64/26]
 task: |
   Theo has written two Ingresses, and the API server rejects both. `old-address` is for the shop's former address, and `preview` shows the
   shop to a few people before a campaign. Get them accepted, and make sure that ingress-nginx does what they were written for.

@@ -8,8 +8,6 @@ cluster: {nodes: 1}
 panels: [Scaling, Chart]
 changes:
   web.yaml: {"replicas: 2": "replicas: 1"}
-rules:
-  allow: [{kind: Deployment, name: web, fields: [spec.replicas]}]
 files:
   web-hpa.yaml: |
     apiVersion: autoscaling/v2
