@@ -135,11 +135,15 @@ def _about_remaining_work(case: Case, correction: Correction) -> Advice:
     remaining = [guess for guess in correction.guesses if not guess.is_own]
     if case.hides_faults and remaining:
         return Advice(Diagnosis(""), correction)
-    change = correction.guesses[0].changes[0]
+    # A value of the learner whose edit has not helped alone may be correct, so only their omissions are named.
+    named = remaining or [guess for guess in correction.guesses if guess.changes[0].old is MISSING]
+    if not named:
+        return Advice(Diagnosis(""), correction)
+    change = named[0].changes[0]
     # Several places would be a list of the remaining steps, and no command has caused a value that was there before.
-    is_located = len(correction.guesses) == 1 and _is_in_file(case, change)
+    is_located = len(named) == 1 and _is_in_file(case, change)
     located = locate(case, change) if is_located else Diagnosis("")
-    cause = omissions(case, correction.guesses) if case.answer.task.policy.shows_edits else ""
+    cause = omissions(case, named) if case.answer.task.policy.shows_edits else ""
     return Advice(replace(located, cause=cause), correction)
 
 
