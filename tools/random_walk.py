@@ -34,7 +34,15 @@ from k8scourse.grading.classroom.scaffold import create_course
 
 LESSON = "notebooks/01-core-concepts/03-pods-and-manifests.ipynb"
 TASKS = ("concepts/rejected-manifest", "concepts/pod-from-nothing")
-WORK = {"edit": 4, "edit_while_stalled": 3, "edit_while_full": 2, "command": 2, "cell": 2, "cell_while_cut_off": 1}
+WORK = {
+    "edit": 4,
+    "edit_while_stalled": 3,
+    "edit_while_full": 2,
+    "command": 2,
+    "cell": 2,
+    "cell_while_cut_off": 1,
+    "hand_in_while_full": 1,
+}
 MOVES = {"other_task": 6, "next_and_back": 2, "reload": 2, "new_tab": 1, "close_tab": 1, "download": 2, "hand_in": 2}
 PAUSES_MS = (0, 0, 300, 1000)
 STALL_SECONDS = 4
@@ -42,6 +50,10 @@ LOSS_MS = 20_000
 """How long a mark may take to appear in a workbench that is ready."""
 
 _DOCUMENT = "node => (node.cmView ?? node.cmTile).view.state.doc.toString()"
+_CELLS = """(path) => {
+    const { context } = [...jupyterapp.shell.widgets("main")].find(({ context }) => context?.path === path);
+    return context.model.sharedModel.cells.map(({ source }) => source).join();
+}"""
 _KEEP_BUSY = """([path, seconds]) => {
     const { sessionContext } = [...jupyterapp.shell.widgets("main")].find(({ context }) => context?.path === path);
     const code = `import time\nend = time.time() + ${seconds}\nwhile time.time() < end: pass`;
@@ -154,8 +166,9 @@ class Walk:
     def _text_in(self, place: str) -> str:
         if place == "editor":
             return self._in_dock(".k8s-wb-code .cm-content").evaluate(_DOCUMENT)
-        holder = self._in_dock(".k8s-wb-log") if place == "terminal" else self.page.locator(".jp-Notebook:visible")
-        return "".join(holder.all_text_contents())
+        if place == "terminal":
+            return "".join(self._in_dock(".k8s-wb-log").all_text_contents())
+        return self.page.evaluate(_CELLS, LESSON)  # An editor draws only the first lines of a cell that is out of view.
 
     def _marks_in(self, place: str) -> list[str]:
         return self._marks["" if place == "cell" else self._task, place]
@@ -248,6 +261,21 @@ class Walk:
             self.page.locator(".k8s-bar-saved", has_not_text="Saving").wait_for()
             if self._lab:
                 self._expect_status("Not saved")
+
+    def _hand_in_while_full(self) -> None:
+        """Hand in must name the edit that it cannot save, or else include it."""
+        with self._full_storage():
+            self._edit()
+            self._press_in_menu("Hand in")
+            dialog = self.page.get_by_role("dialog")
+            dialog.wait_for()
+            download = dialog.get_by_role("button", name="Download the file")
+            if download.count():
+                self._verify_archive(download.click)
+            elif self._lab:
+                expect(dialog).to_contain_text(".yaml")
+            self.page.keyboard.press("Escape")
+            dialog.wait_for(state="hidden")
 
     def _command(self) -> None:
         mark = self._new_mark()

@@ -213,10 +213,16 @@ def test_a_widget_loads_although_an_earlier_one_had_no_kernel(lab: Lab, page: Pa
 
 
 def test_without_the_bundle_the_manifest_can_be_read(lab: Lab, page: Page) -> None:
-    lab.write_notebook("form.ipynb", ["import os\nos.environ['K8SCOURSE_NO_JS'] = '1'", MAKE, SHOW])
+    switch_off = "import os\nos.environ['K8SCOURSE_NO_JS'] = '1'"
+    remove = "from k8scourse.widgets import bundle\nbundle._source_hash = lambda: ''"
+    lab.write_notebook("form.ipynb", [switch_off, MAKE, SHOW, remove, MAKE, SHOW])
     lab.open(page, "form.ipynb")
     lab.run_all(page)
-    expect(page.locator(".jp-OutputArea code")).to_contain_text("name: gpu-pod")
+    switched_off, missing = (page.locator(".jp-CodeCell .jp-OutputArea").nth(index) for index in (2, 5))
+    for output in (switched_off, missing):
+        expect(output.locator("code")).to_contain_text("name: gpu-pod")
+    expect(missing).to_contain_text("make dev")
+    expect(switched_off).not_to_contain_text("make dev")
 
 
 def test_closing_the_widget_leaves_nothing_behind(editor: Editor) -> None:

@@ -14,7 +14,7 @@ def test_a_short_walk_loses_nothing(browser: BrowserContext, tmp_path: Path) -> 
         walk = Walk(browser, write_assignment(tmp_path / "course"), lab=lab)
         walk.step("edit_while_stalled", "other_task")
         walk.step("edit_while_stalled", "hand_in")
-        walk.step("edit_while_full", "download")
+        walk.step("hand_in_while_full", "download")
         walk.step("edit_while_stalled", "reload")
         walk.finish()
         walk.page.close()

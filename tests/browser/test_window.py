@@ -20,6 +20,10 @@ CRASH_KERNEL = """(path) => {
     const lesson = [...jupyterapp.shell.widgets("main")].find((widget) => widget.context?.path === path);
     lesson.sessionContext.session.kernel.requestExecute({code: "import os; os._exit(1)"});
 }"""
+SHORTEN_MINUTE = """window.isMinuteShort = true;
+const wait = setTimeout;
+window.setTimeout = (action, delay, ...rest) => wait(action, isMinuteShort && delay === 60000 ? 2000 : delay, ...rest);
+"""
 
 
 @pytest.fixture(scope="module")
@@ -131,6 +135,7 @@ def test_each_interruption_has_one_notice_whose_button_continues_the_lesson(
         desk.pop().close()
     open_page(page, course, LESSON)
     run_command(page, "echo 'I was' here", "I was here")
+    assert axe_findings(page, page.locator(".jp-Notebook"), only=["aria-input-field-name"]) == []
     reconnect = page.get_by_role("button", name="Reconnect")
     page.context.set_offline(True)
     try:
@@ -156,6 +161,31 @@ def test_each_interruption_has_one_notice_whose_button_continues_the_lesson(
     expect(page.get_by_role("dialog")).to_have_count(0)
     reconnect.click()
     run_command(page, "kubectl get namespaces", "kube-system")
+
+
+def test_a_kernel_that_never_starts_has_one_notice_whose_button_starts_one(page: Page, course: Lab) -> None:
+    unanswered: list[Route] = []
+
+    def ignore_first_start(route: Route) -> None:
+        if route.request.method == "POST" and not unanswered:
+            unanswered.append(route)
+        else:
+            route.continue_()
+
+    page.add_init_script(SHORTEN_MINUTE)  # Playwright's clock would also change the pages of other tests.
+    page.route(re.compile(r"/api/sessions\?"), ignore_first_start)
+    lesson = next(course.work.glob("notebooks/04-*/01-*.ipynb"))  # No other test has started its kernel.
+    open_page(page, course, lesson.relative_to(course.work).as_posix())
+    reconnect = page.get_by_role("button", name="Reconnect")
+    expect(reconnect).to_have_count(1)
+    assert page.get_by_role("dialog").count() == 0
+    while not unanswered:
+        page.wait_for_timeout(100)
+    page.evaluate("window.isMinuteShort = false")
+    reconnect.click()
+    run_command(page, "kubectl get nodes", "Ready")
+    expect(reconnect).to_have_count(0)
+    unanswered[0].abort()
 
 
 def test_a_server_that_stops_during_a_save_has_one_notice(page: Page, course: Lab) -> None:
