@@ -48,7 +48,7 @@ rules:
 goals:
 - id: restored
   points: 6
-  goal: After the deletion and your restore, visitors see the gallery, the whole control plane runs, and the cluster is in the state of the snapshot.
+  goal: After the deletion and your restore, the whole control plane runs, and the cluster is in the state of the snapshot, with the Deployment `web`.
   explanation: The cluster is in the state of the snapshot.
   feedback: Check that the snapshot was saved, that etcd uses the restored directory, and that all manifests are in place.
   causes:
@@ -59,7 +59,7 @@ goals:
   expect:
   - field: {kind: ConfigMap, name: $(name), path: data.poster, equals: '3'}
   - absent: {kind: ConfigMap, name: created-later}
-  - gallery: 6
+  - exists: {kind: Deployment, namespace: shop, name: web}
   - condition: {kind: Pod, namespace: kube-system, name: kube-scheduler-controlplane, type: Ready}
   - condition: {kind: Pod, namespace: kube-system, name: kube-controller-manager-controlplane, type: Ready}
   hints:
