@@ -42,11 +42,12 @@ FIELDS = f"""
 JANUARY_FIRST = 1_767_225_600 * 10**9
 
 
-def task_with(folder: Path, expect: str, solution: str, more: str = "") -> Task:
-    path = folder / "apps" / "tasks" / "own.yaml"
+def task_with(folder: Path, expect: str, solution: str, more: str = "", *, is_graded: bool = False) -> Task:
+    path = folder / "apps" / ("own/exercise.yaml" if is_graded else "tasks/own.yaml")
     path.parent.mkdir(parents=True)
     indented = solution.replace("\n", "\n  ")
-    head = "title: Own\ntype: practice\ntask: Run `web` with `nginx:1.27`.\n"
+    task_type = "exercise" if is_graded else "practice"
+    head = f"title: Own\ntype: {task_type}\ntask: Run `web` with `nginx:1.27`.\n"
     path.write_text(f"{head}{more}goals:\n- goal: It works.\n  expect: {expect}\nsolution: |\n  {indented}\n", "utf-8")
     return load_task(path, strict=True)
 
@@ -64,11 +65,12 @@ def task_with(folder: Path, expect: str, solution: str, more: str = "") -> Task:
     ],
 )
 def test_a_server_must_work_in_any_spelling(tmp_path: Path, old: str, new: str, is_solved: bool) -> None:
-    assert grade(task_with(tmp_path, FIELDS, WEB), WEB.replace(old, new)).complete == is_solved
+    task = task_with(tmp_path, FIELDS, WEB, is_graded=True)
+    assert grade(task, WEB.replace(old, new)).complete == is_solved
 
 
 def test_a_broken_rule_names_the_command_to_take_back(tmp_path: Path) -> None:
-    task = task_with(tmp_path, "[{exists: {kind: Deployment, name: web}}]", WEB)
+    task = task_with(tmp_path, "[{exists: {kind: Deployment, name: web}}]", WEB, is_graded=True)
     attempt = Attempt(task, task.variant(SELF_STUDY), tmp_path)
     command = "kubectl create deployment web --image=nginx:1.27 -- sleep infinity"
     attempt.run(command)
