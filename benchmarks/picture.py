@@ -31,7 +31,7 @@ FRAME_SECONDS = """async () => {
     return 7 / frames;
 }"""
 COMMANDS = f"""
-import time
+import sys, time
 from k8scourse import Cluster, widgets
 cluster = Cluster(start_delays=True, visitors={{"url": "http://web"}})
 cluster.shell("{DEPLOY.format(3)}")
@@ -41,21 +41,22 @@ for turn in range(20):
     for line in ("get pods", f"scale deploy web --replicas={{2 + turn % 3}}", "describe service web"):
         start = time.process_time()
         assert "web" in str(handlers["act"]({{"action": ["line", "kubectl " + line]}}))
-        waited += time.process_time() - start
+        answered = time.process_time()
         handlers["act"]({{"action": ["wait", 3]}})
         handlers["update"]({{}})
+        waited += (time.process_time() if sys.argv[1] == "picture" else answered) - start
 print(waited / 60)
 """
-"""The kernel's time from Enter to the response. The picture is drawn between the commands, as in the browser."""
+"""The kernel's time from Enter to the `output` or to the `picture`. The picture is drawn between the commands, as in the browser."""
 
 
-def enter_to_output() -> Measurement:
+def enter_to(end: str, goal: float) -> Measurement:
     """Type the same commands now and at the baseline, with the picture and visitors."""
     with baseline_checkout() as baseline:
         shutil.copytree(ROOT / "k8scourse/widgets/static", baseline / "k8scourse/widgets/static")
-        rounds = [side_by_side([sys.executable, "-c", COMMANDS], (ROOT, baseline)) for _ in range(3)]
+        rounds = [side_by_side([sys.executable, "-c", COMMANDS, end], (ROOT, baseline)) for _ in range(3)]
     now, before = (median(times) for times in zip(*rounds, strict=True))
-    return Measurement("from Enter to the output", now, 1, BASELINE, before, limit=1.2)
+    return Measurement(f"from Enter to the {end}", now, goal, BASELINE, before, limit=1.2)
 
 
 def idle_day(**config: object) -> float:
@@ -86,7 +87,7 @@ def main() -> int:
     day = Measurement("an idle day with visitors", visited, 2, "one without", idle_day(), limit=2)
     playing, empty = frame_times()
     frame = Measurement("a frame with 30 Pods", playing, 1.25, "an empty page", empty, limit=1.25)
-    return report([day, enter_to_output(), frame])
+    return report([day, enter_to("output", 1.1), enter_to("picture", 1.15), frame])
 
 
 if __name__ == "__main__":
