@@ -40,6 +40,7 @@ class PlayedTest(NamedTuple):
         moments: The caption and the state of each step.
         started: The virtual time in nanoseconds at which it began.
         failure: What was found in place of the expected result, or "" if it passed.
+        settled: The goals that need no test. The copy has had the time for them, so it shows those that have passed.
         is_premature: Whether it passed before the goals that it builds on, and so proves nothing.
     """
 
@@ -47,6 +48,7 @@ class PlayedTest(NamedTuple):
     moments: Sequence[tuple[str, Cluster]]
     started: int
     failure: str
+    settled: frozenset[str] = frozenset()
     is_premature: bool = False
 
     @property

@@ -167,7 +167,7 @@ class LivePicture(CourseWidget):
             steps += self._test_steps(test, place, shown)
             shown = shown._replace(met=shown.met | {test.goal.id}) if test.verdict == "passed" else shown
         if steps and stays:
-            steps[-1]["met"] = marks.beside(steps[-1]["traffic"])
+            steps[-1]["met"] = marks._replace(met=marks.met | tests[-1].settled).beside(steps[-1]["traffic"])
         lead = _lead_of_success(self.story, steps) if is_success else None
         self._step_count += 1
         with self.hold_sync():
@@ -269,7 +269,8 @@ class LivePicture(CourseWidget):
             changes = list(stage.observe(cluster))
             objects = stage.objects_of(cluster)
             traffic = self.present["traffic"] and copy(self._audience).at(cluster, objects, cluster.now)
-            met = marks.met | {test.goal.id} if is_last and test.verdict == "passed" else marks.met - {test.goal.id}
+            met = (marks.met | test.settled) - {test.goal.id}
+            met |= {test.goal.id} if is_last and test.verdict == "passed" else set()
             scene = stage.scene_at(cluster, objects, cluster.now)
             frame = self._frame(scene, traffic, cluster.now, marks._replace(met=met))
             # The first moment differs from the present only because the copy has had time to settle.
@@ -279,6 +280,7 @@ class LivePicture(CourseWidget):
             step = self._numbered(frame, News(text, cause=observed))
             step["duration"] = max(_MS_PER_CHARACTER * len(text + observed), _MIN_TEST_MS)
             step["verdict"] = test.verdict if is_last else ""
+            step["refuted"] = [test.goal.id] if step["verdict"] == "failed" else []
             step["awaited"] = [] if is_last else [test.goal.id]
             step["since"] = test.started // SECOND
             steps.append(step | {"banner": banner, "heading": self._heading(cluster), "is_main": True})

@@ -165,7 +165,7 @@ class TaskStory:
             return None
         failure = as_sentence(recorded.failure.found) if recorded.failure else ""
         moments = [(moment.caption, moment.cluster) for moment in recorded.moments]
-        return PlayedTest(goal, moments, recorded.started, failure)
+        return PlayedTest(goal, moments, recorded.started, failure, frozenset(one.id for one in self._observable))
 
     def _play(self, panels: PanelTabs, tests: list[PlayedTest], *, stays: bool, adds: set[str]) -> None:
         cluster = self._attempt.cluster

@@ -189,6 +189,9 @@ def test_a_failure_that_comes_only_after_waiting_is_shown_on_a_copy(tmp_path: Pa
     assert not picture_of(view).present["traffic"]["is_answered"]
     frame = resting_frame(view)
     assert (frame["verdict"], frame["traffic"]["is_answered"]) == ("failed", True)
+    first, second = view.wait_until_current()["goals"]
+    assert first["id"] in set(frame["met"]) - set(picture_of(view).present["met"])
+    assert frame["refuted"] == [second["id"]]
 
 
 def test_a_test_that_passes_before_the_goal_that_it_builds_on_is_no_success(tmp_path: Path) -> None:

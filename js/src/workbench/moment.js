@@ -6,7 +6,8 @@ const SOLVED = "solved task";
 /**
  * Returns a task with only those results that a frame supports.
  * @param {Record<string, any>} task The results of the checker, which runs ahead of the picture.
- * @param {{met?: string[], awaited?: string[]} | null} frame The goals that hold, and those whose test is still playing.
+ * @param {{met?: string[], awaited?: string[], refuted?: string[]} | null} frame The goals that hold, those whose test
+ *   is still playing, and those whose test has just failed.
  */
 export function taskInFrame(task, frame) {
   if (task.exam || !task.goals) return task;
@@ -14,6 +15,7 @@ export function taskInFrame(task, frame) {
   const awaited = frame?.awaited ?? [];
   const goals = task.goals.map((goal) => {
     if (awaited.includes(goal.id)) return { ...goal, verdict: "testing", feedback: [], diagnosis: null };
+    if (frame?.refuted?.includes(goal.id) && goal.verdict === "open") return { ...goal, verdict: "failed" };
     return goal.verdict === "passed" && !met.includes(goal.id) ? { ...goal, verdict: "open" } : goal;
   });
   const solved = task.solved && met.includes(SOLVED) && goals.every((goal) => goal.verdict === "passed");
