@@ -68,7 +68,7 @@ goals:
   expect: [{printed: 1}]
   hints: ["Keep `tolerationSeconds` of Redis below 800."]
 takeaway: >-
-  `web` has nothing to lose, so it leaves at once. Redis loses its data when it moves, so it waits until the node is probably gone for good.
+  `web` has nothing to lose, so it leaves early. Redis loses its data when it moves, so it waits until the node is probably gone for good.
   That is a stopgap: a database belongs on a volume, and needs a backup.
 solution:
   files:
