@@ -73,7 +73,7 @@ def test_a_long_output_keeps_the_decisive_line_with_its_sections_and_neighbors()
 
 def test_every_diagnosis_goes_from_a_symptom_over_a_decisive_line_to_a_verification() -> None:
     for task in map(find_task, task_ids()):
-        if not task.raw.get("diagnosis"):
+        if not task.policy.hides_faults:
             continue
         for variant in variants_of(task, 1):
             first, *middle, last = for_variant(load_solution(task).walkthrough, variant.values)
@@ -86,7 +86,7 @@ def test_every_diagnosis_goes_from_a_symptom_over_a_decisive_line_to_a_verificat
 def test_reviews_of_a_core_diagnosis_have_each_of_the_other_faults(chapter: Chapter) -> None:
     for page in chapter.pages:
         for task in map(find_task, page.tasks):
-            if page.core and task.raw.get("diagnosis"):
+            if page.core and task.policy.hides_faults:
                 names = [fault["name"] for fault in task.raw["variables"][FAULT]]
                 reviews = [review_seed({"due": "2026-01-01", "passes": passes}) for passes in range(len(names) - 1)]
                 assert [task.variant(seed).values[FAULT]["name"] for seed in (SELF_STUDY, *reviews)] == names
