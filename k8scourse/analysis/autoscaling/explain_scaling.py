@@ -72,7 +72,7 @@ def explain_autoscaler(
     origin = cluster.view.origins.locate(reference(obj), ())
     steps = _sync_steps(cluster, decisions)
     return Explanation(
-        subject, headline, tone, origin, steps, None, (*notes, *unchecked), warnings, unchecked, tuple(findings)
+        subject, headline, tone, origin, steps, (*notes, *unchecked), warnings, unchecked, tuple(findings)
     )
 
 
