@@ -77,8 +77,7 @@ solution:
       mv /etc/kubernetes/manifests/*.yaml /root/manifests/
       sleep 30
 
-      rm -rf /var/lib/etcd-previous
-      mv /var/lib/etcd /var/lib/etcd-previous
+      mv /var/lib/etcd /var/lib/etcd-$(date +%s)
       mv /var/lib/etcd-restored /var/lib/etcd
       mv /root/manifests/*.yaml /etc/kubernetes/manifests/
   run: sh recovery/backup.sh
@@ -103,6 +102,6 @@ wrong_answers:
     run: kubectl get pods
   fails: [1]
   misconception: The manifests are a complete backup.
-- replace: ["mv /var/lib/etcd /var/lib/etcd-previous\nmv /var/lib/etcd-restored /var/lib/etcd\n", ""]
+- replace: ["mv /var/lib/etcd /var/lib/etcd-$(date +%s)\nmv /var/lib/etcd-restored /var/lib/etcd\n", ""]
   fails: [1]
   misconception: etcd uses a restored directory by itself.
