@@ -56,7 +56,7 @@ goals:
   expect: [{gallery: 6}]
   hints:
   - After the first restore, the directory that you restored into is the one that etcd uses.
-  - Restore into a new directory, and begin the script with `set -e`, so that it ends if that fails. Then stop the control plane, rename `/var/lib/etcd` to keep it, and move the new directory into its place. The manifest needs no change. Here, you may remove the copies from an earlier run with `rm -rf`. At work, give each a new name instead, or a second attempt deletes the original data.
+  - Restore into a new directory, and begin the script with `set -e`, so that it ends if that fails. Then stop the control plane, rename `/var/lib/etcd` to keep it, and move the new directory into its place. The manifest needs no change. Give the old directory a new name each time, for example with `$(date +%s)`, or a second attempt deletes the original data.
 takeaway: >-
   The shop returns with its Secrets, and you know it because you have tried. The pictures came back only because their claim was not deleted:
   a volume needs a backup of its own. Keep real backups on another machine, and guard them like the passwords that they contain.
