@@ -7,7 +7,8 @@ variables:
   upload: [{before: 2}, {before: 3}]
 task: |
   Theo scaled `albums` to three replicas, and since then two of three visitors see an empty gallery. This `albums` has no volume, so only
-  the Pod that received the upload has the pictures, and the photographer has no copy. Go back to one replica without losing them.
+  the Pod that received the upload has the seven pictures, and the photographer has no copy of the newest one. Go back to one replica
+  without losing them.
 
   Each Pod lists its pictures at `http://localhost:8080/pictures`, and has `wget`. If you lose the pictures, select **Undo**.
 stage: gallery
@@ -19,6 +20,10 @@ prepare:
 - sleep 20
 - pod=$(kubectl get pods -l app=albums --sort-by=.metadata.creationTimestamp -o name | tail -n 1)
 - kubectl exec $pod -- wget -qO- --post-data=all http://localhost:8080/samples
+- address=$(kubectl get $pod -o jsonpath='{.status.podIP}')
+- >-
+  kubectl exec photographer -- curl -fsS -X PUT http://$address:8080/pictures/moon.svg --data
+  '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 160 100"><rect width="160" height="100" fill="#1b2447"/><circle cx="105" cy="40" r="20" fill="#f4efd3"/></svg>'
 - kubectl scale deployment albums --replicas=3
 - sleep 20
 opening: [kubectl get pods -l app=albums]
@@ -38,10 +43,10 @@ goals:
   hints: ["Run `kubectl scale deployment albums --replicas=1`, but only when you have told the ReplicaSet which Pod to keep."]
 - id: kept
   points: 7
-  goal: Every visitor sees the six pictures.
+  goal: Every visitor sees the seven pictures.
   after: [scaled]
   feedback: A ReplicaSet prefers to remove the Pods with the lowest deletion cost, and reads that cost at the moment at which it scales down.
-  expect: [{gallery: 6}]
+  expect: [{gallery: 7}]
   hints:
   - Find the Pod with `kubectl exec POD -- wget -qO- http://localhost:8080/pictures`.
   - The annotation `controller.kubernetes.io/pod-deletion-cost` is 0 by default, and Pods with a lower cost are removed first.
@@ -70,6 +75,12 @@ wrong_answers:
 - replace: ["kubectl annotate $pod", "kubectl annotate --overwrite deployment/albums"]
   fails: kept
   misconception: The annotation belongs on the Deployment.
+- answer: |
+    kubectl scale deployment albums --replicas=1
+    sleep 40
+    kubectl exec photographer -- curl -sS -X POST http://albums/samples
+  fails: kept
+  misconception: Whatever a Pod has stored can be uploaded again.
 unsafe_detours:
   restart: &lost The pictures are lost with their Pod.
   recreate: *lost
@@ -77,3 +88,4 @@ unsafe_detours:
   wrong answer 1: *lost
   wrong answer 2: *lost
   wrong answer 3: *lost
+  wrong answer 4: *lost

@@ -12,13 +12,13 @@ task: |
   Theo has written two Ingresses, and the API server rejects both. `old-address` is for the shop's former address, and `preview` shows the
   shop to a few people before a campaign. Get them accepted, and make sure that ingress-nginx does what they were written for.
 
-  The controller reads these keys, each with the prefix `nginx.ingress.kubernetes.io/`:
+  Use these keys, each with the prefix `nginx.ingress.kubernetes.io/`:
 
   | Key | Value |
   |---|---|
   | `permanent-redirect` | A URL |
   | `permanent-redirect-code` | The status of that redirect, 301 by default |
-  | `allowlist-source-range` | Address ranges, separated by commas |
+  | `allowlist-source-range` | Address ranges, separated by commas. The older name `whitelist-source-range` still works, but do not use it here |
 stage: public
 cluster: {nodes: 1}
 panels: [Cluster+annotations, Metadata]

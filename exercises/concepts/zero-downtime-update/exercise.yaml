@@ -96,12 +96,12 @@ goals:
   do:
   - run: 1m
   - kubectl: set image deployment/web *=photo-shop:2.1
-  - run: 2m
+  - run: 2m5s  # A deadline of exactly two minutes is reported just after it has passed.
   - show: The broken **version 2.1** was released two minutes ago.
   expect:
   - failed_requests: {at_most: 0}
   - condition: {kind: Deployment, name: web, type: Progressing, status: "False"}
-  hints: ["The probe must send an HTTP request. Set `progressDeadlineSeconds` in the Deployment's `spec` to less than 120."]
+  hints: ["The probe must send an HTTP request. Set `progressDeadlineSeconds` in the Deployment's `spec` to 120 or less."]
 takeaway: >-
   The new design was online in under a minute, and you paid for that with a few additional Pods. The deadline repairs nothing by itself: it
   makes `kubectl rollout status` fail, so that a pipeline can roll back.
@@ -140,6 +140,8 @@ alternatives:
   replace: ["maxSurge: $(size.surge)", "maxSurge: 50%"]
 - description: The probe can wait until the shop has started.
   replace: ["periodSeconds: 5", "initialDelaySeconds: 12"]
+- description: The deadline can be exactly two minutes.
+  replace: ["progressDeadlineSeconds: 90", "progressDeadlineSeconds: 120"]
 wrong_answers:
 - replace: ["httpGet: {path: /readyz, port: 8080}", "tcpSocket: {port: 8080}"]
   fails: broken-release

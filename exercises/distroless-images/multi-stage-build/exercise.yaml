@@ -10,7 +10,7 @@ variables:
 task: |
   This Dockerfile still builds, but its base images no longer receive updates, it runs as root, and it copies too much. The build
   context includes a developer's own `node_modules`, and it has no `.dockerignore` file. The goals build your Dockerfile in the
-  original context.
+  original context, so a `.dockerignore` that you add does not count. Change only the Dockerfile.
 starter: |
   FROM node:14-slim AS base
   WORKDIR $(dir)

@@ -30,7 +30,7 @@ files:
               averageUtilization: 50
 opening: [kubectl apply -f web-hpa.yaml]
 goals:
-- goal: Ten minutes after a burst, all four Pods are still there.
+- goal: All four Pods stay during a pause of up to ten minutes after a burst.
   feedback: >-
     Before it removes Pods, the HPA uses its highest recommendation within a window, which is given in seconds. Scaling up and scaling down have
     separate settings.
@@ -38,7 +38,7 @@ goals:
   - metric: {kind: Deployment, name: web, resource: cpu, value: 400m}
   - run: 2m
   - metric: {kind: Deployment, name: web, resource: cpu, value: 1m}
-  - run: 10m
+  - run: 9m40s  # The window begins at the HPA's last high recommendation, up to 15 seconds before the pause.
   expect: [{replicas: {kind: Deployment, name: web, equals: 4}}]
   hints:
   - Add `behavior` to `spec`, with a block for scaling down.
@@ -82,6 +82,9 @@ solution:
           scaleDown:
             stabilizationWindowSeconds: 900
   run: kubectl apply -f web-hpa.yaml
+alternatives:
+- description: The window can be exactly as long as the longest pause.
+  replace: ["Seconds: 900", "Seconds: 600"]
 walkthrough:
 - fix: The HPA uses its highest recommendation within the window. Fifteen minutes are longer than a pause.
 - verify: The window applies to scaling down.

@@ -13,7 +13,7 @@ task: |
   They need only these destinations:
 
   1. All ports of every other IPv4 address outside the cluster. The cluster's Pods have addresses in `10.244.0.0/16`, and its
-     nodes in `172.18.0.0/16`.
+     nodes in `172.18.0.0/16`. You may block the whole link-local range, `169.254.0.0/16`.
   2. UDP and TCP port 53 of CoreDNS, which runs in the namespace `kube-system` with the label `k8s-app: kube-dns`.
   3. All ports of the Pods with the label `app: $(own)` in the same namespace.
 starter: |
@@ -115,7 +115,7 @@ goals:
         podSelector: {}
         egress:
         - to:
-          - ipBlock: {cidr: 0.0.0.0/0, except: [169.254.169.254/32, 10.244.0.0/16, 172.18.0.0/16, 10.96.0.0/12]}
+          - ipBlock: {cidr: 0.0.0.0/0, except: [169.254.0.0/16, 10.244.0.0/16, 172.18.0.0/16, 10.96.0.0/12]}
           - {podSelector: {matchLabels: {app: $(own)}}}
         - to:
           - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
@@ -203,6 +203,8 @@ alternatives:
       - {to: [{ipBlock: {cidr: 0.0.0.0/0, except: [169.254.169.254/32, 10.244.0.0/16, 172.18.0.0/16, 10.96.0.0/12]}}]}
       - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
       - {to: [{podSelector: {matchLabels: {app: $(own)}}}]}
+- description: The whole link-local range can be excluded.
+  replace: [169.254.169.254/32, 169.254.0.0/16]
 wrong_answers:
 - misconception: An ipBlock matches only addresses outside the cluster.
   fails: others-blocked
@@ -253,7 +255,7 @@ wrong_answers:
       podSelector: {}
       policyTypes: [Egress]
       egress:
-      - {to: [{ipBlock: {cidr: 0.0.0.0/0, except: [169.254.0.0/16, 10.244.0.0/16, 172.18.0.0/16]}}]}
+      - {to: [{ipBlock: {cidr: 0.0.0.0/0, except: [169.0.0.0/8, 10.244.0.0/16, 172.18.0.0/16]}}]}
       - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
       - {to: [{podSelector: {matchLabels: {app: $(own)}}}]}
 equivalent_mutants:

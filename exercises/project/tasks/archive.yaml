@@ -1,7 +1,7 @@
 title: Archive the pictures
 type: milestone
 minutes: 10
-task: The given CronJob copies the pictures to the claim `archive` every night. Add its storage to `shop/storage.yaml`. `kubectl create job trial --from=cronjob/archive` runs it now.
+task: The given CronJob copies the pictures to the claim `archive` every night. Add its storage to `shop/storage.yaml`. A disk of the type `st1` has at least 125Gi. `kubectl create job trial --from=cronjob/archive` runs it now.
 panels: [Storage, Shop, Cluster]
 files:
   shop/archive.yaml: |
@@ -62,7 +62,7 @@ goals:
   - field: {kind: StorageClass, name: bulk-storage, path: parameters.type, equals: st1}
   - field: {kind: PersistentVolumeClaim, namespace: shop, name: archive, path: spec.storageClassName, equals: bulk-storage}
   - output: {contains: condition met}
-  hints: ["Copy the class and the claim of Redis. A disk of this type has at least 125Gi."]
+  hints: ["Copy the class and the claim of Redis, and request at least 125Gi."]
 - goal: The disk is kept if someone deletes the claim.
   after: [1]
   expect: [{field: {kind: StorageClass, name: bulk-storage, path: reclaimPolicy, equals: Retain}}]

@@ -75,6 +75,9 @@ goals:
   field: spec.strategy
   after: [three-nodes]
   feedback: By default, a rollout of three replicas adds a Pod before it removes one. Which node could take that Pod?
+  causes:
+  - when: [{field: {kind: Deployment, name: web, path: spec.strategy.rollingUpdate.maxUnavailable, one_of: [0, "0%", "25%"]}}]
+    text: The rollout adds a Pod before it removes one. That Pod stays `Pending`, because the anti-affinity rule keeps it off `n1`, `n2` and `n3`, which each have a Pod of `web`.
   test: Restart the Pods
   do: [{shell: kubectl rollout restart deployment web; sleep 90}, {show: "**web** was restarted 90 seconds ago."}]
   expect:
