@@ -47,7 +47,8 @@ for turn in range(20):
         waited += (time.process_time() if sys.argv[1] == "picture" else answered) - start
 print(waited / 60)
 """
-"""The kernel's time from Enter to the `output` or to the `picture`. The picture is drawn between the commands, as in the browser."""
+"""The kernel's time from Enter to the `output` or to the `picture`.
+The picture is drawn between the commands, as in the browser."""
 
 
 def enter_to(end: str, goal: float) -> Measurement:
