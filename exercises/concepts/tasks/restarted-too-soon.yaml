@@ -35,6 +35,9 @@ goals:
   - gallery: 6
   - count: {kind: Pod, selector: app=web, where: {"status.containerStatuses[0].restartCount": 0}, equals: 2}
   - page: {contains: v2}
+  # In a stalled rollout, the Pods that serve do not have the latest probes.
+  - field: {kind: Deployment, name: web, path: status.updatedReplicas, equals: 2}
+  - field: {kind: Deployment, name: web, path: status.unavailableReplicas, absent: true}
   hints:
   - The program needs ten seconds to start, and the probe gives up sooner.
   - Add a `startupProbe` with the same `httpGet`, whose `periodSeconds` times `failureThreshold` is well over ten.
@@ -71,6 +74,9 @@ solution:
                     failureThreshold: 12
                   livenessProbe:
   run: kubectl apply -f web.yaml
+alternatives:
+- description: A readiness probe is added too.
+  replace: ["startupProbe:", "readinessProbe:\n            httpGet: {path: /readyz, port: 8080}\n          startupProbe:"]
 walkthrough:
 - diagnose: The liveness probe fails while the program is still starting.
   run: kubectl events --types=Warning
@@ -83,3 +89,8 @@ wrong_answers:
 - replace: [startupProbe, readinessProbe]
   fails: [1]
   misconception: A readiness probe holds back the liveness probe.
+- append: |
+    sleep 60
+    kubectl patch deployment web --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/startupProbe"}]'
+  fails: [1]
+  misconception: As long as Pods serve the visitors, the latest template works.

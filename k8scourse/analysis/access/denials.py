@@ -49,9 +49,9 @@ def _near_miss(
 ) -> Reason | None:
     """Return the one part in which a request differs from what is allowed, by any binding or *only* by one."""
 
-    def is_allowed(**changes: str) -> bool:
+    def is_allowed(binding: Object | None = only, **changes: str) -> bool:
         match = find_grant(policy, user, replace(info, **changes))
-        return match is not None and (only is None or match.grant.binding is only)
+        return match is not None and (binding is None or match.grant.binding is binding)
 
     def reason(code: Code, **facts: object) -> Reason:
         return Reason(code, denial.subject, {**denial.facts, **facts})
@@ -66,7 +66,7 @@ def _near_miss(
     if info.subresource and is_allowed(subresource="", verb="get"):
         return reason(Code.SUBRESOURCE_NOT_COVERED)
     for grant in grants:
-        if grant.namespace and is_allowed(namespace=grant.namespace):
+        if grant.namespace and is_allowed(grant.binding, namespace=grant.namespace):
             return reason_for(grant.binding, Code.NAMESPACE_NOT_COVERED, **denial.facts, namespace=grant.namespace)
         if grant.role is None:
             role = grant.binding["roleRef"]

@@ -238,7 +238,7 @@ probe_failed: &probed
   severity: error
 probe_too_early:
   <<: *probed
-  cause: The `{probe}` failed, because the program had not opened its port yet.
+  cause: ["The `{probe}` failed, because the program had not opened its port yet.", *hints]
   severity: waiting
 killed_by_probe:
   symptom: "{The_kubelet} stopped the container `{container}` of {subject}."

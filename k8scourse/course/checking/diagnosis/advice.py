@@ -11,7 +11,7 @@ from itertools import islice
 from typing import NamedTuple
 
 from k8scourse.course.checking.diagnosis.causes import has_helped
-from k8scourse.course.checking.diagnosis.changes import Change, Guess, Rank, is_misspelling
+from k8scourse.course.checking.diagnosis.changes import Change, Guess, Rank, Target, is_misspelling
 from k8scourse.course.checking.diagnosis.object_differences import MAX_REFERENCES, NAME, object_guesses
 from k8scourse.course.checking.diagnosis.remarks import omissions, remark_on, state_of
 from k8scourse.course.checking.diagnosis.snapshot import Case, Source, documents_of
@@ -55,7 +55,7 @@ def advise(case: Case, trials: Trials, correction: Correction | None) -> Steps[A
         return _with_steps(case, correction)
     if part := (yield from _helpful_part(case, trials, correction)):
         return _with_steps(case, part)
-    if correction.trial.undone and _is_advisable(correction):
+    if _blames_history(correction) and _is_advisable(correction):
         # The history itself fails the goal. What to do instead is work that the learner has not begun.
         remedy = tuple(correction.trial.steps[:1])
         return Advice(replace(at_command(correction.trial.undone), remedy=remedy), correction, True)
@@ -64,6 +64,13 @@ def advise(case: Case, trials: Trials, correction: Correction | None) -> Steps[A
     if slip is None:
         return _about_remaining_work(case, correction)
     return Advice(replace(locate(case, slip.changes[0]), cause=remark_on(case, slip)), correction, True)
+
+
+def _blames_history(correction: Correction) -> bool:
+    """Return whether a command has to be undone for its own sake, and not to begin again with the solution's steps."""
+    undone = correction.trial.undone
+    remaining = [guess.changes[0].target for guess in correction.guesses if not guess.is_own]
+    return undone is not None and Target("before", undone.start) not in remaining
 
 
 def _is_misspelled(guess: Guess) -> bool:

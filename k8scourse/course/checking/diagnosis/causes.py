@@ -29,6 +29,7 @@ from k8scourse.kube.apiserver.authorization.rbac import find_grant
 from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.apiserver.users import UserInfo
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.well_known import REVISION_ANNOTATION
 from k8scourse.simulation.journal import Occasion, Reason
 
 _MAX_OBJECTS = 10
@@ -56,7 +57,7 @@ def why(case: Case, correction: Correction | None) -> Diagnosis:
     if api_problem and api_problem != runner.work.checkpoint.evidence.before.view.api_problem:
         return Diagnosis(sentence(f"The API server does not respond: {api_problem}"))
     # A saved file is wrong because of the command that wrote it, whatever the state of the cluster.
-    for finding, obj in () if case.output_files else _findings(case, correction):
+    for finding, obj in () if case.output_files else _current_findings(case, correction):
         if not case.hides_faults or _is_own(case, finding, obj, correction):
             # A test with steps of its own, or a milestone's files, are not what the learner's cluster shows.
             is_visible = obj and object_id(obj) in case.stored and not (case.goal.do or case.answer.task.project)
@@ -66,6 +67,27 @@ def why(case: Case, correction: Correction | None) -> Diagnosis:
             evidence = () if is_all_said else (shorten(finding.text, _MAX_LENGTH),)
             return Diagnosis(shorten(cause, _MAX_LENGTH), evidence=evidence, command=command)
     return Diagnosis("")
+
+
+def _current_findings(case: Case, correction: Correction | None) -> Iterator[tuple[Finding, Object | None]]:
+    """Yield the findings, without what is wrong with the Pods of earlier revisions if the Pod template is at fault."""
+    guesses = correction.guesses if correction else ()
+    edits_template = any("template" in change.path for guess in guesses for change in guess.changes)
+    for finding, obj in _findings(case, correction):
+        chain = tuple(link for link in finding.chain if not (edits_template and _is_about_old_pod(case, link)))
+        if chain or not finding.chain:
+            yield finding._replace(chain=chain), obj
+
+
+def _is_about_old_pod(case: Case, reason: Reason) -> bool:
+    """Return whether a reason is about a Pod from a template that the learner's Deployment no longer has."""
+    kind, namespace, name = reason.subject
+    cluster = case.end if case.end.view.informers.get("pods", name, namespace) else case.cluster
+    pod = cluster.view.informers.get("pods", name, namespace)
+    if kind != "Pod" or pod is None:
+        return False
+    owners = lineage(case.cluster, pod)[1:]
+    return len({owner["metadata"].get("annotations", {}).get(REVISION_ANNOTATION) for owner in owners} - {None}) > 1
 
 
 def _in_brief(case: Case, finding: Finding, correction: Correction | None) -> str:

@@ -95,11 +95,16 @@ def _rejected(case: Case, trials: Trials, path: str, use: CommandRecord) -> Diag
     if not use.has_failed or _is_written_later(case, path, use.end) or command_name(use.text) == "kubectl patch":
         return None
     diagnosis = _rejection(case, path, use.result)
-    return _with_way(case, trials, path, diagnosis) if diagnosis and case.answer.is_manifest(path) else diagnosis
+    if diagnosis is None or not case.answer.is_manifest(path):
+        return diagnosis
+    return _with_way(case, trials, path, diagnosis, is_refused=trials.repeat(use).has_failed)
 
 
-def _with_way(case: Case, trials: Trials, path: str, diagnosis: Diagnosis) -> Diagnosis:
-    """Add the way in which a file, as it is, meets the goal, or else the first that changes the goal's result."""
+def _with_way(case: Case, trials: Trials, path: str, diagnosis: Diagnosis, *, is_refused: bool = False) -> Diagnosis:
+    """Add the way in which a file, as it is, meets the goal, or else the first that changes the goal's result.
+
+    If the learner's own command still *is_refused*, even a mere Apply has to help, because it may do something else.
+    """
     fallback = None
     present = Correction(case, (), Trial(case.answer.session))
     for trial in _ways(case, trials, path):
@@ -109,7 +114,7 @@ def _with_way(case: Case, trials: Trials, path: str, diagnosis: Diagnosis) -> Di
                 continue
             advised = replace(diagnosis, remedy=tuple(trial.steps))
             # A mere Apply loses nothing, and the next check explains what remains.
-            if not (trial.undone or trial.has_deleted) or correction.result.verdict == "passed":
+            if not (is_refused or trial.undone or trial.has_deleted) or correction.result.verdict == "passed":
                 return advised
             if correction.result.found != case.result.found:
                 fallback = fallback or advised

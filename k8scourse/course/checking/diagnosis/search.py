@@ -122,7 +122,8 @@ def _with_mistake(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagn
     failed = Target("command", obstacle.command.start)
     targets = {guess.changes[0].target for guess in correction.guesses}
     advice = yield from advise(case, trials, correction)
-    if advice.is_about_own_work and (diagnosis.file or failed in targets):
+    is_about_the_file = diagnosis.file and (advice.is_about_own_work or advice.diagnosis.file == diagnosis.file)
+    if is_about_the_file or (advice.is_about_own_work and failed in targets):
         return replace(advice.diagnosis, cause=f"{diagnosis.cause} {advice.diagnosis.cause}".strip())
     return diagnosis
 

@@ -101,6 +101,33 @@ def test_the_mistake_is_named(name: str, right: str, wrong: str, named: str) -> 
     assert named in str(diagnose(task, solution_of(task).replace(right, wrong)))
 
 
+@pytest.mark.parametrize(
+    ("probe", "setting", "corrected"),
+    [
+        ("startupProbe", "httpGet: {path: /healthz, port: 80}, periodSeconds: 5, failureThreshold: 12", "port: 8080"),
+        ("readinessProbe", "httpGet: {path: /ready, port: 8080}", "/readyz"),
+    ],
+)
+def test_the_pods_of_an_earlier_revision_are_not_blamed(
+    tmp_path: Path, probe: str, setting: str, corrected: str
+) -> None:
+    attempt = Attempt.open("concepts/restarted-too-soon", tmp_path)
+    probes = {"startupProbe": "httpGet: {path: /healthz, port: 8080}, periodSeconds: 5, failureThreshold: 12"}
+    added = "".join(f"{name}: {{{text}}}\n          " for name, text in {**probes, probe: setting}.items())
+    attempt.write("web.yaml", attempt.run("cat web.yaml").stdout.replace("livenessProbe:", f"{added}livenessProbe:"))
+    attempt.run("kubectl apply -f web.yaml; sleep 100")
+    diagnosis = diagnosis_of(attempt.check(diagnoses=True))
+    assert probe in diagnosis.cause
+    assert "livenessProbe" not in diagnosis.cause
+    assert corrected in said(diagnosis)
+
+
+def test_the_binding_that_has_the_rule_is_blamed_for_its_namespace() -> None:
+    task = find_task("rbac/wrong-namespace")
+    answer = solution_of(task).replace("clusterrolebinding node-readers", "rolebinding watchers")
+    assert "watchers" in diagnose(task, answer).cause
+
+
 def test_graded_work_gets_the_place_but_not_the_edit() -> None:
     task = find_task("garbage-collection/cronjob-history")
     diagnosis = diagnose(task, solution_of(task).replace("10800", "60"))

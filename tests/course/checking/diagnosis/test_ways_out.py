@@ -317,3 +317,20 @@ def test_trying_the_work_as_the_task_says_does_not_hide_the_mistake(tmp_path: Pa
     assert advice_for(attempt).remedy == untried.remedy != ()
     apply_solution(attempt, "verbs: [list]", "verbs: [list, patch]")
     assert "patch replicasets" in advice_for(attempt).cause
+
+
+def test_an_apply_that_does_not_help_is_not_advised_for_a_refused_file(tmp_path: Path) -> None:
+    attempt = Attempt.open("concepts/shop-in-the-wrong-place", tmp_path)
+    attempt.run("kubectl delete deployment web -n testing; kubectl apply -n default -f web.yaml")
+    diagnosis = advice_for(attempt)
+    assert "namespace: testing" in diagnosis.quoted
+    assert not diagnosis.remedy
+
+
+def test_a_correct_command_is_not_undone_to_make_room_for_the_solution(tmp_path: Path) -> None:
+    attempt = Attempt.open("etcd/bring-the-shop-back", tmp_path)
+    attempt.run("etcdutl snapshot restore /var/backups/monday.db --data-dir=/var/lib/etcd-monday")
+    attempt.run("sed -i 's|dir=/var/lib/etcd|dir=/var/lib/etcd-monday|' /etc/kubernetes/manifests/etcd.yaml; sleep 90")
+    diagnosis = advice_for(attempt)
+    assert "hostPath" in diagnosis.cause
+    assert not needs_undo(diagnosis)
