@@ -11,6 +11,7 @@ import tempfile
 import time
 from collections.abc import Callable
 from contextlib import ExitStack, chdir, redirect_stdout
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 from unittest.mock import patch
@@ -25,6 +26,7 @@ from k8scourse.course.learner.archive import hand_in, open_assignment
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.tasks.handout import parse_handout
 from k8scourse.grading.classroom.scaffold import create_course
+from k8scourse.grading.gradebook import history
 from k8scourse.grading.reconciliation import Reconciliation
 
 CLASS_SIZE = 300
@@ -68,6 +70,8 @@ def grade_class() -> tuple[float, float]:
         return call
 
     with ExitStack() as stack:
+        # Before the deadline, no points are lost, so there would be nothing to reconcile.
+        stack.enter_context(patch.object(history, "clock", lambda: datetime(2031, 1, 1, tzinfo=UTC)))
         for owner, name in _PARTS:
             stack.enter_context(patch.object(owner, name, timed(getattr(owner, name))))
         before = time.process_time() + child_cpu_seconds()

@@ -135,7 +135,7 @@ def _populate(folder: Path, exercises: Sequence[Task], roster: Path | None, secr
     shutil.copytree(package, folder / PACKAGE / "k8scourse", ignore=unneeded)
     # Copy the selected exercises next to the package, as in a source checkout.
     for exercise in exercises:
-        write_record(exercise, folder, {})
+        write_record(exercise, folder, (), None)
         # A milestone needs the rest of its project.
         source = exercise.folder if exercise.policy.has_notebook else exercise.folder.parent
         name = exercise.id if exercise.policy.has_notebook else source.name

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -11,6 +12,7 @@ from playwright.sync_api import Locator, Page, expect
 from site_in_browser import Site
 
 from k8scourse.grading.classroom.scaffold import create_course
+from k8scourse.grading.gradebook import history
 from tests.browser.test_journey import Learner
 from tests.grading.downloads import Course, download, open_attempt, opened
 from tests.grading.reviewing import QUESTION
@@ -25,6 +27,7 @@ ANSWER = "Because nodes fail.\nZoë says Pods too."
 def course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Course:
     create_course(tmp_path / "course")
     monkeypatch.chdir(tmp_path / "course")
+    monkeypatch.setattr(history, "clock", lambda: datetime(2031, 1, 1, tzinfo=UTC))  # Grade after the deadline.
     course = Course()
     Path("roster.csv").write_text("learner\nada\n")
     course.assignment = {

@@ -128,6 +128,22 @@ def test_a_file_beside_the_download_is_one_more_attempt(course) -> None:
     assert "homework.assignment" in course.attention
 
 
+def test_a_better_attempt_that_is_added_before_an_overridden_one_is_reported(course) -> None:
+    in_moodle(course, {"a.ipynb": course.notebook("ada", 1)}, 2)
+    course.run("gradebook", "points", "ada", PLACE_ID, "2", "--reason", "partial credit")
+    Path("download/ada.ipynb").write_bytes(course.notebook("ada"))
+    assert course.grade("--received", "ada=2030-03-01 10:00")["ada"] == "2"
+    assert f"ada, {PLACE_ID}: it scores 3" in course.attention
+
+
+def test_a_late_attempt_without_points_that_replaces_a_better_one_is_reported_in_every_run(course) -> None:
+    hide_a_goal()
+    course.assignment |= LATE
+    in_moodle(course, {"a.ipynb": course.notebook("ada")}, 1)
+    assert in_moodle(course, {"a.ipynb": course.notebook("ada", 0)}, 3) == course.grade()["ada"] == "0"
+    assert "a late attempt replaces" in course.attention
+
+
 # Times
 
 
@@ -158,6 +174,27 @@ def grade_on(course: Course, monkeypatch: pytest.MonkeyPatch, day: datetime) -> 
     with monkeypatch.context() as patch:
         patch.setattr(history, "clock", lambda: day)
         return course.grade()
+
+
+def test_unfinished_work_has_no_number_until_the_learners_own_deadline(course, monkeypatch) -> None:
+    course.assignment |= LATE
+    Path("roster.csv").write_text("learner,extension homework\nada,9d\nbob,\n")
+    course.submit({f"{name}/a.ipynb": course.notebook(name, 1) for name in ("ada", "bob")})
+    for day, totals in ((1, ["", ""]), (5, ["", "1"]), (20, ["1", "1"])):
+        assert list(grade_on(course, monkeypatch, datetime(2030, 3, day, tzinfo=UTC)).values()) == totals
+
+
+def test_a_repeated_time_does_not_date_a_file_that_has_arrived_since(course, monkeypatch) -> None:
+    course.assignment |= LATE
+    course.submit({"ada/a.ipynb": course.notebook("ada")})
+    course.grade("--received", "2030-03-01 18:00")
+    monkeypatch.setattr(history, "clock", lambda: datetime(2031, 1, 2, tzinfo=UTC))
+    course.submit({f"{name}/a.ipynb": course.notebook(name) for name in ("ada", "bob")})
+    for time, total in (("2030-03-01 18:00", ""), ("2030-03-01 18:00", ""), ("bob=2030-03-02 10:00", "2.7")):
+        grades = course.grade("--received", time)
+        assert (grades["ada"], grades["bob"]) == ("3", total)
+        assert "did not find" in course.attention
+    assert course.grade("--received", "2030-03-01 18:00")["bob"] == "2.7"
 
 
 def test_a_time_for_the_latecomers_spares_work_that_was_seen_before_the_deadline(course, monkeypatch) -> None:
@@ -289,6 +326,43 @@ def test_a_group_shares_its_variant(course, is_formed_later) -> None:
     archive = work(course, second, second if is_formed_later else first)
     course.submit({"Team 1_9_assignsubmission_file/a.zip": archive})
     assert (course.grade(), course.attention) == ({first: "3", second: "3"}, "")
+
+
+def test_a_group_keeps_its_variant_when_its_first_member_leaves(course) -> None:
+    first, second = with_other_values(course)
+    Path("roster.csv").write_text(f"learner,group\n{first},team\n{second},team\n")
+    course.hand_out()
+    course.submit({"team/a.ipynb": course.notebook(first)})
+    Path("roster.csv").write_text(f"learner,group\n{second},team\n")
+    assert course.grade() == {second: "3"}
+    course.hand_out()
+    assert course.grade() == {second: "3"}
+
+
+def test_a_member_who_earns_less_than_a_teammate_is_reported(course) -> None:
+    Path("roster.csv").write_text("learner,group\nada,team\nbob,team\n")
+    for points in (1, 3):
+        course.submit({"ada/a.ipynb": course.notebook("ada", points), "bob/a.ipynb": course.notebook("ada")})
+        assert course.grade() == {"ada": str(points), "bob": "3"}
+        assert ("teammate" in course.attention) == (points == 1)
+
+
+def test_a_learner_who_enrolls_late_is_graded_in_the_variant_that_the_posted_file_gave_them(course) -> None:
+    first, second = with_other_values(course)
+    Path("roster.csv").write_text(f"learner\n{first}\n")
+    course.hand_out()
+    Path("roster.csv").write_text(f"learner\n{first}\n{second}\n")
+    course.submit({f"{second}/a.zip": work(course, second, first)})
+    assert (course.grade()[second], course.attention) == ("3", "")
+
+
+@pytest.mark.parametrize(("extension", "in_lms", "change"), [("excused", 0, "none"), ("", 1.5, "3"), ("", 3, "")])
+def test_a_number_in_the_lms_that_differs_from_the_export_is_reported(course, extension, in_lms, change) -> None:
+    Path("roster.csv").write_text(f"learner,email,extension homework\nada,ada@example.org,{extension}\n")
+    course.submit(download("moodle", {"ada": {"a.ipynb": course.notebook("ada")}}))
+    course.use_worksheet(f"{MOODLE_HEADER}Participant 201,Ada,ada@example.org,Submitted,{in_lms},3,,\n")
+    course.grade()
+    assert (f"ada from {in_lms} to {change}" in course.attention) == bool(change)
 
 
 def test_the_instructor_can_accept_the_variant_of_a_mistyped_id(course) -> None:

@@ -17,11 +17,12 @@ from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.assigned import asks_the_same, with_record, write_record
 from k8scourse.grading.classroom.course import load_course
+from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.classroom.scaffold import create_course
 from k8scourse.grading.execution import request_handlers
 from k8scourse.session.actions import Action
 from tests.grading.classes import right_pod
-from tests.grading.downloads import NAMES, Course, open_attempt, opened
+from tests.grading.downloads import NAMES, SECRET, Course, open_attempt, opened
 
 pytestmark = pytest.mark.slow
 
@@ -193,13 +194,13 @@ def test_deleting_a_fault_changes_only_the_exams_that_had_it(tmp_path: Path) -> 
         faults.append({"id": name, "object": "Service/$(catalog)", "set": {"spec.selector.app": name}})
     (folder / "faults.yaml").write_text(yaml.safe_dump({"catalog": faults}))
     exam = load_task(folder)
-    variants = {seed: exam.variant(seed) for seed in "abcdefghijkl"}
-    write_record(exam, tmp_path, variants)
+    variants = {name: variant_for(exam, name, SECRET) for name in "abcdefghijkl"}
+    write_record(exam, tmp_path, [Learner(name) for name in variants], SECRET)
     (folder / "faults.yaml").write_text(yaml.safe_dump({"catalog": faults[1:]}))
     edited = with_record(load_task(folder), tmp_path)
-    changed = [seed for seed in variants if not asks_the_same(edited, edited.variant(seed), exam.version)]
+    changed = [name for name in variants if not asks_the_same(edited, variant_for(edited, name, SECRET), exam.version)]
     assert changed and changed == [
-        seed for seed in variants if variants[seed].values[fault_variable("catalog")] == "unfair"
+        name for name in variants if variants[name].values[fault_variable("catalog")] == "unfair"
     ]
 
 

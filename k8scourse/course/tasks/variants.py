@@ -8,7 +8,7 @@ from __future__ import annotations
 import hashlib
 import hmac
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -59,6 +59,8 @@ class AssignedVariant:
     build: str = ""
     faults: str = ""
     """An exam's faults, expected values and fixes, in Markdown."""
+    team: Sequence[str] = ()
+    """The members of the group that shares it."""
     earlier: tuple[AssignedVariant, ...] = ()
     """What the learner had received before each correction, oldest first. They may not have opened the new file."""
 

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
 from datetime import datetime
 from pathlib import Path
@@ -13,6 +14,7 @@ from k8scourse.course.exam.generator import Exam
 from k8scourse.course.tasks.digests import requirements_digest, start_digest
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import AssignedVariant, Variant
+from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDiagnostic
@@ -22,15 +24,20 @@ RECORDS_FOLDER = "records"
 _DAMAGED = "is damaged; restore it from a backup, or delete it and run `k8scourse course assign` again"
 
 
-def write_record(task: Task, folder: Path, variants: Mapping[str, Variant]) -> None:
-    """Save the record of *task* in a course's *folder*, adding the *variants* by learner. Raises OSError."""
+def write_record(task: Task, folder: Path, learners: Sequence[Learner], secret: str | None) -> None:
+    """Save the record of *task* in a course's *folder*, adding the variants of the *learners*. Raises OSError."""
     assigned = dict(task.assigned)
-    for learner, variant in variants.items():
+    teams: defaultdict[str, set[str]] = defaultdict(set)
+    for learner in learners:
+        teams[learner.variant_owners(task)[0]].update(learner.team)
+    for owner, team in teams.items():
+        variant = variant_for(task, owner, secret)
         content = task.definition(variant)
         entry = AssignedVariant(
             # A lesson takes its values from the learner's installation.
             values=variant.values if task.policy.has_notebook else {},
-            learner=learner,
+            learner=owner,
+            team=sorted(team),
             text=statement(task, variant),
             version=task.version,
             requirements=requirements_digest(content),

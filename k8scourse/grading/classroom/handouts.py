@@ -86,8 +86,7 @@ def hand_out(course: Course, assignment: Assignment) -> list[Path]:
             (staging / name).parent.mkdir(parents=True, exist_ok=True)
             (staging / name).write_bytes(content)
         for task in assignment.exercises:
-            owners = [learner.variant_owners(task)[0] for learner in learners]
-            write_record(task, course.folder, {owner: variant_for(task, owner, course.secret) for owner in owners})
+            write_record(task, course.folder, learners, course.secret)
         deadlines = {one.id: assignment.policy.deadline(one).due for one in (Learner(ANYONE), *recipients.values())}
         write_deadlines(course.folder, assignment.name, deadlines)
         sources = {task.id: task.source_id for task in assignment.exercises}

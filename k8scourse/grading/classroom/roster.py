@@ -43,7 +43,11 @@ class Learner:
 
     def variant_owners(self, task: Task) -> tuple[str, ...]:
         """Return the IDs whose variant of a task the learner may use. They receive that of the first."""
-        return self.team if self.team and not isinstance(task, Exam) else (self.id,)
+        if not self.team or isinstance(task, Exam):
+            return (self.id,)
+        # A group keeps its variant when a member leaves.
+        issued = [entry.learner for entry in reversed([*task.assigned.values()]) if set(self.team) <= set(entry.team)]
+        return tuple(dict.fromkeys([*issued, *self.team]))
 
 
 def read_roster(path: Path) -> list[Learner]:

@@ -114,8 +114,13 @@ class Grader:
 
     def variants(self, task: Task, learner: Learner) -> list[Variant]:
         """Return the learner's variant of a task, followed by the others in which they may have worked."""
-        variants = [variant_for(task, owner, self.secret) for owner in learner.variant_owners(task)]
-        return variants + [task.variant(seed) for seed in task.assigned if learner.id in self.accept_variant]
+        owners = learner.variant_owners(task)
+        variants = [variant_for(task, owner, self.secret) for owner in owners]
+        # The file for the class gives somebody who has enrolled since then one of the others' variants.
+        is_new = not (isinstance(task, Exam) or any(entry.learner in owners for entry in task.assigned.values()))
+        if is_new or learner.id in self.accept_variant:
+            variants += map(task.variant, task.assigned)
+        return variants
 
     def evaluate(
         self, task: Task, variant: Variant, answers: Mapping[str, str], call: Callable[[WorkerRequest], Reply]

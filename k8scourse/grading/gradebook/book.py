@@ -28,7 +28,7 @@ from k8scourse.grading.gradebook.tables import (
     MARKS,
     RELEASES,
 )
-from k8scourse.grading.gradebook.uploads import Uploads
+from k8scourse.grading.gradebook.uploads import Uploads, run_times
 from k8scourse.grading.reports.exports import People
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.scores.final_grades import (
@@ -79,8 +79,9 @@ class Gradebook:
         dated = []
         problems: defaultdict[str, list[str]] = defaultdict(list)
         with write_transaction(self._engine, dry_run=dry_run) as connection:
+            runs = run_times(connection, rules.assignment)
             for entry in entries:
-                uploads = Uploads(connection, entry, rules)
+                uploads = Uploads(connection, entry, rules, runs)
                 dated.append(entry._replace(submission=entry.submission and uploads.date(entry.submission, received)))
                 for problem in sorted(uploads.problems):
                     problems[problem].append(entry.learner.id)

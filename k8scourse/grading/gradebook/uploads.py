@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass, replace
 from datetime import datetime
 
-from sqlalchemy import Connection
+from sqlalchemy import Connection, select
 
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.execution.grader import GradingEntry
@@ -24,6 +24,7 @@ EVERYONE = "*"
 
 _MISMATCH = "the download does not match its times (download both again, or grade with `--received LEARNER=TIME`)"
 _KEPT = f'kept the time from an earlier `--received` (to correct it, write "LEARNER=TIME" or "{EVERYONE}=TIME")'
+_ABSENT = f'a run after the `--received` time did not find this work (only "LEARNER=TIME" or "{EVERYONE}=TIME" applies)'
 
 
 @dataclass
@@ -40,14 +41,22 @@ class _Upload:
     """The time from `--received`, which overrules that."""
 
 
+def run_times(connection: Connection, assignment: str) -> list[str]:
+    """Return when the earlier runs that found an upload took place, followed by the time of this run."""
+    contents = connection.execute(select(UPLOADS.c.content).where(UPLOADS.c.assignment == assignment)).scalars()
+    earlier = {upload["seen"] for content in contents for upload in json.loads(content).values()}
+    return [*earlier, format_timestamp(history.clock())]
+
+
 class Uploads:
     """What one learner has uploaded for one assignment, in this run or in an earlier one."""
 
-    def __init__(self, connection: Connection, entry: GradingEntry, rules: GradingPolicy) -> None:
+    def __init__(self, connection: Connection, entry: GradingEntry, rules: GradingPolicy, runs: list[str]) -> None:
         self.problems: set[str] = set()
         self._connection = connection
         self._learner = entry.learner.id
         self._rules = rules
+        self._runs = runs
         self._deadline = rules.deadline(entry.learner, entry.standing.extension)
         own = rows.select(connection, UPLOADS, [self._learner])
         self._stored = [row for row in own if row["assignment"] == rules.assignment]
@@ -80,7 +89,7 @@ class Uploads:
     ) -> SubmissionTime:
         # A time that comes inside the download cannot be out of date, so a new one is a new upload.
         name = digest([self._rules.assignment, files, "" if arrival.source else arrival.at])[:16]
-        upload = self._known.setdefault(name, _Upload(files, format_timestamp(history.clock()), arrival.late))
+        upload = self._known.setdefault(name, _Upload(files, self._runs[-1], arrival.late))
         upload.late = False if upload.late is False else arrival.late  # What Canvas once had on time stays so.
         stated = arrival.at
         if arrival.source:
@@ -92,10 +101,12 @@ class Uploads:
             upload.stated = stated
             upload.received = ""
         is_unknown = self._time(upload) == SubmissionTime()
-        if own_time:
-            upload.received = own_time
-        elif is_unknown or (upload.received and EVERYONE in received):
-            upload.received = received.get(EVERYONE) or received.get("", "")
+        if own_time or is_unknown or (upload.received and EVERYONE in received):
+            named_time = own_time or received.get(EVERYONE, "")
+            upload.received = named_time or received.get("", "")
+            if upload.received and any(self._time(upload).at < run < upload.seen for run in self._runs):
+                self.problems.add(_ABSENT)
+                upload.received = named_time
         elif upload.received not in ("", received.get("", upload.received)):
             self.problems.add(_KEPT)
         return self._time(upload)._replace(upload=name)

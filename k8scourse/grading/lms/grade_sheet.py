@@ -110,13 +110,12 @@ class GradeSheet:
                 found.setdefault(account.id, learners[0])
         return found
 
-    def lowered(self, entered: Mapping[str, GradeEntry]) -> Iterator[tuple[str, float, float]]:
-        """Yield the LMS ID, the old grade and the new grade wherever *entered* lowers a grade in the sheet."""
+    def differences(self, entered: Mapping[str, GradeEntry]) -> Iterator[tuple[str, float, float | None]]:
+        """Yield the LMS ID, the old grade and the new grade wherever *entered* differs from a number in the sheet."""
         maximum = self._table.maximum()
         for number, cell in self._table.grades().items():
             old = parse_number(cell)
-            new = entered[number].scale_to(maximum) if number in entered else None
-            if old is not None and new is not None and new < old:
+            if old is not None and number in entered and (new := entered[number].scale_to(maximum)) != old:
                 yield number, old, new
 
     def text(self, entered: Mapping[str, GradeEntry]) -> str:

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from pathlib import Path
 
+from k8scourse.course.exam.generator import Exam
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.assigned import received, statement
 from k8scourse.grading.classroom.course import Assignment
@@ -63,6 +64,7 @@ def loss_warnings(
     failures: Counter[tuple[str, str]] = Counter()
     absent = [learner for (learner, _), reasons in reconciliation.losses.items() if NOT_SUBMITTED in reasons]
     submitters = 0
+    teams: defaultdict[tuple[str, ...], list[FinalGrades]] = defaultdict(list)
     for record, final in marked:
         due = assignment.policy.deadline(people[record.learner], record.standing.extension).due
         late += _late_penalties(final, due, assignment.policy) if due else []
@@ -70,6 +72,8 @@ def loss_warnings(
             doubts["late, but not penalized, because course.yaml has no `late` rule"].append(record.learner)
         for problem, item in _doubts(record, final, assignment, reconciliation):
             doubts[problem].append(item)
+        if team := people[record.learner].team:
+            teams[team].append(final)
         if any(grade.status != "missing" for grade in record.grades):
             submitters += 1
             failures.update((grade.exercise, what) for grade in record.grades for what in _failures(grade))
@@ -85,6 +89,9 @@ def loss_warnings(
         "learners received this, but it is not graded (assign it again, or use `drop`)": reconciliation.removed(),
         "almost everyone lost these points (is the task right?)": list(common.values()),
         "late penalty": late,
+        "less than a teammate (to share a file, submit it under the group's name)": [
+            place for members in teams.values() for place in _behind_teammates(members, assignment)
+        ],
         **doubts,
         "0 points, because nothing was submitted": sorted(set(absent)),
     }
@@ -112,8 +119,9 @@ def _doubts(
         claims = reconciliation.claims(record.learner, grade.exercise)
         best = max((claim.best for claim in claims), default=0)
         if DECISION in reasons:
-            if grade.earned is not None and grade.earned > earned[grade.exercise] + reasons.get(LATE, 0) + 0.01:
-                yield "your decision gives less than the answer scores now", f"{place}: it scores {grade.earned}"
+            score = max(attempt.earned or 0 for attempt in record.attempts(grade))
+            if score > earned[grade.exercise] + reasons.get(LATE, 0) + 0.01:
+                yield "your decision gives less than the best attempt scores now", f"{place}: it scores {score}"
         elif best > max(grade.earned or 0, earned[grade.exercise]) and UNSEEN_RULE not in reasons:
             yield "the learner had a higher score before", f"{place}: Check once showed {best}"
         if UNSEEN_RULE in reasons:
@@ -124,6 +132,15 @@ def _doubts(
             yield "lost a hidden goal, and worked with another build of k8scourse", place
         if grade.exercise in tasks and _is_reworded(tasks[grade.exercise], grade.variant):
             yield "lost points in a task that was reworded after it was handed out", place
+
+
+def _behind_teammates(members: Sequence[FinalGrades], assignment: Assignment) -> Iterator[str]:
+    exams = {task.id for task in assignment.exercises if isinstance(task, Exam)}
+    marks = [(member.learner, mark) for member in members for mark in member.marks if mark.exercise not in exams]
+    for learner, mark in marks:
+        best = max(other.earned or 0 for _, other in marks if other.exercise == mark.exercise)
+        if mark.earned is not None and mark.earned < best:
+            yield f"{learner}, {mark.exercise}: {mark.earned:g} instead of {best:g}"
 
 
 def _is_reworded(task: Task, seed: str) -> bool:

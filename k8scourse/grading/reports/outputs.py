@@ -104,9 +104,9 @@ class Outputs:
         learners = sheet.learners(self.entries)
         exported = {learner.id for learner in learners.values()}
         return {
-            f"the export lowers a grade that is already in {sheet.system.capitalize()}": [
-                f"{learners[number].id} from {old:g} to {new:g}"
-                for number, old, new in sheet.lowered(self._sheet_entries(sheet))
+            f"the export differs from a grade that is already in {sheet.system.capitalize()}": [
+                f"{learners[number].id} from {old:g} to " + ("none (remove it there)" if new is None else f"{new:g}")
+                for number, old, new in sheet.differences(self._sheet_entries(sheet))
             ],
             "exported as the maximum, because a Moodle assignment has no grades above it": [
                 item.learner

@@ -76,7 +76,7 @@ class FinalGrade:
     rules: str = field(default="", compare=False)
     """The fingerprint of the rules under which the grade was computed, including the learner's deadline."""
     absence: Literal["", "not due", "excused", "missing"] = ""
-    """Why there is nothing to grade."""
+    """Why there is nothing to grade, or not yet."""
 
     @property
     def state(self) -> State:
@@ -170,15 +170,14 @@ def compute_final_grades(
     """
     standing = standing or Standing()
     deadline = rules.deadline(learner, standing.extension)
-    has_work = any(grade.status != "missing" for own in attempts.values() for grade in own)
-    is_open = not has_work and now is not None and deadline.due is not None and now <= deadline.due
+    is_open = now is not None and deadline.due is not None and now <= deadline.due
     marks = []
     for name, own in attempts.items():
         decision = decisions.get(name, GradeOverride())
         mark = _final_grade(own, decision, deadline, rules)
         if standing.is_excused or rules.excuses(learner):
             mark = FinalGrade(name, None, mark.points, ("excused",), absence="excused")
-        elif is_open and decision.earned is None:
+        elif is_open and decision.earned is None and mark.earned not in (None, mark.points):
             mark = replace(mark, earned=None, notes=("not due yet",), absence="not due")
         elif decision.earned is None and all(grade.status == "missing" for grade in own):
             mark = replace(mark, absence="missing")
@@ -338,7 +337,7 @@ def _last_attempt(scored: Sequence[_Scored], deadline: Deadline) -> _Scored:
         reason = f"only the last attempt counts, and the order is unknown: {scores}; {remedy}"
         return last._replace(mark=_pending(last.mark, "it is not known which attempt is the last", reason))
     earlier = [one for one in accepted if (one.grade.at or one.grade.late is False) and one.grade.at < last.grade.at]
-    if not (earlier and last.grade.earned and _penalty(last.grade, deadline)[0]):
+    if not (earlier and last.grade.earned is not None and _penalty(last.grade, deadline)[0]):
         return last
     # The last upload is late. Handing in again, as for another task, must not cost what was already earned.
     previous = _last_attempt(earlier, deadline)
