@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import secrets
 import shutil
 from collections.abc import Iterator
@@ -63,7 +64,10 @@ def copy_exercise(task: Task, folder: Path) -> None:
     _require_empty(folder)
     folder.mkdir(parents=True, exist_ok=True)
     modeline = "# yaml-language-server: $schema=../../../schemas/task.schema.json\n"
-    (folder / EXERCISE_FILE).write_text(modeline + Path(task.file.name).read_text("utf-8"), "utf-8")
+    text = Path(task.file.name).read_text("utf-8")
+    if not task.policy.has_notebook:  # The copy is not part of a lesson.
+        text = re.sub(r"(?m)^type: .*", "type: exercise", text)
+    (folder / EXERCISE_FILE).write_text(modeline + text, "utf-8")
 
 
 def _require_empty(folder: Path) -> None:
