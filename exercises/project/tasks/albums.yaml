@@ -33,7 +33,7 @@ goals:
   # A Service spreads these requests, so that no Pod has both pictures if there are several.
   - *upload
   - kubectl: {command: "exec -n studio photographer -- curl -sS -m 3 -X PUT -d '<svg/>' http://albums.shop/pictures/yak.svg", may_fail: true}
-  - show: The photographer uploads **two pictures**, `zebra` and `yak`.
+  - show: The photographer uploads **two pictures**, `zebra` and `yak`, which belong at the end of the gallery, below those in view.
   expect: [{page: {contains: yak}}, {page: {contains: zebra}}]
   hints: ["Within a namespace, the name of a Service is a host name.", "In `shop/web.yaml`, set `ALBUMS_URL` to `http://albums` under `env`."]
 takeaway: >-

@@ -12,8 +12,15 @@ const MAX_SCALE = 1.15;
 /** The finale has a stage of its own, and is watched rather than read. */
 const MAX_FINALE_SCALE = 1.6;
 const NARROW_PX = 700;
-/** The Pods in a row of a node, and whether the visitors' frame is above the scene instead of beside it. */
-const ARRANGEMENTS = [false, true].flatMap((isStacked) => [1, 2, 3, 4, 5].map((columns) => ({ columns, isStacked })));
+/**
+ * Whether the visitors' frame is above the scene instead of beside it, whether a wide pane uses the layout of a narrow
+ * one, and the Pods in a row of a node.
+ */
+const ARRANGEMENTS = [
+  { isStacked: false, isCompact: false },
+  { isStacked: false, isCompact: true },
+  { isStacked: true, isCompact: false },
+].flatMap((layout) => [1, 2, 3, 4, 5].map((columns) => ({ ...layout, columns })));
 /** More lines would hide the Pods, whose color also shows their owner. */
 const MAX_OWNER_WIRES = 8;
 const BYPASS_PX = 8;
@@ -135,9 +142,9 @@ export class Stage {
   #layOut(duration) {
     const { offsetWidth, offsetHeight } = this.dom;
     if (!offsetWidth) return;
-    this.canvas.classList.toggle("k8s-lp-narrow", offsetWidth < NARROW_PX);
     const maxScale = this.dom.parentElement?.querySelector(".k8s-finale-program") ? MAX_FINALE_SCALE : MAX_SCALE;
-    const scaleWith = ({ columns, isStacked }) => {
+    const scaleWith = ({ columns, isStacked, isCompact }) => {
+      this.canvas.classList.toggle("k8s-lp-narrow", isCompact || offsetWidth < NARROW_PX);
       this.canvas.classList.toggle("k8s-lp-stacked", isStacked);
       this.canvas.style.setProperty("--columns", String(columns));
       const across = offsetWidth / this.canvas.offsetWidth;
@@ -181,6 +188,7 @@ export class Stage {
     const hasFreeColumns = !this.scene.dataset.style; // A chapter's style sets the columns itself.
     const hasVisitors = !this.browser.hidden && this.scene.dataset.style !== "mechanism";
     return ARRANGEMENTS.filter((other) => other !== current)
+      .filter(({ isCompact }) => !isCompact || this.dom.offsetWidth >= NARROW_PX)
       .filter(({ columns }) => hasFreeColumns || columns === current.columns)
       .filter(({ isStacked }) => hasVisitors || isStacked === current.isStacked);
   }

@@ -48,7 +48,7 @@ export class Visitors {
     this.address.textContent = traffic.url.length > MAX_ADDRESS ? traffic.url.replace("http://", "") : traffic.url;
     this.error.textContent = `${traffic.error} ${traffic.share}`.trim();
     this.error.classList.toggle("k8s-lp-partial", Boolean(traffic.share));
-    this.error.classList.toggle("k8s-lp-harmless", traffic.is_answered !== isUnwanted);
+    this.error.classList.toggle("k8s-lp-harmless", !traffic.share && traffic.is_answered !== isUnwanted);
     if (!traffic.error || traffic.share) this.#showPage(traffic.page);
     this.counts.textContent = countsOf(traffic);
     this.bars.title = `Each bar stands for ${traffic.bar_seconds} s. In a tall one, requests ${isUnwanted ? "got in" : "failed"}, and the red part is their share.`;
