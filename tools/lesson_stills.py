@@ -43,6 +43,9 @@ _DRAW = """async (state) => {
     window.remove = renderers.picture({ model: { get: (name) => state[name], on() {}, off() {} }, el: document.body });
     const frame = document.querySelector("iframe");
     if (frame) await new Promise((resolve) => frame.addEventListener("load", resolve));
+    const viewport = document.querySelector(".k8s-lp-viewport");
+    const hidden = Math.max(0, viewport.firstChild.offsetHeight - viewport.offsetHeight); // A still cannot scroll.
+    viewport.parentElement.style.height = `${viewport.parentElement.offsetHeight + hidden}px`;
     await new Promise((resolve) => setTimeout(resolve, 500)); // The frame is painted by another process.
 }"""
 
