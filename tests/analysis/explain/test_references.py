@@ -114,7 +114,7 @@ CASES = {
         "error",
         "set its kind",
     ),
-    "keda-indentation": (WEB + redis(REFERENCE), "error", "to spec.triggers[0].authenticationRef"),
+    "keda-indentation": (WEB + redis(REFERENCE), "error", "metadata.authenticationRef.name` is an unknown field"),
     "keda-policy": (WEB + SERVICE + policy("") + redis('address: "web.default:80"'), "warning", "NetworkPolicy"),
     "keda-reachable": (WEB + SERVICE + redis('address: "web.default:80"'), "not checked", ""),
     "job-without-pods": (scaled_job("serviceAccountName: runner"), "error", "runner"),

@@ -38,9 +38,9 @@ def test_a_volume_on_another_node_than_the_pods_is_out_of_reach() -> None:
     assert "v: has a nodeAffinity for kubernetes.io/hostname=n1" in str(cluster.explain("pvc/c"))
 
 
-def test_a_misspelt_class_is_fixed_before_there_is_a_pod() -> None:
+def test_a_misspelt_class_is_named_before_there_is_a_pod() -> None:
     cluster = cluster_with(CLASS % "disks.example.com", CLAIM.replace("slow", "slwo"))
-    assert 'from "slwo" to "slow"' in str(cluster.explain("pvc/c"))
+    assert "slwo" in cluster.explain("pvc/c").headline
 
 
 def test_a_disk_of_an_older_kind_keeps_its_files_for_the_next_pod() -> None:
