@@ -60,7 +60,7 @@ def write_notebook(path: Path, cells: tuple[str, ...], **metadata: Any) -> None:
 
 @pytest.fixture
 def short_course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The real course with a first chapter of one short lesson, so that editing the lessons does not affect this."""
+    """The real course with a first chapter of one lesson and one exercise, which other edits do not affect."""
     notebooks = tmp_path / "notebooks"
     first = course_outline().chapters[0].file.partition("/")[0]
     shutil.copytree(content_dir("notebooks"), notebooks, ignore=shutil.ignore_patterns(first, "files"))
@@ -68,7 +68,9 @@ def short_course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     chapter = {"number": 1, "title": "Basics", "about": "Pods and Services", "exercises": "concepts"}
     write_notebook(notebooks / "01-basics/00-overview.ipynb", ("# Basics",), chapter=chapter)
     write_notebook(tmp_path / LESSON, LESSON_CELLS, lesson={"minutes": 10})
-    monkeypatch.setattr(lab_module, "content_dir", {"notebooks": notebooks, "exercises": content_dir("exercises")}.get)
+    exercises = shutil.copytree(content_dir("exercises"), tmp_path / "exercises")
+    (exercises / "concepts/order.txt").write_text(f"{EXERCISE.id.partition('/')[2]}\n", encoding="utf-8")
+    monkeypatch.setattr(lab_module, "content_dir", {"notebooks": notebooks, "exercises": exercises}.get)
 
 
 class Learner:
