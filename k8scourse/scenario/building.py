@@ -9,7 +9,6 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.kube.images.reference import ImageReferenceError, default_pull_policy, parse_image
-from k8scourse.kube.images.starting import find_shell
 from k8scourse.kube.shell.tree import Directory, File, Link, Node, find
 from k8scourse.scenario.backend import Backend
 from k8scourse.scenario.context import ScenarioContext
@@ -109,8 +108,6 @@ def build_error(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
 @expectation("image")
 def image(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """Check the listed fields of the image configuration."""
-    from k8scourse.kube.images.builder.image_builder import as_image
-
     done = _last_successful_build(context)
     config = done.config
     if any(name in config.env for name in argument.get("no_env", ())):
@@ -121,7 +118,7 @@ def image(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
     found = {
         "base": done.base.reference,
         "argv": list(config.argv),
-        "has_shell": find_shell(as_image(done)) is not None,
+        "has_shell": done.base.has_unknown_files or find(done.root, "/bin/sh") is not None,
         "entrypoint": list(config.entrypoint or ()) or None,
         "cmd": list(config.cmd or ()) or None,
         "user": config.user,
