@@ -527,14 +527,14 @@ def test_a_cause_stays_in_view_after_a_long_story(page: Page, tmp_path: Path) ->
     with running_course(tmp_path) as lab:
         learner = open_the_first_lesson(page, lab)
         learner.show_panel().get_by_label("Complete course").check()
-        learner.panel.get_by_text("The Pod lifecycle").click()
-        learner.expect_notebook("The Pod lifecycle")
-        learner.run_cell("kubectl run db")
+        learner.panel.get_by_text("The life of a Pod").click()
+        learner.expect_notebook("The life of a Pod")
+        learner.run_cell("kubectl run shop")
         picture = page.locator(".k8s-dock .k8s-live:visible")
         steps = picture.get_by_role("list", name="What happened")
         show_all = picture.get_by_role("button", name="Show all")
         expect(show_all).to_be_visible()
-        expect(steps.get_by_text("superuser password")).to_be_in_viewport(ratio=1)
+        expect(steps.get_by_text("The wait doubles")).to_be_in_viewport(ratio=1)
         expect(steps.get_by_text("scheduler")).to_be_hidden()
         assert axe_findings(page, picture) == []
         show_all.press("Enter")

@@ -94,7 +94,7 @@ def test_a_failure_reports_line_expectation_time_and_why(run):
     failure = run("do: [{run: 1m}]\nexpect:\n- exists: {kind: Pod, name: p}").outcome.failures[0]
     assert failure.line == 6
     assert str(failure.expected) == "exists: {kind: Pod, name: p}"
-    assert failure.found == "there is no Pod p"
+    assert str(failure.found) == "there is no Pod p"
     assert failure.why == "nobody touched Pod default/p"
 
 
