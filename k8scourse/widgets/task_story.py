@@ -22,7 +22,7 @@ from k8scourse.course.tasks.project import EARLIER, is_added_goal
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.session.actions import Action
-from k8scourse.views.live.scene import State, pod_state
+from k8scourse.views.live.scene import pod_state
 from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
 from k8scourse.widgets.panels import PanelTabs
 
@@ -180,5 +180,5 @@ class TaskStory:
             picture.play(tests, after, stays=stays, is_on_new_cluster=bool(self._attempt.task.project))
 
 
-def _pod_states(cluster: BaseCluster) -> Counter[State]:
+def _pod_states(cluster: BaseCluster) -> Counter[str]:
     return Counter(map(pod_state, cluster.view.informers.list("pods")))
