@@ -191,7 +191,9 @@ def _state_of_object(case: Case, change: Change) -> str:
         return f"You have created the {title(change.old)}." if is_new else f"The {title(change.old)} still exists."
     if case.written(change.target.key).given:
         return f"You have deleted the {title(change.new)}."
-    if change.new["metadata"]["name"] in case.stated_words:
+    # The task may use the same name for another object, such as the workload that a policy protects.
+    is_kind_required = title(change.new) in case.visible_text or change.new["kind"] in case.goal_words
+    if change.new["metadata"]["name"] in case.stated_words and is_kind_required:
         return f"There is no {title(change.new)} yet."
     return f"You have not created the {change.new['kind']} for this yet."
 
