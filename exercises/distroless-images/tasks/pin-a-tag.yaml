@@ -8,6 +8,8 @@ task: >-
 stage: built-front-page
 cluster: {nodes: 1}
 image_tag: my-shop:$(tag)
+files:
+  app/Dockerfile: {}
 setup:
 - shell: |
     docker tag my-shop:1.0 my-shop:latest
