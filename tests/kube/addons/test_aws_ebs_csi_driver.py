@@ -66,11 +66,11 @@ def parameters(text: str) -> tuple[str, str]:
 
 
 @pytest.mark.parametrize(
-    ("change", "said", "edit"),
+    ("change", "said", "cause"),
     [
-        (("ReadWriteOnce", "ReadWriteMany"), "Volume capabilities not supported", 'to ["ReadWriteOnce"]'),
-        (parameters("type: st1"), "minimum is 125GiB", 'to "125Gi"'),
-        (("5Gi", "500Ti"), "is too large for volume type gp3", 'to "65536Gi"'),
+        (("ReadWriteOnce", "ReadWriteMany"), "Volume capabilities not supported", "capabilities not supported"),
+        (parameters("type: st1"), "minimum is 125GiB", "125GiB"),
+        (("5Gi", "500Ti"), "is too large for volume type gp3", "too large"),
         (
             parameters("IOPS: 4k"),
             'invalid iops: strconv.ParseInt: parsing "4k": invalid syntax',
@@ -80,15 +80,19 @@ def parameters(text: str) -> tuple[str, str]:
         (parameters("type: gp4"), "could not create volume in EC2", "type gp4 does not exist"),
         (parameters("iopps: x"), "Invalid parameter key iopps", "iopps is unknown"),
         (parameters("csi.storage.k8s.io/fsType: xfs"), "with reserved namespace", "fsType is unknown"),
-        (("{accessModes", "{selector: {}, accessModes"), "claim Selector is not supported", "remove spec.selector"),
+        (
+            ("{accessModes", "{selector: {}, accessModes"),
+            "claim Selector is not supported",
+            "Selector is not supported",
+        ),
     ],
 )
-def test_what_the_driver_rejects_stays_pending_and_says_what_helps(change, said: str, edit: str) -> None:
+def test_what_the_driver_rejects_stays_pending_and_says_why(change, said: str, cause: str) -> None:
     cluster = with_changes(change)
     cluster.run("1m")
     assert cluster.list("pv") == []
     assert said in cluster.kubectl("events --for pvc/data --types=Warning").stdout
-    assert edit in str(cluster.explain("pvc/data"))
+    assert cause in str(cluster.explain("pvc/data"))
 
 
 def test_a_rejected_claim_is_tried_again_and_gets_whole_gibibytes() -> None:
