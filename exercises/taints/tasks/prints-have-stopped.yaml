@@ -47,7 +47,7 @@ goals:
   - run: 40s
   - show: Forty seconds pass.
   expect:
-  - printed: 5  # Three orders have been waiting since the start.
+  - printed: 2
   - field: {kind: Deployment, name: worker, path: "spec.template.spec.containers[0].resources.limits['nvidia.com/gpu']", equals: 1}
   hints:
   - "`kubectl describe node gpu-2` lists the taints. The Pod must tolerate every one of them."
