@@ -25,6 +25,7 @@ from urllib.parse import urlsplit
 import psutil
 from lab_in_browser import TIMEOUT_MS, TOKEN, Lab, running_browser, running_checkout, running_course
 from playwright.sync_api import BrowserContext, Dialog, Locator, expect
+from playwright.sync_api import Error as BrowserError
 from playwright.sync_api import TimeoutError as BrowserTimeoutError
 from site_in_browser import served_site
 
@@ -111,7 +112,7 @@ class Walk:
             self._show_task()
             self._verify()
         except (BrowserTimeoutError, AssertionError) as error:
-            self._report(f"hang: {str(error)[:400]}")
+            self._report(f"hang: {_shorten(str(error))}\nOn the screen: {self._messages()}")
             self._reload()
             self._show_task()
 
@@ -125,8 +126,16 @@ class Walk:
     def _report(self, fault: str) -> None:
         self.faults.append(f"{fault} (after {self._step})")
         print(" ", self.faults[-1], flush=True)
-        if folder := os.environ.get("K8SCOURSE_SCREENSHOTS"):
-            self.page.screenshot(path=Path(folder, f"walk-{len(self.faults)}.png"))
+        folder = os.environ.get("K8SCOURSE_SCREENSHOTS") or tempfile.mkdtemp(prefix="walk-")
+        screenshot = Path(folder, f"walk-{len(self.faults)}.png")
+        with suppress(BrowserError):
+            self.page.screenshot(path=screenshot)
+            print(f"  screenshot: {screenshot}", flush=True)
+
+    def _messages(self) -> list[str]:
+        return self.page.locator(
+            "dialog, .k8s-interruption, .k8s-bar-saved, .k8s-dock-notice:visible"
+        ).all_inner_texts()
 
     # The window
 
@@ -335,6 +344,12 @@ class Walk:
         self._verify_archive(dialog.get_by_role("button", name="Download the file").click)
         self.page.keyboard.press("Escape")
         dialog.wait_for(state="hidden")
+
+
+def _shorten(error: str) -> str:
+    """Keep the start of Playwright's call log, which names the element, and its end, which says what was in the way."""
+    lines = [line[:300] for line in error.partition("Aria snapshot:")[0].strip().splitlines()]
+    return "\n".join(lines if len(lines) <= 12 else [*lines[:3], "...", *lines[-8:]])
 
 
 def _resume(kernel: psutil.Process) -> None:
