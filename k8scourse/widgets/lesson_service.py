@@ -58,6 +58,7 @@ class LessonService:
             "card": self._card,
             "workbench": self._show_workbench,
             "edit": self._save_edit,
+            "save": self._save_logs,
             "assist": self._assist,
             "predicted": self._record_prediction,
             "warm_up": self._warm_up,
@@ -168,6 +169,13 @@ class LessonService:
         else:
             recording = self._course.attempt(self._course.select(target))
         return {"error": recording.edits.receive(request["edit"])}
+
+    def _save_logs(self, _request: Message) -> Message:
+        """Write what is only in memory, also for tasks that the learner has left. Return the `error` if that fails."""
+        recordings = [*self._course.attempts, *(workbench.recording for workbench in self._workbenches.values())]
+        for recording in recordings:
+            recording.journal.retry()
+        return {"error": next((recording.journal.error for recording in recordings if recording.journal.error), "")}
 
     def _assist(self, request: Message) -> Message:
         """Answer the editor of a cell. The `draft` of a manifest is previewed in the lesson's picture."""

@@ -8,12 +8,16 @@ from lab_in_browser import running_course
 from playwright.sync_api import BrowserContext
 from random_walk import Walk, write_assignment
 
+STOP_CLOCK = "Object.defineProperty(document, 'hidden', { value: true })"
+"""Until the next reload, no tick tells the page that there is room again."""
+
 
 def test_a_short_walk_loses_nothing(browser: BrowserContext, tmp_path: Path) -> None:
     with running_course(tmp_path / "home") as lab:
         walk = Walk(browser, write_assignment(tmp_path / "course"), lab=lab)
         walk.step("edit_while_stalled", "other_task")
         walk.step("edit_while_stalled", "hand_in")
+        walk.page.evaluate(STOP_CLOCK)
         walk.step("hand_in_while_full", "download")
         walk.step("edit_while_stalled", "reload")
         walk.finish()

@@ -96,6 +96,22 @@ def test_an_edit_is_saved_without_a_workbench(service: LessonService, tmp_path: 
     assert Attempt.open(task, tmp_path).session.files.texts()["pod.yaml"] == "kind: Pod"
 
 
+def test_the_commands_of_a_task_that_was_left_are_written_when_that_is_possible_again(
+    service: LessonService, tmp_path: Path
+) -> None:
+    task, command = "concepts/pod-from-nothing", "kubectl create namespace kept"
+    attempt = service.workbench(task).recording
+    service.workbench("concepts/rejected-manifest")
+    assert attempt.journal.path is not None
+    attempt.journal.path.unlink(missing_ok=True)
+    attempt.journal.path.symlink_to(tmp_path / "unplugged/log")
+    attempt.run(command)
+    assert service.perform("save", {})["error"]
+    attempt.journal.path.unlink()
+    assert service.perform("save", {}) == {"error": ""}
+    assert command in Attempt.open(task, tmp_path).journal.history
+
+
 def test_a_download_has_the_edits_that_could_not_be_saved(service: LessonService) -> None:
     reply = service.perform("transfer", {"action": "download", "arguments": {"unsaved": [["../a.yaml", "typed"]]}})
     with zipfile.ZipFile(io.BytesIO(base64.b64decode(reply["archive"]))) as archive:

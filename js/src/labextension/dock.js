@@ -19,8 +19,6 @@ export class Dock extends Panel {
   /** Emitted when the workbench has started, stalled or gone, or has shown or hidden its editor. */
   changed = new Signal(this);
   hasEditor = false;
-  /** Why the workbench's latest work is not on disk, or "". */
-  saveError = "";
   /** @type {"slow" | "stopped" | undefined} Why the workbench does not respond. */
   interruption;
   #rendermime;
@@ -76,11 +74,6 @@ export class Dock extends Panel {
       if (this.#offered) this.#drawOffer(this.#offered, detail);
     });
     listen("k8scourse:slow", ({ detail }) => this.#setInterruption(detail ? "slow" : undefined));
-    listen("k8scourse:unsaved", (event) => {
-      event.preventDefault();
-      this.saveError = event.detail;
-      this.changed.emit(undefined);
-    });
     listen("k8scourse:stopped", () => this.showStopped());
     this.showWaiting();
   }
@@ -223,7 +216,6 @@ export class Dock extends Panel {
   #show(...content) {
     this.#workbench = null;
     this.interruption = undefined;
-    this.saveError = "";
     this.#typeAhead.hidden = false;
     if (this.hasFocus) this.focus();
     this.#output?.dispose();

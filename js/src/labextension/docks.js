@@ -31,6 +31,7 @@ export class Docks {
    * @param {() => void} host.showDocks Called when the docks or the selected one change.
    * @param {(widget: object) => void} host.reveal Brings the notebook or a dock to the front, if they are tabs.
    * @param {(dock: Dock, isCurrent: boolean) => void} host.connect Called when a dock is opened, or gets a new target.
+   * @param {(event: any) => void} host.unsaved Called while a workbench cannot write its work, and once afterwards.
    * @param {(task: string) => void} host.revealTask Brings this lesson to the front, at a task.
    */
   constructor(page, course, host) {
@@ -185,6 +186,7 @@ export class Docks {
     const dock = new Dock(page.panel.content.rendermime, icon, showsStill ? stillFigure(page) : undefined);
     if (kind === "task" && !page.exercise) dock.node.dataset.k8sClosable = "true";
     dock.changed.connect(() => this.#host.showDocks());
+    dock.node.addEventListener("k8scourse:unsaved", this.#host.unsaved);
     const respectChoice = () => {
       this.#declined = this.reader.tasksInView;
       this.reader.lookSoon();

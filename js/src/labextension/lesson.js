@@ -42,6 +42,8 @@ export class Lesson {
   #host;
   /** @type {"elsewhere" | "stopped" | "slow" | "download" | undefined} */
   #interruption;
+  /** Why the kernel has some commands only in memory, or "". Only its response to "save" ends this. */
+  #logError = "";
   #taskTimer;
   #startTimer;
   #editTimer;
@@ -51,7 +53,7 @@ export class Lesson {
   /**
    * @param {NotebookPanel} panel
    * @param {import("./course.js").Course} course
-   * @param {Omit<ConstructorParameters<typeof Docks>[2], "connect"> & {ending: (step: object) => unknown[], saveChanged: () => void}} host
+   * @param {Omit<ConstructorParameters<typeof Docks>[2], "connect" | "unsaved"> & {ending: (step: object) => unknown[], saveChanged: () => void}} host
    */
   constructor(panel, course, host) {
     this.panel = panel;
@@ -91,11 +93,13 @@ export class Lesson {
     this.docks = new Docks(this.#page, course, {
       ...host,
       connect: (dock, isCurrent) => this.#connect(dock, isCurrent),
+      unsaved: (event) => {
+        event.preventDefault();
+        this.#setLogError(event.detail || this.#logError);
+        void this.sendEdits();
+      },
     });
-    const sendEditsLater = () => {
-      clearTimeout(this.#editTimer);
-      this.#editTimer = setTimeout(() => this.sendEdits(), RESEND_MS);
-    };
+    const sendEditsLater = () => this.#sendEditsLater();
     pageEdits().addEventListener("change", sendEditsLater);
     const stopWatching = watchDownload((report) => this.#followDownload(report));
     panel.disposed.connect(() => {
@@ -191,11 +195,8 @@ export class Lesson {
   get saveError() {
     const queue = pageEdits();
     const edits = locate(queue.pending).filter(({ notebook }) => notebook === this.path);
-    const errors = [
-      ...this.docks.all.map(({ saveError }) => saveError),
-      ...edits.map(({ owner }) => queue.errorOf(owner)),
-    ];
-    return errors.find(Boolean) ?? this.#saver.error;
+    const editError = edits.map(({ owner }) => queue.errorOf(owner)).find(Boolean);
+    return this.#logError || editError || this.#saver.error;
   }
 
   /** Why the lesson cannot go on until `reconnect`, or undefined. */
@@ -341,7 +342,18 @@ export class Lesson {
     void dock.connect(this.protocol);
   }
 
-  /** Sends the edits of this notebook's workbenches, whether these are shown or not. Those that fail stay queued. */
+  #sendEditsLater() {
+    clearTimeout(this.#editTimer);
+    this.#editTimer = setTimeout(() => this.sendEdits(), RESEND_MS);
+  }
+
+  #setLogError(error) {
+    this.#logError = error;
+    if (error) this.#sendEditsLater();
+    this.#host.saveChanged();
+  }
+
+  /** Sends the edits of this notebook's workbenches, shown or not, and has failed writes repeated. */
   async sendEdits() {
     const { protocol } = this;
     if (!protocol) return;
@@ -352,6 +364,8 @@ export class Lesson {
     const flush = ([owner, target]) =>
       queue.flush(owner, (edit) => protocol.ask("edit", { target, edit }).catch(toResponse));
     await Promise.all([...targets].map(flush));
+    const response = this.#logError && (await protocol.ask("save").catch(toResponse));
+    if (response) this.#setLogError(response.error);
   }
 
   /** @param {import("@jupyterlab/notebook").INotebookCellExecutor.IRunCellOptions} options */

@@ -228,10 +228,10 @@ class Workbench {
   }
 
   #showSaveError(error) {
-    if (error === this.#saveError) return;
-    this.#saveError = error;
+    if (!error && !this.#saveError) return;
     const isShownByPage = this.#emit("unsaved", error);
-    this.connectionNotice.textContent = `Not saved. ${error}`;
+    if (error !== this.#saveError) this.connectionNotice.textContent = `Not saved. ${error}`;
+    this.#saveError = error;
     this.connectionNotice.hidden = isShownByPage || !error;
   }
 

@@ -71,6 +71,11 @@ class CourseMagics(Magics):
             raise UsageError(str(error)) from None
         return task, task.variant(self._seeds.get(name, SELF_STUDY))
 
+    @property
+    def attempts(self) -> list[Attempt]:
+        """The attempts that the notebook has opened."""
+        return list(self._attempts.values())
+
     def attempt(self, name: str) -> Attempt:
         """Return the attempt at a task. All cells and workbenches of the notebook share it. Raises UsageError."""
         from k8scourse.course.learner.attempt import Attempt
