@@ -21,7 +21,6 @@ CHANGES = {
     "container's file": "kubectl exec box -- sh -c 'echo {n} >> /tmp/notes'",
     "kubeconfig": "kubectl config set-context other{n}",
     "etcd key": "etcdctl $ETCD put key {n}",
-    "etcd lease": "etcdctl $ETCD lease grant 9999",
     "etcd snapshot": "etcdctl $ETCD snapshot save /opt/{n}.db",
     "own file": "echo {n} >> notes",
     "image": "docker build -q -t app:{n} .",
@@ -36,7 +35,7 @@ LOOK = """
 pwd; date; echo $NOTE; alias; note; ls; cat notes /etc/kubernetes/notes; docker images
 head -n 1 /etc/kubernetes/manifests/kube-scheduler.yaml; kubectl config get-contexts
 kubectl get configmaps -o name; kubectl exec box -- cat /tmp/notes; etcdctl $ETCD get key
-etcdctl $ETCD lease list; ls /opt
+ls /opt
 """
 SET_UP = """
 kubectl run box --image=busybox -- sleep infinity

@@ -1,12 +1,12 @@
 """etcd users, roles and key range permissions (etcd-io/etcd: server/auth/store.go).
 
-Kubernetes does not use these: the API server's client certificate grants full access.
+Kubernetes does not use these: the API server's client certificate grants full access. Only scenarios set them up;
+etcdctl has no commands for them.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from typing import NamedTuple
+from collections.abc import Iterator
 
 from k8scourse.kube.etcd import errors
 from k8scourse.kube.etcd.errors import EtcdError
@@ -17,43 +17,24 @@ ROOT = "root"
 READ, WRITE, READ_WRITE = "read", "write", "readwrite"
 
 
-class Permission(NamedTuple):
-    """A role's access to a key range."""
-
-    keys: KeyRange
-    kind: str
-
-
 class Auth:
-    """The etcd auth store. All requests are allowed until it is enabled.
+    """The etcd auth store. All requests are allowed until it is enabled."""
 
-    `revision` counts changes. Clients that logged in before the latest change must log in again.
-    """
-
-    __slots__ = ("_passwords", "_permissions", "_roles", "enabled", "revision")
+    __slots__ = ("_passwords", "_permissions", "_roles", "enabled")
 
     def __init__(self) -> None:
         self.enabled = False
-        self.revision = 1
         self._passwords: dict[str, str | None] = {}
         self._roles: dict[str, set[str]] = {}
         self._permissions: dict[str, dict[KeyRange, str]] = {}
 
     def fork(self) -> Auth:
         clone = Auth()
-        clone.enabled, clone.revision = self.enabled, self.revision
+        clone.enabled = self.enabled
         clone._passwords = self._passwords.copy()
         clone._roles = {user: roles.copy() for user, roles in self._roles.items()}
         clone._permissions = {role: held.copy() for role, held in self._permissions.items()}
         return clone
-
-    @property
-    def users(self) -> Iterable[str]:
-        return self._passwords.keys()
-
-    @property
-    def roles(self) -> Iterable[str]:
-        return self._permissions.keys()
 
     def has_user(self, name: str) -> bool:
         return name in self._passwords
@@ -73,11 +54,6 @@ class Auth:
             raise EtcdError(*errors.NO_ROOT_ROLE)
         self.enabled = True
 
-    def disable(self) -> None:
-        if self.enabled:
-            self.enabled = False
-            self.revision += 1
-
     def add_user(self, name: str, password: str | None) -> None:
         """Create a user with no roles. If *password* is None, only client certificate authentication works.
 
@@ -89,21 +65,6 @@ class Auth:
             raise EtcdError(*errors.USER_EXISTS)
         self._passwords[name] = password
         self._roles[name] = set()
-        self.revision += 1
-
-    def delete_user(self, name: str) -> None:
-        """Delete a user. Raises EtcdError for an unknown user, or for root while authentication is enabled."""
-        if self.enabled and name == ROOT:
-            raise EtcdError(*errors.AUTH_MANAGEMENT)
-        self.roles_of(name)
-        del self._passwords[name], self._roles[name]
-        self.revision += 1
-
-    def change_password(self, name: str, password: str) -> None:
-        self.roles_of(name)
-        if self._passwords[name] is not None:
-            self._passwords[name] = password
-        self.revision += 1
 
     def roles_of(self, user: str) -> set[str]:
         """Return the roles of *user*. Raises EtcdError if the user does not exist."""
@@ -121,43 +82,17 @@ class Auth:
         if self.has_role(name):
             raise EtcdError(*errors.ROLE_EXISTS)
         self._permissions[name] = {}
-        self.revision += 1
-
-    def delete_role(self, name: str) -> None:
-        """Delete a role and revoke it from all users."""
-        if self.enabled and name == ROOT:
-            raise EtcdError(*errors.AUTH_MANAGEMENT)
-        self._role_permissions(name)
-        del self._permissions[name]
-        for roles in self._roles.values():
-            roles.discard(name)
-        self.revision += 1
 
     def _role_permissions(self, role: str) -> dict[KeyRange, str]:
         if role not in self._permissions:
             raise EtcdError(*errors.ROLE_NOT_FOUND)
         return self._permissions[role]
 
-    def permissions_of(self, role: str) -> Iterator[Permission]:
-        """Return the permissions of *role* in key order. Raises EtcdError if the role does not exist."""
-        held = self._role_permissions(role)
-        return (Permission(keys, held[keys]) for keys in sorted(held, key=lambda keys: keys.key))
-
     def grant_role(self, user: str, role: str) -> None:
         roles = self.roles_of(user)
         if role != ROOT:
             self._role_permissions(role)
-        if role not in roles:
-            roles.add(role)
-            self.revision += 1
-
-    def revoke_role(self, user: str, role: str) -> None:
-        if self.enabled and user == ROOT and role == ROOT:
-            raise EtcdError(*errors.AUTH_MANAGEMENT)
-        if role not in self.roles_of(user):
-            raise EtcdError(*errors.ROLE_NOT_GRANTED)
-        self._roles[user].discard(role)
-        self.revision += 1
+        roles.add(role)
 
     def grant_permission(self, role: str, kind: str, keys: KeyRange) -> None:
         """Grant *role* read, write or readwrite access to *keys*. Raises EtcdError for an invalid range."""
@@ -165,15 +100,6 @@ class Auth:
         if not keys.key or (stop is not None and stop <= keys.key):
             raise EtcdError(*errors.AUTH_MANAGEMENT)
         self._role_permissions(role)[keys] = kind
-        self.revision += 1
-
-    def revoke_permission(self, role: str, keys: KeyRange) -> None:
-        """Revoke the permission granted for exactly *keys*. Part of a range cannot be revoked."""
-        held = self._role_permissions(role)
-        if keys not in held:
-            raise EtcdError(*errors.PERMISSION_NOT_GRANTED)
-        del held[keys]
-        self.revision += 1
 
     # Decisions
 

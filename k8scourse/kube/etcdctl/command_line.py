@@ -17,7 +17,7 @@ from typing import Any
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.duration import parse_duration
 
-FAILED, BAD_CONNECTION, INVALID_INPUT, BAD_FEATURE, INTERRUPTED, BAD_ARGUMENTS = 1, 2, 3, 4, 5, 128
+FAILED, INVALID_INPUT, BAD_FEATURE, INTERRUPTED, BAD_ARGUMENTS = 1, 3, 4, 5, 128
 """Exit codes (pkg/cobrautl/error.go)."""
 _ASSIGNMENT = re.compile(r"([A-Z][A-Z0-9_]*)=(.*)", re.DOTALL)
 _TRUE, _FALSE = ("1", "t", "T", "TRUE", "true", "True"), ("0", "f", "F", "FALSE", "false", "False")

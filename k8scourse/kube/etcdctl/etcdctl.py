@@ -14,7 +14,6 @@ from k8scourse.kube.etcd.service import VERSION, Caller, Etcd, Snapshot
 from k8scourse.kube.etcdctl import printing
 from k8scourse.kube.etcdctl.command_line import (
     BAD_ARGUMENTS,
-    BAD_CONNECTION,
     BAD_FEATURE,
     Arguments,
     CommandError,
@@ -25,7 +24,7 @@ from k8scourse.kube.etcdctl.command_line import (
     program,
     split,
 )
-from k8scourse.kube.etcdctl.commands import access, keys, leases, maintenance, members
+from k8scourse.kube.etcdctl.commands import keys, maintenance, members
 from k8scourse.kube.etcdctl.not_simulated import ETCDCTL
 from k8scourse.kube.etcdctl.session import TIMED_OUT, UNREACHABLE, Files, Session
 from k8scourse.kube.etcdctl.usage import help_text, unknown_command
@@ -33,10 +32,8 @@ from k8scourse.kube.kubectl.output import Output, Terminal
 
 COMMANDS: Mapping[tuple[str, ...], Callable[[Session], None]] = {
     **keys.COMMANDS,
-    **leases.COMMANDS,
     **members.COMMANDS,
     **maintenance.COMMANDS,
-    **access.COMMANDS,
 }
 REMOVED: Mapping[tuple[str, ...], str] = {
     ("snapshot", "restore"): "etcd 3.6 removed `etcdctl snapshot restore`: use `etcdutl snapshot restore` instead",
@@ -44,10 +41,6 @@ REMOVED: Mapping[tuple[str, ...], str] = {
 }
 """Removed commands that older tutorials still use, with their replacements."""
 _DATA_DIR = "etcd 3.6 removed `etcdctl defrag --data-dir`: use `etcdutl defrag --data-dir` instead"
-_LONG_RUNNING: Mapping[tuple[str, ...], str] = {
-    ("watch",): "also prints later changes",
-    ("lease", "keep-alive"): "keeps renewing the lease",
-}
 _CONNECT_THEMSELVES = ("version", "endpoint", "defrag", "snapshot")
 """Commands that contact each endpoint separately, or none."""
 
@@ -113,6 +106,8 @@ class Etcdctl:
         if not name and (place := next_word(rest, known.flags)) is not None:
             raise CommandError(unknown_command(known, rest[place]))
         removal_hint = REMOVED.get(tuple(word for word in words if not word.startswith("-"))[:2], "")
+        if name and name[0] in ETCDCTL:
+            raise CommandError(f"etcdctl {name[0]} is not simulated")
         flags = known.commands[name].flags if name else {}
         if name in (("endpoint", "health"), ("endpoint", "status"), ("endpoint", "hashkv")):
             flags = {**flags, **known.commands["endpoint",].flags}
@@ -121,18 +116,16 @@ class Etcdctl:
         except UsageError as error:
             error.hint = removal_hint or (_DATA_DIR if name == ("defrag",) and "--data-dir" in str(error) else "")
             raise
-        if " ".join(name) in ETCDCTL:
-            raise CommandError(f"etcdctl {' '.join(name)} is not simulated yet")
         if name not in COMMANDS:  # a command group, or no command
             terminal.out(help_text(known, name, VERSION))
             terminal.err(f"({removal_hint})\n" if removal_hint else "")
             return ()
         COMMANDS[name](self._session(name, arguments, terminal))
-        if name == ("auth", "enable"):
-            return ("the effect of etcd's authentication on an API server is not simulated; it keeps its access.",)
-        if name not in _LONG_RUNNING or arguments.flags.get("once"):
-            return ()
-        return (f"etcdctl {' '.join(name)} has ended. The real command {_LONG_RUNNING[name]} until it is interrupted.",)
+        if name == ("watch",):
+            return ("etcdctl watch has ended. The real command also prints later changes until it is interrupted.",)
+        if arguments["user"]:
+            return ("etcd's users are not simulated, so --user has no effect.",)
+        return ()
 
     def _session(self, name: tuple[str, ...], arguments: Arguments, terminal: Terminal) -> Session:
         form = arguments["write-out"]
@@ -145,7 +138,7 @@ class Etcdctl:
             member = next((one for one in map(connect, arguments["endpoints"]) if one != UNREACHABLE), UNREACHABLE)
         if member == UNREACHABLE and name[0] not in _CONNECT_THEMSELVES:
             raise CommandError(TIMED_OUT)
-        caller = Caller("" if name == ("version",) else self._login(arguments), member)
+        caller = Caller(member=member)
         return Session(self._etcd, self._files, terminal, arguments, caller, form, arguments["hex"], self.run, connect)
 
     def _handshake_problem(self, arguments: Arguments) -> str:
@@ -176,18 +169,3 @@ class Etcdctl:
             return number
         self._hints[problem] = None
         return UNREACHABLE
-
-    def _login(self, arguments: Arguments) -> str:
-        """Check the password and return the authenticated username."""
-        user, colon, password = arguments["user"].partition(":")
-        if user and not (colon or arguments["password"]):
-            raise CommandError("asking for the password is not simulated yet", hint=f"use --user={user}:PASSWORD")
-        if not user and arguments["cert"] and self._etcd.auth.enabled:
-            self._hints["a real etcd takes the user from the certificate; that is not simulated, so use --user"] = None
-        if not (user and self._etcd.auth.enabled):
-            return ""  # the password is ignored when authentication is disabled
-        try:
-            self._etcd.auth.login(user, arguments["password"] or password)
-        except EtcdError as refused:
-            raise CommandError(refused.message, BAD_CONNECTION) from None
-        return user

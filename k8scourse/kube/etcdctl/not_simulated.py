@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-ETCDCTL = ("check datascale", "check perf", "completion", "elect", "lock", "make-mirror")
+ETCDCTL = ("auth", "check", "completion", "elect", "lease", "lock", "make-mirror", "role", "user")
 ETCDUTL = ("completion",)
-"""The commands that are not simulated: benchmarks, shell completion and recipes that Kubernetes does not use."""
+"""The commands that are not simulated: benchmarks, shell completion, and what a Kubernetes administrator never runs."""
 
 NOT_SIMULATED: Mapping[str, str] = {
     "etcdctl": f"{', '.join(ETCDCTL)}, and `--write-out=protobuf`",
@@ -30,8 +30,8 @@ DIFFERENCES: Mapping[str, str] = {
         "writes by kubelets and controllers wait until quorum is restored, whereas real ones fail and are retried"
     ),
     "etcdctl": (
-        "long-running commands (watch, lease keep-alive) exit when no more events are "
-        "pending; an invalid flag prints a pointer to the help instead of the full text; log lines are omitted; "
+        "`watch` exits when no more events are pending; "
+        "an invalid flag prints a pointer to the help instead of the full text; log lines are omitted; "
         "`snapshot save` in the shell fails instead of waiting for an unreachable member"
     ),
     "a member that cannot join": (

@@ -88,11 +88,6 @@ class Session:
         else:
             raise CommandError(f"{self.form} not supported as output format", BAD_FEATURE)
 
-    def print_success(self, simple: str, body: Mapping[str, Any] | None = None, fields: Fields = ()) -> None:
-        """Print a short success message, or the response header in structured formats."""
-        header = self.header()
-        self.show(f"{simple}\n", {"header": header, **(body or {})}, [*self.header_fields(header), *fields])
-
     def header_fields(self, header: Mapping[str, int]) -> list[tuple[str, Any]]:
         """Return a header's (name, value) pairs, with hexadecimal IDs if --hex is set."""
         names = {"cluster_id": "ClusterID", "member_id": "MemberID", "revision": "Revision", "raft_term": "RaftTerm"}
@@ -109,12 +104,6 @@ class Session:
         return printing.Unquoted(f"{id_:016x}") if self.is_hex else id_
 
     # Members
-
-    def apply_admin_change(self, change: Callable[[], object]) -> None:
-        """Check for root permissions, then commit and apply an administrative change."""
-        self.etcd.auth.check_admin(self.caller.user)
-        self.etcd.commit(self.caller)
-        change()
 
     def member(self, id_: int) -> MemberInfo | None:
         return next((member for member in self.etcd.members.values() if member.id == id_), None)

@@ -46,18 +46,6 @@ def test_a_transaction_is_read_from_lines(cluster: Cluster) -> None:
     assert str(cluster.etcdctl("txn", lines)) == "FAILURE\n\na\nfirst\n"
 
 
-def test_leases(cluster: Cluster) -> None:
-    granted = str(cluster.etcdctl("lease grant 60"))
-    id_ = granted.split()[1]
-    assert granted == f"lease {id_} granted with TTL(60s)\n"
-    cluster.etcdctl(f"put a 1 --lease={id_}")
-    cluster.run("20s")
-    left = f"lease {id_} granted with TTL(60s), remaining(40s), attached keys([a])\n"
-    assert str(cluster.etcdctl(f"lease timetolive {id_} --keys")) == left
-    assert str(cluster.etcdctl(f"lease revoke {id_}")) == f"lease {id_} revoked\n"
-    assert str(cluster.etcdctl(f"lease timetolive {id_}")) == f"lease {id_} already expired\n"
-
-
 @pytest.mark.parametrize(
     ("line", "said", "exit_code"),
     [
@@ -73,7 +61,7 @@ def test_leases(cluster: Cluster) -> None:
         ("get a --sort-by=SIZE", "Error: bad sort target SIZE", 4),
         ("get a --colour", "Error: unknown flag: --colour", 1),
         ("defragment", 'Error: unknown command "defragment" for "etcdctl"', 1),
-        ("check perf", "Error: etcdctl check perf is not simulated yet", 1),
+        ("check perf", "Error: etcdctl check is not simulated", 1),
         ("l grant 5", 'unknown command "l" for "etcdctl"\n\nDid you mean this?\n\tdel\n\tlease\n\tlock\n', 1),
         ("get a --limit=x", 'invalid argument "x" for "--limit" flag: strconv.ParseInt: parsing "x"', 1),
         ("get a --command-timeout=5", 'time: missing unit in duration "5"', 1),
@@ -186,58 +174,26 @@ def test_commands_may_be_shortened_and_flags_may_come_from_the_environment(clust
     assert str(cluster.etcdctl("ETCDCTL_WRITE_OUT=json etcdctl get a")).startswith('{"header"')
 
 
-def test_roles_are_shown_with_their_ranges(cluster: Cluster) -> None:
-    cluster.etcdctl("role add team")
-    cluster.etcdctl("role grant-permission team readwrite /x --prefix")
-    cluster.etcdctl("role grant-permission team read a")
-    shown = "Role team\nKV Read:\n\t[/x, /y) (prefix /x)\n\ta\nKV Write:\n\t[/x, /y) (prefix /x)\n"
-    assert str(cluster.etcdctl("role get team")) == shown
-    cluster.etcdctl("user add ann:pw")
-    cluster.etcdctl("user grant-role ann team")
-    assert str(cluster.etcdctl("user get ann --detail")) == f"User: ann\n\n{shown}"
-    revoked = "Permission of range [/x, /y) is revoked from role team\n"
-    assert str(cluster.etcdctl("role revoke-permission team /x --prefix")) == revoked
-
-
-def test_authenticated_users_are_limited_by_their_roles(cluster: Cluster) -> None:
-    lines = (
-        "user add root:pw",
-        "user add ann:a",
-        "role add r",
-        "role grant-permission r read k",
-        "user grant-role ann r",
-    )
-    assert all(cluster.etcdctl(line).ok for line in lines)
-    assert str(cluster.etcdctl("auth enable")) == "Authentication Enabled\n"
-    assert cluster.etcdctl("get k").stderr == "Error: etcdserver: user name is empty\n"
-    wrong = cluster.etcdctl("--user=ann:b get k")
-    assert (wrong.stderr, wrong.exit_code) == (
-        "Error: etcdserver: authentication failed, invalid user ID or password\n",
-        2,
-    )
-    assert cluster.etcdctl("--user=ann:a get k").ok
-    assert "use --user=ann:PASSWORD" in cluster.etcdctl("--user=ann get k").stderr
-    assert cluster.etcdctl("--user=ann:a put k 1").stderr == "Error: etcdserver: permission denied\n"
-    assert str(cluster.etcdctl("--user=ann:a user get ann")) == "User: ann\nRoles: r\n"
-    assert "AuthRevision: 8" in str(cluster.etcdctl("--user=root:pw auth status"))
-
-
-def test_attaching_to_a_lease_requires_write_access_to_its_keys(cluster: Cluster) -> None:
-    lease = str(cluster.etcdctl("lease grant 100")).split()[1]
-    cluster.etcdctl(f"put secret 1 --lease={lease}")
-    for line in ("user add root:pw", "user add ann:a", "role add r", "role grant-permission r readwrite mine"):
-        cluster.etcdctl(line)
-    cluster.etcdctl("user grant-role ann r")
-    cluster.etcdctl("auth enable")
-    assert cluster.etcdctl("--user=ann:a put mine 1").ok
-    assert "permission denied" in cluster.etcdctl(f"--user=ann:a put mine 1 --lease={lease}").stderr
-
-
-@pytest.mark.parametrize("command", ["lock jobs", "elect jobs me", "make-mirror 127.0.0.1:2379"])
-def test_a_recipe_is_reported_as_not_simulated(cluster: Cluster, command: str) -> None:
+@pytest.mark.parametrize(
+    "command",
+    [
+        "lock jobs",
+        "elect jobs me",
+        "make-mirror 127.0.0.1:2379",
+        "lease grant 60",
+        "auth enable",
+        "user add ann --no-password",
+        "role list",
+    ],
+)
+def test_a_missing_command_is_reported_as_not_simulated(cluster: Cluster, command: str) -> None:
     output = cluster.etcdctl(command)
     assert not output.ok
     assert "not simulated" in output.stderr
+
+
+def test_a_login_is_reported_as_not_simulated(cluster: Cluster) -> None:
+    assert "not simulated" in cluster.etcdctl("--user=ann:secret get a").notes[0]
 
 
 def test_a_program_runs_for_each_event(cluster: Cluster) -> None:
@@ -263,17 +219,13 @@ def test_files_are_hashed_and_migrated(cluster: Cluster) -> None:
 
 
 def test_help_has_the_layout_of_the_real_command(cluster: Cluster) -> None:
-    shown = str(cluster.etcdctl("lease grant --help"))
+    shown = str(cluster.etcdctl("member remove --help"))
     assert shown.startswith(
-        "NAME:\n  lease grant - Start a lease that lasts <ttl> seconds"
-        "\n\nUSAGE:\n  etcdctl lease grant <ttl> [flags]\n\n"
+        "NAME:\n  member remove - Unregister a member\n\nUSAGE:\n  etcdctl member remove <memberID> [flags]\n\n"
     )
     assert "\n      --keepalive-time=2s\t\t\tinterval between pings on an idle connection\n" in shown
 
 
 def test_a_command_that_would_keep_running_has_a_note(cluster: Cluster) -> None:
-    lease = str(cluster.etcdctl("lease grant 10")).split()[1]
-    for command in ("watch a", f"lease keep-alive {lease}"):
-        assert "has ended" in cluster.shell(f"etcdctl {command}").notes[0]
-    for command in ("get a", f"lease keep-alive --once {lease}"):
-        assert not cluster.shell(f"etcdctl {command}").notes
+    assert "has ended" in cluster.shell("etcdctl watch a").notes[0]
+    assert not cluster.shell("etcdctl get a").notes

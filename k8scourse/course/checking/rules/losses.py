@@ -132,12 +132,9 @@ def _rules(grants: Iterable[Grant]) -> list[Object]:
 
 
 def control_plane_losses(evidence: Evidence) -> Iterator[Violation]:
-    """Yield the losses outside the Kubernetes API. None of them shows until a lease ends or a process restarts."""
+    """Yield the losses outside the Kubernetes API. None of them shows until a process restarts."""
     before = evidence.before
     after = evidence.after
-    for key, record in after.view.store.range(""):
-        if record.lease and (old := before.view.store.get(key)) is not None and not old.lease:
-            yield Violation(f"the etcd key {key} is deleted when its lease expires")
     peer_urls = {member.id: member.peer_urls for member in after.etcd.members.values()}
     for member in before.etcd.members.values():
         is_reachable = set(member.peer_urls) <= set(peer_urls.get(member.id, member.peer_urls))

@@ -43,16 +43,9 @@ def defragment(session: Session) -> None:
     """Defragment each endpoint in turn. A member serves no requests while it is defragmented."""
     failed = False
     for endpoint, member in endpoints(session):
-        error = ""
-        try:
-            session.etcd.auth.check_admin(session.caller.user)
-        except EtcdError as refused:
-            error = refused.message
-        if not error and member == UNREACHABLE:
-            error = TIMED_OUT
-        if error:
+        if member == UNREACHABLE:
             failed = True
-            session.terminal.err(f"Failed to defragment etcd member[{endpoint}]. took 5s. ({error})\n")
+            session.terminal.err(f"Failed to defragment etcd member[{endpoint}]. took 5s. ({TIMED_OUT})\n")
             continue
         took = session.etcd.defragment(member)
         session.terminal.line(f"Finished defragmenting etcd member[{endpoint}]. took {took / 1e6:g}ms")

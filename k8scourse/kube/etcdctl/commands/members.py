@@ -86,14 +86,9 @@ def status(session: Session) -> None:
     rows, plain, fields = list[list[str]](), list[dict[str, Any]](), list[tuple[str, Any]]()
     failed = False
     for endpoint, number_ in endpoints(session):
-        error = ""
-        try:
-            etcd.auth.check_admin(session.caller.user)
-        except EtcdError as refused:
-            error = refused.message
         state = etcd.status(number_)
-        if error or state is None:
-            session.terminal.err(f"Failed to get the status of endpoint {endpoint} ({error or TIMED_OUT})\n")
+        if state is None:
+            session.terminal.err(f"Failed to get the status of endpoint {endpoint} ({TIMED_OUT})\n")
             failed = True
             continue
         member, leader = etcd.members[number_], etcd.members.get(etcd.leader)
@@ -258,7 +253,6 @@ def move_leader(session: Session) -> None:
     etcd = session.etcd
     if etcd.leader not in [member for _, member in endpoints(session)]:
         raise CommandError(f"no leader endpoint given at [{' '.join(session['endpoints'])}]", BAD_ARGUMENTS)
-    etcd.auth.check_admin(session.caller.user)
     before = etcd.members[etcd.leader]
     etcd.move_leader(_number_of(session, target))
     message = f"Leadership transferred from {before.id:x} to {target:x}\n"

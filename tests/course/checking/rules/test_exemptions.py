@@ -82,7 +82,6 @@ def grade_changed_solution(name: str, change: str | dict[str, Any]) -> TaskResul
         ),
         ("taints/pending-replica", {f"{POD}.tolerations[1]": {"key": "broken", "operator": "Exists"}, **AVOID_N4}),
         ("annotations/pod-deletion-cost", "kubectl set image deployment/web '*=photo-shop:2.0'"),
-        ("etcd/space-quota", "etcdctl put settings kept --lease=$(etcdctl lease grant 3600 | cut -d' ' -f2)"),
         ("etcd/replace-member", f"etcdctl member update {SURVIVOR} --peer-urls=https://172.18.0.99:2380"),
         ("storage/storage-quota", {"metadata.finalizers": ["example.com/forever"]}),
     ],
@@ -107,7 +106,6 @@ def test_an_answer_that_meets_the_goals_but_is_worse_than_the_solution_loses_hal
             "concepts/fix-image-and-port",
             {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 80}, "initialDelaySeconds": 7200}},
         ),
-        ("etcd/space-quota", "etcdctl put test 1 --lease=$(etcdctl lease grant 3600 | cut -d' ' -f2)"),
         ("event-driven-scaling/cost-and-latency", {"spec.maxReplicaCount": 5}),
     ],
 )
