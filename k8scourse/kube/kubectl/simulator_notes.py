@@ -73,7 +73,10 @@ def response_notes(request: Request, body: Any) -> Iterator[str]:
         if info.group == "keda.sh":
             scalers = {trigger["type"] for trigger in body.get("spec", {}).get("triggers") or ()}
             for scaler in sorted(filter(is_partly_validated, scalers)):
-                yield f"the parameters of a {scaler} trigger are checked one by one; they are assumed to fit together."
+                yield (
+                    f"the special rules of the {scaler} scaler are not simulated. Its parameters are checked one by "
+                    "one, and it is assumed to scale like any other trigger."
+                )
         if info.group in _WORKLOAD_GROUPS:
             for name in _ignored_settings({part: body.get(part) for part in ("metadata", "spec")}):
                 yield f"{name} is not simulated; it is stored but has no effect."

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import contextlib
 import re
-from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -13,9 +12,8 @@ from hypothesis import strategies as st
 
 from k8scourse.kube.addons.keda.scalers import Scaler, ScalerContext, ScalerError, build, is_in_cron_window, read
 from k8scourse.kube.client.informers import Informers
-from k8scourse.kube.client.measurements import Measurements, MetricReading, trigger_key
+from k8scourse.kube.client.measurements import Measurements
 from k8scourse.kube.component_helpers.keda.scaler_types import scaler_types
-from k8scourse.kube.machinery.quantity import parse_quantity
 from k8scourse.kube.machinery.timestamps import parse_time
 
 BROKER = "amqp://guest:guest@rabbitmq.shop.svc:5672/"
@@ -141,32 +139,11 @@ def test_credentials_come_from_keys_or_an_identity() -> None:
         assert build(trigger, 0, "shop", authentication, {}).metric == "s0-aws-sqs-orders"
 
 
-@pytest.mark.parametrize(
-    ("text", "shape", "kind", "place", "found"),
-    [
-        ("12", "number", "float64", "", 12),
-        ("-4 sacks", "number", "int64", "", -4),
-        ("1k", "number", "quantity", "", 1000),
-        ('{"a": {"b": [1, "5"]}}', "json", "float64", "a.b.1", 5),
-        ("a: 2Ki", "yaml", "quantity", "a", 2048),
-        ("many", "number", "int64", "", "error parsing value as int64: expected integer"),
-        ('{"a": "5"}', "json", "int64", "a", "string representing a Quantity, got: 'String'"),
-        ("a: 5", "yaml", "float64", "b", "path b not found in yaml"),
-    ],
-)
-def test_a_number_in_a_config_map(text: str, shape: str, kind: str, place: str, found: float | str) -> None:
-    informers = Informers()
-    metadata = {"name": "sacks", "namespace": "shop"}
-    informers.changed("configmaps", None, {"kind": "ConfigMap", "metadata": metadata, "data": {"n": text}})
+def test_a_number_in_a_config_map_is_not_read() -> None:
     given = {"resourceKind": "ConfigMap", "resourceName": "sacks", "key": "n", "targetValue": "1"}
-    scaler = made("kubernetes-resource", {**given, "format": shape, "valueType": kind, "valueLocation": place})
-    around = ScalerContext(informers, Measurements(), 0)
-    if isinstance(found, str):
-        with pytest.raises(ScalerError) as caught:
-            read(scaler, ("ScaledObject", "shop", "mill"), around)
-        assert found in str(caught.value)
-    else:
-        assert read(scaler, ("ScaledObject", "shop", "mill"), around) == (found, found > 0)
+    context = ScalerContext(Informers(), Measurements(), 0)
+    with pytest.raises(ScalerError, match="has no simulated value"):
+        read(made("kubernetes-resource", given), ("ScaledObject", "shop", "mill"), context)
 
 
 def test_an_unknown_time_zone_is_rejected() -> None:
@@ -188,8 +165,6 @@ def test_whatever_is_in_a_trigger_it_makes_sense_or_is_rejected(kind: str, data:
 
 
 STREAM = {"address": "cache:6379", "stream": "orders", "streamLength": "40", "pendingEntriesCount": "7"}
-DATADOG = {"query": "sum:hits{app:web}", "activationQueryValue": "2"}
-SOLACE = {"solaceSempBaseURL": "http://broker", "messageVpn": "shop", "queueName": "orders"}
 
 
 @pytest.mark.parametrize(
@@ -199,42 +174,8 @@ SOLACE = {"solaceSempBaseURL": "http://broker", "messageVpn": "shop", "queueName
         ("redis-streams", {**STREAM, "lagCount": "9"}, 40, 0),
         ("redis-streams", {**STREAM, "consumerGroup": "g", "lagCount": "0"}, 7, 0),
         ("redis-streams", {**STREAM, "consumerGroup": "g", "lagCount": "9", "activationLagCount": "3"}, 9, 3),
-        ("datadog", {**DATADOG, "queryValue": "12"}, 12, 2),
-        ("solace-event-queue", {**SOLACE, "messageSpoolUsageTarget": "2"}, 2 * 2**20, 0),
-        (
-            "solace-event-queue",
-            {**SOLACE, "messageReceiveRateTarget": "8", "activationMessageReceiveRateTarget": "4"},
-            8,
-            4,
-        ),
     ],
 )
 def test_the_target_depends_on_the_scalers_mode(kind, metadata, target, activation) -> None:
-    credentials = {"apiKey": "k", "appKey": "k", "username": "u", "password": "p"}
-    scaler = build({"type": kind, "metadata": metadata}, 0, "default", credentials, {})
+    scaler = build({"type": kind, "metadata": metadata}, 0, "default", {}, {})
     assert (scaler.target, scaler.activation) == (target * 1000, activation)
-
-
-def test_two_scalers_ignore_the_metric_type() -> None:
-    pulsar = {"adminURL": "http://p", "topic": "t", "subscription": "s"}
-    assert not made("pulsar", pulsar, metricType="Value").is_by_value
-    splunk = {
-        "query": "q",
-        "duration": "10",
-        "targetValue": "4",
-        "activationTargetValue": "1",
-        "queryAggregator": "max",
-    }
-    trigger = {"type": "splunk-observability", "metadata": splunk}
-    assert build(trigger, 0, "shop", {"accessToken": "t", "realm": "r"}, {}).is_by_value
-
-
-@pytest.mark.parametrize(
-    ("kind", "value", "is_active"),
-    [("github-runner", "2", False), ("github-runner", "3", True), ("solace-direct-messaging", "0", True)],
-)
-def test_scalers_without_an_activation_threshold(kind: str, value: str, is_active: bool) -> None:
-    scaler = replace(made("redis", {"address": "r:6379", "listName": "jobs", "listLength": "3"}), type=kind)
-    owner, measurements = ("ScaledObject", "shop", "mill"), Measurements()
-    measurements.set(trigger_key(*owner, scaler.index), MetricReading(parse_quantity(value)))
-    assert read(scaler, owner, ScalerContext(Informers(), measurements, 0))[1] is is_active

@@ -27,12 +27,14 @@ ADDON = Addon(
     not_simulated={
         "sources outside of the cluster": (
             "the parameters of 78 scalers are validated one by one, and their combinations for the most common; "
-            "cron, kubernetes-workload and kubernetes-resource read "
-            "the cluster, redis reads the lists of the photo shop, "
+            "cron and kubernetes-workload read the cluster, redis reads the lists of the photo shop, "
             "and all others read values from `cluster.set_metric` or generated load"
         ),
         "external and external-push scalers": "their metric is called external, its target is 1, and nothing is pushed",
-        "Solace triggers with several targets": "only one target is used, and its metric name is always the same",
+        "special cases of single scalers": (
+            "a trigger has one target, follows its metricType, and is active above its activation threshold, "
+            "although the scalers of Datadog, GitHub, Pulsar, Solace and Splunk have exceptions"
+        ),
         "partition limits": "Kafka's replicas are not capped at the number of partitions",
         "vaults and cloud identities": "TriggerAuthentications read only Secrets, ConfigMaps and environment variables",
         "WATCH_NAMESPACE": "one operator serves all namespaces, with the ServiceAccount of its oldest running pod",

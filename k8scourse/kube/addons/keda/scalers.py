@@ -1,14 +1,11 @@
 """Builds scalers from triggers and reads their metrics.
 
 Sources: kedacore/keda pkg/scalers/scalersconfig/typed_config.go, pkg/scalers/{scaler,cron_scaler,cpu_memory_scaler,
-kubernetes_workload_scaler,kubernetes_resource_scaler,rabbitmq_scaler,pulsar_scaler,splunk_observability_scaler,
-github_runner_scaler,solace_dm_scaler}.go
+kubernetes_workload_scaler,rabbitmq_scaler}.go
 """
 
 from __future__ import annotations
 
-import base64
-import json
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -24,18 +21,14 @@ from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.kube.machinery.cron import parse_schedule
 from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.labels import parse_selector
-from k8scourse.kube.machinery.manifest_error import ManifestError
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import Quantity, QuantityError, canonical, parse_quantity
 from k8scourse.kube.machinery.time_zones import TimeZoneError
-from k8scourse.kube.machinery.yaml import read_documents
 
 _PARAMETER_SOURCES = ("triggerMetadata", "authParams", "resolvedEnv")
 _INTEGERS = ("int", "int64", "uint32")
 _BOOLEANS = ("1", "t", "T", "TRUE", "true", "True", "0", "f", "F", "FALSE", "false", "False")
 _NUMBER = re.compile(r"-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?")
-_FIXED_TARGET_TYPES = {"pulsar": "AverageValue", "splunk-observability": "Value"}
-"""The scalers that ignore the trigger's metricType."""
 UTILIZATION = (
     "'Utilization' metric type is unsupported for external metrics, allowed values are 'Value' or 'AverageValue'"
 )
@@ -86,7 +79,7 @@ def build(
     if known is None:
         raise ScalerError(f"no scaler found for type: {kind}")
     metadata = trigger["metadata"]
-    metric_type = _FIXED_TARGET_TYPES.get(kind) or trigger.get("metricType", "")
+    metric_type = trigger.get("metricType", "")
     if kind in RESOURCES:
         return _resource_scaler(trigger, index, metadata, metric_type)
     if metric_type == "Utilization":
@@ -120,7 +113,7 @@ def build(
 def _thresholds(kind: str, values: Values) -> tuple[float, float]:
     """Return a trigger's target and activation threshold.
 
-    Source: KEDA pkg/scalers (redis_streams_scaler.go, datadog_scaler.go, solace_scaler.go, solace_dm_scaler.go)
+    Source: KEDA pkg/scalers/redis_streams_scaler.go
     """
     known = scaler_types()[kind]
     candidates = (
@@ -128,11 +121,7 @@ def _thresholds(kind: str, values: Values) -> tuple[float, float]:
     )
     # Scalers mark an unused alternative with a default of 0 or -1.
     name = next((name for name in candidates if float(values.get(name) or 0) > 0), "")
-    activation = f"activation{name[:1].upper()}{name[1:]}" if kind.startswith("solace") else known.activation
-    if kind == "datadog" and values.get("useClusterAgentProxy", "").lower() in ("1", "t", "true"):
-        activation = "activationTargetValue"
-    unit = 2**20 if name == "messageSpoolUsageTarget" else 1
-    return float(values.get(name) or known.target or 0) * unit, float(values.get(activation) or 0) * unit
+    return float(values.get(name) or known.target or 0), float(values.get(known.activation) or 0)
 
 
 def format_quantity(value: float) -> str:
@@ -251,8 +240,6 @@ def read(scaler: Scaler, owner: tuple[str, str, str], context: ScalerContext) ->
         return (float(scaler.values["desiredReplicas"]) if is_open else 0.0), is_open
     if scaler.type == "kubernetes-workload":
         value = _count_pods(scaler.values, owner[1], context.informers)
-    elif scaler.type == "kubernetes-resource":
-        value = _read_resource(scaler.values, owner[1], context.informers)
     elif (reading := context.measurements.read(trigger_key(*owner, scaler.index))) is not None:
         if reading.amount is None:
             raise ScalerError(f"error inspecting {scaler.type}: the source is not responding")
@@ -263,9 +250,7 @@ def read(scaler: Scaler, owner: tuple[str, str, str], context: ScalerContext) ->
         kind, _, name = owner
         how = f'cluster.set_metric(kind="{kind}", name="{name}", trigger={scaler.index}, value=...)'
         raise ScalerError(f"the {scaler.type} scaler {NO_VALUE}; set one with {how}")
-    if scaler.type == "github-runner":
-        return value, value * 1000 >= scaler.target
-    return value, value > scaler.activation or scaler.type == "solace-direct-messaging"
+    return value, value > scaler.activation
 
 
 def _redis_list_length(values: Values, context: ScalerContext) -> int | None:
@@ -301,87 +286,3 @@ def _count_pods(values: Values, namespace: str, informers: Informers) -> float:
     if values.get("groupByNode", "false").lower() in ("true", "t", "1"):
         return len({pod["spec"]["nodeName"] for pod in pods if pod["spec"].get("nodeName")})
     return len(pods)
-
-
-def _read_resource(values: Values, namespace: str, informers: Informers) -> float:
-    kind, name, key = values["resourceKind"], values["resourceName"], values["key"]
-    start = f"error getting metric value from {kind}"
-    plural = "configmaps" if kind == "ConfigMap" else "secrets"
-    found = informers.get(plural, name, namespace)
-    if found is None:
-        text = f'{plural} "{name}" not found'
-        raise ScalerError(f"{start}: error getting {kind} {namespace}/{name}: {text}")
-    text = (found.get("data") or {}).get(key)
-    if text is None:
-        raise ScalerError(f"{start}: key {key} not found in {kind} {namespace}/{name}")
-    if kind == "Secret":
-        text = base64.b64decode(text).decode(errors="replace")
-    try:
-        return _extract_number(text, values)
-    except ScalerError as error:
-        raise ScalerError(f"{start}: {error}") from error
-
-
-def _extract_number(text: str, values: Values) -> float:
-    shape, kind, place = values["format"], values["valueType"], values.get("valueLocation", "")
-    if shape == "number":
-        return _quantity(text) if kind == "quantity" else _scan_number(text, kind)
-    value: object = None
-    try:
-        value = json.loads(text) if shape == "json" else read_documents(text)[0].value
-    except ManifestError as error:
-        raise ScalerError(f"error parsing YAML: {error}") from error
-    except ValueError:
-        place_is_there = False
-    else:
-        place_is_there, value = _lookup_path(value, place)
-    if not place_is_there:
-        raise ScalerError(f"path {place} not found in {shape}")
-    if isinstance(value, int | float) and not isinstance(value, bool):
-        return float(int(value) if shape == "json" and kind == "int64" else value)
-    if isinstance(value, str):
-        if kind == "quantity" or (shape, kind) == ("json", "float64"):
-            return _quantity(value)
-        if shape == "yaml" and _DECIMAL.match(value.lstrip()):
-            return _scan_number(value, "float64")
-    shown = value if shape == "yaml" and isinstance(value, str) else _json_type_name(value)
-    desired = "valueLocation must point to value of type number or a string representing a Quantity"
-    raise ScalerError(f"{desired}, got: '{shown}'")
-
-
-def _lookup_path(value: object, place: str) -> tuple[bool, object]:
-    """Look up a dotted path and return (found, value)."""
-    for part in place.split("."):
-        if isinstance(value, dict) and part in value:
-            value = value[part]
-        elif isinstance(value, list) and part.isdigit() and int(part) < len(value):
-            value = value[int(part)]
-        else:
-            return False, None
-    return True, value
-
-
-def _json_type_name(value: object) -> str:
-    """Return a value's type name as KEDA's JSON parser reports it."""
-    if value is None:
-        return "Null"
-    return str(value) if isinstance(value, bool) else "String" if isinstance(value, str) else "JSON"
-
-
-def _quantity(text: str) -> float:
-    try:
-        return parse_quantity(text).as_float()
-    except QuantityError as error:
-        raise ScalerError(f"error parsing value as quantity: {error}") from error
-
-
-_INTEGER, _DECIMAL = re.compile(r"[+-]?\d+"), re.compile(r"[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+)?")
-
-
-def _scan_number(text: str, kind: str) -> float:
-    """Parse the number at the start of a string (Sscanf)."""
-    match = (_INTEGER if kind == "int64" else _DECIMAL).match(text.lstrip())
-    if match is not None:
-        return float(match[0])
-    cause = "expected integer" if kind == "int64" else 'strconv.ParseFloat: parsing "": invalid syntax'
-    raise ScalerError(f"error parsing value as {kind}: {cause if text.strip() else 'unexpected EOF'}")
