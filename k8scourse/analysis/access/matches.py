@@ -15,6 +15,7 @@ from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.machinery.fieldpath import Path
 from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.text import join_shortened
 
 NAMELESS_VERBS = ("create", "deletecollection")
 """Verbs whose requests have no object name, except on subresources."""
@@ -115,8 +116,8 @@ def rule_text(rule: Rule) -> str:
 
 def abbreviate_list(names: Sequence[str], limit: int = 5) -> str:
     """Join names with commas, truncating a long list with "and N more"."""
-    more = f" and {len(names) - limit} more" if len(names) > limit + 1 else ""
-    return f"{', '.join(names[:limit] if more else names)}{more}"
+    # One further name is no longer than "and 1 more".
+    return ", ".join(names) if len(names) == limit + 1 else join_shortened(names, limit)
 
 
 def matching_rule(rules: list[Rule], info: RequestInfo, *, any_name: bool = False) -> int | None:

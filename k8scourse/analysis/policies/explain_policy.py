@@ -16,7 +16,7 @@ from k8scourse.analysis.tones import BAD, GOOD, PLAIN
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.machinery.text import join_shortened, pluralize
 from k8scourse.kube.networking.policies.messages import policy_names
 from k8scourse.kube.networking.policies.rules import DIRECTIONS, Policy
 from k8scourse.simulation.journal import Decision
@@ -69,8 +69,7 @@ def explain_policy(
 
 
 def _format_pods(pods: list[str]) -> str:
-    more = f" and {len(pods) - _MAX_PODS} more" if len(pods) > _MAX_PODS else ""
-    return f": {', '.join(pods[:_MAX_PODS])}{more}" if pods else ""
+    return f": {join_shortened(pods, _MAX_PODS)}" if pods else ""
 
 
 def notes_on_pod(cluster: BaseCluster, pod: Object | None) -> tuple[str, ...]:

@@ -21,6 +21,7 @@ from k8scourse.kube.controllers.csi_provisioner import CSIProvisioner
 from k8scourse.kube.controllers.volume_reclaiming import deletion_error, is_deletable_by_controller, is_recyclable
 from k8scourse.kube.machinery.objects import Object, key_of
 from k8scourse.kube.machinery.reasons import Code
+from k8scourse.kube.machinery.text import shorten
 from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.kube.machinery.well_known import LAST_APPLIED_ANNOTATION
 from k8scourse.kube.storage.expansion import CONTROLLER_INFEASIBLE, NODE_PENDING, needs_expansion, resize_state
@@ -128,11 +129,8 @@ def _candidate_volumes_step(cluster: BaseCluster, claim: Object) -> ExplanationS
     """Return a step that lists each volume with the first rule that prevents binding."""
     volumes = sorted(cluster.view.informers.list(VOLUMES), key=lambda one: one["metadata"]["name"])
     verdicts = [(volume, first_failed_rule(cluster, volume, claim)) for volume in volumes]
-    lines = [
-        f"{one['metadata']['name']}: {describe_mismatch(rule, one, claim)}" for one, rule in verdicts[:MAX_VOLUMES]
-    ]
-    if len(verdicts) > MAX_VOLUMES:
-        lines.append(f"and {len(verdicts) - MAX_VOLUMES} more")
+    mismatches = [f"{one['metadata']['name']}: {describe_mismatch(rule, one, claim)}" for one, rule in verdicts]
+    lines = shorten(mismatches, MAX_VOLUMES)
     text = f"none of the {len(volumes)} volumes matches" if len(volumes) != 1 else "the only volume does not match"
     if fitting := sum(rule is None for _, rule in verdicts):
         text = f"matching volumes: {fitting} of {len(volumes)}"

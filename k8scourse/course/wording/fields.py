@@ -7,6 +7,7 @@ from typing import Any
 
 from k8scourse.analysis.values import as_code
 from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, parse_path
+from k8scourse.kube.machinery.text import join_shortened
 
 Argument = Mapping[str, Any]
 """The settings of an expectation."""
@@ -86,5 +87,4 @@ def _nested(value: Any) -> str:
 
 def listed(items: Sequence[str]) -> str:
     """Join items with commas, and count those that are too many to read."""
-    more = f" and {len(items) - MAX_ITEMS} more" if len(items) > MAX_ITEMS else ""
-    return ", ".join(items[:MAX_ITEMS]) + more
+    return join_shortened(items, MAX_ITEMS)

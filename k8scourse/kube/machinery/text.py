@@ -1,9 +1,24 @@
-"""Helpers for composing messages: plurals and spelling suggestions."""
+"""Helpers for composing messages: plurals, long lists and spelling suggestions."""
+
+from collections.abc import Sequence
 
 
 def pluralize(number: int, noun: str) -> str:
     """Return *number* followed by the singular or plural of *noun*, such as "1 node" or "2 nodes"."""
     return f"{number} {noun}" if number == 1 else f"{number} {noun}s"
+
+
+def shorten(items: Sequence[str], limit: int) -> list[str]:
+    """Return the first *limit* items, followed by one such as "and 3 more" if there are others."""
+    if len(items) <= limit:
+        return list(items)
+    return [*items[:limit], f"and {len(items) - limit} more"]
+
+
+def join_shortened(items: Sequence[str], limit: int) -> str:
+    """Join the first *limit* items with commas, and count any others, as in "a, b and 3 more"."""
+    shown = shorten(items, limit)
+    return " ".join([", ".join(shown[:limit]), *shown[limit:]])
 
 
 def edit_distance(left: str, right: str) -> int:
