@@ -36,7 +36,6 @@ _SETTINGS = {
     "ingresses.networking.k8s.io": network_checks.check_ingress,
     "gateways.gateway.networking.k8s.io": gateway_checks.check_gateway,
     "httproutes.gateway.networking.k8s.io": gateway_checks.check_parents,
-    "volumesnapshots.snapshot.storage.k8s.io": other_checks.check_snapshot,
     "nodes": other_checks.check_node,
     "resourcequotas": other_checks.check_quota,
     "rolebindings.rbac.authorization.k8s.io": other_checks.check_binding,
@@ -51,9 +50,7 @@ _REQUESTS = {
 }
 CHECKED_RESOURCES = frozenset((*_WITH_REASONS, *_SETTINGS, "configmaps", "secrets", "serviceaccounts"))
 """The resources about which there can be findings."""
-WITH_HEALTH = frozenset(
-    (*_WITH_REASONS, *_REQUESTS, "nodes", "endpointslices.discovery.k8s.io", "volumesnapshots.snapshot.storage.k8s.io")
-)
+WITH_HEALTH = frozenset((*_WITH_REASONS, *_REQUESTS, "nodes", "endpointslices.discovery.k8s.io"))
 """The resources that are healthy if there is no finding. The others only hold settings, whose purpose is not known."""
 
 

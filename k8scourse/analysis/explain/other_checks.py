@@ -65,14 +65,6 @@ def check_governing_service(cluster: BaseCluster, stateful_set: Object) -> Itera
         yield reason_for(stateful_set, "governing_service_missing", service=name)
 
 
-def check_snapshot(cluster: BaseCluster, obj: Object) -> Iterator[Reason]:
-    """Check that a VolumeSnapshot is ready to use."""
-    status = obj.get("status") or {}
-    if not status.get("readyToUse"):
-        error = (status.get("error") or {}).get("message")
-        yield reason_for(obj, "snapshot_failed" if error else "snapshot_ignored", error=error)
-
-
 def check_conditions(obj: Object) -> Iterator[Reason]:
     """Report the status conditions that indicate a problem, with their messages."""
     for one in (obj.get("status") or {}).get("conditions") or ():

@@ -901,8 +901,6 @@ governing_service_missing:
   cause: "its Service {service} does not exist, so its pods have no DNS names"
   remedy: "create a headless Service named {service}"
   severity: waiting
-snapshot_failed: {cause: "{error}", severity: error}
-snapshot_ignored: {cause: "no snapshot controller has processed it", severity: error}
 bad_condition: {cause: "{condition} is {value} ({message})", severity: error}
 no_load_balancer:
   cause: "no load balancer has been provisioned for it"

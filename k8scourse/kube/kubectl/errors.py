@@ -12,6 +12,12 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.status import ApiError, kubectl_message, standard_error_message, unsimulated_feature
 
+_UNSIMULATED_KINDS = {
+    "Gateway API": "(?:GRPC|TLS|TCP|UDP)Route|ListenerSet|BackendTLSPolic(?:y|ie)",
+    "the CSI snapshot API": "VolumeSnapshot(?:Content|Class|Classe)?",
+}
+"""A pattern for the kinds of each API, which an `s` turns into the plurals."""
+
 
 class KubectlError(K8sCourseError):
     """A command failure with a message, printed after `error: `, and an exit code.
@@ -151,10 +157,13 @@ def missing_feature(error: Exception) -> str:
 
 
 def unsimulated_kind_notes(error: Exception) -> list[str]:
-    """Return a note for each unknown kind in *error* that a real installation of Gateway API would provide."""
-    kinds = "(?:GRPC|TLS|TCP|UDP)Route|ListenerSet|BackendTLSPolic(?:y|ie)"
-    names = re.findall(f'(?:no matches for kind|resource type) "((?:{kinds})s?)"', terminal_text(error), re.IGNORECASE)
-    return [f"{name} is part of Gateway API, but it is not simulated." for name in dict.fromkeys(names)]
+    """Return a note for each unknown kind in *error* that many real clusters provide."""
+    notes = []
+    for api, kinds in _UNSIMULATED_KINDS.items():
+        pattern = f'(?:no matches for kind|resource type) "((?:{kinds})s?)"'
+        for name in dict.fromkeys(re.findall(pattern, terminal_text(error), re.IGNORECASE)):
+            notes.append(f"{name} is part of {api}, but it is not simulated.")
+    return notes
 
 
 def _missing(error: Exception) -> str:

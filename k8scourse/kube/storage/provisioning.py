@@ -18,8 +18,6 @@ from k8scourse.kube.storage.well_known import (
     MIGRATED,
     PROVISIONED_BY,
     PROVISIONER_FINALIZER,
-    SNAPSHOT_CONTENTS,
-    SNAPSHOTS,
     VOLUMES,
 )
 
@@ -32,7 +30,6 @@ _SIDECAR_PREFIX = "csi.storage.k8s.io/"
 _SIDECAR_KEYS = re.compile(
     r"fstype|((provisioner|controller-(publish|expand|modify)|node-(stage|publish|expand))-)?secret-name(space)?"
 )
-_ALLOW_MODE_CHANGE = "snapshot.storage.kubernetes.io/allow-volume-mode-change"
 
 
 class ProvisioningFailure(NamedTuple):
@@ -52,15 +49,6 @@ def unknown_sidecar_keys(parameters: Mapping[str, str]) -> list[str]:
     return [key for key in own if not _SIDECAR_KEYS.fullmatch(key.removeprefix(_SIDECAR_PREFIX))]
 
 
-def snapshot_error(claim: Object, get: Lookup) -> str:
-    """Return the error of the VolumeSnapshot that a claim restores, or ""."""
-    source = claim["spec"].get("dataSource")
-    if not source or source["kind"] != "VolumeSnapshot":
-        return ""
-    status = (get(SNAPSHOTS, source["name"], claim["metadata"]["namespace"]) or {}).get("status") or {}
-    return (status.get("error") or {}).get("message", "")
-
-
 def check_sidecar_requirements(claim: Object, storage_class: Object, get: Lookup) -> ProvisioningFailure | None:
     """Run the provisioner's checks that precede the driver call."""
     if claim["spec"].get("selector") is not None:
@@ -69,7 +57,6 @@ def check_sidecar_requirements(claim: Object, storage_class: Object, get: Lookup
     if source and (error := source_disk(claim, driver_of(storage_class), get)[1]):
         text = f"error getting handle for DataSource Type {source['kind']} by Name {source['name']}: {error}"
         cause = "it does not belong to this CSI driver" if error.endswith("not bound or invalid") else error
-        cause = snapshot_error(claim, get) or cause
         return ProvisioningFailure(text, f"{source['kind']} {source['name']} cannot be copied into it ({cause})")
     for key in unknown_sidecar_keys(storage_class.get("parameters") or {}):
         text = f'found unknown parameter key "{key}" with reserved namespace {_SIDECAR_PREFIX}'
@@ -92,11 +79,11 @@ def check_attributes_class(claim: Object, attributes_class: Object | None, drive
 
 
 def source_disk(claim: Object, driver: str, get: Lookup) -> tuple[Object | None, str]:
-    """Return the volume source from which a claim is filled, or the error (getPVCSource and getSnapshotSource)."""
+    """Return the volume source from which a claim is filled, or the error (getPVCSource)."""
     source, namespace = claim["spec"]["dataSource"], claim["metadata"]["namespace"]
     name, size = source["name"], requested_storage(claim).value()
     if source["kind"] == "VolumeSnapshot":
-        return _snapshot_disk(claim, name, size, driver, get)
+        return None, "volume snapshots are not simulated"
     if source["kind"] != "PersistentVolumeClaim":
         return None, "volume populators are not simulated"
     original = get(CLAIMS, name, namespace)
@@ -114,32 +101,6 @@ def source_disk(claim: Object, driver: str, get: Lookup) -> tuple[Object | None,
     if volume["volumeMode"] != claim["spec"]["volumeMode"]:
         return None, "the source PVC and destination PVCs must have the same volume mode for cloning"
     return volume, ""
-
-
-def _snapshot_disk(claim: Object, name: str, size: int, driver: str, get: Lookup) -> tuple[Object | None, str]:
-    snapshot = get(SNAPSHOTS, name, claim["metadata"]["namespace"])
-    if snapshot is None:
-        return None, f'error getting snapshot {name} from api server: {SNAPSHOTS} "{name}" not found'
-    status = snapshot.get("status") or {}
-    if not status.get("readyToUse"):
-        return None, f"snapshot {name} is not Ready"
-    content = get(SNAPSHOT_CONTENTS, status.get("boundVolumeSnapshotContentName", ""), "")
-    if content is None or content["spec"]["driver"] != driver:
-        return None, "snapshot in dataSource not bound or invalid"
-    if size < (needed := (content.get("status") or {}).get("restoreSize", 0)):
-        return None, f"requested volume size {size} is less than the size {needed} for the source snapshot {name}"
-    changes_mode = content["spec"].get("sourceVolumeMode") not in (None, claim["spec"]["volumeMode"])
-    if changes_mode and (content["metadata"].get("annotations") or {}).get(_ALLOW_MODE_CHANGE) != "true":
-        volume = f"requested volume {claim['metadata']['namespace']}/{claim['metadata']['name']}"
-        reason = f"{_ALLOW_MODE_CHANGE} annotation is not present on snapshotcontent {content['metadata']['name']}"
-        return None, f"{volume} modifies the mode of the source volume but does not have permission to do so. {reason}"
-    return snapshot_storage(content), ""
-
-
-def snapshot_storage(content: Object) -> Object:
-    """Return the volume source that holds the files of a VolumeSnapshotContent."""
-    handle = (content.get("status") or {}).get("snapshotHandle") or content["spec"]["source"].get("snapshotHandle", "")
-    return {"csi": {"driver": content["spec"]["driver"], "volumeHandle": handle}}
 
 
 def driver_of(storage_class: Object) -> str:

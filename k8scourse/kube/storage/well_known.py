@@ -30,9 +30,6 @@ MIGRATED = {
 }
 """Maps in-tree plugins to their CSI drivers (csi-translation-lib)."""
 
-SNAPSHOTS = "volumesnapshots.snapshot.storage.k8s.io"
-SNAPSHOT_CONTENTS = "volumesnapshotcontents.snapshot.storage.k8s.io"
-SNAPSHOT_CLASSES = "volumesnapshotclasses.snapshot.storage.k8s.io"
 CLAIMS = "persistentvolumeclaims"
 VOLUMES = "persistentvolumes"
 CLASSES = "storageclasses.storage.k8s.io"

@@ -41,12 +41,6 @@ _PREDICATES: Mapping[str, Callable[[Any], bool]] = {
     "!has(self.minReplicaCount) || self.minReplicaCount <= (has(self.maxReplicaCount) ? self.maxReplicaCount : 100)": (
         _has_ordered_replica_counts
     ),
-    "has(self.persistentVolumeClaimName) != has(self.volumeSnapshotContentName)": (
-        lambda source: ("persistentVolumeClaimName" in source) != ("volumeSnapshotContentName" in source)
-    ),
-    "has(self.volumeHandle) != has(self.snapshotHandle)": (
-        lambda source: ("volumeHandle" in source) != ("snapshotHandle" in source)
-    ),
     "isCIDR(self)": lambda value: isinstance(value, str) and _is_cidr(value),
     "self.start < self.end": lambda ports: ports["start"] < ports["end"],
     **gateway_rules.PREDICATES,

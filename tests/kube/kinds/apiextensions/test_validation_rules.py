@@ -6,7 +6,7 @@ from k8scourse import Cluster
 from k8scourse.kube.kinds.apiextensions.validation_rules import has_enforced_rules, rule_errors, rule_warnings
 
 
-@pytest.mark.parametrize("addon", ["keda", "volumesnapshots", "cluster-network-policy"])
+@pytest.mark.parametrize("addon", ["keda", "cluster-network-policy"])
 def test_every_rule_of_an_addon_is_enforced(addon: str):
     definitions = Cluster(nodes=1, addons=[addon]).list("crd")
     assert any(has_enforced_rules(crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]) for crd in definitions)
