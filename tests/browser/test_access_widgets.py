@@ -70,7 +70,7 @@ def test_who_can_is_asked_by_keyboard_and_explains_for_one_person(run_notebook: 
     page.keyboard.type("ann")
     page.keyboard.press("Enter")
     expect(answer).to_contain_text("No: ann cannot list pods in namespace prod.")
-    expect(answer).to_contain_text('Role prod/deployer: add to rules[0].verbs: "list"')
+    expect(answer).to_contain_text("but not list")
     assert axe_findings_in_both_themes(page, root) == []
 
 

@@ -62,7 +62,7 @@ def test_who_can_explains_a_missing_permission(cluster: Cluster) -> None:
     widget = WhoCan(cluster, "delete", "pods", namespace="prod", user="service account prod/bot")
     assert widget.summary == "user ann, group devs can delete pods in namespace prod."
     assert "system:serviceaccount:prod:bot cannot delete pods" in widget.answer
-    assert "Smallest edit that would allow it:" in widget.describe()
+    assert "but not `delete`" in widget.describe()
 
 
 def test_who_can_asks_for_a_single_name(cluster: Cluster) -> None:

@@ -22,8 +22,7 @@ def explain_cell(
 ) -> AuthorizedSubjects | Permission:
     """Explain one cell of the access matrix for *namespace* (empty for cluster-wide access).
 
-    For "yes" and "some", return every binding, role and rule that allows the request. For "no", return what is missing
-    and the smallest edit that would allow it.
+    For "yes" and "some", return every binding, role and rule that allows the request. For "no", return what is missing.
     """
     plain, _, subresource = resource.partition("/")
     name = namespace if targets_own_namespace(plain, subresource, verb) else ""

@@ -1,15 +1,12 @@
-"""`cluster.explain` for Forbidden errors: the relevant bindings and the smallest edits that grant access."""
+"""`cluster.explain` for Forbidden errors: the relevant bindings and why none of them grants access."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.access.denials import denial_reason
-from k8scourse.analysis.access.forbidden_messages import parse_forbidden_message
 from k8scourse.analysis.access.permissions import BindingCheck
 from k8scourse.analysis.access.queries import why_denied
-from k8scourse.analysis.access.subjects import user_info
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.manifests.lineage import title
 from k8scourse.analysis.reasons.links import Finding
@@ -34,15 +31,10 @@ def explain_denial(cluster: BaseCluster, denial: DeniedRequest) -> Explanation:
     steps = tuple(
         ExplanationStep(elapsed, title(one.binding), _format_check(one), place=one.place) for one in permission.trials
     )
-    notes = [
-        f"this would allow it{' and other requests' if edit.effects else ''}: {title(edit.target)}: {edit.text}"
-        for edit in permission.edits or ()
-    ]
-    explanation = Explanation(f"user {permission.user}", permission.headline, GOOD, steps=steps, notes=tuple(notes))
-    if permission:
+    explanation = Explanation(f"user {permission.user}", permission.headline, GOOD, steps=steps)
+    if permission.cause is None:
         return explanation
-    user, info = parse_forbidden_message(denial.message if isinstance(denial, ApiError) else str(denial))
-    finding = Finding(Severity.ERROR, tuple(with_causes(denial_reason(cluster.view.policy, user_info(user), info))))
+    finding = Finding(Severity.ERROR, tuple(with_causes(permission.cause)))
     return replace(explanation, headline=f"{permission.headline} {finding.text}", tone=BAD, findings=(finding,))
 
 

@@ -5,7 +5,7 @@ Each role is converted once, so computing the permissions of hundreds of subject
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from k8scourse.analysis.access.matches import NAMELESS_VERBS
@@ -118,21 +118,6 @@ class Axes:
         if mask.some & bit:
             return SOME
         return NO if self.served & bit else NONE
-
-    def differences(
-        self, before: PermissionMask, after: PermissionMask, *, named: bool = False
-    ) -> Iterator[tuple[int, int]]:
-        """Yield the (row, verb) indexes of the cells that differ.
-
-        If *named* is true, include cells restricted to named objects on both sides, because the names may differ.
-        """
-        bits = (before.every ^ after.every) | (before.some ^ after.some)
-        if named:
-            bits |= before.some & after.some
-        while bits:
-            lowest = bits & -bits
-            yield divmod(lowest.bit_length() - 1, len(self.verbs))
-            bits ^= lowest
 
     def _rules_to_mask(self, rules: Iterable[Any]) -> PermissionMask:
         every = some = 0

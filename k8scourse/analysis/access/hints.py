@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from k8scourse.analysis.access.edits import CHANGE
 from k8scourse.analysis.access.grid import VERBS
 from k8scourse.analysis.access.request_attributes import build_request_info
 from k8scourse.analysis.access.special_verbs import SPECIAL_VERBS
@@ -21,9 +20,5 @@ def hints(registry: Registry, verb: str, resource: str) -> list[str]:
     else:
         name = f"{info.resource}/{info.subresource}" if info.subresource else info.resource
         rule = {"verbs": [verb], "apiGroups": [info.group], "resources": [name]}
-    return [
-        f"{word.text}; did you mean {word.fix.new}?"
-        if word.fix is not None and word.fix.action == CHANGE
-        else word.text
-        for word in UnmatchedTermFinder(registry).check_rule(rule)
-    ]
+    terms = UnmatchedTermFinder(registry).check_rule(rule)
+    return [term.text if term.meant is None else f"{term.text}; did you mean {term.meant}?" for term in terms]

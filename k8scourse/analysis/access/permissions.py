@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from k8scourse.analysis.access.matches import rule_location, source_role
-from k8scourse.analysis.access.policy_edits import PolicyEdit
 from k8scourse.analysis.access.subjects import is_default
 from k8scourse.analysis.display import Displayable
 from k8scourse.analysis.manifests.lineage import reference, title
+from k8scourse.analysis.reasons.words import in_full
 from k8scourse.cluster.origins import Origins, Reference, SourceLocation
 from k8scourse.kube.apiserver.authorization.policy import Grant, Policy
 from k8scourse.kube.apiserver.authorization.rules import (
@@ -25,6 +25,7 @@ from k8scourse.kube.apiserver.authorization.rules import (
 from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.apiserver.users import UserInfo
 from k8scourse.kube.machinery.go_format import go_quote
+from k8scourse.simulation.journal import Reason
 
 SUBJECT, SCOPE, ROLE, VERB, GROUP, RESOURCE, NAME = "subject", "scope", "role", "verb", "group", "resource", "name"
 """The checks in evaluation order: three for the binding, then four for a rule."""
@@ -82,8 +83,8 @@ class Permission(Displayable):
     """The reason reported by the API server, often empty for a denial."""
     trials: tuple[BindingCheck, ...] = ()
     """The bindings of the user, and others that would allow it if they named the user."""
-    edits: tuple[PolicyEdit, ...] | None = None
-    """The edits that reverse the decision, or None if they were not computed."""
+    cause: Reason | None = None
+    """Why no rule matches a denied request, if that was asked."""
     hints: tuple[str, ...] = ()
     """Warnings about likely mistakes in the query."""
 
@@ -98,7 +99,7 @@ class Permission(Displayable):
             "allowed": self.allowed,
             "reason": self.reason,
             "trials": [trial.to_dict() for trial in self.trials],
-            "edits": None if self.edits is None else [edit.to_dict() for edit in self.edits],
+            "cause": self.cause and in_full(self.cause),
             "hints": list(self.hints),
         }
 
@@ -108,22 +109,16 @@ class Permission(Displayable):
         return f"{'Yes' if self.allowed else 'No'}: {self.user} {'can' if self.allowed else 'cannot'} {self.question}."
 
     def note_lines(self) -> list[str]:
+        if self.cause:
+            return [in_full(self.cause)]
         if self.reason:
             return [f"The API server's reason: {self.reason}"]
         if self.allowed:
             return [_WITHOUT_ROLES]
         return [] if self.trials else [_NO_BINDING]
 
-    def edits_title(self) -> str:
-        if not self.edits:
-            return "No single edit was found that reverses the decision."
-        return f"Smallest edit that would {'deny' if self.allowed else 'allow'} it:"
-
     def __str__(self) -> str:
         lines = [*self.hints, self.headline, *(f"  {one}" for one in (*self.note_lines(), *self.trials))]
-        if self.edits is not None:
-            lines.append(self.edits_title())
-            lines += [f"  {line}" for edit in self.edits for line in str(edit).split("\n")]
         return "\n".join(lines)
 
     __repr__ = __str__

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from k8scourse.analysis.access.denials import denial_reason
 from k8scourse.analysis.access.effective_permissions import attack_surface
 from k8scourse.analysis.access.escalation_search import Escalations, escalations
 from k8scourse.analysis.access.forbidden_messages import parse_forbidden_message
@@ -13,7 +14,6 @@ from k8scourse.analysis.access.grid import Axes, rows_of
 from k8scourse.analysis.access.hints import hints
 from k8scourse.analysis.access.matrices import Matrix, access_matrix
 from k8scourse.analysis.access.permissions import Permission, check_bindings
-from k8scourse.analysis.access.policy_edits import smallest_edits
 from k8scourse.analysis.access.request_attributes import build_request_info, describe_request
 from k8scourse.analysis.access.subjects import Subject, parse_subject, subjects_of, user_info
 from k8scourse.analysis.access.who_can import AuthorizedSubjects, find_authorized_subjects
@@ -54,7 +54,7 @@ def can_i(
         cluster,
         _user(user, groups),
         build_request_info(cluster.view.registry, verb, resource, namespace, name),
-        edits=False,
+        explains=False,
     )
 
 
@@ -68,10 +68,10 @@ def why(
     namespace: str | None = "default",
     name: str = "",
 ) -> Permission:
-    """Explain an authorization decision and suggest RBAC edits that reverse it.
+    """Explain an authorization decision.
 
     Args:
-        cluster: The cluster to query. Each edit is tested on a fork.
+        cluster: The cluster to query.
         verb: A verb such as "get".
         resource: A resource, subresource, or URL path, as in `can_i`.
         user: A user name or Subject. A group represents a member with no individual permissions.
@@ -80,12 +80,12 @@ def why(
         name: The name of the object, if any.
 
     Returns:
-        The decision and the edits, least permissive first. If no request can match the query (for example, a misspelled
-        resource), it contains a correction instead of edits.
+        The decision, with the `cause` of a denial. If no request can match the query (for example, a misspelled
+        resource), it contains a correction instead of a cause.
     """
     corrections = tuple(hints(cluster.view.registry, verb, resource))
     info = build_request_info(cluster.view.registry, verb, resource, namespace, name)
-    found = _check_permission(cluster, _user(user, groups), info, edits=not corrections)
+    found = _check_permission(cluster, _user(user, groups), info, explains=not corrections)
     return replace(found, hints=corrections)
 
 
@@ -100,13 +100,13 @@ def why_denied(
         groups: The user's groups, which the message does not include.
 
     Returns:
-        The decision with suggested edits.
+        The decision, with the `cause` of the denial.
 
     Raises:
         ValueError: If the message is not an authorization error.
     """
     user, info = parse_forbidden_message(refusal.message if isinstance(refusal, ApiError) else str(refusal))
-    return _check_permission(cluster, _user(user, groups), info, edits=True)
+    return _check_permission(cluster, _user(user, groups), info, explains=True)
 
 
 def _user(name: str | Subject, groups: tuple[str, ...] | None) -> UserInfo:
@@ -117,12 +117,12 @@ def _user(name: str | Subject, groups: tuple[str, ...] | None) -> UserInfo:
     return user_info(name, groups)
 
 
-def _check_permission(cluster: BaseCluster, user: UserInfo, info: RequestInfo, *, edits: bool) -> Permission:
+def _check_permission(cluster: BaseCluster, user: UserInfo, info: RequestInfo, *, explains: bool) -> Permission:
     verdict = cluster.view.authorizer.authorize(user, info)
     found = check_bindings(cluster.view.policy, user, info, cluster.view.origins)
-    changes = smallest_edits(cluster, user, info) if edits else None
+    cause = denial_reason(cluster.view.policy, user, info) if explains and not verdict.allowed else None
     who = user.name or f"group {user.groups[0]}"
-    return Permission(who, describe_request(info), verdict.allowed, verdict.reason, found, changes)
+    return Permission(who, describe_request(info), verdict.allowed, verdict.reason, found, cause)
 
 
 def who_can(

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from k8scourse.analysis.access.grid import VERBS, Axes, ResourceRow, rows_of
+from k8scourse.analysis.access.grid import ResourceRow, rows_of
 from k8scourse.kube.kinds.registry import Registry
 
 RBAC, AUTHENTICATION, CERTIFICATES = "rbac.authorization.k8s.io", "authentication.k8s.io", "certificates.k8s.io"
@@ -29,11 +29,6 @@ SPECIAL_VERB_RESOURCES: Mapping[str, frozenset[tuple[str, str]]] = {
 }
 """The (group, resource) pairs that each special verb applies to. Some are not served resources."""
 SPECIAL_VERBS = tuple(SPECIAL_VERB_RESOURCES)
-
-
-def all_axes(registry: Registry) -> Axes:
-    """Return matrix axes that cover all resources and verbs, including the special verbs."""
-    return Axes(all_rows(registry), (*VERBS, *SPECIAL_VERBS))
 
 
 def all_rows(registry: Registry) -> tuple[ResourceRow, ...]:

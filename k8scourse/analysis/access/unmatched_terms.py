@@ -9,7 +9,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from difflib import get_close_matches
 from typing import NamedTuple
 
-from k8scourse.analysis.access.edits import ADD, CHANGE, DROP, Edit
 from k8scourse.analysis.access.grid import VERBS, ResourceRow, rows_of
 from k8scourse.analysis.access.matches import NAMELESS_VERBS
 from k8scourse.analysis.access.special_verbs import AUTHENTICATION, CERTIFICATES, SPECIAL_VERB_RESOURCES
@@ -65,12 +64,8 @@ class UnmatchedTerm(NamedTuple):
     value: str
     text: str
     """Why the term matches nothing, and what was probably intended."""
-    fix: Edit | None = None
-    """The suggested edit, if changing one field is enough."""
-
-
-def _change(path: Path, old: str, new: str | None) -> Edit | None:
-    return None if new is None else Edit(CHANGE, path, old, new)
+    meant: str | None = None
+    """The term that was probably intended in its place."""
 
 
 class UnmatchedTermFinder:
@@ -97,18 +92,16 @@ class UnmatchedTermFinder:
     def _check_urls(self, rule: Rule) -> Iterator[UnmatchedTerm]:
         for index, url in enumerate(rule["nonResourceURLs"]):
             if url != ALL and not url.startswith("/"):
-                fix = _change(("nonResourceURLs", index), url, f"/{url}")
-                yield UnmatchedTerm(
-                    ("nonResourceURLs", index), url, f"{go_quote(url)} is not a path: paths start with a slash", fix
-                )
+                text = f"{go_quote(url)} is not a path: paths start with a slash"
+                yield UnmatchedTerm(("nonResourceURLs", index), url, text, f"/{url}")
             elif ALL in url.rstrip(ALL):
                 text = f"{go_quote(url)}: * is a wildcard only at the end of a path"
                 yield UnmatchedTerm(("nonResourceURLs", index), url, text)
         for index, verb in enumerate(rule.get("verbs") or ()):
             if verb != ALL and verb not in _URL_VERBS:
                 text = f"{go_quote(verb)} is not a verb for non-resource URLs: use a lowercase HTTP method"
-                fix = _change(("verbs", index), verb, verb.lower() if verb.lower() in _URL_VERBS else None)
-                yield UnmatchedTerm(("verbs", index), verb, text, fix)
+                meant = verb.lower() if verb.lower() in _URL_VERBS else None
+                yield UnmatchedTerm(("verbs", index), verb, text, meant)
 
     def _check_groups(self, rule: Rule) -> Iterator[UnmatchedTerm]:
         groups: Sequence[str] = rule.get("apiGroups") or ()
@@ -124,40 +117,39 @@ class UnmatchedTermFinder:
             else:
                 text = f"the API group {go_quote(group)} does not exist"
                 meant = next(iter(get_close_matches(group, self._groups, n=1, cutoff=0.8)), None)
-            yield UnmatchedTerm(("apiGroups", index), group, text, _change(("apiGroups", index), group, meant))
+            yield UnmatchedTerm(("apiGroups", index), group, text, meant)
 
     def _check_resources(self, rule: Rule) -> Iterator[UnmatchedTerm]:
         for index, word in enumerate(rule.get("resources") or ()):
             alone = {**rule, "resources": [word]}
             if word == ALL or any(_covers(alone, row) for row in self._rows) or _is_unserved(alone, word):
                 continue
-            text, fix = self._suggest_resource(rule, word, ("resources", index))
-            yield UnmatchedTerm(("resources", index), word, text, fix)
+            text, meant = self._suggest_resource(word)
+            yield UnmatchedTerm(("resources", index), word, text, meant)
 
-    def _suggest_resource(self, rule: Rule, word: str, path: Path) -> tuple[str, Edit | None]:
-        """Return why a resource matches nothing in the rule's API groups, and a suggested edit."""
+    def _suggest_resource(self, word: str) -> tuple[str, str | None]:
+        """Return why a resource matches nothing in the rule's API groups, and what was probably meant."""
         name, slash, subresource = word.partition("/")
         if subresource == ALL:
             return f"{go_quote(word)} matches nothing{self._subresource_hint(name)}", None
         if word.lower() in _ACTIONS:
             meant, verb = _ACTIONS[word.lower()]
-            return f"{go_quote(word)} is not a resource: use {verb} on {meant}", _change(path, word, meant)
+            return f"{go_quote(word)} is not a resource: use {verb} on {meant}", meant
         try:
             found = self._registry.lookup(name)
         except UnknownResourceError:
             names = [row.resource for row in self._rows if not row.subresource]
             close = next(iter(get_close_matches(name.lower(), names, n=1)), None)
             meant = close and f"{close}{slash}{subresource}"
-            return f"the resource {go_quote(word)} does not exist", _change(path, word, meant)
+            return f"the resource {go_quote(word)} does not exist", meant
         if found.plural != name:
             text = f"{go_quote(word)} matches nothing: rules use the lowercase plural resource name"
-            return text, _change(path, word, f"{found.plural}{slash}{subresource}")
+            return text, f"{found.plural}{slash}{subresource}"
         if subresource and subresource not in found.subresources:
             known = ", ".join(found.subresources) or "none"
             return f"{name} has no subresource {go_quote(subresource)} (available: {known})", None
-        groups = rule.get("apiGroups") or []
         text = f"{go_quote(word)} belongs to the API group {go_quote(found.group)}, which the rule does not list"
-        return text, Edit(ADD, ("apiGroups", len(groups)), new=found.group)
+        return text, None
 
     def _subresource_hint(self, name: str) -> str:
         """Return a hint to list the subresources of *name* explicitly, or "" if it has none."""
@@ -175,26 +167,25 @@ class UnmatchedTermFinder:
                 if special is None or any(_names_resource(rule, pair) for pair in special):
                     continue
                 names = ", ".join(resource for _, resource in sorted(special))
-                yield UnmatchedTerm(path, verb, f"{go_quote(verb)} applies only to {names}", Edit(DROP, path, verb))
+                yield UnmatchedTerm(path, verb, f"{go_quote(verb)} applies only to {names}")
             elif verb in VERBS:
                 if rows and not any(_is_unserved({**rule, "resources": [word]}, word) for word in rule["resources"]):
                     text = f"{verb} is not supported by {', '.join(row.text for row in rows[:3])}"
-                    yield UnmatchedTerm(path, verb, text, Edit(DROP, path, verb))
+                    yield UnmatchedTerm(path, verb, text)
             else:
-                yield UnmatchedTerm(path, verb, *_suggest_verb(verb, path))
+                yield UnmatchedTerm(path, verb, *_suggest_verb(verb))
 
     def _check_names(self, rule: Rule) -> Iterator[UnmatchedTerm]:
         names = rule.get("resourceNames") or ()
         for index, name in enumerate(names):
             if ALL in name:
                 text = f"{go_quote(name)} is matched literally: resourceNames does not support wildcards"
-                fix = Edit(DROP, ("resourceNames",), list(names)) if name == ALL else None
-                yield UnmatchedTerm(("resourceNames", index), name, text, fix)
+                yield UnmatchedTerm(("resourceNames", index), name, text)
         whole = any("/" not in word for word in rule.get("resources") or ())
         for index, verb in enumerate(rule.get("verbs") or ()):
             if names and "" not in names and whole and verb == NAMELESS_VERBS[1]:
                 text = f"{verb} requests have no object name, but the rule is restricted to {', '.join(names)}"
-                yield UnmatchedTerm(("verbs", index), verb, text, Edit(DROP, ("verbs", index), verb))
+                yield UnmatchedTerm(("verbs", index), verb, text)
 
 
 def _covers(rule: Rule, row: ResourceRow) -> bool:
@@ -218,13 +209,13 @@ def _is_unserved(rule: Rule, word: str) -> bool:
     return any(group_matches(rule, group) and name == resource for group, resource in _UNSERVED)
 
 
-def _suggest_verb(verb: str, path: Path) -> tuple[str, Edit | None]:
+def _suggest_verb(verb: str) -> tuple[str, str | None]:
     if verb.lower() in VERBS:
-        return f"{go_quote(verb)} must be lowercase", _change(path, verb, verb.lower())
+        return f"{go_quote(verb)} must be lowercase", verb.lower()
     if verb.lower() in _ACTIONS:
         resource, real = _ACTIONS[verb.lower()]
         return f"{go_quote(verb)} is not a verb: use {real} on {resource}", None
     if verb.lower() in _VERB_SYNONYMS:
         return f"{go_quote(verb)} is not a verb: use {', '.join(_VERB_SYNONYMS[verb.lower()])}", None
     close = next(iter(get_close_matches(verb.lower(), VERBS, n=1)), None)
-    return f"{go_quote(verb)} is not a known verb", _change(path, verb, close)
+    return f"{go_quote(verb)} is not a known verb", close

@@ -7,7 +7,6 @@ from collections.abc import Sequence
 from k8scourse.analysis.access.escalation_search import Escalation, Escalations, EscalationStep
 from k8scourse.analysis.access.matrices import Matrix
 from k8scourse.analysis.access.permissions import Permission
-from k8scourse.analysis.access.policy_edits import PolicyEdit
 from k8scourse.analysis.access.who_can import AuthorizedSubjects
 from k8scourse.analysis.display import render_html
 from k8scourse.views.drawing.markup import (
@@ -19,6 +18,7 @@ from k8scourse.views.drawing.markup import (
     glyph,
     muted_paragraph,
     paragraphs,
+    prose,
     status,
     table,
     view,
@@ -65,25 +65,13 @@ _GLYPHS = {True: Glyph("check", "good"), False: Glyph("cross", "bad")}
 @render_html.register
 def _render_permission(result: Permission) -> str:
     parts: list[Child] = [paragraphs(result.hints), status(_GLYPHS[result.allowed], result.headline)]
-    parts += [muted_paragraph(note) for note in result.note_lines()]
+    parts += [muted_paragraph(prose(note)) for note in result.note_lines()]
     parts.append(_items([[glyph(_GLYPHS[one.allows]), " ", str(one)] for one in result.trials]))
-    if result.edits is not None:
-        parts.append(element("p", result.edits_title()))
-        parts.append(_items([_edit_html(edit, index) for index, edit in enumerate(result.edits)]))
     return view("permission", f"Whether {result.user} can {result.question}", *parts, style="access")
 
 
 def _items(items: Sequence[Child]) -> Html | None:
     return element("ul", [element("li", item) for item in items]) if items else None
-
-
-def _edit_html(edit: PolicyEdit, index: int) -> Child:
-    """Render an edit with its side effects, which are expanded only for the smallest edit."""
-    what, *effects = str(edit).split("\n")
-    if not effects:
-        return what
-    head, *lines = effects
-    return [what, element("details", element("summary", head.strip()), _items(lines), open=index == 0)]
 
 
 @render_html.register

@@ -12,7 +12,6 @@ def test_kubectls_output_is_explained_by_the_binding_and_its_rule(cluster: Clust
     assert found.findings[0].has(Code.VERB_NOT_COVERED)
     assert (found.steps[0].component, str(found.steps[0].place)) == ("RoleBinding prod/deployers", "policy.yaml:9:3")
     assert '"list" is not one of its verbs (get, delete)' in found.steps[0].text
-    assert found.notes[0] == 'this would allow it and other requests: Role prod/deployer: add to rules[0].verbs: "list"'
 
 
 def test_an_account_of_the_same_name_elsewhere_is_distinguished(cluster: Cluster) -> None:

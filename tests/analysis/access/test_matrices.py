@@ -1,12 +1,10 @@
-"""The access matrix agrees with the authorizer, before and after an edit."""
+"""The access matrix agrees with the authorizer."""
 
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.analysis.access.differences import AccessChanges, compare
 from k8scourse.analysis.access.grid import VERBS
 from k8scourse.analysis.access.request_attributes import build_request_info
-from k8scourse.analysis.access.special_verbs import all_axes
 from k8scourse.views import access
 from tests.analysis.access.policies import binding, role
 
@@ -61,35 +59,3 @@ def test_rows_that_were_asked_for_are_shown_without_permissions_too(cluster: Clu
     assert lines.count(["pods", "no"]) == 1
     assert matrix._repr_html_().count('<th scope="row">secrets</th>') == 2
     assert [len(one["rows"]) for one in matrix.to_dict()["subjects"]] == [2, 2]
-
-
-def changes_after(cluster: Cluster, manifest: str) -> AccessChanges:
-    fork = cluster.fork()
-    fork.apply(manifest)
-    return compare(cluster.view.policy, fork.view.policy, all_axes(fork.view.registry))
-
-
-def test_an_edit_shows_as_the_cells_that_change(cluster: Cluster) -> None:
-    found = changes_after(cluster, role("deployer", "{apiGroups: [''], resources: [pods], verbs: [get, list]}"))
-    assert str(found).split("\n")[:3] == [
-        "+ user ann: list on pods, in namespace prod",
-        "- user ann: delete on pods, in namespace prod",
-        "- user ann: get, patch on deployments.apps (only web before, no after), in namespace prod",
-    ]
-
-
-def test_other_names_in_a_rule_are_a_change(cluster: Cluster) -> None:
-    rules = "{apiGroups: [''], resources: [pods], verbs: [get, delete]}, {apiGroups: [apps], resources: [deployments], "
-    found = changes_after(cluster, role("deployer", f"{rules}resourceNames: [web, api], verbs: [get, patch]}}"))
-    assert {(one.before, one.after, one.is_gain) for one in found} == {("only web", "only api, web", True)}
-
-
-def test_what_changes_everywhere_is_reported_once(cluster: Cluster) -> None:
-    found = changes_after(cluster, binding("ClusterRole/system:node-proxier", "User/ann", ""))
-    assert {one.namespace for one in found} == {""}
-
-
-def test_an_unbound_role_changes_nothing(cluster: Cluster) -> None:
-    assert str(changes_after(cluster, role("new", "{apiGroups: ['*'], resources: ['*'], verbs: ['*']}"))) == (
-        "No permissions changed."
-    )

@@ -79,8 +79,7 @@ def test_the_reason_leads_from_the_binding_to_the_line(cluster: Cluster) -> None
 def test_a_group_is_reported_what_it_lacks_by_its_name(cluster: Cluster) -> None:
     found = str(explain_cell(cluster, access.parse_subject("group devs"), "list", "pods", "prod"))
     assert found.startswith("No: group devs cannot list pods in namespace prod.")
-    assert 'Role prod/deployer: add to rules[0].verbs: "list"' in found
-    assert "+ user ann: list on pods" in found
+    assert "but not `list`" in found
 
 
 @pytest.mark.parametrize(

@@ -1,9 +1,10 @@
-"""Explanations of authorization decisions, and the suggested edits."""
+"""Explanations of authorization decisions."""
 
 import pytest
 
 from k8scourse import Cluster
 from k8scourse.analysis.access.permissions import BindingCheck, Permission
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.views import access
 from tests.analysis.access.policies import binding, role
 
@@ -66,80 +67,18 @@ def test_without_a_user_the_administrator_is_asked_about() -> None:
     assert Cluster(nodes=0).can_i("educate", "dolphins")
 
 
-def test_the_smallest_edit_adds_the_missing_word_and_reports_what_else_that_does(cluster: Cluster) -> None:
-    answer = access.why(cluster, "list", "pods", user="ann", namespace="prod")
-    assert answer.edits is not None
-    edit = answer.edits[0]
-    assert (edit.target, edit.text) == (("Role", "prod", "deployer"), 'add to rules[0].verbs: "list"')
-    assert str(edit.effects) == "+ group devs: list on pods, in namespace prod"
-
-
-def test_suggestions_list_a_narrow_role_first_and_at_most_one_broad_role() -> None:
-    cluster = Cluster(nodes=0)
-    answer = access.why(cluster, "create", "deploy", user="bob")
-    assert answer.edits is not None
-    assert [edit.target[2] for edit in answer.edits] == ["create-deployments", "edit-bob"]
-    assert "new, allows create on deployments of apps; and a new RoleBinding" in answer.edits[0].text
-    assert not len(answer.edits[0].effects)
-    assert "new, binds ClusterRole edit" in answer.edits[1].text
-
-
-@pytest.mark.parametrize("everything", ["cluster-admin", "all-verbs"])
-def test_a_role_that_allows_everything_is_never_suggested(cluster: Cluster, everything: str) -> None:
-    verbs = "get, list, watch, create, update, patch, delete, deletecollection"
-    cluster.apply(role("all-verbs", f"{{apiGroups: ['*'], resources: ['*'], verbs: [{verbs}]}}", ""))
-    cluster.apply(binding(f"ClusterRole/{everything}", "User/installer", ""))
-    for verb, resource, namespace in (("create", "deploy", "prod"), ("list", "nodes", None)):
-        answer = access.why(cluster, verb, resource, user="bob", namespace=namespace)
-        assert answer.edits
-        assert not any(everything in str(edit) for edit in answer.edits)
-
-
-def test_edits_that_give_less_come_first(cluster: Cluster) -> None:
-    cluster.apply(role("reader", "{apiGroups: [''], resources: [pods], verbs: [get, list, watch]}"))
-    cluster.apply(binding("Role/reader", "User/kim"))
-    cluster.apply(role("everywhere", "{apiGroups: [''], resources: [pods], verbs: [list]}", ""))
-    cluster.apply(binding("ClusterRole/everywhere", "User/kim", ""))
-    answer = access.why(cluster, "list", "pods", user="bob", namespace="prod")
-    assert answer.edits is not None
-    assert [edit.target[:1] + edit.target[2:] for edit in answer.edits] == [
-        ("RoleBinding", "everywhere-bob"),
-        ("Role", "list-pods"),
-        ("RoleBinding", "reader-kim"),
-    ]
-
-
-def test_a_new_role_takes_a_name_that_is_free(cluster: Cluster) -> None:
-    cluster.apply(role("get-nodes", "{apiGroups: [''], resources: [pods], verbs: [get]}", ""))
-    answer = access.why(cluster, "get", "nodes", user="bob", namespace=None)
-    assert answer.edits is not None
-    assert answer.edits[0].target == ("ClusterRole", "", "get-nodes-2")
-
-
-def test_what_is_allowed_is_taken_away_by_the_smallest_drop(cluster: Cluster) -> None:
-    answer = access.why(cluster, "delete", "pods", user="ann", namespace="prod")
-    assert answer.edits is not None
-    assert answer.edits[0].text == 'remove rules[0].verbs[1] ("delete")'
-
-
-def test_no_single_edit_takes_away_what_two_bindings_allow(cluster: Cluster) -> None:
-    cluster.apply(binding("ClusterRole/edit", "User/ann"))
-    answer = access.why(cluster, "delete", "pods", user="ann", namespace="prod")
-    assert answer.edits == ()
-    assert "No single edit" in str(answer)
-
-
-def test_asking_changes_nothing(cluster: Cluster) -> None:
-    before = cluster.revision
-    access.why(cluster, "list", "pods", user="ann", namespace="prod")
-    assert cluster.revision == before
+def test_only_a_denial_has_a_cause(cluster: Cluster) -> None:
+    cause = access.why(cluster, "list", "pods", user="ann", namespace="prod").cause
+    assert cause is not None
+    assert cause.code == Code.VERB_NOT_COVERED
+    assert access.why(cluster, "delete", "pods", user="ann", namespace="prod").cause is None
 
 
 def test_a_rejection_of_kubectl_is_explained(cluster: Cluster) -> None:
     output = cluster.kubectl("get pods/web -n prod -o yaml --as=system:serviceaccount:default:x")
     answer = access.why_denied(cluster, output)
     assert (answer.user, answer.question) == ("system:serviceaccount:default:x", 'get pods "web" in namespace prod')
-    assert answer.edits
+    assert answer.cause
 
 
 def test_other_messages_are_not_parsed_as_forbidden_errors(cluster: Cluster) -> None:
@@ -153,8 +92,8 @@ def test_a_rejected_path_is_explained(cluster: Cluster) -> None:
     assert not answer
 
 
-def test_a_misspelt_resource_is_corrected_first_and_no_role_is_made_for_it() -> None:
+def test_a_misspelt_resource_is_corrected_and_no_role_is_blamed() -> None:
     answer = access.why(Cluster(nodes=0), "get", "podz", user="bob")
     assert str(answer).startswith('the resource "podz" does not exist; did you mean pods?\nNo: bob cannot get podz')
-    assert answer.edits is None
+    assert answer.cause is None
     assert answer._repr_html_().index("did you mean pods") < answer._repr_html_().index("No: bob")
