@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
 
 ROOT = Path(__file__).resolve().parent.parent
 NOTEBOOKS = course_notebooks(ROOT / "notebooks")
+_NOTEBOOK_LINK = re.compile(r"\]\(\.\./notebooks/([\w/-]+)\.ipynb")
 
 
 def commands_page() -> str:
@@ -98,7 +100,8 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
 
 
 def on_page_markdown(markdown: str, **_: object) -> str:
-    """Add the home page's way into the course, and lead links to SECURITY.md to its generated page."""
+    """Add the home page's way into the course, and lead links to SECURITY.md and to notebooks to their pages."""
     start = _run_button(ROOT / "notebooks" / START_PAGE, "Start the course in your browser", page="index.md")
     markdown = markdown.replace("<!-- start -->", start)
+    markdown = _NOTEBOOK_LINK.sub(r"](course/\1.md", markdown)
     return markdown.replace("](../SECURITY.md", "](security.md")

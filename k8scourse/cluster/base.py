@@ -1113,11 +1113,8 @@ class BaseCluster:
             ...     cluster.step() is not None
             True
         """
-        done = self.internals.engine.step()
-        if done is None:
-            return None
-        component, method, arguments = done
-        return f"{component}: {method}({', '.join(str(argument) for argument in arguments)})"
+        call = self.internals.engine.step()
+        return None if call is None else str(call)
 
 
 def _reference(obj: Mapping[str, Any]) -> Reference:

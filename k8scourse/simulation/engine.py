@@ -10,12 +10,15 @@ import gc
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from heapq import heappop, heappush
-from typing import Any
+from typing import Any, Final, NamedTuple
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.simulation.journal import Decision, DecisionJournal, Occasion, Reason, Subject
 from k8scourse.simulation.names import NameGenerator
 from k8scourse.simulation.services import Services
+
+SECOND: Final = 1_000_000_000
+"""All times and durations are whole nanoseconds, so that adding them never rounds."""
 
 # The heap orders entries by time, then by sequence number. The sequence number is unique, so the remaining fields are
 # never compared.
@@ -46,6 +49,17 @@ class StepLimitError(K8sCourseError, RuntimeError):
             f"the simulation did not settle within {max_steps} steps; the last one was {component}.{method}. Two "
             "controllers may be undoing each other's work."
         )
+
+
+class Call(NamedTuple):
+    """A call that the engine has run."""
+
+    component: str
+    method: str
+    arguments: tuple[Any, ...]
+
+    def __str__(self) -> str:
+        return f"{self.component}: {self.method}({', '.join(map(str, self.arguments))})"
 
 
 class Engine:
@@ -202,8 +216,8 @@ class Engine:
             else:
                 self._held.append(entry)
 
-    def step(self) -> tuple[str, str, tuple[Any, ...]] | None:
-        """Run one due call and return (component, method, arguments), or None if nothing is due."""
+    def step(self) -> Call | None:
+        """Run one due call and return it, or None if nothing is due."""
         due = self.next_due
         # Only future timers remain, and only `run_until` advances the clock.
         if due is None or due > self.now:
@@ -212,18 +226,18 @@ class Engine:
         self.steps += 1
         if self.max_steps is not None and self.steps > self.max_steps:
             raise StepLimitError(self.max_steps, component, method)
-        before, self.running = (
-            self.running,
-            component,
-        )  # steps can nest: a learner's handler may settle the cluster
-        reason, self.reason = self.reason, None
+        # Steps can nest, because a learner's handler may settle the cluster.
+        outer_component = self.running
+        outer_reason = self.reason
+        self.running = component
+        self.reason = None
         try:
             # Looking up the component by name lets forks reuse the same queue entries.
             getattr(self.components[component], method)(*arguments)
         finally:
-            self.running = before
-            self.reason = reason
-        return component, method, arguments
+            self.running = outer_component
+            self.reason = outer_reason
+        return Call(component, method, arguments)
 
     def settle(self) -> None:
         """Run calls until none is due, without advancing the clock."""

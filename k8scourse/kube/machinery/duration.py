@@ -9,11 +9,11 @@ from typing import Final
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.go_format import go_quote
+from k8scourse.simulation.engine import SECOND
 
 NANOSECOND: Final = 1
 MICROSECOND: Final = 1_000
 MILLISECOND: Final = 1_000_000
-SECOND: Final = 1_000_000_000
 MINUTE: Final = 60 * SECOND
 HOUR: Final = 60 * MINUTE
 DAY: Final = 24 * HOUR
