@@ -10,6 +10,7 @@ import k8scourse
 from k8scourse import Cluster, MemoryWorkspace
 from k8scourse.widgets import ManifestEditor, Workbench
 from tests.analysis.policies.shops import policy
+from tests.repo.test_documents import ROOT, fences
 from tests.widgets.test_workbench import View, open_task
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: new}\nspec: {containers: [{name: a, image: nginx}]}"
@@ -46,6 +47,24 @@ def type_into(view: View, text: str, path: str = "manifest.yaml") -> list[dict]:
 
 def preview(view: View) -> dict:
     return view.workbench.panels.shown.preview
+
+
+def test_the_example_in_the_readme_previews_and_applies_an_edit(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    [example] = fences((ROOT / "README.md").read_text(encoding="utf-8"), "python")
+    *statements, last_line = example.splitlines()
+    names: dict = {}
+    exec("\n".join(statements), names)
+    editor = eval(last_line, names)
+    view = View(editor)
+    edited = editor.text.replace("replicas: 1", "replicas: 3")
+    assert type_into(view, edited) == []
+    assert preview(view)["scene"].count('data-key="Pod/default/web-') == 3
+    editor.text = edited
+    assert editor.apply().ok
+    assert len(names["cluster"].list("pods")) == 3
 
 
 def test_typing_changes_nothing_and_apply_does_what_was_previewed(cluster: Cluster) -> None:
