@@ -12,7 +12,7 @@ from collections import Counter
 from collections.abc import Mapping
 from copy import copy
 from itertools import zip_longest
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.kube.kubelet.kubelet import Kubelet
@@ -24,13 +24,30 @@ from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.simulation.journal import Reason
 
 if TYPE_CHECKING:
-    from k8scourse.cluster.control_plane import ControlPlane
+    from k8scourse.kube.etcd.store import Store
+    from k8scourse.kube.images.listening import ContainerServers
+    from k8scourse.kube.networking.policies.network import ClusterNetwork
 
 MAX_PERIODS = 500
 _SAMPLE = 6
 """This many requests are traced even for a brief period, so that a picture can show where they would go."""
 _UNRELATED_KEY = re.compile(r"/registry/(events|leases|minions|nodes|horizontalpodautoscalers|keda\.sh)/")
 _ROUTERS = (request_trace.INGRESS, request_trace.GATEWAY, request_trace.ROUTE, request_trace.SERVICE)
+
+
+class VisitedCluster(Protocol):
+    """What visitors read from the control plane. Nothing here changes the cluster."""
+
+    @property
+    def now(self) -> int: ...
+    @property
+    def store(self) -> Store: ...
+    @property
+    def network(self) -> ClusterNetwork: ...
+    @property
+    def servers(self) -> ContainerServers: ...
+    def find_component(self, kind: type[Kubelet]) -> Kubelet | None: ...
+    def trace(self, url: str, source: str = "", attempt: int = 0) -> request_trace.RequestTrace: ...
 
 
 class Visit(NamedTuple):
@@ -90,7 +107,7 @@ class Visitors:
         """Trace the next requests again, after a change that wrote no object."""
         self._is_current = False
 
-    def send_until(self, cluster: ControlPlane, end: int) -> None:
+    def send_until(self, cluster: VisitedCluster, end: int) -> None:
         """Send the requests from now until just before *end*, in nanoseconds. No timer may be due before then."""
         self._detect_changes(cluster)
         numbers = range(self._number_at(cluster.now), self._number_at(end))
@@ -141,7 +158,7 @@ class Visitors:
                     examples.setdefault(visit.why.code, visit.why)
         return examples[counts.most_common(1)[0][0]] if counts else None
 
-    def visits(self, cluster: ControlPlane, time: int) -> list[Visit]:
+    def visits(self, cluster: VisitedCluster, time: int) -> list[Visit]:
         """Return the results of a few requests in the state that the cluster had at *time*."""
         first = self._number_at(time)
         if time >= cluster.now:
@@ -174,7 +191,7 @@ class Visitors:
                 failed += len(range(first, number, self._cycle))
         return _Totals(failed, assumed)
 
-    def _detect_changes(self, cluster: ControlPlane) -> None:
+    def _detect_changes(self, cluster: VisitedCluster) -> None:
         store = cluster.store
         if store.revision != self._revision:
             is_restored = not store.oldest <= self._revision < store.revision
@@ -186,11 +203,11 @@ class Visitors:
             self._serving_revision = kubelet.serving_revision
             self._is_current = False
 
-    def trace(self, cluster: ControlPlane, url: str, attempt: int) -> request_trace.RequestTrace:
+    def trace(self, cluster: VisitedCluster, url: str, attempt: int) -> request_trace.RequestTrace:
         """Trace a request from where the visitors are. Raises ApiError if their Pod is not running."""
         return cluster.trace(url, self.config.source, attempt)
 
-    def _visit(self, cluster: ControlPlane, place: int) -> Visit:
+    def _visit(self, cluster: VisitedCluster, place: int) -> Visit:
         try:
             trace = self.trace(cluster, self.config.url, place)
         except ApiError:  # The Pod that sends the requests is not running.
