@@ -157,17 +157,13 @@ class Reconciliation:
             return {DECISION: grade.points - (grade.earned or 0), **late}
         if compares_all:
             self._compare_scores(grade, mark, due, claims)
-        is_started = any(claim.is_started for claim, _ in claims)
-        if is_started and grade.status == "missing":
-            raise _UnexplainedError("the hand-in lists work on it, but none was found; ask for the file again")
-        if claims and not is_started and grade.earned == 0:
+        own_claims = [claim for claim, _ in claims]
+        if _is_not_started(grade, own_claims):
             return {NOT_STARTED: grade.points}
-        graded = [claim for claim, _ in claims if grade.log_checksum in ("", claim.log)]
-        if not graded and hand_ins and all(receipt.claims for receipt, _ in hand_ins):
-            raise _UnexplainedError(f"the graded log is not the one that was handed in; {_REVIEW}")
-        if not graded or graded[-1].check is None:
+        check = _check_of_graded_log(grade, own_claims, hand_ins)
+        if check is None:
             return {NOT_COMPARED: grade.points - (grade.earned or 0), **late}
-        return _goals_and_rules(grade, graded[-1].check) | late
+        return _goals_and_rules(grade, check) | late
 
     def _compare_variants(self, grade: Grade, receipts: Sequence[Receipt]) -> None:
         if grade.result is None:
@@ -222,6 +218,24 @@ class Reconciliation:
 
 def _is_for_other_version(claim: Claim, grade: Grade) -> bool:
     return claim.check is not None and claim.check.version != grade.version
+
+
+def _is_not_started(grade: Grade, claims: Sequence[Claim]) -> bool:
+    """Return whether the hand-ins and the grader agree that there is no work. Raises _UnexplainedError."""
+    is_started = any(claim.is_started for claim in claims)
+    if is_started and grade.status == "missing":
+        raise _UnexplainedError("the hand-in lists work on it, but none was found; ask for the file again")
+    return bool(claims) and not is_started and grade.earned == 0
+
+
+def _check_of_graded_log(grade: Grade, claims: Sequence[Claim], hand_ins: Sequence[HandedIn]) -> Check | None:
+    """Return what the learner's Check showed for the log that was graded, if known. Raises _UnexplainedError."""
+    matching = [claim for claim in claims if grade.log_checksum in ("", claim.log)]
+    if matching:
+        return matching[-1].check
+    if hand_ins and all(receipt.claims for receipt, _ in hand_ins):
+        raise _UnexplainedError(f"the graded log is not the one that was handed in; {_REVIEW}")
+    return None
 
 
 def _goals_and_rules(grade: Grade, check: Check) -> Reasons:

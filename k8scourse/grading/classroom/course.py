@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from importlib import resources
 from pathlib import Path
@@ -226,23 +226,33 @@ def _selection(
     for index, one in enumerate(value.get("exercises", ())):
         if one not in own and (one == PROJECT or one in task_ids(chapter=one.partition("/")[0])):
             raise file.error((*key, "exercises", index), f"{one} is done in a lesson; list it under `tasks`")
-    tasks = _select(file, (*key, "tasks"), value.get("tasks", ()), task_ids(), select_tasks)
-    # A chapter leaves out the tasks that another assignment names, unless they were handed out here.
-    named = {one for other in file.value["assignments"].values() for one in other.get("tasks", ())}
-    named -= {*value.get("tasks", ()), *recorded}
-    tasks = [one for one in tasks if one not in named]
-    if value.get("tasks") == [PROJECT]:  # A milestone may already be assigned with its lesson.
-        tasks = [one for one in tasks if one not in taken]
-    for one in tasks:
-        if taken.get(one) in file.value["assignments"] and one not in recorded:
-            text = f"{one} is already part of {taken[one]}; a lesson's task has one log, so assign it only once"
-            raise file.error((*key, "tasks"), text)
-    sources = {one: one for one in tasks}
+    sources = {one: one for one in _selected_lesson_tasks(file, name, taken, recorded)}
     issued_as = {source: one for one, source in recorded.items()}
     for one in _select(file, (*key, "exercises"), value.get("exercises", ()), [*exercise_ids(), *own]):
         # Under an ID of its own, a retake has its own values, log and grade.
         sources[issued_as.get(one) or (f"{one}-{name}" if one in taken else one)] = one
     return sources | {f"{name}/{slug}": f"{name}/{slug}" for slug in value.get("written", {})}
+
+
+def _selected_lesson_tasks(
+    file: ConfigFile, name: str, taken: Mapping[str, str], recorded: Mapping[str, str]
+) -> list[str]:
+    """Return the lesson tasks and milestones under an assignment's key `tasks`. Each can be assigned only once."""
+    key = ("assignments", name, "tasks")
+    assignments = file.value["assignments"]
+    listed = assignments[name].get("tasks", ())
+    tasks = _select(file, key, listed, task_ids(), select_tasks)
+    # A chapter leaves out the tasks that another assignment names, unless they were handed out here.
+    named = {one for other in assignments.values() for one in other.get("tasks", ())}
+    named -= {*listed, *recorded}
+    tasks = [one for one in tasks if one not in named]
+    if listed == [PROJECT]:  # A milestone may already be assigned with its lesson.
+        tasks = [one for one in tasks if one not in taken]
+    for one in tasks:
+        if taken.get(one) in assignments and one not in recorded:
+            text = f"{one} is already part of {taken[one]}; a lesson's task has one log, so assign it only once"
+            raise file.error(key, text)
+    return tasks
 
 
 def _issued_task(file: ConfigFile, assignment: str, graded_id: str, source: str, own: Mapping[str, Task]) -> Task:
@@ -272,11 +282,7 @@ def _parse_assignment(
         _issued_task(file, name, one, issued[one], own).with_penalty(penalty) for one in ids if one not in dropped
     ]
     faults = [fault for exam in exercises if isinstance(exam, Exam) for fault in exam.fault_names]
-    for index, one in enumerate(dropped):
-        is_removed = has_record(one, folder) or one.rpartition("/")[0] == name
-        if one not in (*graded_ids, *faults) and not is_removed:
-            text = f'the assignment has no task or fault "{one}"; {suggest(one, [*graded_ids, *faults])}'
-            raise file.error((*key, "drop", index), text)
+    _check_dropped(file, name, [*graded_ids, *faults])
     if extra_credit.union(dropped).issuperset(issued):
         text = "includes every exercise, so the maximum is 0; leave at least one out"
         raise file.error((*key, "drop" if dropped else "extra_credit"), text)
@@ -290,8 +296,8 @@ def _parse_assignment(
         exercises=tuple(exercises),
         questions=tuple(question for question in questions if question.id in issued and question.id not in dropped),
         dropped=frozenset(dropped),
-        unissued=tuple(one for one in selected if one not in issued and one not in dropped),
-        unlisted=tuple(one for one in issued if one not in selected and one not in dropped),
+        unissued=_without(selected, {*issued, *dropped}),
+        unlisted=_without(issued, {*selected, *dropped}),
         dropped_faults=frozenset(faults).intersection(dropped),
         accept_variant=frozenset(value.get("accept_variant", ())),
         issued_deadlines=read_deadlines(folder, name),
@@ -302,6 +308,19 @@ def _parse_assignment(
         canvas_assignment=value.get("canvas_assignment", ""),
         weight=value.get("weight"),
     )
+
+
+def _check_dropped(file: ConfigFile, assignment: str, known: Sequence[str]) -> None:
+    """Reject an entry of `drop` that is neither among the *known* tasks and faults, nor one that was removed."""
+    for index, name in enumerate(file.value["assignments"][assignment].get("drop", [])):
+        is_removed = has_record(name, file.path.parent) or name.rpartition("/")[0] == assignment
+        if name not in known and not is_removed:
+            text = f'the assignment has no task or fault "{name}"; {suggest(name, known)}'
+            raise file.error(("assignments", assignment, "drop", index), text)
+
+
+def _without(ids: Iterable[str], excluded: set[str]) -> tuple[str, ...]:
+    return tuple(name for name in ids if name not in excluded)
 
 
 def _question(

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.receipt import Claim
 from k8scourse.grading.classroom.assigned import received, statement
 from k8scourse.grading.classroom.course import Assignment
 from k8scourse.grading.classroom.policy import GradingPolicy
@@ -21,6 +22,7 @@ from k8scourse.grading.reconciliation import (
     NOT_COMPARED,
     NOT_SUBMITTED,
     UNSEEN_RULE,
+    Reasons,
     Reconciliation,
 )
 from k8scourse.grading.reports.exports import People, write_csv
@@ -59,11 +61,10 @@ def loss_warnings(
     reconciliation: Reconciliation,
 ) -> Attention:
     """Return the late penalties, the tasks that almost everyone failed, and the losses that Check does not confirm."""
+    marked = list(marked)
     late: list[str] = []
     doubts: defaultdict[str, list[str]] = defaultdict(list)
-    failures: Counter[tuple[str, str]] = Counter()
     absent = [learner for (learner, _), reasons in reconciliation.losses.items() if NOT_SUBMITTED in reasons]
-    submitters = 0
     teams: defaultdict[tuple[str, ...], list[FinalGrades]] = defaultdict(list)
     for record, final in marked:
         due = assignment.policy.deadline(people[record.learner], record.standing.extension).due
@@ -74,20 +75,13 @@ def loss_warnings(
             doubts[problem].append(item)
         if team := people[record.learner].team:
             teams[team].append(final)
-        if any(grade.status != "missing" for grade in record.grades):
-            submitters += 1
-            failures.update((grade.exercise, what) for grade in record.grades for what in _failures(grade))
-    common: dict[str, str] = {}
-    for (task, what), count in failures.most_common():
-        if count >= max(_MIN_LEARNERS, _ALMOST_EVERYONE * submitters):
-            common.setdefault(task, f"{task}: {count} of {submitters} {what}")
     attention = {
         "course.yaml differs from what was handed out (run `k8scourse course assign`, or use `drop`)": [
             *(f"{name} is not graded" for name in assignment.unissued),
             *(f"{name} is still graded" for name in assignment.unlisted),
         ],
         "learners received this, but it is not graded (assign it again, or use `drop`)": reconciliation.removed(),
-        "almost everyone lost these points (is the task right?)": list(common.values()),
+        "almost everyone lost these points (is the task right?)": _common_failures(record for record, _ in marked),
         "late penalty": late,
         "less than a teammate (to share a file, submit it under the group's name)": [
             place for members in teams.values() for place in _behind_teammates(members, assignment)
@@ -96,6 +90,21 @@ def loss_warnings(
         "0 points, because nothing was submitted": sorted(set(absent)),
     }
     return {problem: items for problem, items in attention.items() if items}
+
+
+def _common_failures(records: Iterable[LearnerGrades]) -> list[str]:
+    """Return the most frequent failure of each task in which almost every submission fails alike."""
+    submitters = 0
+    failures: Counter[tuple[str, str]] = Counter()
+    for record in records:
+        if any(grade.status != "missing" for grade in record.grades):
+            submitters += 1
+            failures.update((grade.exercise, what) for grade in record.grades for what in _failures(grade))
+    common: dict[str, str] = {}
+    for (task, what), count in failures.most_common():
+        if count >= max(_MIN_LEARNERS, _ALMOST_EVERYONE * submitters):
+            common.setdefault(task, f"{task}: {count} of {submitters} {what}")
+    return list(common.values())
 
 
 def fallen_grades(changes: Sequence[GradebookChange]) -> Attention:
@@ -117,13 +126,9 @@ def _doubts(
             continue
         place = f"{record.learner}, {grade.exercise}"
         claims = reconciliation.claims(record.learner, grade.exercise)
-        best = max((claim.best for claim in claims), default=0)
-        if DECISION in reasons:
-            score = max(attempt.earned or 0 for attempt in record.attempts(grade))
-            if score > earned[grade.exercise] + reasons.get(LATE, 0) + 0.01:
-                yield "your decision gives less than the best attempt scores now", f"{place}: it scores {score}"
-        elif best > max(grade.earned or 0, earned[grade.exercise]) and UNSEEN_RULE not in reasons:
-            yield "the learner had a higher score before", f"{place}: Check once showed {best}"
+        if higher := _higher_score(record, grade, earned[grade.exercise], reasons, claims):
+            problem, evidence = higher
+            yield problem, f"{place}: {evidence}"
         if UNSEEN_RULE in reasons:
             yield "penalty for a rule that the learner's Check does not test", place
         if NOT_COMPARED in reasons:
@@ -132,6 +137,21 @@ def _doubts(
             yield "lost a hidden goal, and worked with another build of k8scourse", place
         if grade.exercise in tasks and _is_reworded(tasks[grade.exercise], grade.variant):
             yield "lost points in a task that was reworded after it was handed out", place
+
+
+def _higher_score(
+    record: LearnerGrades, grade: Grade, earned: float, reasons: Reasons, claims: Sequence[Claim]
+) -> tuple[str, str] | None:
+    """Return the problem and its evidence, if the learner could point to a higher score than they *earned*."""
+    if DECISION in reasons:
+        score = max(attempt.earned or 0 for attempt in record.attempts(grade))
+        if score > earned + reasons.get(LATE, 0) + 0.01:
+            return "your decision gives less than the best attempt scores now", f"it scores {score}"
+        return None
+    best = max((claim.best for claim in claims), default=0)
+    if best > max(grade.earned or 0, earned) and UNSEEN_RULE not in reasons:
+        return "the learner had a higher score before", f"Check once showed {best}"
+    return None
 
 
 def _behind_teammates(members: Sequence[FinalGrades], assignment: Assignment) -> Iterator[str]:

@@ -16,6 +16,7 @@ from k8scourse.grading.scores.grades import UNCHANGED, Grade, Standing
 _DAY = timedelta(days=1)
 _DROPPED = "dropped: among the lowest scores"
 _DEDUCTED = "% of the points deducted"
+_CHOOSE_ATTEMPT = "withdraw the attempts that should not count, or remove their files"
 
 UNKNOWN_TIME = "it may be late, and its time is unknown"
 """The `attention` of a grade that is pending for this reason."""
@@ -237,28 +238,37 @@ def _counted_attempt(
         counts_last = rules.counts_last(current.exercise)
         mark = _last_attempt(scored, deadline).mark if counts_last else _best_attempt(scored)
         mark = _with_better_late_attempt(mark, scored)
-        collected = [one.mark for one in scored if one.grade.is_collected]
-        remedy = "restore the file, or run `k8scourse gradebook withdraw`"
-        if not collected:
-            reason = f"an attempt that earned {points_text(mark)} is no longer in the submissions; {remedy}"
-            return _pending(mark, "an earlier attempt is no longer in the submissions", reason)
-        is_outdated = any(not grade.is_collected and grade.version != current.version for grade in counted)
-        is_absent = mark.earned is not None and all(own.earned != mark.earned for own in collected)
-        # Even if the last attempt counts, an earlier one with the same score spares it a late penalty.
-        may_be_better = (mark.is_late or not counts_last) and mark.earned not in (None, mark.points)
-        if is_outdated and (is_absent or may_be_better):
-            reason = f"an attempt was graded before the task changed, and is no longer in the submissions; {remedy}"
-            if current.exercise in rules.regrade:
-                return _pending(mark, "an earlier attempt has to be graded again", reason)
-            return replace(mark, attention=reason)
-        if is_absent:
-            reason = "the attempt that counts is no longer in the submissions"
-            return replace(mark, attention=f"{reason}; if it was misfiled, run `k8scourse gradebook withdraw`")
+        if (flagged := _flag_vanished_attempts(mark, scored, current, rules)) is not None:
+            return flagged
     if current.status != "missing" and is_withdrawn(current, withdrawn):
         attention = "the submitted answer is withdrawn; remove its file, or run `k8scourse gradebook withdraw --clear`"
         notes = (*mark.notes, "the latest attempt was withdrawn")
         return replace(mark, notes=notes, attention=mark.attention or attention)
     return mark
+
+
+def _flag_vanished_attempts(
+    mark: FinalGrade, scored: Sequence[_Scored], current: Grade, rules: GradingPolicy
+) -> FinalGrade | None:
+    """Return the grade with a warning if it depends on an attempt that is no longer in the submissions."""
+    collected = [one.mark for one in scored if one.grade.is_collected]
+    remedy = "restore the file, or run `k8scourse gradebook withdraw`"
+    if not collected:
+        reason = f"an attempt that earned {points_text(mark)} is no longer in the submissions; {remedy}"
+        return _pending(mark, "an earlier attempt is no longer in the submissions", reason)
+    is_outdated = any(not one.grade.is_collected and one.grade.version != current.version for one in scored)
+    is_absent = mark.earned is not None and all(own.earned != mark.earned for own in collected)
+    # Even if the last attempt counts, an earlier one with the same score spares it a late penalty.
+    may_be_better = (mark.is_late or not rules.counts_last(current.exercise)) and mark.earned not in (None, mark.points)
+    if is_outdated and (is_absent or may_be_better):
+        reason = f"an attempt was graded before the task changed, and is no longer in the submissions; {remedy}"
+        if current.exercise in rules.regrade:
+            return _pending(mark, "an earlier attempt has to be graded again", reason)
+        return replace(mark, attention=reason)
+    if is_absent:
+        reason = "the attempt that counts is no longer in the submissions"
+        return replace(mark, attention=f"{reason}; if it was misfiled, run `k8scourse gradebook withdraw`")
+    return None
 
 
 class _Scored(NamedTuple):
@@ -331,21 +341,26 @@ def _last_attempt(scored: Sequence[_Scored], deadline: Deadline) -> _Scored:
     """Return the last attempt that is neither untouched nor too late to count. It is pending if that is unknown."""
     accepted = [one for one in scored if not one.is_refused and one.grade.reason != UNCHANGED] or scored
     *rivals, last = _latest(accepted)
-    remedy = "withdraw the attempts that should not count, or remove their files"
     if any(one.mark.earned != last.mark.earned for one in rivals):
         scores = ", ".join(f"{one.grade.notebook or 'one'} scores {points_text(one.grade)}" for one in (*rivals, last))
-        reason = f"only the last attempt counts, and the order is unknown: {scores}; {remedy}"
+        reason = f"only the last attempt counts, and the order is unknown: {scores}; {_CHOOSE_ATTEMPT}"
         return last._replace(mark=_pending(last.mark, "it is not known which attempt is the last", reason))
     earlier = [one for one in accepted if (one.grade.at or one.grade.late is False) and one.grade.at < last.grade.at]
     if not (earlier and last.grade.earned is not None and _penalty(last.grade, deadline)[0]):
         return last
-    # The last upload is late. Handing in again, as for another task, must not cost what was already earned.
-    previous = _last_attempt(earlier, deadline)
+    return _late_or_previous(last, _last_attempt(earlier, deadline))
+
+
+def _late_or_previous(last: _Scored, previous: _Scored) -> _Scored:
+    """Choose between a late attempt and the one before it.
+
+    Handing in again, as for another task, must not cost what was already earned.
+    """
     if previous.mark.earned is not None and previous.grade.earned == last.grade.earned:
         return previous
     was_replaced = previous.grade.fingerprint != last.grade.fingerprint or previous.mark.earned is None
     if was_replaced and last.first_at < last.grade.at:
-        reason = f"the learner chose among their answers after the deadline; {remedy}"
+        reason = f"the learner chose among their answers after the deadline; {_CHOOSE_ATTEMPT}"
         return last._replace(mark=_pending(last.mark, "it is not known whether the answer is late", reason))
     if (previous.mark.earned or 0) > (last.mark.earned or 0):
         return last._replace(mark=replace(last.mark, attention="a late attempt replaces one that earned more"))
