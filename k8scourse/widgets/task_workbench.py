@@ -394,16 +394,17 @@ class TaskWorkbench(BaseWorkbench):
             for violation in self.attempt.session.violations
         ]
 
-    def _task(self) -> Message:
-        attempt = self.attempt
-        task, instance = attempt.task, attempt.instance
-        result = attempt.result if self._is_live or attempt.is_result_current else None
-        if self._finale and attempt.result is not None and not attempt.result.complete:
-            result = attempt.result  # The learner needs the feedback while editing.
-        # A failure of earlier work would stand beside the command that has fixed it.
-        has_feedback = self._has_feedback and (self._finale is not None or self._judged_activity == self._activity())
+    def _shown_result(self) -> TaskResult | None:
+        """Return the latest result, unless it is about earlier work and must not be shown."""
+        result = self.attempt.result
+        if self._finale and result is not None and not result.complete:
+            return result  # The learner needs the feedback while editing.
+        return result if self._is_live or self.attempt.is_result_current else None
+
+    def _goals(self, result: TaskResult | None, *, has_feedback: bool, is_searching: bool) -> list[Message]:
+        """Return the goals with their feedback, their tests and their options."""
+        instance = self.attempt.instance
         goals = [_goal_message(goal) for goal in goals_of(instance, result, has_feedback=has_feedback)]
-        is_searching = self._search is not None and self._search is self._live_check
         for goal, check in zip(goals, instance.goals, strict=False):
             if is_searching and goal["verdict"] == "failed" and (observed := self._observations.get(goal["id"])):
                 goal["feedback"] = (*goal["feedback"], observed)
@@ -411,9 +412,25 @@ class TaskWorkbench(BaseWorkbench):
                 goal["test"] = check.test
             if check.question:
                 goal["options"] = [{"name": option.name, "label": option.text} for option in check.options]
-                goal["chosen"] = attempt.session.choices.get(check.id)
+                goal["chosen"] = self.attempt.session.choices.get(check.id)
+        return goals
+
+    def _subject(self) -> str:
+        """Say what the goals check, if that is not the cluster."""
+        task = self.attempt.task
+        if task.project:
+            return _MILESTONE_SUBJECT
         files = [part.file_name for part in task.parts if part.file_name and not part.is_about_cluster]
-        subject = " ".join(f"The goals check the file `{name}`, as it is in the editor." for name in files)
+        return " ".join(f"The goals check the file `{name}`, as it is in the editor." for name in files)
+
+    def _task(self) -> Message:
+        attempt = self.attempt
+        task = attempt.task
+        instance = attempt.instance
+        result = self._shown_result()
+        # A failure of earlier work would stand beside the command that has fixed it.
+        has_feedback = self._has_feedback and (self._finale is not None or self._judged_activity == self._activity())
+        is_searching = self._search is not None and self._search is self._live_check
         is_solved = result is not None and result.complete
         offers_apply = self._awaits_apply() and not self._story.has_ended if is_solved else self._has_feedback
         return {
@@ -421,8 +438,8 @@ class TaskWorkbench(BaseWorkbench):
             "title": task.title,
             "text": instance.text,
             "rules": instance.text.removeprefix(task.definition(attempt.variant)["task"].strip()).strip(),
-            "goals": goals,
-            "subject": _MILESTONE_SUBJECT if task.project else subject,
+            "goals": self._goals(result, has_feedback=has_feedback, is_searching=is_searching),
+            "subject": self._subject(),
             "is_checked": result is not None,
             "has_violation": result is not None and result.has_violation,
             "solved": is_solved,

@@ -241,9 +241,16 @@ def _differences(old: Any, new: Any, path: Path) -> Iterator[tuple[Path, dict[st
         for index, container in enumerate(new):
             yield from _differences(get_path(old, (index,)), container, (*path, index))
     else:
-        added = [entry for entry in new if entry not in (old or ()) and "kube-api-access" not in str(entry)]
-        yield from ((path, {"includes": _without_free_keys(path, entry)}) for entry in added)
-        for entry in () if added else old or ():
+        yield from _list_differences(old or (), new, path)
+
+
+def _list_differences(old: Sequence[Any], new: Sequence[Any], path: Path) -> Iterator[tuple[Path, dict[str, Any]]]:
+    """Yield a comparison for each added entry, or for each removed one if none was added."""
+    added = [entry for entry in new if entry not in old and "kube-api-access" not in str(entry)]
+    for entry in added:
+        yield path, {"includes": _without_free_keys(path, entry)}
+    if not added:
+        for entry in old:
             if entry not in new and "kube-api-access" not in str(entry):
                 yield path, {"excludes": entry}
 

@@ -204,20 +204,28 @@ class _Validator:
         if self.report.variants == 1 and not self.report.errors:
             is_thorough = self._includes_mutants and self.is_thorough
             self.report.errors += detour_errors(self.task, variant, self.solution, is_thorough=is_thorough)
+        self._check_listed_answers(variant)
+        if self._includes_mutants:
+            if self.task.policy.has_notebook:
+                self._check_rewrites(variant)
+            self._check_designs(variant)
+            self._check_harmful_mutants(variant)
+            # Where the whole design is the learner's, most changes to the solution are just other correct designs.
+            if self.is_thorough and not self.task.policy.ships_program:
+                self._check_mutants(variant)
+
+    def _check_listed_answers(self, variant: Variant) -> None:
+        """Check the alternatives and the wrong answers that the author has written."""
         # A sampled run tests the alternatives in the thorough variants only.
-        for why, answer in self.solution.alternatives if self._includes_mutants or self.every == 1 else ():
-            self._check_correct_answer(variant, f'the alternative "{why}"', answer)
+        if self._includes_mutants or self.every == 1:
+            for why, answer in self.solution.alternatives:
+                self._check_correct_answer(variant, f'the alternative "{why}"', answer)
         for wrong in self.solution.wrong:
             if self._includes_mutants or not wrong.is_timing_dependent:
                 self._check_wrong_answer(variant, wrong)
-        if self._includes_mutants and self.task.policy.has_notebook:
-            self._check_rewrites(variant)
-        if self._includes_mutants:
-            self._check_designs(variant)
-            self._check_harmful_mutants(variant)
-        # Where the whole design is the learner's, most changes to the solution are just other correct designs.
-        has_mutants = self._includes_mutants and self.is_thorough and not self.task.policy.ships_program
-        mutants = list(self._mutants(variant, mutants_of)) if has_mutants else []
+
+    def _check_mutants(self, variant: Variant) -> None:
+        mutants = list(self._mutants(variant, mutants_of))
         self.report.all_mutants += len(mutants)
         for change, answers in mutants[:: self.every]:
             # Most commands of a solution are independent, and an instructor need not list each pair.

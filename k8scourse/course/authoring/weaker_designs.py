@@ -123,25 +123,41 @@ def _full_name(image: str) -> str:
 
 
 def _weaker_fields(obj: Object, path: Path, value: Any) -> Iterator[Edit]:
-    kind, key = obj["kind"], path[-1]
-    if key in PROBES and isinstance(value, Mapping):
-        timing = {name: setting for name, setting in value.items() if not isinstance(setting, Mapping)}
-        yield f"a `{key}` that is always true", path, {**timing, "exec": {"command": ["true"]}}
-    elif key in ("pathType", "type") and value in ("Prefix", "PathPrefix"):
+    """Yield the edits that weaken one field."""
+    for weaken in (_narrower_routes, _wider_access, _weaker_workloads):
+        yield from weaken(obj, path, value)
+
+
+def _narrower_routes(obj: Object, path: Path, value: Any) -> Iterator[Edit]:
+    is_route_rule = obj["kind"] == "HTTPRoute" and path[:-1] == ("spec", "rules")
+    if path[-1] in ("pathType", "type") and value in ("Prefix", "PathPrefix"):
         yield "one path only", path, "Exact"
-    elif kind == "HTTPRoute" and path[:-1] == ("spec", "rules") and "matches" not in value and "backendRefs" in value:
+    elif is_route_rule and "matches" not in value and "backendRefs" in value:
         yield "one path only", (*path, "matches"), [{"path": {"type": "Exact", "value": "/"}}]
-    elif path == ("spec", "schedule") and len(fields := value.split()) == 5 and fields[2] == "*":
-        yield "on the first day of a month only", path, " ".join([*fields[:2], "1", *fields[3:]])
-    elif kind.endswith("Role") and key in ("verbs", "resources") and value != ["*"]:
+
+
+def _wider_access(obj: Object, path: Path, value: Any) -> Iterator[Edit]:
+    kind = obj["kind"]
+    key = path[-1]
+    if kind.endswith("Role") and key in ("verbs", "resources") and value != ["*"]:
         # A subresource, such as a log, supports hardly any other verb.
         if key == "resources" or not all("/" in name for name in get_path(obj, (*path[:-1], "resources")) or ()):
             yield f"all {key}", path, ["*"]
     elif key == "resourceNames" or (kind == "NetworkPolicy" and key in ("ports", "from", "to")):
         yield f"no limit on `{key}`", path, MISSING
+
+
+def _weaker_workloads(obj: Object, path: Path, value: Any) -> Iterator[Edit]:
+    kind = obj["kind"]
+    key = path[-1]
+    if key in PROBES and isinstance(value, Mapping):
+        timing = {name: setting for name, setting in value.items() if not isinstance(setting, Mapping)}
+        yield f"a `{key}` that is always true", path, {**timing, "exec": {"command": ["true"]}}
+    elif path == ("spec", "schedule") and len(fields := value.split()) == 5 and fields[2] == "*":
+        yield "on the first day of a month only", path, " ".join([*fields[:2], "1", *fields[3:]])
     elif key == "persistentVolumeClaim":
         yield "a directory of the node in place of a claim", path[:-1], _host_volume(obj, path[:-1])
-    elif key == "kind" and path == ("kind",) and kind == "Deployment" and "strategy" not in obj["spec"]:
+    elif path == ("kind",) and kind == "Deployment" and "strategy" not in obj["spec"]:
         yield "a ReplicaSet in place of a Deployment", path, "ReplicaSet"
     elif path == ("spec", "maxReplicas") or (path == ("spec", "maxReplicaCount") and kind == "ScaledObject"):
         yield "always the most replicas", ("spec", str(key).replace("max", "min")), value

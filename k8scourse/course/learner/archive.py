@@ -295,15 +295,21 @@ def restore_work(archive: bytes, folder: Path) -> Restored:
     return Restored(list(merge.writes), [summary, *merge.notes])
 
 
-def _kind(name: str) -> Kind | None:
-    """Return what a path in the working folder holds, or None if it may not be in an archive."""
+def _is_safe_path(name: str) -> bool:
+    """Return whether a path stays inside the working folder on every system, and outside its hidden folders."""
     parts = name.split("/")
     if len(name.encode(errors="replace")) > MAX_PATH_BYTES or not name.isprintable():
-        return None
+        return False
     if not all(part.strip(".") and is_portable(part) for part in parts):
+        return False
+    return not any(part.startswith(".") for part in parts[:-1]) and parts[-1].casefold() != ".git"
+
+
+def _kind(name: str) -> Kind | None:
+    """Return what a path in the working folder holds, or None if it may not be in an archive."""
+    if not _is_safe_path(name):
         return None
-    if any(part.startswith(".") for part in parts[:-1]) or parts[-1].casefold() == ".git":
-        return None
+    parts = name.split("/")
     if name.casefold().endswith(".ipynb"):
         # A kernel imports modules from its notebook's folder, and lesson files may be Python.
         return None if name.casefold().startswith((_LESSON_FILES, "my-work/")) or "~" in name else "notebook"

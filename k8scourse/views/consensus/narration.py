@@ -145,28 +145,35 @@ def _traffic(data: Data, terms: Terms) -> str:
     """Describe the most important kind of message, or return "" for bookkeeping."""
     nodes = {node["node"]: node for node in data["nodes"]}
     for message in sorted(data["messages"], key=lambda message: message["name"] == "Heartbeat"):
-        name = message["name"]
+        if message["rejected"] or message["from"] not in nodes:
+            continue
         alike = [
             other for other in data["messages"] if (other["text"], other["to"]) == (message["text"], message["to"])
         ]
         senders = terms.names(other["from"] for other in alike)
-        sender = nodes.get(message["from"])
-        if message["rejected"] or sender is None:
-            continue
-        pending = [entry for entry in sender["log"] if not entry["committed"]]
-        if message["response"]:
-            if name in _ANSWERS:
-                return _ANSWERS[name].format(senders, to=terms.names([message["to"]]).lower())
-            if name == "AppendEntries" and pending and not pending[-1]["is_empty"]:
-                return f"{senders} saved {_entry(pending[-1])} to disk, and confirmed it."
-        elif name == "AppendEntries" and message["entries"]:
-            if pending:
-                return f"{senders}, the leader, sent {_entry(pending[-1])} to the followers."
-            return f"{senders}, the leader, sent the entries that a follower had missed."
-        elif name == "Forwarded write":
-            return f"{senders} is not the leader, and forwarded the write."
-        elif name == "Heartbeat" and nodes.get(message["to"], sender)["role"] != "down":
-            return f"{terms.names([sender['node']])} sent heartbeats. A follower that gets them starts no election."
+        if sentence := _message_sentence(message, senders, nodes, terms):
+            return sentence
+    return ""
+
+
+def _message_sentence(message: Data, senders: str, nodes: dict[int, Data], terms: Terms) -> str:
+    """Describe a message, which all of *senders* have sent, or return "" if it is not worth a caption."""
+    name = message["name"]
+    sender = nodes[message["from"]]
+    pending = [entry for entry in sender["log"] if not entry["committed"]]
+    if message["response"]:
+        if name in _ANSWERS:
+            return _ANSWERS[name].format(senders, to=terms.names([message["to"]]).lower())
+        if name == "AppendEntries" and pending and not pending[-1]["is_empty"]:
+            return f"{senders} saved {_entry(pending[-1])} to disk, and confirmed it."
+    elif name == "AppendEntries" and message["entries"]:
+        if pending:
+            return f"{senders}, the leader, sent {_entry(pending[-1])} to the followers."
+        return f"{senders}, the leader, sent the entries that a follower had missed."
+    elif name == "Forwarded write":
+        return f"{senders} is not the leader, and forwarded the write."
+    elif name == "Heartbeat" and nodes.get(message["to"], sender)["role"] != "down":
+        return f"{terms.names([sender['node']])} sent heartbeats. A follower that gets them starts no election."
     return ""
 
 
