@@ -60,8 +60,8 @@ class TaskWorkbench(BaseWorkbench):
         >>> from tempfile import TemporaryDirectory
         >>> from k8scourse.course import Attempt
         >>> with TemporaryDirectory() as folder:
-        ...     TaskWorkbench(Attempt.open("taints/pending-replica", folder))
-        <TaskWorkbench taints/pending-replica>
+        ...     TaskWorkbench(Attempt.open("taints/one-replica-per-node", folder))
+        <TaskWorkbench taints/one-replica-per-node>
     """
 
     _has_preview_switch = True

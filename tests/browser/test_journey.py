@@ -29,7 +29,7 @@ from k8scourse.course.tasks.variants import SELF_STUDY
 from tests.effort import long_except
 
 TASK = find_task("concepts/fix-image-and-port")
-EXERCISE = find_task("concepts/zero-downtime-update")
+EXERCISE = find_task("concepts/tune-a-rollout")
 APP = TASK.variant(SELF_STUDY).values["app"]
 LESSON = "notebooks/01-basics/01-services.ipynb"
 FIRST_LESSON = "01-core-concepts/01-first-application.ipynb"
@@ -43,7 +43,7 @@ LESSON_CELLS = (
     "%%shell\nkubectl apply -f shop.yaml",
     "%%shell\nkubectl get namespace shop",
     f"%task {TASK.id}",
-    f"# Summary\n\nPractice with [an exercise](../../exercises/{EXERCISE.id}/zero-downtime-update.ipynb).",
+    f"# Summary\n\nPractice with [an exercise](../../exercises/{EXERCISE.id}/tune-a-rollout.ipynb).",
 )
 
 

@@ -15,7 +15,7 @@ Edit = tuple[str, str, str]
 """The object for `kubectl edit`, a text in it, and its replacement."""
 
 ROUTES: dict[str, list[str | Edit]] = {
-    "concepts/service-endpoints": [
+    "concepts/reconnect-the-gallery": [
         "kubectl set selector service albums app=albums,track=$(track)",
         ("service/albums", "targetPort: $(fault.target)", "targetPort: 8080"),
     ],
@@ -26,7 +26,7 @@ ROUTES: dict[str, list[str | Edit]] = {
         ("service/$(app)", "targetPort: 9376", "targetPort: 80"),
         "kubectl run client --rm -it --restart=Never --image=busybox -- wget -qO- http://$(app)",
     ],
-    "concepts/zero-downtime-update": [
+    "concepts/tune-a-rollout": [
         "kubectl set image deployment/web photo-shop=photo-shop:2.0",
         "sleep 60",
         ("deployment/web", "maxUnavailable: 25%", "maxUnavailable: 0"),
@@ -45,12 +45,12 @@ ROUTES: dict[str, list[str | Edit]] = {
         "raft propose 3 kept",
         "raft heal; raft run 10",
     ],
-    "event-driven-scaling/scaler-fallback": [
+    "event-driven-scaling/fallback-replicas": [
         "kubectl apply -f answer.yaml",
         "kubectl scale deployment worker --replicas=1",
         ("scaledobject/worker", "\nspec:\n", "\nspec:\n  fallback: {failureThreshold: 3, replicas: $(plan.safe)}\n"),
     ],
-    "garbage-collection/cronjob-history": [
+    "garbage-collection/keep-failed-jobs": [
         "kubectl create job trial --from=cronjob/$(job)",
         ("cronjob/$(job)", "successfulJobsHistoryLimit: 3", "successfulJobsHistoryLimit: 1"),
         ("cronjob/$(job)", "failedJobsHistoryLimit: 1", "failedJobsHistoryLimit: $(failures)"),
@@ -60,10 +60,10 @@ ROUTES: dict[str, list[str | Edit]] = {
         "kubectl create role mine -n $(ns) --verb=get,list,watch --resource=secrets --resource-name=$(secret)",
         "kubectl create rolebinding mine -n $(ns) --role=mine --serviceaccount=$(ns):$(app)",
     ],
-    "storage/storage-quota": [
+    "storage/fast-disk-quota": [
         "kubectl create quota mine --hard=$(gold).storageclass.storage.k8s.io/requests.storage=$(disk.all)",
     ],
-    "taints/pending-replica": [
+    "taints/one-replica-per-node": [
         ("deployment/web", 'value: "true"', 'value: ""'),
         ("deployment/web", "maxUnavailable: 25%", "maxUnavailable: 1"),
     ],

@@ -31,15 +31,15 @@ from tests.effort import long_except
 
 NAMES = exercise_ids(content_dir("exercises"))
 EXAMPLES = (
-    "annotations/quote-annotation-values",
-    "concepts/service-endpoints",
+    "annotations/configure-ingresses",
+    "concepts/reconnect-the-gallery",
     "distroless-images/multi-stage-build",
     "etcd/quorum",
-    "event-driven-scaling/scale-to-zero",
-    "garbage-collection/orphan-and-adopt",
-    "network-policies/and-vs-or-selectors",
+    "event-driven-scaling/print-in-batches",
+    "garbage-collection/rename-a-deployment",
+    "network-policies/admit-the-uploaders",
     "rbac/close-escalation-path",
-    "storage/storage-quota",
+    "storage/fast-disk-quota",
     "taints/taint-effects",
     "troubleshooting/choose-a-recovery-command",
 )

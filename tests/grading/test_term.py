@@ -176,12 +176,12 @@ def test_only_an_answer_that_changed_after_the_deadline_is_late(term: Course) ->
 
 
 def test_a_copied_log_that_was_continued_is_listed_and_keeps_its_points(term: Course) -> None:
-    term.assignment = {"tasks": ["taints/drain-a-node"]}
+    term.assignment = {"tasks": ["taints/finish-a-drain"]}
     term.hand_out()
     for learner in ("ada", "cyd"):
-        solve_in_lesson("taints/drain-a-node", learner)
+        solve_in_lesson("taints/finish-a-drain", learner)
     shutil.copytree("work/ada", "work/bob")
-    Attempt.open("taints/drain-a-node", "work/bob").run("kubectl get nodes")
+    Attempt.open("taints/finish-a-drain", "work/bob").run("kubectl get nodes")
     totals = hand_in(term)
     assert totals["ada"] == totals["bob"] == totals["cyd"] != "0"
     assert "ada and bob" in term.attention and "cyd" not in term.attention

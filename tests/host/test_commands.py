@@ -17,7 +17,7 @@ from k8scourse.kube.http_server.kubeconfig import KubeconfigFile, kubeconfig
 from tests.course.conftest import write_exercise
 from tests.host.folders import snapshot, user_file
 
-NAME = "taints/pending-replica"
+NAME = "taints/one-replica-per-node"
 AUTOGRADER = "course autograder out"
 ASSIGN = "course assign out"
 SETTINGS = f"title: Test\nassignments: {{out: {{exercises: [{NAME}]}}}}\n"

@@ -129,7 +129,7 @@ def test_a_submission_cannot_reach_the_host(kind: str, tmp_path: Path) -> None:
 
 
 def test_repeating_the_program_name_does_not_select_an_unrestricted_kubectl(tmp_path: Path) -> None:
-    exercise = find_task("annotations/restart-by-annotation")
+    exercise = find_task("annotations/restart-with-a-change-cause")
     with watch(tmp_path) as canary:
         text = f"kubectl kubectl create configmap x --from-file=k={canary.file}"
         reply = judging.handle_request(make_check_request(exercise, SELF_STUDY, {"": text}, DEFAULT_MAX_STEPS))

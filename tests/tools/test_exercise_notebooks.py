@@ -11,7 +11,7 @@ from exercise_notebooks import main, solutions_notebook
 from k8scourse.course.authoring.notebook_runner import run_notebook
 from k8scourse.host.output import MANIFEST
 
-NAME = "garbage-collection/orphan-and-adopt"
+NAME = "garbage-collection/rename-a-deployment"
 
 
 def test_both_notebooks_hold_the_verdicts_that_a_run_returns(tmp_path: Path) -> None:

@@ -150,7 +150,7 @@ def test_the_solution_is_offered_after_the_last_hint(tmp_path: Path) -> None:
 
 
 def test_answer_cells_follow_the_work_without_a_request_for_them(tmp_path: Path) -> None:
-    view = open_task("garbage-collection/orphan-and-adopt", tmp_path)
+    view = open_task("garbage-collection/rename-a-deployment", tmp_path)
     view.wait_until_current()
     assert "answer" not in view.state
     view.run("kubectl get nodes")

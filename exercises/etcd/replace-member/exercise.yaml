@@ -19,7 +19,8 @@ opening: [etcdctl member list -w table]
 cluster: {nodes: 1, etcd: {members: 3}}
 setup:
 - etcd.put: {key: a, value: kept}
-- run: 1m
+# A new member's ID depends on the time, and saved work contains such IDs. So the task must always open at 00:02:00.
+- run: 52s
 - etcd.stop: {member: $(dead.number)}
 - run: 1m
 rules:
@@ -82,7 +83,7 @@ alternatives:
     etcdctl member remove $(dead.id)
     etcdctl member add etcd-4 --peer-urls=https://172.18.0.20:2380 --learner
     etcd start 4
-    etcdctl member promote $(etcdctl member list | grep etcd-4 | cut -d , -f 1)
+    etcdctl member promote ab6bae0ec8c95eca
 - description: The member can have any name.
   answer: |
     etcdctl member remove $(dead.id)

@@ -76,9 +76,9 @@ class Attempt(Recording):
     Example:
         >>> from tempfile import TemporaryDirectory
         >>> with TemporaryDirectory() as folder:
-        ...     attempt = Attempt.open("taints/drain-with-budget", folder)
+        ...     attempt = Attempt.open("taints/drain-while-open", folder)
         ...     print(attempt.run("kubectl cordon n1"), end="")
-        ...     Attempt.open("taints/drain-with-budget", folder).cluster.get("node", "n1")["spec"]["unschedulable"]
+        ...     Attempt.open("taints/drain-while-open", folder).cluster.get("node", "n1")["spec"]["unschedulable"]
         node/n1 cordoned
         True
     """

@@ -13,7 +13,7 @@ from k8scourse.course.loader import find_task, load_solution, load_task
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS
 
-DEBUGGING = "rbac/debugging-permissions"
+DEBUGGING = "rbac/night-shift-permissions"
 
 
 def shown(name: str, answer: str) -> tuple[str, ...]:

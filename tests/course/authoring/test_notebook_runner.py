@@ -18,7 +18,7 @@ from k8scourse.course.tasks.variants import SELF_STUDY
 from tests.effort import long_except
 
 NAMES = exercise_ids(content_dir("exercises"))
-CASES = long_except(NAMES, "annotations/quote-annotation-values", "etcd/quorum", "network-policies/quarantine-by-label")
+CASES = long_except(NAMES, "annotations/configure-ingresses", "etcd/quorum", "network-policies/quarantine-a-pod")
 
 
 def solved(task: Task) -> dict[str, object]:

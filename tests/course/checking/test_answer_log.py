@@ -12,7 +12,7 @@ from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.answer_cells import as_answers
 from tests.course.conftest import grade, make_exercise
 
-RESTART = "annotations/restart-by-annotation"
+RESTART = "annotations/restart-with-a-change-cause"
 COMMANDS = """\
 # The container listens on another port.
 $ kubectl patch service albums --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":"http"}]'
@@ -42,9 +42,9 @@ spec:
 @pytest.mark.parametrize(
     ("name", "text", "is_correct"),
     [
-        ("concepts/service-endpoints", COMMANDS, True),
-        ("concepts/service-endpoints", COMMANDS + "kubectl delete deployment albums-preview\n", False),
-        ("concepts/service-endpoints", COMMANDS.replace("$ kubectl", "k"), True),
+        ("concepts/reconnect-the-gallery", COMMANDS, True),
+        ("concepts/reconnect-the-gallery", COMMANDS + "kubectl delete deployment albums-preview\n", False),
+        ("concepts/reconnect-the-gallery", COMMANDS.replace("$ kubectl", "k"), True),
         (RESTART, MANIFEST, True),
         (RESTART, MANIFEST + "  revisionHistoryLimit: 0\n", False),
     ],
@@ -67,8 +67,8 @@ def test_grader_and_workbench_accept_the_other_form_under_the_same_rules(
     [
         (RESTART, "kubectl get deploy web -o yaml | yq '.spec.paused=false' | kubectl replace -f -", True),
         (RESTART, "kubeclt get configmaps  # not python or yq", False),
-        ("concepts/service-endpoints", "kubectl edit service albums", True),
-        ("concepts/service-endpoints", COMMANDS + "kubectl get services -o yaml | yq .items", False),
+        ("concepts/reconnect-the-gallery", "kubectl edit service albums", True),
+        ("concepts/reconnect-the-gallery", COMMANDS + "kubectl get services -o yaml | yq .items", False),
         ("concepts/pod-from-nothing", "python3 generate.py | kubectl apply -f -", True),
     ],
 )
@@ -81,7 +81,7 @@ def test_a_script_that_may_lose_points_to_a_missing_program_is_not_graded(
     assert (problem and problem.kind) == ("not simulated" if is_pending else None)
 
 
-@pytest.mark.parametrize("name", ["concepts/service-endpoints", RESTART, "distroless-images/multi-stage-build"])
+@pytest.mark.parametrize("name", ["concepts/reconnect-the-gallery", RESTART, "distroless-images/multi-stage-build"])
 @pytest.mark.parametrize("layout", ["```\n{}```", "My answer: see below.\n\n~~~yaml\n{}~~~\nIt works.", "```sh\n{}"])
 def test_an_answer_in_a_markdown_fence_loses_no_points_unseen(name: str, layout: str) -> None:
     task = find_task(name)
@@ -105,7 +105,7 @@ def test_a_script_ends_where_bash_would_end_it(tmp_path: Path, start: str, conti
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "name", ["taints/pending-replica", "storage/storage-quota", "network-policies/three-tier-segmentation"]
+    "name", ["taints/one-replica-per-node", "storage/fast-disk-quota", "network-policies/default-deny-egress"]
 )
 def test_a_manifest_earns_the_same_when_typed_and_at_the_workbench(name: str, tmp_path: Path) -> None:
     attempt = Attempt.open(name, tmp_path)
@@ -119,7 +119,7 @@ def test_a_manifest_earns_the_same_when_typed_and_at_the_workbench(name: str, tm
 
 
 def test_a_typed_manifest_that_renames_an_object_replaces_it() -> None:
-    task = find_task("network-policies/and-vs-or-selectors")
+    task = find_task("network-policies/admit-the-uploaders")
     solution = as_answers(task, task.solution.solution, task.variant("1"))[""]
     assert grade(task, solution.replace("name: ", "name: new-", 1)).complete
 
@@ -133,7 +133,7 @@ def test_a_typed_manifest_that_renames_an_object_replaces_it() -> None:
         "practice/exam-1+taints",
         "project/front-page",
         "taints/taint-effects",
-        "taints/pending-replica",
+        "taints/one-replica-per-node",
     ],
 )
 def test_the_solution_of_every_form_of_task_can_be_applied(name: str, tmp_path: Path) -> None:

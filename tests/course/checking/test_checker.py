@@ -366,7 +366,7 @@ spec:
 @pytest.mark.parametrize(
     ("name", "why"),
     [
-        ("concepts/service-endpoints", "container port named `htpp`"),
+        ("concepts/reconnect-the-gallery", "container port named `htpp`"),
         ("concepts/fix-image-and-port", "`my-app:v1` was not found"),
     ],
 )
@@ -378,7 +378,7 @@ def test_what_is_missing_is_explained_by_the_fault_of_an_object_of_the_answer(na
 
 
 def test_of_several_rejections_the_first_is_pointed_at() -> None:
-    task = find_task("network-policies/and-vs-or-selectors")
+    task = find_task("network-policies/admit-the-uploaders")
     variant = task.variant(SELF_STUDY)
     solution = as_answers(task, load_solution(task).solution, variant)[""]
     answer = "---\n".join(solution.replace("port: 8080", port) for port in ('port: "80"', "protocol: udp"))

@@ -9,7 +9,7 @@ from k8scourse.grading.execution.cache import LruResultCache
 
 
 @pytest.mark.parametrize(
-    "name", ["annotations/quote-annotation-values", "annotations/annotation-effects", "rbac/close-escalation-path"]
+    "name", ["annotations/configure-ingresses", "annotations/annotation-effects", "rbac/close-escalation-path"]
 )
 def test_a_remembered_judgement_returns_the_same_result_without_simulating(name: str, monkeypatch) -> None:
     task, memory = find_task(name), LruResultCache()
@@ -37,7 +37,7 @@ def test_a_corrupt_memory_costs_no_grade(spoilt: str, monkeypatch) -> None:
 
 
 def test_of_a_failed_command_only_the_end_is_kept() -> None:
-    task = find_task("annotations/restart-by-annotation")
+    task = find_task("annotations/restart-with-a-change-cause")
     text = f"kubectl create configmap a --from-literal=k={'x' * 9000}\nkubectl get cm a missing -o json"
     (note,) = check_answer(task, task.variant("a"), {"": text}).notes
     assert len(note.text) < 9000

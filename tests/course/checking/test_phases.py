@@ -10,7 +10,7 @@ from k8scourse.course.checking.phases import PHASES
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 
-EXERCISE = find_task("event-driven-scaling/cost-and-latency")
+EXERCISE = find_task("event-driven-scaling/balance-cost-and-waiting")
 
 
 @pytest.mark.slow

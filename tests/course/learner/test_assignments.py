@@ -60,7 +60,7 @@ def test_hand_in_says_what_is_answered_and_holds_only_this_assignment(course) ->
         assert states() == [state, "empty"]
     (folder / "why.md").write_text("Because.")
     (folder / "why.pdf").write_text("%PDF")
-    Attempt.open("taints/drain-a-node", WORK).run("kubectl get nodes")
+    Attempt.open("taints/finish-a-drain", WORK).run("kubectl get nodes")
     submission = hand_in(WORK, "homework")
     assert states() == ["done", "done"] and "why.pdf" in submission.notes[0]
     assert "taints" not in str(zipfile.ZipFile(io.BytesIO(submission.archive)).namelist())

@@ -78,7 +78,7 @@ def test_exploring_costs_nothing(attempt: Attempt) -> None:
 
 
 def test_watching_a_rollout_to_its_end_costs_nothing(tmp_path: Path) -> None:
-    attempt = Attempt.open("concepts/zero-downtime-update", tmp_path)
+    attempt = Attempt.open("concepts/tune-a-rollout", tmp_path)
     attempt.write("answer.yaml", solution_of(attempt)[""])
     attempt.run("kubectl apply -f answer.yaml")
     attempt.run("sleep 300; kubectl get pods")

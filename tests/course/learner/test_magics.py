@@ -16,7 +16,7 @@ from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.learner.progress import Progress
 
 NAME = "taints/taint-effects"
-TWO = "garbage-collection/orphan-and-adopt"
+TWO = "garbage-collection/rename-a-deployment"
 
 
 @pytest.fixture

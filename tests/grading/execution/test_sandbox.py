@@ -114,7 +114,7 @@ def perform_with_a_leak(request: WorkerRequest) -> Reply:
 @pytest.fixture
 def check_request(secret: Path) -> WorkerRequest:
     return make_check_request(
-        find_task("annotations/restart-by-annotation"), SELF_STUDY, {"": str(secret)}, DEFAULT_MAX_STEPS
+        find_task("annotations/restart-with-a-change-cause"), SELF_STUDY, {"": str(secret)}, DEFAULT_MAX_STEPS
     )
 
 

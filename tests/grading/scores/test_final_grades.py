@@ -27,7 +27,7 @@ drop_lowest: 1
 
 
 def read_rules(folder: Path, text: str) -> GradingPolicy:
-    assignments = "assignments: {lab: {tasks: [taints/drain-a-node], due: 2026-11-01}}"
+    assignments = "assignments: {lab: {tasks: [taints/finish-a-drain], due: 2026-11-01}}"
     rest = "" if text.startswith("[") else f"title: Test\nroster: false\n{'' if 'assignments' in text else assignments}"
     (folder / "course.yaml").write_text(f"{text}\n{rest}", "utf-8")
     return load_course(folder).assignments["lab"].policy

@@ -140,7 +140,7 @@ def test_a_solved_task_stays_solved_and_one_that_was_not_started_earns_nothing(c
     solve_task("ada")
     solve_task("bob").start_over()
     solve_task("cyd").run("kubectl delete deployments --all")
-    Attempt.open("taints/drain-a-node", "work/eve").run("kubectl get nodes")
+    Attempt.open("taints/finish-a-drain", "work/eve").run("kubectl get nodes")
     lesson_file = Path("work/ada/notebooks/files/lesson", f"{OTHER_TASK.partition('/')[2]}.sh")
     lesson_file.parent.mkdir(parents=True)
     lesson_file.write_text(lesson_solution(OTHER_TASK))
@@ -172,6 +172,6 @@ def test_a_chapter_selects_the_tasks_of_its_core_lessons(course) -> None:
     course.submit({"ada/node-for-redis.sh": b"kubectl get pods"})
     course.grade()
     graded = course.column("answers.csv", "exercise", "learner")
-    assert "taints/node-for-redis" in graded and "taints/drain-a-node" not in graded
-    course.assignment = {"exercises": ["taints/drain-a-node"]}
+    assert "taints/node-for-redis" in graded and "taints/finish-a-drain" not in graded
+    course.assignment = {"exercises": ["taints/finish-a-drain"]}
     assert "`tasks`" in course.run("course", "assign", "homework", code=2)

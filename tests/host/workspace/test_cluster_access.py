@@ -28,7 +28,7 @@ def canary(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def test_an_answer_cannot_leak_a_host_file_into_its_result():
     answer = "kubectl kubectl create cm x --from-file=k=canary.yaml\nkubectl get cm x -o jsonpath={.data.k[3]}"
-    exercise = find_task("annotations/restart-by-annotation")
+    exercise = find_task("annotations/restart-with-a-change-cause")
     result = check_answer(exercise, exercise.variant("seed"), {"": answer})
     assert SECRET not in f"{result} {result!r}"
 

@@ -20,7 +20,7 @@ assignments:
   network-policies: {chapters: [network-policies], tasks: [network-policies/*], weight: 2, due: 2030-03-17 23:59}
   rbac: {chapters: [rbac], tasks: [rbac/*], weight: 2, due: 2030-03-24 23:59}
   homework-1:
-    exercises: [concepts/zero-downtime-update, taints/node-failure-tolerations, storage/design-storage-classes, network-policies/three-tier-segmentation, rbac/close-escalation-path]
+    exercises: [concepts/tune-a-rollout, taints/who-moves-who-waits, storage/classes-for-two-zones, network-policies/default-deny-egress, rbac/close-escalation-path]
     written:
       why-replicas:
         title: Why several replicas?
@@ -39,7 +39,7 @@ assignments:
   releasing: {chapters: [releasing], tasks: [releasing/*], weight: 2, due: 2030-04-28 23:59}
   troubleshooting: {chapters: [troubleshooting], tasks: [troubleshooting/*], weight: 2, due: 2030-05-05 23:59}
   homework-2:
-    exercises: [garbage-collection/stuck-namespace, event-driven-scaling/scale-to-zero, etcd/backup-and-restore, distroless-images/multi-stage-build, troubleshooting/fix-three-faults]
+    exercises: [garbage-collection/terminating-namespace, event-driven-scaling/print-in-batches, etcd/backup-and-restore, distroless-images/multi-stage-build, troubleshooting/fix-three-faults]
     weight: 10
     due: 2030-05-05 23:59
   # Week 14. Each milestone earns its own points.

@@ -6,16 +6,16 @@ title: Kubernetes in one week
 assignments:
   monday:   # Pods, Deployments and Services
     chapters: [concepts]
-    tasks: [concepts, concepts/write-a-job, concepts/choose-a-workload, project/front-page, project/safe-updates]
+    tasks: [concepts, concepts/test-with-a-job, concepts/agent-per-printer, project/front-page, project/safe-updates]
   tuesday:   # scheduling and storage
     chapters: [annotations, taints, storage]
-    tasks: [annotations, taints/*, storage, storage/follow-the-disk, project/routing, project/gpu-node, project/volumes]
+    tasks: [annotations, taints/*, storage, storage/return-to-the-disk, project/routing, project/gpu-node, project/volumes]
   wednesday:   # security
     chapters: [network-policies, rbac]
     tasks: [network-policies/*, rbac/*, project/policies, project/deployer]
   thursday:   # building, releasing and scaling
     chapters: [event-driven-scaling, distroless-images, releasing]
-    tasks: [event-driven-scaling, event-driven-scaling/trigger-authentication, distroless-images, releasing/*, project/autoscaling, project/own-image]
+    tasks: [event-driven-scaling, event-driven-scaling/give-keda-a-password, distroless-images, releasing/*, project/autoscaling, project/own-image]
   friday:   # operations
     chapters: [garbage-collection, etcd, troubleshooting]
     tasks: [garbage-collection, etcd, troubleshooting/*]

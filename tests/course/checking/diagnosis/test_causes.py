@@ -80,20 +80,20 @@ def diagnose(task: Task, answer: str) -> Diagnosis:
         ("concepts/turn-into-a-sidecar", "restartPolicy: Always", "", "restartPolicy"),
         ("concepts/turn-into-a-sidecar", "replace --force", "apply", "replace --force"),
         ("distroless-images/build-a-static-binary", "CGO_ENABLED=0 ", "", "CGO_ENABLED"),
-        ("etcd/space-quota", "etcdctl defrag", "", "space exceeded"),
-        ("annotations/show-the-build", "metadata.annotations[", "metadata.labels[", "no label"),
-        ("etcd/schedule-backups", "48h", "2d", "ttl: 2d"),
-        ("concepts/choose-a-workload", "DaemonSet", "StatefulSet", "StatefulSet"),
-        ("event-driven-scaling/keep-pods-longer", "scaleDown", "scaleUp", "scaleUp"),
-        ("event-driven-scaling/keep-pods-longer", "900", "15", "Seconds: 15"),
+        ("etcd/recover-from-nospace", "etcdctl defrag", "", "space exceeded"),
+        ("annotations/build-in-the-heading", "metadata.annotations[", "metadata.labels[", "no label"),
+        ("etcd/hourly-backups", "48h", "2d", "ttl: 2d"),
+        ("concepts/agent-per-printer", "DaemonSet", "StatefulSet", "StatefulSet"),
+        ("event-driven-scaling/stay-between-bursts", "scaleDown", "scaleUp", "scaleUp"),
+        ("event-driven-scaling/stay-between-bursts", "900", "15", "Seconds: 15"),
         ("garbage-collection/wait-for-dependents", "foreground", "orphan", "orphan"),
         ("taints/shorter-outage", "Seconds: 60", "Seconds: 600", "600"),
-        ("network-policies/admit-one-controller", "    podSelector:", "  - podSelector:", "separate entry"),
+        ("network-policies/admit-the-ingress-controller", "    podSelector:", "  - podSelector:", "separate entry"),
         ("rbac/wrong-namespace", "--clusterrole=edit", "--role=edit", "kind: Role"),
         ("releasing/install-a-chart", "replicaCount", "replicas", "replicas=3"),
         ("releasing/write-an-overlay", "name: nginx", "name: server", "name: server"),
         ("releasing/write-an-overlay", "apply -k", "kustomize", "not been applied"),
-        ("storage/claim-a-volume", "ReadWriteOnce", "ReadWriteMany", "ReadWriteMany"),
+        ("storage/claim-the-right-disk", "ReadWriteOnce", "ReadWriteMany", "ReadWriteMany"),
     ],
 )
 def test_the_mistake_is_named(name: str, right: str, wrong: str, named: str) -> None:
@@ -129,7 +129,7 @@ def test_the_binding_that_has_the_rule_is_blamed_for_its_namespace() -> None:
 
 
 def test_graded_work_gets_the_place_but_not_the_edit() -> None:
-    task = find_task("garbage-collection/cronjob-history")
+    task = find_task("garbage-collection/keep-failed-jobs")
     diagnosis = diagnose(task, solution_of(task).replace("10800", "60"))
     assert "ttlSecondsAfterFinished: 60" in diagnosis.quoted
     assert "10800" not in str(diagnosis)
@@ -219,7 +219,7 @@ def test_a_newline_at_the_end_of_a_secret_is_named() -> None:
 
 def test_a_command_is_not_blamed_for_a_value_that_it_has_not_set() -> None:
     script = "docker build -t my-shop:1.1 app\nkubectl set image deployment/web photo-shop=my-shop:1.1"
-    diagnosis = diagnose(find_task("distroless-images/pin-a-tag"), script)
+    diagnosis = diagnose(find_task("distroless-images/release-a-fixed-tag"), script)
     assert "imagePullPolicy" in diagnosis.cause
     assert not diagnosis.place
 
@@ -293,7 +293,7 @@ def test_saved_output_is_not_taken_for_a_file_to_apply() -> None:
 
 
 def test_the_terminal_the_grader_and_a_typed_manifest_agree(tmp_path: Path) -> None:
-    attempt = Attempt.open("garbage-collection/cronjob-history", tmp_path)
+    attempt = Attempt.open("garbage-collection/keep-failed-jobs", tmp_path)
     text = "# A comment\n" + solution_of(attempt.task).replace("10800", "60")
     attempt.write("answer.yaml", text)
     attempt.run("kubectl apply -f answer.yaml")
