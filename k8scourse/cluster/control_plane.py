@@ -236,7 +236,7 @@ class ControlPlane:
         self.etcd.listeners.append(times.etcd_changed)
         if "kube-apiserver" in self.config.components:
             flags = self.config.flags.get("kube-apiserver", {})
-            compaction = Compaction(self.engine, storage.store, times, flags, self.config.clock)
+            compaction = Compaction(self.engine, self.etcd.discard_history, times, flags, self.config.clock)
             storage.catch_up = self.etcd.before_history = compaction.catch_up
 
     @property

@@ -7,10 +7,9 @@ Source: staging/src/k8s.io/apiserver/pkg/storage/etcd3/compact.go
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
 from k8scourse.kube.apiserver.revision_times import RevisionTimes
-from k8scourse.kube.etcd.store import Store
 from k8scourse.kube.machinery.duration import parse_duration
 from k8scourse.simulation.engine import Engine
 
@@ -18,13 +17,18 @@ FLAG, DEFAULT_INTERVAL = "etcd-compaction-interval", "5m"
 
 
 class Compaction:
-    """Limits the history of *store* as a real server would. *start* is the server's start time in nanoseconds."""
+    """Limits the history by calling *compact* with a revision. *start* is the server's start time in nanoseconds."""
 
     def __init__(
-        self, engine: Engine, store: Store, times: RevisionTimes, flags: Mapping[str, object], start: int
+        self,
+        engine: Engine,
+        compact: Callable[[int], None],
+        times: RevisionTimes,
+        flags: Mapping[str, object],
+        start: int,
     ) -> None:
         self._engine = engine
-        self._store = store
+        self._compact = compact
         self._times = times
         self._interval = parse_duration(str(flags.get(FLAG, DEFAULT_INTERVAL)))
         self._start = start
@@ -36,4 +40,4 @@ class Compaction:
         intervals = (self._engine.now - self._start) // self._interval
         # The first interval only records the current revision.
         if intervals > 1:
-            self._store.compact(self._times.revision_at(self._start + (intervals - 1) * self._interval))
+            self._compact(self._times.revision_at(self._start + (intervals - 1) * self._interval))

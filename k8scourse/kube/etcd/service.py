@@ -358,9 +358,15 @@ class Etcd:
             raise EtcdError(*errors.COMPACTED)
         if revision > store.revision:
             raise EtcdError(*errors.FUTURE_REVISION)
-        self.space.release(self._superseded_bytes(store.compacted, revision))
-        store.compact(revision)
+        self.discard_history(revision)
         return Response(store.revision)
+
+    def discard_history(self, revision: int) -> None:
+        """Drop the versions superseded before *revision*, and free their space inside the file."""
+        # Measuring is slow, and only direct writes make the file grow.
+        if self.space.size > space.EMPTY and revision > self.store.compacted:
+            self.space.release(self._superseded_bytes(self.store.compacted, revision))
+        self.store.compact(revision)
 
     def _superseded_bytes(self, after: int, until: int) -> int:
         """Return the size in bytes of the versions superseded in the revisions (after, until]."""
@@ -480,6 +486,7 @@ class Etcd:
 
     def defragment(self, number: int = 0) -> int:
         """Shrink one member's file (0 for all members) and return how long it was blocked, in nanoseconds."""
+        self._catch_up()
         sizes = {one: max(self._file_sizes.get(one, 0), self.space.size) for one in self.members}
         took = sizes.get(number, self.space.size) // _DEFRAG_BYTES_PER_MS
         self._file_sizes = {one: size for one, size in sizes.items() if number not in (0, one)}

@@ -140,6 +140,15 @@ def test_each_member_needs_its_own_defragmentation() -> None:
     assert cluster.etcdctl([*put, "--endpoints=172.18.0.12:2379"]).ok
 
 
+def test_defragmentation_reclaims_what_the_api_server_has_compacted() -> None:
+    cluster = Cluster.from_config({"nodes": 0, "etcd": {"quota_bytes": 1_000_000}})
+    put = ["put", "a", "x" * 200_000]
+    assert not all(cluster.etcdctl(put).ok for _ in range(6))
+    cluster.run("20m")
+    cluster.shell("etcdctl defrag; etcdctl alarm disarm")
+    assert cluster.fork().etcdctl(put).ok
+
+
 def test_skipping_verification_replaces_the_ca_certificate(cluster: Cluster) -> None:
     assert cluster.etcdctl(f"get a --insecure-skip-tls-verify --cert={PKI}/peer.crt --key={PKI}/peer.key").ok
 
