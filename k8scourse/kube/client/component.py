@@ -14,7 +14,7 @@ from k8scourse.kube.client.heartbeats import Heartbeats
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.client.measurements import Measurements
 from k8scourse.kube.component_helpers.annotations import read_annotation
-from k8scourse.kube.images.behavior import Images
+from k8scourse.kube.images.behavior import MutableImages
 from k8scourse.kube.kinds.registry import ResourceInfo
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.policies.behavior import PluginBehavior
@@ -38,7 +38,7 @@ class ComponentContext:
     """Command line flags by component, e.g. {"kube-controller-manager": {"terminated-pod-gc-threshold": 2}}."""
     heartbeats: Heartbeats
     """The heartbeat state of each node."""
-    images: Images
+    images: MutableImages
     """Image definitions that override the catalog, keyed by image reference."""
     disks: Disks = field(default_factory=Disks)
     """The contents of the disks that back volumes."""

@@ -31,6 +31,7 @@ from k8scourse.kube.shell.tree import tree_of
 
 Container = Mapping[str, Any]
 Images = Mapping[str, Mapping[str, Any] | Image]
+MutableImages = dict[str, Mapping[str, Any] | Image]
 """The images defined in the cluster configuration or built in the cluster."""
 
 REGISTRY = "registry.internal"
@@ -108,6 +109,13 @@ def image_of(name: str, images: Images) -> Image:
     return _unless_misspelled(name, tuple(images)) if image is _UNKNOWN else image
 
 
+def use_latest_build(name: str, images: MutableImages) -> None:
+    """Make *name* resolve to its latest build, because a container is about to start from it."""
+    for key, image in images.items():
+        if isinstance(image, Image) and image.successor is not None and image is declared_image(name, images):
+            images[key] = image.successor
+
+
 @lru_cache(maxsize=1024)
 def _unless_misspelled(name: str, cluster_images: tuple[str, ...]) -> Image:
     """Return the unknown image, or a missing one if *name* is a typo for one of the catalog or of the cluster."""
@@ -118,7 +126,7 @@ def _unless_misspelled(name: str, cluster_images: tuple[str, ...]) -> Image:
     return Image(pulls=False, exists=False, similar=tuple(meant)) if meant else _UNKNOWN
 
 
-def reserve_repository(name: str, images: dict[str, Mapping[str, Any] | Image], *, is_built: bool = False) -> None:
+def reserve_repository(name: str, images: MutableImages, *, is_built: bool = False) -> None:
     """Record that the repository of *name* has only the tags that are built here, unless it is a well-known one.
 
     Args:

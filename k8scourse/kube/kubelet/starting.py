@@ -9,7 +9,7 @@ from dataclasses import replace
 from hashlib import sha256
 
 from k8scourse.kube.component_helpers.container_restart import container_should_restart
-from k8scourse.kube.images.behavior import ContainerBehavior, process_of
+from k8scourse.kube.images.behavior import ContainerBehavior, process_of, use_latest_build
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.kubelet import messages, restarts
 from k8scourse.kube.kubelet.dependencies import SECOND, Dependencies
@@ -72,6 +72,7 @@ class ContainerStarter:
             self._tools.requeue_at(pod, state.created_at)
         if self._tools.now < (state.created_at or 0):
             return
+        use_latest_build(container["image"], self._tools.images)
         image = self._tools.processes.image(container)
         again = self._image_volumes(pod, container, runtime, state)
         if again is None:
@@ -130,6 +131,7 @@ class ContainerStarter:
                 self._puller.back_off(pod, pull_spec, pull_state)
                 again = pull_state.retry_at
             else:
+                use_latest_build(source["reference"], self._tools.images)
                 image = self._tools.processes.image(pull_spec)
                 again = self._puller.ensure(pod, pull_spec, runtime.node, pull_state, image, now)
             if again is not None and volume["name"] in mounted:

@@ -28,6 +28,17 @@ def test_a_name_in_the_registry_can_be_pulled_only_after_a_push(cluster):
     assert (phase(cluster, "web"), phase(before, "web")) == ("Running", "Pending")
 
 
+def test_a_container_gets_a_rebuilt_tag_only_when_it_is_replaced(cluster):
+    dockerfile = 'FROM busybox:1.37\nCOPY note /\nCMD ["sleep", "infinity"]'
+    cluster.build(dockerfile, {"note": "first"}, tag="notes:1")
+    cluster.shell("kubectl create deployment notes --image=notes:1")
+    cluster.build(dockerfile, {"note": "second"}, tag="notes:1")
+    read_note = "sleep 60; kubectl exec deployment/notes -- cat /note"
+    assert cluster.shell(read_note).stdout == "first"
+    cluster.shell("kubectl rollout restart deployment/notes")
+    assert cluster.shell(read_note).stdout == "second"
+
+
 def test_a_tag_is_another_name_for_the_same_image(cluster):
     rows = [row.split() for row in cluster.shell("docker tag web:1 web:2; docker images").stdout.splitlines()[1:]]
     assert [row[1] for row in rows] == ["2", "1"]

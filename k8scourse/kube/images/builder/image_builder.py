@@ -6,10 +6,16 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from posixpath import normpath
-from typing import Any
 
 from k8scourse.kube.images.application import Application
-from k8scourse.kube.images.behavior import from_config, image_of, is_in_registry, repository, reserve_repository
+from k8scourse.kube.images.behavior import (
+    MutableImages,
+    from_config,
+    image_of,
+    is_in_registry,
+    repository,
+    reserve_repository,
+)
 from k8scourse.kube.images.builder.bases import BaseImage
 from k8scourse.kube.images.builder.builder import Build, Builder, BuildRequest
 from k8scourse.kube.images.builder.context import BuildContext
@@ -21,7 +27,6 @@ from k8scourse.kube.images.reference import ImageReferenceError, parse_image, sh
 from k8scourse.kube.shell.paths import is_within, parts_of
 from k8scourse.kube.shell.tree import Directory, File, get, put, walk
 
-Images = dict[str, Mapping[str, Any] | Image]
 _CONVERTS_LINE_ENDINGS = r"dos2unix|fromdos|\\(r|015|x0[dD])|\r|\b(sed|perl|tr)\b"
 _ARGUMENT = r"^-|\.(m?js|ts|py|rb|php|jar|dll)$"
 
@@ -31,7 +36,7 @@ class ImageBuilder:
 
     def __init__(
         self,
-        images: Images,
+        images: MutableImages,
         files: Mapping[str, object] | None = None,
         effects: Effects | None = None,
         applications: Sequence[Application] = (),
@@ -51,7 +56,7 @@ class ImageBuilder:
         self.revision = 0
         """Increases with each build, and when the nodes can get another image."""
 
-    def fork(self, images: Images) -> ImageBuilder:
+    def fork(self, images: MutableImages) -> ImageBuilder:
         """Return an independent copy for a forked cluster with *images*."""
         clone = ImageBuilder(images, applications=self._applications)
         clone._given, clone._built, clone._builds = self._given, {**self._built}, {**self._builds}
@@ -122,7 +127,10 @@ class ImageBuilder:
         return isinstance(self._images.get(_with_tag(name)), Image)
 
     def _publish(self, build: Build, name: str) -> None:
-        self._images[_with_tag(name)] = self._with_application(as_image(build))
+        image = self._with_application(as_image(build))
+        earlier = self._images.get(_with_tag(name))
+        # Containers may be running the earlier build, and a build does not change them.
+        self._images[_with_tag(name)] = replace(earlier, successor=image) if isinstance(earlier, Image) else image
         reserve_repository(_with_tag(name), self._images, is_built=True)
         self.revision += 1
 
