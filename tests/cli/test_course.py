@@ -74,7 +74,10 @@ def test_init_and_copy_overwrite_nothing(course, capsys) -> None:
     assert main(["course", "copy", "taints/one-replica-per-node", "own/pool"]) == 0
     assert "own/pool" in load_course(course).own_exercises
     before = snapshot(course)
-    for words in (["init", "."], *(["copy", "taints/one-replica-per-node", name] for name in ("own/pool", "../x", "x"))):
+    for words in (
+        ["init", "."],
+        *(["copy", "taints/one-replica-per-node", name] for name in ("own/pool", "../x", "x")),
+    ):
         assert main(["course", *words]) == 2
     assert snapshot(course) == before
 

@@ -366,7 +366,7 @@ spec:
 @pytest.mark.parametrize(
     ("name", "why"),
     [
-        ("concepts/reconnect-the-gallery", "container port named `htpp`"),
+        ("concepts/reconnect-the-gallery", "nothing listens on port 9376"),
         ("concepts/fix-image-and-port", "`my-app:v1` was not found"),
     ],
 )
