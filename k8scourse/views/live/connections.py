@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import groupby
 from typing import TYPE_CHECKING
 
@@ -73,6 +74,17 @@ class ConnectionStage(Stage):
             return
         earlier = {_ends(arrow): arrow.allowed for arrow in before.arrows}
         changed = [arrow for arrow in graph.arrows if earlier.get(_ends(arrow), True) != arrow.allowed]
+        yield from self._captions_by_cause(changed)
+        if is_edited and before.arrows and not changed:
+            yield News("None of these connections changes. Select a workload for the details.")
+        if not before.arrows and all(arrow.is_unrestricted for arrow in graph.arrows):
+            if self._is_enforced:
+                yield News("No policy applies, so the **network plugin** allows every connection.")
+            else:
+                yield News("The **network plugin** allows every connection.", cause=statement("policies_ignored"))
+
+    def _captions_by_cause(self, changed: Sequence[Arrow]) -> Iterator[News]:
+        """Yield one caption for the connections that have changed alike, beginning with the blocked ones."""
         by_cause: dict[tuple[bool, str], list[Arrow]] = {}
         has_causes = not self.hides_causes and len(set(map(_cause, changed))) <= _MAX_STEPS
         for arrow in sorted(changed, key=lambda arrow: arrow.allowed):
@@ -81,13 +93,6 @@ class ConnectionStage(Stage):
             pairs = enumeration([f"**{arrow.client.name} → {arrow.server.name}**" for arrow in arrows])
             keys = [key for arrow in arrows for key in _ends(arrow)]
             yield News(f"The **network plugin** now {'allows' if is_allowed else 'blocks'} {pairs}.", keys, cause=cause)
-        if is_edited and before.arrows and not changed:
-            yield News("None of these connections changes. Select a workload for the details.")
-        if not before.arrows and all(arrow.is_unrestricted for arrow in graph.arrows):
-            if self._is_enforced:
-                yield News("No policy applies, so the **network plugin** allows every connection.")
-            else:
-                yield News("The **network plugin** allows every connection.", cause=statement("policies_ignored"))
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         graph = self._graph
@@ -133,30 +138,41 @@ class ConnectionStage(Stage):
         key = _key(side, peer)
         is_client = side == "Client"
         arrows = [arrow for arrow in graph.arrows if key in _ends(arrow)]
+        policies = {policy.name for arrow in arrows for policy in arrow.sides[0 if is_client else 1].policies}
+        policy_note = f"{'egress' if is_client else 'ingress'}: {', '.join(sorted(policies))}"
+        scope = f"-n {peer.group}" if peer.endpoint.namespace else "-A"
+        card = Card(
+            key,
+            key,
+            side,
+            peer.name,
+            state="plain",
+            status="" if is_client else f"{peer.port}/{peer.protocol}",
+            notes=[policy_note] if policies and not self.hides_causes else (),
+            details=self._details(arrows),
+            command=f"kubectl describe networkpolicies {scope}",
+        )
+        return self._with_outgoing(card, arrows if is_client else [])
+
+    def _details(self, arrows: Sequence[Arrow]) -> list[str]:
+        """Return a sentence for each connection, beginning with those that a policy decides."""
         details = []
         for arrow in sorted(arrows, key=lambda arrow: (arrow.is_unrestricted, arrow.allowed)):
             reason = "" if self.hides_causes or arrow.is_unrestricted else arrow.explanation.partition("\n")[0]
             result = "allowed" if arrow.allowed else "blocked"
             details.append(f"{arrow.client.name} → {arrow.server.name} is {result}. {reason}")
-        policies = {policy.name for arrow in arrows for policy in arrow.sides[0 if is_client else 1].policies}
-        blocked = [arrow.server.name for arrow in arrows if is_client and not arrow.allowed]
-        tried = [arrow for arrow in arrows if _ends(arrow) == self._tried and is_client]
-        scope = f"-n {peer.group}" if peer.endpoint.namespace else "-A"
-        return Card(
-            key,
-            key,
-            side,
-            peer.name,
-            state="failing" if any(not arrow.allowed for arrow in tried) else "plain",
-            status="" if is_client else f"{peer.port}/{peer.protocol}",
-            notes=[f"{'egress' if is_client else 'ingress'}: {', '.join(sorted(policies))}"]
-            if policies and not self.hides_causes
-            else (),
+        return details
+
+    def _with_outgoing(self, card: Card, arrows: Sequence[Arrow]) -> Card:
+        """Add the lines that start at a card, and the result of the connection that the learner has tried."""
+        blocked = [arrow.server.name for arrow in arrows if not arrow.allowed]
+        tried = [arrow for arrow in arrows if _ends(arrow) == self._tried]
+        return replace(
+            card,
+            state="failing" if any(not arrow.allowed for arrow in tried) else card.state,
             tags=[f"{'got through to' if one.allowed else 'failed to reach'} {one.server.name}" for one in tried],
-            links=[(_key("Server", arrow.server), self._line(arrow)) for arrow in arrows if is_client],
+            links=[(_key("Server", arrow.server), self._line(arrow)) for arrow in arrows],
             relation=f"cannot reach {', '.join(blocked)}" if blocked else "",
-            details=details,
-            command=f"kubectl describe networkpolicies {scope}",
         )
 
 

@@ -75,7 +75,8 @@ class Drawing:
             drawn.append(element("span", f"and {len(cards) - MAX_CARDS} more", class_="k8s-lp-kind"))
         return drawn
 
-    def _card(self, card: Card) -> Html:
+    def _content(self, card: Card) -> Child:
+        """Render the text on a card."""
         namespace = card.key.split("/")[1]
         place = None if namespace in ("", "default") else element("span", f" in {namespace}", class_="k8s-lp-namespace")
         kind = _SHORT_KINDS.get(card.kind, card.kind)
@@ -84,7 +85,7 @@ class Drawing:
             color = badge.color % _COLORS if badge.color >= 0 else "none"
             badges.append(element("i", badge.text, data_color=color, data_ready=str(badge.is_ready).lower()))
         notes = [element("span", _breakable(note), class_="k8s-lp-note") for note in card.notes]
-        content: Child = (
+        return (
             element("span", kind, place, class_="k8s-lp-kind") if kind != "Pod" or not card.badges else None,
             element("b", _breakable(card.label), class_="k8s-lp-long" if len(card.label) > _LABEL_LENGTH else None),
             element("span", badges, class_="k8s-lp-badges", aria_hidden="true") if badges else None,
@@ -95,12 +96,14 @@ class Drawing:
             notes,
             element("span", card.relation, class_="k8s-lp-kind") if card.relation and not self.is_interactive else None,
         )
+
+    def _card(self, card: Card) -> Html:
         is_group = card.members is not None
         is_button = self.is_interactive and not card.key.startswith("/")  # Such a key only names a group.
         shape = "pod" if card.kind == "Pod" and card.badges else "box"
         drawn = element(
             "button" if is_button else "div",
-            content,
+            self._content(card),
             class_="k8s-lp-head" if is_group else f"k8s-lp-{shape}",
             type="button" if is_button else None,
             style=_style_of(card),

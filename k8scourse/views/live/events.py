@@ -60,52 +60,74 @@ def event_of(
     obj = new or old
     if obj is None or scene.is_system(obj) or obj["kind"] in ("Event", "Lease"):
         return None
-    actor = _ACTORS.get(author) or f"The **{author.replace('-', ' ')}**"
     if is_plain and obj["kind"] == "ReplicaSet":
         return None
-    if is_plain and author:
-        actor = "The **node**" if author == "kubelet" else "**Kubernetes**"
     if obj["kind"] == "EndpointSlice":
         return _endpoints_event(old, new, objects) if new else None
-    if author and old and new and not controller_key(old) and controller_key(new):
+    actor = _actor_name(author, is_plain=is_plain)
+    if author and old and new and _is_adoption(old, new):
         return about(obj, f"{actor} adopted {{}}.")
-    if obj["kind"] == "Pod":
-        event = _pod_event(author, actor, old, new, objects)
-    elif obj["kind"] == "Node" and old and new:
-        event = _node_event(author, actor, old, new)
-    elif obj["kind"] == "ReplicaSet" and author == "deployment-controller" and new:
+    event = _event_by_kind(author, actor, old, new, objects)
+    if event is None and not author and old and new:
+        return _edit_event(actor, old, new)
+    return event
+
+
+def _actor_name(author: str, *, is_plain: bool) -> str:
+    if is_plain and author:
+        return "The **node**" if author == "kubelet" else "**Kubernetes**"
+    return _ACTORS.get(author) or f"The **{author.replace('-', ' ')}**"
+
+
+def _event_by_kind(author: str, actor: str, old: Object | None, new: Object | None, objects: Objects) -> Event | None:
+    obj = new or old or {}
+    kind = obj["kind"]
+    if kind == "Pod":
+        return _pod_event(author, actor, old, new, objects)
+    if kind == "Node" and old and new:
+        return _node_event(author, actor, old, new)
+    if kind == "ReplicaSet" and author == "deployment-controller" and new:
         return _rollout_event(actor, old, new, objects)
-    elif obj["kind"] == "HTTPRoute" and author and old and new:
+    if kind == "HTTPRoute" and author and old and new:
         is_accepted = scene.acceptance(new).get("status") == "True" != scene.acceptance(old).get("status")
         return about(new, "The **Gateway** accepted {}.") if is_accepted else None
-    elif not author or obj["kind"] in _FOLLOWED_KINDS:
-        event = _object_event(actor, old, new, obj)
-    else:
-        return None
-    if event is None and not author and old and new:
-        change = change_text(old, new)
-        # An eviction first writes only a condition.
-        if change or old.get("status") == new.get("status"):
-            is_outside_template = obj["kind"] == "Deployment" and old["spec"] == new["spec"]
-            remark = statement("template_unchanged") if is_outside_template else ""
-            return about(obj, f"{actor} {change or 'changed '}{{}}.", cause=remark)
-    return event
+    if not author or kind in _FOLLOWED_KINDS:
+        return _object_event(actor, old, new, obj)
+    return None
+
+
+def _edit_event(actor: str, old: Object, new: Object) -> Event | None:
+    """Describe a client's change that has no event of its own."""
+    change = change_text(old, new)
+    if not change and old.get("status") != new.get("status"):
+        return None  # An eviction first writes only a condition.
+    is_outside_template = new["kind"] == "Deployment" and old["spec"] == new["spec"]
+    remark = statement("template_unchanged") if is_outside_template else ""
+    return about(new, f"{actor} {change or 'changed '}{{}}.", cause=remark)
+
+
+def _is_adoption(old: Object, new: Object) -> bool:
+    return not controller_key(old) and bool(controller_key(new))
 
 
 def _is_deletion(old: Object, new: Object | None) -> bool:
     return "deletionTimestamp" not in old["metadata"] and (new is None or "deletionTimestamp" in new["metadata"])
 
 
-def _object_event(actor: str, old: Object | None, new: Object | None, obj: Object) -> Event | None:
-    if old is None and obj["kind"] in ("RoleBinding", "ClusterRoleBinding") and obj.get("subjects"):
+def _creation_event(actor: str, obj: Object) -> Event:
+    if obj["kind"] in ("RoleBinding", "ClusterRoleBinding") and obj.get("subjects"):
         role = f"the {obj['roleRef']['kind']} **{obj['roleRef']['name']}**"
         subjects = enumeration([f"**{subject['name']}**" for subject in obj["subjects"]])
         return about(obj, f"{actor} bound {role} to {subjects} with {{}}.")
-    if old is None and obj["kind"] == "CustomResourceDefinition":
+    if obj["kind"] == "CustomResourceDefinition":
         remark = statement("kind_defined", kind=obj["spec"]["names"]["kind"])
         return about(obj, f"{actor} created {{}}.", cause=remark)
+    return about(obj, f"{actor} created {{}}.")
+
+
+def _object_event(actor: str, old: Object | None, new: Object | None, obj: Object) -> Event | None:
     if old is None:
-        return about(obj, f"{actor} created {{}}.")
+        return _creation_event(actor, obj)
     if new is None and not _is_deletion(old, new):
         return about(obj, "The **API server** removed {}, which has no finalizer left.", 1)
     if new is None or _is_deletion(old, new):
@@ -119,19 +141,23 @@ def _object_event(actor: str, old: Object | None, new: Object | None, obj: Objec
             scaled = {**old, "spec": {**old["spec"], "replicas": after}}
             return about(obj, f"{actor} {change_text(scaled, new)}{{}}, and scaled it from {before} to {after}.")
         return about(obj, f"{actor} scaled {{}} from {before} to {after}.")
-    if (
-        obj["kind"] == "PersistentVolumeClaim"
-        and get_path(old, "status.phase") != get_path(new, "status.phase") == "Bound"
-    ):
-        return about(obj, f"{actor} bound {{}} to a volume.")
+    return _storage_event(actor, old, new)
+
+
+def _storage_event(actor: str, old: Object, new: Object) -> Event | None:
+    """Describe the progress of a claim or a volume."""
+    phase = get_path(new, "status.phase")
+    is_new_phase = phase != get_path(old, "status.phase")
+    if new["kind"] == "PersistentVolumeClaim" and is_new_phase and phase == "Bound":
+        return about(new, f"{actor} bound {{}} to a volume.")
     selected_node = ("metadata", "annotations", SELECTED_NODE)
     if (node := get_path(new, selected_node)) and not get_path(old, selected_node):
-        return about(obj, f"{actor} picked **{node}** for the Pod that uses {{}}, and waits for a volume there.")
-    if obj["kind"] == "PersistentVolume":
-        if get_path(old, "status.phase") != get_path(new, "status.phase") == "Released":
-            return about(obj, f"{actor} released {{}}.")
+        return about(new, f"{actor} picked **{node}** for the Pod that uses {{}}, and waits for a volume there.")
+    if new["kind"] == "PersistentVolume":
+        if is_new_phase and phase == "Released":
+            return about(new, f"{actor} released {{}}.")
         if (size := get_path(new, "spec.capacity.storage")) != get_path(old, "spec.capacity.storage"):
-            return about(obj, f"{actor} resized {{}} to {size}.")
+            return about(new, f"{actor} resized {{}} to {size}.")
     return None
 
 

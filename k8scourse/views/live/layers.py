@@ -101,25 +101,37 @@ class LayerStage(Stage):
 
     def _stage(self, build: Build, stage: BuildStage, largest: int) -> Card:
         name = _name(build, stage)
-        command = f"docker history {build.tag}" if build.tag else "docker images"
+        rows = [self._base_row(build, stage, largest), *self._step_rows(build, stage, largest)]
+        if stage is not build.plan.target or build.error is not None:
+            return Card(f"//{name}", name, "Build stage", name, members=rows)
+        is_finished = self._steps_done > len(build.steps)
+        total = size_text(stage.base.size + build.size) if is_finished and stage.base.size else ""
+        return Card(f"//{name}", name, "Image", build.tag or "without a name", status=total, members=rows)
+
+    def _shows_risks(self, build: Build, stage: BuildStage) -> bool:
+        # What only a build stage has never reaches a container.
+        return stage is build.plan.target and not self.hides_causes
+
+    def _base_row(self, build: Build, stage: BuildStage, largest: int) -> Card:
+        name = _name(build, stage)
         size = stage.base.size
         base = _name(build, stage.parent) if stage.parent else stage.reference
-        # What only a build stage has never reaches a container.
-        shows_risks = stage is build.plan.target and not self.hides_causes
-        tools = attack_tools(stage.base) if shows_risks else []
-        rows = [
-            Card(
-                f"Layer//base of {name}",
-                f"base of {name}",
-                "Base",
-                f"FROM {base}",
-                status=size_text(size) if size else "",
-                notes=[f"Shells and package managers: {', '.join(tools)}"] if tools else (),
-                meter=size / largest,
-                details=["The stage starts with these files. The size of a base image is that of its download."],
-                command=command,
-            )
-        ]
+        tools = attack_tools(stage.base) if self._shows_risks(build, stage) else []
+        return Card(
+            f"Layer//base of {name}",
+            f"base of {name}",
+            "Base",
+            f"FROM {base}",
+            status=size_text(size) if size else "",
+            notes=[f"Shells and package managers: {', '.join(tools)}"] if tools else (),
+            meter=size / largest,
+            details=["The stage starts with these files. The size of a base image is that of its download."],
+            command=_history_command(build),
+        )
+
+    def _step_rows(self, build: Build, stage: BuildStage, largest: int) -> Iterator[Card]:
+        """Yield a row for each line of the stage, as far as the story has got."""
+        command = _history_command(build)
         completed = {done.layer.step.line: done for done in build.steps[: self._steps_done]}
         lines = {id(instruction): instruction.line for instruction in stage.instructions}
         is_finished = self._steps_done > len(build.steps)
@@ -127,16 +139,12 @@ class LayerStage(Stage):
             row = Card(_key(line), _key(line), f"Line {line}:", " ".join(step.text.split()), "pending", command=command)
             if line in completed:
                 row = self._completed(row, completed[line], largest)
-                if shows_risks and (private := _private_files(completed[line])):
+                if self._shows_risks(build, stage) and (private := _private_files(completed[line])):
                     row = replace(row, state="unready", notes=[f"Anyone with the image can read {private[0]}"])
             elif is_finished and build.error is not None and build.error.line == line:
                 row = replace(row, state="failing", status="failed", details=[str(build.error)])
             sources = [source for (key, _), source in stage.sources.items() if lines.get(key) == line and source.steps]
-            rows.append(replace(row, links=[(_key(source.steps[-1].line), "refers") for source in sources]))
-        if stage is not build.plan.target or build.error is not None:
-            return Card(f"//{name}", name, "Build stage", name, members=rows)
-        total = size_text(size + build.size) if is_finished and size else ""
-        return Card(f"//{name}", name, "Image", build.tag or "without a name", status=total, members=rows)
+            yield replace(row, links=[(_key(source.steps[-1].line), "refers") for source in sources])
 
     def _completed(self, row: Card, done: CompletedStep, largest: int) -> Card:
         layer = done.layer
@@ -152,6 +160,10 @@ class LayerStage(Stage):
             meter=layer.size / largest,
             details=() if self.hides_causes else details,
         )
+
+
+def _history_command(build: Build) -> str:
+    return f"docker history {build.tag}" if build.tag else "docker images"
 
 
 def _private_files(done: CompletedStep) -> list[str]:

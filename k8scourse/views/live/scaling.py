@@ -261,16 +261,21 @@ class _Moment:
         is_failing = last is not None and last.reason.code in (Code.TRIGGER_FAILS, Code.SCALER_REJECTED)
         rows: list[Row | Meter] = [Row("Cannot read it" if is_failing else "Starting", style="status")]
         if last and poll and not is_failing:
-            interval = scaled_object["spec"].get("pollingInterval", POLLING_INTERVAL) or POLLING_INTERVAL
-            elapsed = (self.time - last.time) // SECOND % interval
-            rows = [Row("Active" if poll.is_active else "Not active", style="status")]
-            rows.append(Meter(f"next poll in {interval - elapsed}s", elapsed / interval))
-            if last.reason.code == Code.COOLING_DOWN and poll.last_active and poll.cooldown:
-                rows[0] = _countdown("cooldown", parse_time(poll.last_active), poll.cooldown, self.time)
+            rows = self._polling_rows(scaled_object, last)
         state = "failing" if is_failing else "ready" if poll and poll.is_active else "plain"
         reading = "" if value is None else f"last read {value:g}"
         yield Arrow("read", "down", reading, "broken" if is_failing else "decision")
         yield Box(key_of(scaled_object), "KEDA", "source", rows=rows, state=state)
+
+    def _polling_rows(self, scaled_object: Object, last: Decision) -> list[Row | Meter]:
+        """Return the result of KEDA's *last* poll, or its cooldown, and the time until the next poll."""
+        poll = last.reason.facts["poll"]
+        interval = scaled_object["spec"].get("pollingInterval", POLLING_INTERVAL) or POLLING_INTERVAL
+        elapsed = (self.time - last.time) // SECOND % interval
+        next_poll = Meter(f"next poll in {interval - elapsed}s", elapsed / interval)
+        if last.reason.code == Code.COOLING_DOWN and poll.last_active and poll.cooldown:
+            return [_countdown("cooldown", parse_time(poll.last_active), poll.cooldown, self.time), next_poll]
+        return [Row("Active" if poll.is_active else "Not active", style="status"), next_poll]
 
     def _hpa(self, autoscaler: Object) -> Box:
         box = Box(key_of(autoscaler), "HPA", "autoscaler")

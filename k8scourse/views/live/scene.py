@@ -415,13 +415,7 @@ class Stage:
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         """Return the scene for *objects*, given the latest value that each KEDA object has read."""
-        by_kind: dict[str, list[Object]] = {kind: [] for kind in _KINDS}
-        system_pods = []
-        for obj in objects.values():
-            if obj["kind"] in by_kind and not is_system(obj):
-                by_kind[obj["kind"]].append(obj)
-            elif obj["kind"] == "Pod":
-                system_pods.append(obj)
+        by_kind, system_pods = _sorted_by_kind(objects)
         pods_by_node: dict[str, list[Object]] = {}
         pods_by_owner: dict[str, list[Object]] = {}
         for pod in by_kind["Pod"]:
@@ -433,31 +427,14 @@ class Stage:
         self._taints = [taint for node in by_kind["Node"] for taint in self._taints_of(node, False)]
         is_grouped = len(by_kind["Pod"]) > MAX_PODS
         scene = Scene(unscheduled=self._pod_cards(pods_by_node.get("", []), is_grouped))
-        places: dict[str, int] = {}
-        for node in by_kind["Node"]:
-            pods = pods_by_node.get(node["metadata"]["name"], [])
-            system = [pod for pod in system_pods if pod["spec"].get("nodeName") == node["metadata"]["name"]]
-            seated = self._seat(self._pod_cards(pods, is_grouped), places)
-            self._room[key_of(node)] = max(len(seated), self._room.get(key_of(node), 0))
-            scene.nodes.append(replace(self._node(node, pods, system, pods_by_node.get("", [])), members=seated))
-        self._places = places
-        for kind in (*ROUTES, "Service", *OWNERS, *SCALERS, *DATA):
-            for obj in sorted(by_kind[kind], key=key_of):
-                if kind in ROUTES:
-                    route = replace(_route(obj), tags=self._settings(obj))
-                    scene.routes.append(replace(route, state="failing") if route.key in self._broken_routes else route)
-                elif kind == "Service":
-                    scene.services.append(self._service(obj, by_kind["EndpointSlice"], objects))
-                elif kind in DATA:
-                    scene.data.append(_data(obj))
-                elif controller_key(obj) in objects:
-                    continue  # Its owner's card stands for it.
-                elif kind in OWNERS:
-                    scene.owners.append(self._owner(obj, pods_by_owner.get(key_of(obj), [])))
-                else:
-                    scene.owners.append(_scaler(obj, queues.get(key_of(obj)), pods_by_owner.get(key_of(obj), [])))
-                    if key_of(obj) in queues and reads_queue(obj):
-                        scene.routes.append(_queue(obj, queues[key_of(obj)], pods_by_owner))
+        scene.nodes.extend(self._node_cards(by_kind["Node"], pods_by_node, system_pods, is_grouped))
+        scene.routes.extend(map(self._route_card, _in_order(by_kind, ROUTES)))
+        for service in _in_order(by_kind, ["Service"]):
+            scene.services.append(self._service(service, by_kind["EndpointSlice"], objects))
+        # The card of an owner stands for what it controls.
+        owners = [obj for obj in _in_order(by_kind, [*OWNERS, *SCALERS]) if controller_key(obj) not in objects]
+        self._add_owners(scene, owners, pods_by_owner, queues)
+        scene.data.extend(map(_data, _in_order(by_kind, DATA)))
         if not self.hides_causes:
             scene.owners.extend(map(_budget, by_kind[BUDGET]))
             if self._refusal and self._refusal.time <= self._time:
@@ -465,6 +442,43 @@ class Stage:
         if any(card and card.is_assumed for node in scene.nodes for card in node.members or ()):
             scene = replace(scene, legend={ASSUMED: "Assumed to run: its program or probe is not simulated"})
         return _by_namespace(scene, by_kind["Namespace"]) if "namespaces" in self.fields else scene
+
+    def _node_cards(
+        self,
+        nodes: list[Object],
+        pods_by_node: dict[str, list[Object]],
+        system_pods: list[Object],
+        is_grouped: bool,
+    ) -> list[Card]:
+        """Return the nodes with their Pods, and remember each Pod's place for the next scene."""
+        cards = []
+        places: dict[str, int] = {}
+        for node in nodes:
+            pods = pods_by_node.get(node["metadata"]["name"], [])
+            system = [pod for pod in system_pods if pod["spec"].get("nodeName") == node["metadata"]["name"]]
+            seated = self._seat(self._pod_cards(pods, is_grouped), places)
+            self._room[key_of(node)] = max(len(seated), self._room.get(key_of(node), 0))
+            cards.append(replace(self._node(node, pods, system, pods_by_node.get("", [])), members=seated))
+        self._places = places
+        return cards
+
+    def _route_card(self, route: Object) -> Card:
+        card = replace(_route(route), tags=self._settings(route))
+        return replace(card, state="failing") if card.key in self._broken_routes else card
+
+    def _add_owners(
+        self, scene: Scene, owners: list[Object], pods_by_owner: dict[str, list[Object]], queues: Mapping[str, float]
+    ) -> None:
+        """Add the workloads and the autoscalers, and the queues that those read."""
+        for obj in owners:
+            key = key_of(obj)
+            pods = pods_by_owner.get(key, [])
+            if obj["kind"] in OWNERS:
+                scene.owners.append(self._owner(obj, pods))
+                continue
+            scene.owners.append(_scaler(obj, queues.get(key), pods))
+            if key in queues and reads_queue(obj):
+                scene.routes.append(_queue(obj, queues[key], pods_by_owner))
 
     def _known(self, obj: Object, facts: Mapping[str, str]) -> list[str]:
         """Return those *facts* about an object that may be shown. Each maps to a pattern for kubectl's output."""
@@ -662,6 +676,24 @@ def _listening_ports(cluster: BaseCluster, objects: Objects) -> dict[str, frozen
         if target and isinstance(launch := target[3].launch, Launch):
             ports[pod["metadata"]["uid"]] = frozenset([launch.port])
     return ports
+
+
+def _sorted_by_kind(objects: Objects) -> tuple[dict[str, list[Object]], list[Object]]:
+    """Return the learner's objects by kind, and the Pods of the system."""
+    by_kind: dict[str, list[Object]] = {kind: [] for kind in _KINDS}
+    system_pods = []
+    for obj in objects.values():
+        if obj["kind"] in by_kind and not is_system(obj):
+            by_kind[obj["kind"]].append(obj)
+        elif obj["kind"] == "Pod":
+            system_pods.append(obj)
+    return by_kind, system_pods
+
+
+def _in_order(by_kind: Mapping[str, list[Object]], kinds: Sequence[str]) -> Iterator[Object]:
+    """Yield the objects of one kind after another, each sorted by key."""
+    for kind in kinds:
+        yield from sorted(by_kind[kind], key=key_of)
 
 
 def _by_namespace(scene: Scene, namespaces: Sequence[Object]) -> Scene:

@@ -120,13 +120,7 @@ def steps_since(
     for write in writes_since(cluster, revision):
         if stage.tells_about(write.key.partition("/")[0], write.author):
             writes.append(write)
-    journal = cluster.view.journal
-    recent = []
-    for decision in journal.since(max(first_decision, journal.end - MAX_REVISIONS)):
-        # What components decided after the write of *revision* may already belong to the past.
-        is_recent = decision.revision >= revision + (bool(decision.component) and not first_decision)
-        if is_recent and stage.tells_about(decision.reason.subject[0], decision.component):
-            recent.append(decision)
+    recent = _recent_decisions(cluster, revision, stage, first_decision)
     objects = stage.objects_of(cluster)
     for write in reversed(writes):
         _put(objects, write.key, write.old)
@@ -148,6 +142,18 @@ def steps_since(
         is_main = group.is_essential or group.events[0].rank == MAIN_RANK
         steps.append(Step(group.caption, keys, group.time, dict(objects), group.is_command, group.cause, is_main))
     return steps
+
+
+def _recent_decisions(cluster: BaseCluster, revision: int, stage: Stage, first_decision: int) -> list[Decision]:
+    """Return the journal's entries that are news, and that the stage tells about."""
+    journal = cluster.view.journal
+    recent = []
+    for decision in journal.since(max(first_decision, journal.end - MAX_REVISIONS)):
+        # What components decided after the write of *revision* may already belong to the past.
+        is_recent = decision.revision >= revision + (bool(decision.component) and not first_decision)
+        if is_recent and stage.tells_about(decision.reason.subject[0], decision.component):
+            recent.append(decision)
+    return recent
 
 
 def objects_at(cluster: BaseCluster, stage: Stage, revision: int, time: int) -> Objects:
