@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from itertools import groupby
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
 from k8scourse.course.learner.goals import goals_of, problems_of, remedy_for_rule, summary_of
 from k8scourse.course.learner.practice_cluster import EXPLAIN_USAGE, explain_command
@@ -13,7 +13,16 @@ from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.simulation.engine import StepLimitError
 
 if TYPE_CHECKING:
-    from k8scourse.course.learner.attempt import Attempt
+    from collections.abc import Callable, Sequence
+
+    from k8scourse.api import Cluster
+    from k8scourse.course.checking.result import TaskResult
+    from k8scourse.course.checking.task_session import TaskSession
+    from k8scourse.course.learner.hints import Hint, Hints
+    from k8scourse.course.learner.progress import Progress
+    from k8scourse.course.learner.walkthrough import WalkthroughStep
+    from k8scourse.course.tasks.model import Task, TaskInstance
+    from k8scourse.course.tasks.variants import Variant
 
 USAGE = f"""Usage:
   course check [--details]               Check the goals of this task. --details adds what was tested
@@ -28,7 +37,31 @@ In a milestone of the project, and in "Ship it":
 _MARKS = {"passed": "[x]", "failed": "[ ]", "open": "[ ]", "waiting": "[ ]", "hidden": "[?]"}
 
 
-def run_course_command(attempt: Attempt, words: list[str]) -> str:
+class OpenTask(Protocol):
+    """What the command may use of the `Attempt` in whose terminal it runs."""
+
+    task: Task
+    variant: Variant
+    instance: TaskInstance
+    session: TaskSession
+    progress: Progress
+    result: TaskResult | None
+    terminal_check: Callable[[], TaskResult | None]
+
+    @property
+    def cluster(self) -> Cluster: ...
+    @property
+    def is_result_current(self) -> bool: ...
+    @property
+    def hints(self) -> Hints: ...
+    @property
+    def offers_solution(self) -> bool: ...
+    def next_hint(self) -> Hint | None: ...
+    def reveal_solution(self) -> Sequence[WalkthroughStep]: ...
+    def write(self, path: str, text: str) -> None: ...
+
+
+def run_course_command(attempt: OpenTask, words: list[str]) -> str:
     """Run `course` with the arguments *words*, and return its output."""
     if attempt.task.project and words == ["export"]:
         return _export(attempt)
@@ -49,7 +82,7 @@ def run_course_command(attempt: Attempt, words: list[str]) -> str:
     return explain_command(attempt.cluster, words[1:]) or USAGE
 
 
-def _check(attempt: Attempt, *, shows_details: bool) -> str:
+def _check(attempt: OpenTask, *, shows_details: bool) -> str:
     result = attempt.terminal_check()
     if result is None:
         return "This check takes longer, so it continues in the background. The task panel will show its result."
@@ -68,7 +101,7 @@ def _check(attempt: Attempt, *, shows_details: bool) -> str:
     return "\n".join([*lines, summary_of(attempt.instance, result)])
 
 
-def _hint(attempt: Attempt) -> str:
+def _hint(attempt: OpenTask) -> str:
     hint = attempt.next_hint()
     if hint is not None:
         lines = [f"Goal: {hint.goal.text}", f"{hint.title}: {hint.text}"]
@@ -84,7 +117,7 @@ def _hint(attempt: Attempt) -> str:
     return "\n".join(lines)
 
 
-def _solution(attempt: Attempt, words: list[str]) -> str:
+def _solution(attempt: OpenTask, words: list[str]) -> str:
     if attempt.task.solution is None:
         return "This task comes without its solution."
     steps = attempt.reveal_solution()
@@ -101,7 +134,7 @@ def _solution(attempt: Attempt, words: list[str]) -> str:
     return "\n".join(lines)
 
 
-def _report(attempt: Attempt) -> str:
+def _report(attempt: OpenTask) -> str:
     from k8scourse.course.checking.finale.report import report_text  # Only needed here.
 
     try:
@@ -110,7 +143,7 @@ def _report(attempt: Attempt) -> str:
         return f"Cannot play the incidents: {error}"
 
 
-def _export(attempt: Attempt) -> str:
+def _export(attempt: OpenTask) -> str:
     files = attempt.session.files.texts()
     try:
         folder = export(attempt.task, files, attempt.progress.folder.parent, attempt.cluster.view.config.program)
@@ -120,7 +153,7 @@ def _export(attempt: Attempt) -> str:
     return "\n".join([f"Saved your work in {folder}", "Its README.md says how to run it on a real cluster.", *warnings])
 
 
-def _import(attempt: Attempt, *, is_reference: bool) -> str:
+def _import(attempt: OpenTask, *, is_reference: bool) -> str:
     files = attempt.instance.files if is_reference else carried_files(attempt.task, attempt.progress)[0]
     present, starters = attempt.session.files.texts(), project_of(attempt.task).starters
     changed = [path for path, text in files.items() if present.get(path) != text and path not in starters]
