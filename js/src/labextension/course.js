@@ -32,8 +32,6 @@ export class Course {
   savesTasks = true;
   #takesEverything = false;
   #contents;
-  /** The files that have been found. Finding one takes a request for each folder above it. */
-  #found = new Set();
 
   /** @param {import("@jupyterlab/services").Contents.IManager} contents */
   constructor(contents) {
@@ -244,9 +242,8 @@ export class Course {
   }
 
   async #get(path, options = {}) {
-    if (!this.#found.delete(path) && !(await this.#find(path))) return null;
+    if (!(await this.#find(path))) return null;
     const { content } = await this.#contents.get(path, { content: true, ...options });
-    this.#found.add(path);
     return content;
   }
 
