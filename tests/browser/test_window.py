@@ -188,6 +188,28 @@ def test_a_kernel_that_never_starts_has_one_notice_whose_button_starts_one(page:
     unanswered[0].abort()
 
 
+def test_a_refused_kernel_has_one_notice_whose_button_starts_one(page: Page, course: Lab) -> None:
+    def refuse_start(route: Route) -> None:
+        if route.request.method == "POST":
+            route.fulfill(status=500, json={"message": "Cannot allocate memory"})
+        else:
+            route.continue_()
+
+    page.route(re.compile(r"/api/sessions\?"), refuse_start)
+    lesson = next(course.work.glob("notebooks/05-*/01-*.ipynb"))  # No other test has started its kernel.
+    open_page(page, course, lesson.relative_to(course.work).as_posix())
+    retry = page.locator(".k8s-interruption").get_by_role("button", name="Try again")
+    expect(retry).to_be_visible()
+    with page.expect_response(lambda response: response.status == 500):
+        retry.click()
+    expect(retry).to_be_visible()
+    assert page.get_by_role("dialog").count() == 0
+    page.unroute_all(behavior="wait")
+    retry.click()
+    run_command(page, "kubectl get nodes", "Ready")
+    expect(retry).to_have_count(0)
+
+
 def test_a_server_that_stops_during_a_save_has_one_notice(page: Page, course: Lab) -> None:
     open_page(page, course, "notebooks/06-rbac/01-roles-and-bindings.ipynb")
     expect(page.locator(".k8s-dock .k8s-live")).to_contain_text("ann-can-edit")

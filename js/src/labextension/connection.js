@@ -1,4 +1,5 @@
 /** @import {Kernel} from "@jupyterlab/services" */
+/** @typedef {"stopped" | "refused" | "elsewhere"} Loss */
 
 /** A kernel that does not answer a trivial request in this time is replaced when the learner asks to reconnect. */
 const STUCK_MS = 5000;
@@ -23,7 +24,7 @@ export class KernelConnection {
    * @param {object} listener
    * @param {(kernel: Kernel.IKernelConnection) => void} listener.ready Called once for each connection or restart.
    * @param {() => void} listener.waiting Called when the kernel is gone, and one is on its way.
-   * @param {() => void} listener.lost Called when the kernel is gone, and only `reconnect` can bring one.
+   * @param {(cause: Loss) => void} listener.lost Called when there is no kernel, and only `reconnect` can bring one.
    */
   constructor(session, listener) {
     this.#session = session;
@@ -46,15 +47,15 @@ export class KernelConnection {
     if (kernel?.status === "autorestarting") {
       // The server starts a new kernel, but the lesson's cluster must not begin again without a notice.
       this.#hasCrashed = true;
-      this.#wait();
-      this.#listener.lost();
+      this.#lose("stopped");
     } else if (kernel?.status === "restarting") {
       this.#wait();
     } else if (kernel?.connectionStatus === "connected" && kernel.status !== "dead") {
       if (kernel.status === "idle" && kernel !== this.kernel) this.#use(kernel);
     } else if (this.kernel || (this.#kernelName && (!kernel || kernel.connectionStatus === "disconnected"))) {
-      this.kernel = null;
-      this.#listener.lost();
+      this.#lose("stopped");
+    } else if (!kernel && this.#session.isReady) {
+      this.#lose("refused");
     }
   }
 
@@ -67,8 +68,7 @@ export class KernelConnection {
   /** Leaves the kernel to another browser tab until `reconnect`, and does not shut it down with the notebook. */
   release() {
     this.#setReleased(true);
-    this.kernel = null;
-    this.#listener.lost();
+    this.#lose("elsewhere");
   }
 
   #setReleased(isReleased) {
@@ -116,6 +116,12 @@ export class KernelConnection {
     await this.#session.restartKernel().catch((error) => console.warn("k8scourse: cannot restart", error));
     this.#isReconnecting = false;
     this.follow();
+  }
+
+  /** @param {Loss} cause */
+  #lose(cause) {
+    this.kernel = null;
+    this.#listener.lost(cause);
   }
 
   #wait() {

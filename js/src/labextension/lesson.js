@@ -40,7 +40,7 @@ export class Lesson {
   #connection;
   #otherTabs;
   #host;
-  /** @type {"elsewhere" | "stopped" | "slow" | "download" | undefined} */
+  /** @type {import("./connection.js").Loss | "slow" | "download" | undefined} */
   #interruption;
   /** Why the kernel has some commands only in memory, or "". Only its response to "save" ends this. */
   #logError = "";
@@ -78,7 +78,7 @@ export class Lesson {
         for (const dock of this.docks.all) dock.showWaiting();
         this.#expectKernel();
       },
-      lost: () => this.#stop(this.#interruption === "elsewhere" ? "elsewhere" : "stopped"),
+      lost: (cause) => this.#stop(cause),
     });
     this.#presenter = new Presenter(this.#page, course, {
       ending: host.ending,
@@ -250,7 +250,6 @@ export class Lesson {
   }
 
   #yieldToOtherTab() {
-    this.#interruption = "elsewhere";
     this.panel.content.node.inert = true;
     this.#connection.release();
   }

@@ -6,6 +6,7 @@ import { isCourseView } from "./course-view.js";
 import { ending } from "./ending.js";
 import { Lesson } from "./lesson.js";
 import { recall, remember } from "./memory.js";
+import { suppressStartDialogs } from "./notice.js";
 import { PANEL_ID } from "./panel.js";
 import { saveStatus } from "./save-status.js";
 import { isLesson, taskId } from "./sources.js";
@@ -63,6 +64,13 @@ export class Navigator {
     this.#course = course;
     this.#layout = layout;
     this.#spareKernel = new SpareKernel(app.serviceManager);
+    // A restored notebook starts its kernel before it is adopted.
+    notebooks.widgetAdded.connect((_, panel) => suppressStartDialogs(panel.sessionContext, () => this.#isOurs(panel)));
+  }
+
+  /** @param {NotebookPanel} panel */
+  #isOurs({ context }) {
+    return Boolean(this.#course.pageAt(context.path)) || isLesson(context.model.sharedModel);
   }
 
   start() {
@@ -122,15 +130,14 @@ export class Navigator {
    */
   adopt(panel) {
     if (this.#lessons.has(panel)) return this.#lessons.get(panel);
-    const { path } = panel.context;
-    if (!this.#course.pageAt(path) && !isLesson(panel.context.model.sharedModel)) return undefined;
+    if (!this.#isOurs(panel)) return undefined;
     const lesson = new Lesson(panel, this.#course, {
       showDocks: () => this.#showDocks(),
       saveChanged: () => this.saveChanged.emit(undefined),
       reveal: (widget) => this.reveal(widget),
       revealTask: (task) => this.open(lesson.path, { task }),
       ending: (step) => {
-        const assignment = this.#course.assignmentAt(path);
+        const assignment = this.#course.assignmentAt(panel.context.path);
         return assignment ? assignmentEnding(this.#app.commands, assignment) : ending(this.#course, step, this);
       },
     });

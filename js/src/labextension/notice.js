@@ -7,6 +7,7 @@ const NOTICES = {
   elsewhere: { text: "This page is now open in another tab.", button: "Continue here" },
   offline: { text: "The server does not respond. Check that it is running and you are online.", button: "Reconnect" },
   stopped: { text: "The simulator has stopped.", button: "Reconnect" },
+  refused: { text: "The simulator could not be started.", button: "Try again" },
   slow: { text: "The simulator has not responded yet. Reconnect restarts it if it is stuck.", button: "Reconnect" },
   download: { text: "Python could not be downloaded. Check that you are online.", button: "Try again" },
 };
@@ -30,6 +31,23 @@ export const connectionLostPlugin = {
 /** Leaves a crashed kernel to the notice. JupyterLab has no setting for its dialog, which a private slot shows. */
 export function suppressCrashDialog(panel) {
   panel.sessionContext.statusChanged.disconnect(panel._onSessionStatusChanged, panel);
+}
+
+/**
+ * Leaves a kernel that cannot be started to the notice. JupyterLab would show the error through a private method, and
+ * then ask for another kernel.
+ * @param {() => boolean} hasNotice
+ */
+export function suppressStartDialogs(session, hasNotice) {
+  const showError = session._displayKernelError?.bind(session);
+  const startKernel = session.startKernel.bind(session);
+  let isRefused = false;
+  session._displayKernelError = async (message, traceback) => {
+    isRefused = hasNotice();
+    if (isRefused) console.warn("k8scourse: cannot start a kernel", message, traceback);
+    else await showError(message, traceback);
+  };
+  session.startKernel = async () => (await startKernel()) && !isRefused;
 }
 
 /** The one place that says why the open lesson cannot go on, with one button that continues it. */
