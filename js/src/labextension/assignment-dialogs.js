@@ -1,7 +1,7 @@
 // The dialogs in which a learner enters their ID, writes an answer and hands in.
 import { dueText } from "./assignment.js";
-import { mark, pointsText } from "./assignment-views.js";
-import { h } from "./elements.js";
+import { itemMark, pointsText } from "./assignment-views.js";
+import { button, h, mainButton } from "./elements.js";
 
 /** JupyterLab's own dialog takes Enter from a text area, and cannot stay open after a button was pressed. */
 function showModal(title, subtitle, ...content) {
@@ -13,11 +13,6 @@ function showModal(title, subtitle, ...content) {
   return dialog;
 }
 
-const button = (label, onclick) => h("button", { type: "button", class: "k8s-shell-button", onclick }, label);
-
-const mainButton = (label, attributes = {}) =>
-  h("button", { class: "k8s-shell-button k8s-shell-primary", ...attributes }, label);
-
 const actions = (...controls) => h("div", { class: "k8s-dialog-actions" }, controls);
 
 /**
@@ -28,7 +23,7 @@ const actions = (...controls) => h("div", { class: "k8s-dialog-actions" }, contr
 export function askForId(fileName, suggestion, open) {
   const input = h("input", { value: suggestion, required: "", autocapitalize: "none", spellcheck: "false" });
   const problem = h("p", { role: "alert" });
-  const submit = mainButton("Open");
+  const submit = mainButton("Open", { type: "submit" });
   const form = h(
     "form",
     {},
@@ -39,10 +34,7 @@ export function askForId(fileName, suggestion, open) {
       "Use the ID that your instructor gave you, and check it. A mistyped ID selects the wrong exercises.",
     ),
     problem,
-    actions(
-      button("Cancel", () => dialog.close()),
-      submit,
-    ),
+    actions(button("Cancel", { onclick: () => dialog.close() }), submit),
   );
   const dialog = showModal("Open an assignment", fileName, form);
   let result;
@@ -119,12 +111,12 @@ export function confirmHandIn(assignment, { name, items, notes }, download) {
   const rows = items
     .toSorted((first, second) => order.indexOf(first.state) - order.indexOf(second.state))
     .map(({ title, state, detail }) =>
-      h("li", { "data-state": state }, mark(state), h("span", {}, title), h("small", {}, detail)),
+      h("li", { "data-state": state }, itemMark(state), h("span", {}, title), h("small", {}, detail)),
     );
   const empty = items.filter(({ state }) => state === "empty").length;
   const warnings = empty ? [`${empty} of ${items.length} ${empty === 1 ? "has" : "have"} no answer.`, ...notes] : notes;
   const nextStep = h("p", { role: "status" }, "Download the file, and submit it where your instructor asks for it.");
-  const back = button("Keep working", () => dialog.close());
+  const back = button("Keep working", { onclick: () => dialog.close() });
   const onclick = () => {
     download();
     nextStep.replaceChildren(h("b", {}, "One step is left: "), "submit ", h("code", {}, name), " to your instructor.");

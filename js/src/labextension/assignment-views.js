@@ -1,6 +1,6 @@
 // How an assignment is shown in the Course menu, and at the end of its exercises.
 import { dueText } from "./assignment.js";
-import { h, progressBar } from "./elements.js";
+import { h, mainButton, mark, progressBar } from "./elements.js";
 
 /** @import {CommandRegistry} from "@lumino/commands" */
 /** @import {Assignment} from "./assignment.js" */
@@ -9,16 +9,15 @@ export const OPEN_ITEM = "k8scourse:open-assignment-item";
 export const HAND_IN = "k8scourse:hand-in";
 const STATES = { done: "done", started: "started", new: "not started", empty: "empty", page: "reading" };
 
-export const mark = (state) =>
-  h("span", { class: "k8s-course-mark", "data-state": state, role: "img", "aria-label": STATES[state] });
+export const itemMark = (state) => mark(state, STATES[state]);
 
 export const pointsText = (points) => (points === 1 ? "1 point" : `${points} points`);
 
 export const scoreText = ({ solved, total }) => `${solved} of ${total} done`;
 
-export function handInButton(commands, { folder }, className) {
+export function handInButton(commands, { folder }, attributes = {}) {
   const onclick = () => commands.execute(HAND_IN, { folder });
-  return h("button", { type: "button", class: className, "data-key": `hand in ${folder}`, onclick }, "Hand in");
+  return mainButton("Hand in", { "data-key": `hand in ${folder}`, onclick, ...attributes });
 }
 
 function itemButton(commands, { folder }, item, attributes, ...content) {
@@ -39,7 +38,7 @@ export function menuEntry(commands, assignment, currentPath) {
     const title = h("span", { class: "k8s-course-title" }, item.title, ownDeadline);
     const attributes = { class: "k8s-course-row", "aria-current": isCurrent && "page" };
     const detail = h("small", {}, item.path ? note : "update the course");
-    return h("li", {}, itemButton(commands, assignment, item, attributes, mark(state), title, detail));
+    return h("li", {}, itemButton(commands, assignment, item, attributes, itemMark(state), title, detail));
   };
   const rows = assignment.reading.map((item) => row(item, "page", "reading"));
   for (const item of assignment.items) {
@@ -63,7 +62,7 @@ export function menuEntry(commands, assignment, currentPath) {
       "div",
       { class: "k8s-assignment-actions" },
       h("small", {}, `Your ID: ${assignment.learner}`),
-      handInButton(commands, assignment, "k8s-shell-button k8s-shell-primary"),
+      handInButton(commands, assignment),
     ),
   ];
 }
@@ -76,13 +75,13 @@ export function menuEntry(commands, assignment, currentPath) {
 export function assignmentEnding(commands, assignment) {
   const remaining = assignment.items.filter((item) => assignment.stateOf(item) !== "done");
   const rows = remaining.map((item) =>
-    h("li", {}, mark(assignment.stateOf(item)), itemButton(commands, assignment, item, {}, item.title)),
+    h("li", {}, itemMark(assignment.stateOf(item)), itemButton(commands, assignment, item, {}, item.title)),
   );
   return [
     h("h2", { "data-done": rows.length === 0 }, `${assignment.name}: ${scoreText(assignment.score)}`),
     h("ul", {}, rows),
     progressBar(assignment.score),
     h("p", {}, dueText(assignment.due)),
-    handInButton(commands, assignment, "k8s-shell-button k8s-shell-primary"),
+    handInButton(commands, assignment),
   ];
 }

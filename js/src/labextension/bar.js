@@ -55,7 +55,7 @@ export class CourseBar extends Widget {
       redraw(this.#place, [
         h("span", { class: "k8s-bar-title" }, `${assignment.name} › `, h("b", {}, lesson.title)),
         h("span", { class: "k8s-bar-position" }, scoreText(assignment.score)),
-        handInButton(this.#commands, assignment, "k8s-bar-action"),
+        handInButton(this.#commands, assignment, { class: "k8s-bar-action" }),
       ]);
       return;
     }

@@ -1,6 +1,6 @@
 import { Clipboard } from "@jupyterlab/apputils";
 import { NotebookActions } from "@jupyterlab/notebook";
-import { h } from "./elements.js";
+import { button, h, mainButton } from "./elements.js";
 import { sourceOf } from "./sources.js";
 
 const CONFIRMATION_MS = 1500;
@@ -13,7 +13,7 @@ const CONFIRMATION_MS = 1500;
 export async function addCellButtons(cell, panel) {
   await cell.ready;
   if (cell.isDisposed) return;
-  const copy = h("button", { type: "button", class: "k8s-shell-button", "aria-live": "polite" }, "Copy");
+  const copy = button("Copy", { "aria-live": "polite" });
   copy.onclick = () => {
     // The magic line is an error in a terminal or a file.
     Clipboard.copyToSystem(sourceOf(cell).replace(/^%%.*\n/, ""));
@@ -21,7 +21,8 @@ export async function addCellButtons(cell, panel) {
     copy.textContent = "Copied";
     setTimeout(() => (copy.textContent = "Copy"), CONFIRMATION_MS);
   };
-  const run = h("button", { type: "button", class: "k8s-shell-button k8s-shell-primary k8s-cell-run" }, "Run");
+  const run = mainButton("Run");
+  run.classList.add("k8s-cell-run");
   run.onclick = async ({ detail: clicks }) => {
     if (clicks > 1 || run.ariaDisabled) return; // A second `kubectl create` would replace the output with an error.
     run.ariaDisabled = "true";

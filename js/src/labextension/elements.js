@@ -20,6 +20,23 @@ export function redraw(parent, children) {
   if (key) parent.querySelector(`[data-key="${CSS.escape(key)}"]`)?.focus({ preventScroll: true });
 }
 
+export const button = (label, attributes = {}) =>
+  h("button", { type: "button", class: "k8s-shell-button", ...attributes }, label);
+
+export const mainButton = (label, attributes = {}) =>
+  button(label, { class: "k8s-shell-button k8s-shell-primary", ...attributes });
+
+/** The symbol for the state of a task or an answer. */
+export const mark = (state, label) =>
+  h("span", { class: "k8s-course-mark", "data-state": state, role: "img", "aria-label": label });
+
+/** Calls `onChange` whenever elements are added below `node` or removed there, for as long as `widget` exists. */
+export function observe(widget, node, onChange) {
+  const observer = new MutationObserver(onChange);
+  observer.observe(node, { childList: true, subtree: true });
+  widget.disposed.connect(() => observer.disconnect());
+}
+
 /** A button for one of JupyterLab's commands. */
 export function commandButton(commands, id, className = "", content = commands.label(id)) {
   const onclick = () => commands.execute(id);

@@ -1,4 +1,4 @@
-import { h, progressBar, progressText } from "./elements.js";
+import { h, mainButton, mark, progressBar, progressText } from "./elements.js";
 
 /**
  * Returns the content of the card at the end of a step: what the learner has achieved, and the way on.
@@ -12,17 +12,14 @@ export function ending(course, step, navigator) {
   const endsChapter = chapter && course.isOnPath(step) && course.chapterOf(next) !== chapter;
   const { solved, total } = course.score(endsChapter ? course.pathThrough(chapter) : [step]);
   const row = (title, isDone, open) =>
-    h(
-      "li",
-      {},
-      h("span", {
-        class: "k8s-course-mark",
-        "data-state": isDone ? "done" : "new",
-        role: "img",
-        "aria-label": isDone ? "solved" : "not solved",
-      }),
-      isDone ? title : h("button", { type: "button", "data-key": title, onclick: open }, title),
-    );
+    isDone
+      ? h("li", {}, mark("done", "solved"), title)
+      : h(
+          "li",
+          {},
+          mark("new", "not solved"),
+          h("button", { type: "button", "data-key": title, onclick: open }, title),
+        );
   let rows;
   let complete;
   const overall = course.score(course.path);
@@ -41,13 +38,12 @@ export function ending(course, step, navigator) {
     complete = chapter?.exercises.includes(step) ? "Exercise complete" : "Lesson complete";
   }
   const incomplete = `Your tasks ${endsChapter ? "in this chapter" : "on this page"}`;
-  const onclick = () => navigator.moveOn(next.path);
-  const button = { type: "button", class: "k8s-shell-button k8s-shell-primary", "data-key": "next", onclick };
+  const movesOn = { "data-key": "next", onclick: () => navigator.moveOn(next.path) };
   return [
     total > 0 && h("h2", { "data-done": solved === total }, solved === total ? complete : incomplete),
     total > 0 && h("ul", {}, rows),
     progressBar(overall),
     h("p", {}, `${course.pathName}: ${progressText(overall)}`),
-    next ? h("button", button, `Next: ${next.title}`) : h("p", {}, "This is the last page of your path."),
+    next ? mainButton(`Next: ${next.title}`, movesOn) : h("p", {}, "This is the last page of your path."),
   ];
 }

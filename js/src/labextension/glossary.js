@@ -1,4 +1,4 @@
-import { h } from "./elements.js";
+import { h, observe } from "./elements.js";
 
 const ID = "k8s-definition";
 /** Code is literal, a bold term is being defined on the spot, and the others are controls already. */
@@ -30,9 +30,7 @@ export class Glossary {
   watch(cell, firstUses) {
     const { node } = cell.renderer;
     const mark = () => this.#mark(node, firstUses);
-    const observer = new MutationObserver(mark);
-    observer.observe(node, { childList: true });
-    cell.disposed.connect(() => observer.disconnect());
+    observe(cell, node, mark);
     mark();
   }
 

@@ -1,6 +1,6 @@
 // A prediction is a paragraph that begins with "Predict:", followed by one <details> element for each option.
 import { CodeCell, MarkdownCell } from "@jupyterlab/cells";
-import { h } from "./elements.js";
+import { h, observe } from "./elements.js";
 import { sourceOf, taskOf } from "./sources.js";
 
 /** @import {Cell} from "@jupyterlab/cells" */
@@ -31,9 +31,7 @@ export function presentPredictions(cell, onAnswer) {
       if (paragraph.textContent.startsWith(QUESTION)) present(cell, paragraph, onAnswer);
     }
   };
-  const observer = new MutationObserver(presentAll);
-  observer.observe(cell.node, { childList: true, subtree: true });
-  cell.disposed.connect(() => observer.disconnect());
+  observe(cell, cell.node, presentAll);
   presentAll();
 }
 

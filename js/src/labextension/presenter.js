@@ -1,14 +1,13 @@
 import { CodeCell, MarkdownCell } from "@jupyterlab/cells";
 import { addCellButtons } from "./cell-buttons.js";
-import { h, redraw } from "./elements.js";
+import { h, mainButton, observe, redraw } from "./elements.js";
 import { coverExplanations, presentPredictions } from "./predictions.js";
 import { foldRecap } from "./recap.js";
-import { cardLine, isOnly, SANDBOX_LINE, sourceOf, stillOf, taskOf } from "./sources.js";
+import { isCard, isOnly, SANDBOX_LINE, sourceOf, stillOf, taskOf } from "./sources.js";
 
 const WIDGET_VIEW = "application/vnd.jupyter.widget-view+json";
 
-const taskButton = (target, label) =>
-  h("button", { type: "button", class: "k8s-shell-button k8s-shell-primary", "data-k8s-task": target }, label);
+const taskButton = (target, label) => mainButton(label, { "data-k8s-task": target });
 
 /** Shows a notebook's cells as a lesson: with buttons, cards, predictions and an ending, and without its set-up. */
 export class Presenter {
@@ -38,9 +37,7 @@ export class Presenter {
     panel.content.activeCellChanged.connect(() => this.#skipSetup());
     course.changed.connect(this.showProgress, this);
     panel.disposed.connect(() => course.changed.disconnect(this.showProgress, this));
-    const observer = new MutationObserver(() => this.#addTaskButtons());
-    observer.observe(panel.content.node, { childList: true, subtree: true });
-    panel.disposed.connect(() => observer.disconnect());
+    observe(panel, panel.content.node, () => this.#addTaskButtons());
     this.#addTaskButtons();
     this.#decorateCells();
     this.hideSetup();
@@ -104,7 +101,7 @@ export class Presenter {
   showCards(protocol) {
     for (const cell of this.#page.codeCells) {
       const source = sourceOf(cell);
-      if (!cardLine(source)) continue;
+      if (!isCard(source)) continue;
       protocol.ask("card", { task: taskOf(source) }).then(({ data }) => this.#showCard(cell, data), console.warn);
     }
   }
@@ -132,7 +129,7 @@ export class Presenter {
       const source = sourceOf(cell);
       const isFixedLine = ["%reload_ext k8scourse", SANDBOX_LINE].includes(source.trim());
       const isHidden = isFixedLine || magics.some((name) => isOnly(source, name));
-      cell.toggleClass("k8s-task-cell", Boolean(cardLine(source)));
+      cell.toggleClass("k8s-task-cell", isCard(source));
       cell.toggleClass("k8s-setup-cell", isHidden);
     }
     this.#skipSetup();

@@ -1,5 +1,5 @@
 // Keeps stray keys and clicks from changing a lesson. The text of its commands and manifests stays editable.
-import { cardLine, isOnly, sourceOf } from "./sources.js";
+import { isCard, isOnly, sourceOf } from "./sources.js";
 
 const METADATA_KEY = "k8scourse_protected";
 const PROTECTED_CLASS = "k8s-protected";
@@ -33,7 +33,7 @@ export function setProtected(panel, isOn) {
   panel.toggleClass(PROTECTED_CLASS, isOn);
   for (const cell of panel.content.widgets) {
     const source = sourceOf(cell);
-    const isText = cell.model.type === "markdown" || cardLine(source) || isOnly(source, "lesson");
+    const isText = cell.model.type === "markdown" || isCard(source) || isOnly(source, "lesson");
     for (const permission of isText ? ["deletable", "editable"] : ["deletable"]) {
       if (isOn) cell.model.setMetadata(permission, false);
       else cell.model.deleteMetadata(permission);

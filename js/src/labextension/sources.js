@@ -55,11 +55,8 @@ export function taskOf(source) {
   return target && isTaskTarget(target) ? target : undefined;
 }
 
-/** Returns the line of a cell that only shows a task or the review, or undefined. Running it changes nothing. */
-export function cardLine(source) {
-  if (source.trim() === "%review") return "%review";
-  return taskOf(source) && isOnly(source, "task") ? `%task ${taskOf(source)}` : undefined;
-}
+/** Whether a cell only shows a task or the review. Running it changes nothing. */
+export const isCard = (source) => source.trim() === "%review" || (Boolean(taskOf(source)) && isOnly(source, "task"));
 
 /**
  * The cells that the course generates, as wholes. An argument is printable ASCII, because IPython also ends a line at a

@@ -1,4 +1,5 @@
 import { INotebookTracker } from "@jupyterlab/notebook";
+import { observe } from "./elements.js";
 
 const NOT_FOUND = "Error displaying widget: model not found";
 
@@ -29,12 +30,10 @@ export const widgetsPlugin = {
   activate(_app, notebooks) {
     notebooks.widgetAdded.connect((_tracker, panel) => {
       const retried = new WeakSet();
-      const observer = new MutationObserver((records) => {
+      observe(panel, panel.node, (records) => {
         const added = records.flatMap((record) => [...record.addedNodes]);
         if (added.some((node) => node.nodeValue === NOT_FOUND)) renderAgain(panel.content, retried);
       });
-      observer.observe(panel.node, { childList: true, subtree: true });
-      panel.disposed.connect(() => observer.disconnect());
     });
   },
 };

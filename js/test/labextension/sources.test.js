@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cardLine, isLesson, magicLine, taskOf, usesCourse } from "../../src/labextension/sources.js";
+import { isCard, isLesson, magicLine, taskOf, usesCourse } from "../../src/labextension/sources.js";
 
 test("a task cell names its task and variant", () => {
   assert.equal(taskOf("%task rbac/read-pods"), "rbac/read-pods");
@@ -18,9 +18,9 @@ test("a line magic inside a cell magic is only text", () => {
 });
 
 test("a cell that also holds Python is not replaced by a card", () => {
-  assert.equal(cardLine("%task a/b"), "%task a/b");
-  assert.equal(cardLine("%task a/b\nimport os"), undefined);
-  assert.equal(cardLine("%task a/b\rimport os"), undefined);
+  assert.equal(isCard("%task a/b"), true);
+  assert.equal(isCard("%task a/b\nimport os"), false);
+  assert.equal(isCard("%task a/b\rimport os"), false);
 });
 
 const notebookOf = (sources, metadata = {}) => ({ metadata, cells: sources.map((source) => ({ source })) });
