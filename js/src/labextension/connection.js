@@ -81,20 +81,13 @@ export class KernelConnection {
     const session = this.#session;
     if (this.#isReconnecting) return;
     this.#setReleased(false);
-    this.#hasCrashed = false;
-    this.#isReconnecting = true;
-    this.#wait();
-    try {
+    await this.#replaceConnection(async () => {
       await session.sessionManager.refreshRunning(); // After a server restart, this ends the stale session.
       const kernel = session.session?.kernel;
       if (!kernel || kernel.status === "dead")
         await session.changeKernel({ name: this.#kernelName ?? session.specsManager.specs.default });
       else if (kernel.connectionStatus !== "connected") await kernel.reconnect();
-    } catch (error) {
-      console.warn("k8scourse: cannot reconnect", error);
-    }
-    this.#isReconnecting = false;
-    this.follow();
+    });
   }
 
   /** Reconnects, and restarts the kernel if it does not respond. */
@@ -109,11 +102,15 @@ export class KernelConnection {
 
   async restart() {
     if (!this.#session.session?.kernel || this.#isReleased) return this.reconnect();
+    await this.#replaceConnection(() => this.#session.restartKernel());
+  }
+
+  /** The connection drops during `action`, which is no reason to report a failure. */
+  async #replaceConnection(action) {
     this.#hasCrashed = false;
-    // The connection drops during the restart, which is no reason to report a failure.
     this.#isReconnecting = true;
     this.#wait();
-    await this.#session.restartKernel().catch((error) => console.warn("k8scourse: cannot restart", error));
+    await action().catch((error) => console.warn("k8scourse: cannot reconnect", error));
     this.#isReconnecting = false;
     this.follow();
   }

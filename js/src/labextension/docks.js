@@ -12,14 +12,16 @@ import { stillFigure } from "./static-site.js";
 export class Docks {
   /** @type {Reader} */
   reader;
+  /** @type {Dock | undefined} */
+  cluster;
+  /** @type {Dock | undefined} */
+  task;
   #page;
   #course;
   #host;
   #goals;
   /** Whether to scroll to the task's card when its goals have arrived. */
   #revealsGoals = false;
-  /** @type {{cluster?: Dock, task?: Dock}} */
-  #docks = {};
   #selected;
   /** The tasks in view from which the learner has turned away. They are not opened again until they return to view. */
   #declined = [];
@@ -54,32 +56,22 @@ export class Docks {
   }
 
   get all() {
-    return [this.#docks.cluster, this.#docks.task]
-      .filter((dock) => dock !== undefined)
-      .filter((dock) => !dock.isDisposed);
-  }
-
-  get cluster() {
-    return this.all.find((dock) => dock === this.#docks.cluster);
-  }
-
-  get task() {
-    return this.all.find((dock) => dock === this.#docks.task);
+    return [this.cluster, this.task].filter((dock) => dock !== undefined);
   }
 
   get selected() {
     return this.all.includes(this.#selected) ? this.#selected : this.all.at(-1);
   }
 
-  /** The dock of the open task, if the learner has begun it and has not solved it. */
-  get unfinished() {
-    return this.task?.hasUnfinishedWork ? this.task : undefined;
-  }
-
-  /** The open task and its title, if the learner has begun it and has not solved it. */
+  /** The way back to the open task, if the learner has begun it and has not solved it. */
   get unfinishedTask() {
-    const target = this.unfinished?.target;
-    return target && { target, title: this.#titleOf(target) };
+    if (!this.task?.hasUnfinishedWork) return undefined;
+    const { target } = this.task;
+    return {
+      path: this.#page.path,
+      task: target,
+      title: this.#titleOf(target) ?? this.#course.pageAt(this.#page.path)?.title ?? target,
+    };
   }
 
   /** The element of the notebook that describes the open task. */
@@ -136,7 +128,7 @@ export class Docks {
 
   /** Closes the task, and lets the next card in view open its own. */
   leaveTask() {
-    if (this.#docks.cluster) this.openCluster();
+    if (this.#page.hasCluster) this.openCluster();
     this.task?.close();
     this.#declined = [];
     this.reader.follow();
@@ -169,7 +161,7 @@ export class Docks {
     const tasks = this.reader.tasksInView.filter((target) => !this.#course.isSolved({ id: target }));
     this.#declined = this.#declined.filter((target) => tasks.includes(target));
     const [target] = tasks;
-    const isOccupied = dock.isTyping || dock === this.unfinished || this.reader.hasCellToRun;
+    const isOccupied = dock.isTyping || (dock === this.task && dock.hasUnfinishedWork) || this.reader.hasCellToRun;
     if (!target || tasks.includes(dock.target)) {
       dock.offer(null);
     } else if (hasMoved && !isOccupied && !this.#declined.includes(target)) {
@@ -197,6 +189,7 @@ export class Docks {
       this.#host.showDocks();
     });
     dock.disposed.connect(() => {
+      this[kind] = undefined;
       if (page.panel.isDisposed) return;
       if (kind === "task") remember(`task ${page.path}`, null);
       respectChoice();
@@ -210,10 +203,9 @@ export class Docks {
 
   #open(kind, target, label, icon) {
     const hadFocus = this.selected?.hasFocus;
-    const isNew = !this.all.includes(this.#docks[kind]);
-    if (isNew) this.#docks[kind] = this.#create(kind, icon);
-    const dock = this.#docks[kind];
-    const isCurrent = !isNew && dock.target === target;
+    const isCurrent = this[kind]?.target === target;
+    this[kind] ??= this.#create(kind, icon);
+    const dock = this[kind];
     dock.target = target;
     dock.node.dataset.k8sOwner = ownerOf(this.#page.path, target);
     dock.title.label = label;

@@ -172,14 +172,10 @@ export class Lesson {
     return this.#course.pageAt(this.path)?.title ?? this.panel.title.label;
   }
 
-  get isExercise() {
-    return Boolean(this.#page.exercise);
-  }
-
   /** An exercise's notebook holds the answer, and the Sandbox keeps its cluster until Start over. */
   get canReset() {
     const isCourseCopy = Boolean(this.#course.pageAt(this.path)) && !this.#course.assignmentAt(this.path);
-    return isCourseCopy && !this.isExercise && !this.#page.isSandbox;
+    return isCourseCopy && !this.#page.exercise && !this.#page.isSandbox;
   }
 
   /** @param {{id: string}} task */
@@ -214,7 +210,7 @@ export class Lesson {
     const cell = this.#page.taskCell(target);
     this.docks.startTask(cell ? taskOf(sourceOf(cell)) : target);
     this.#host.reveal(this.panel);
-    if (this.isExercise) this.docks.reader.goTo(this.#page.cells[0]);
+    if (this.#page.exercise) this.docks.reader.goTo(this.#page.cells[0]);
     else if (cell) this.docks.reader.goTo(cell);
   }
 
@@ -230,7 +226,7 @@ export class Lesson {
     const following = cells.findIndex(
       (cell, at) => at > index && !cell.hasClass("k8s-still-cell") && cell.model.sharedModel.source.trim(),
     );
-    if (this.isExercise || index < 0 || following < 0) return false;
+    if (this.#page.exercise || index < 0 || following < 0) return false;
     this.docks.leaveTask();
     this.#host.reveal(this.panel);
     const { content } = this.panel;
@@ -382,7 +378,7 @@ export class Lesson {
   /** Shows the notebook as it is on disk. */
   async reload() {
     await this.#revert();
-    if (this.isExercise) this.docks.openTask(this.#page.exercise); // A corrected ID changes the variant.
+    if (this.#page.exercise) this.docks.openTask(this.#page.exercise); // A corrected ID changes the variant.
   }
 
   async #revert() {

@@ -20,11 +20,6 @@ import { SpareKernel } from "./spare-kernel.js";
 const LEFT_TASK = "unfinished task";
 const LEAVING_MS = 10000;
 
-/** @param {Lesson} lesson */
-function unfinishedTask({ path, title, docks: { unfinishedTask: task } }) {
-  return task ? { path, task: task.target, title: task.title ?? title } : undefined;
-}
-
 /**
  * Resolves to whether a notebook has loaded. Its own promise stays pending if it is closed first, or cannot be read.
  * @param {NotebookPanel} panel
@@ -224,7 +219,7 @@ export class Navigator {
    */
   get wayBack() {
     const lesson = this.#waitingLesson;
-    if (lesson) return unfinishedTask(lesson) ?? { path: lesson.path, title: lesson.title };
+    if (lesson) return lesson.docks.unfinishedTask ?? { path: lesson.path, title: lesson.title };
     const left = recall(LEFT_TASK);
     if (!left || left.path === this.currentPath || !this.#course.pageAt(left.path)) return undefined;
     return this.#course.isSolved({ id: taskId(left.task) }) ? undefined : left;
@@ -269,7 +264,7 @@ export class Navigator {
   }
 
   async #leave(lesson) {
-    const task = unfinishedTask(lesson);
+    const task = lesson.docks.unfinishedTask;
     if (task) remember(LEFT_TASK, task);
     // An edit that a stalled kernel does not take stays in the queue, and the notice leads back to it.
     await Promise.race([lesson.sendEdits(), new Promise((resolve) => setTimeout(resolve, LEAVING_MS))]);

@@ -1,7 +1,10 @@
 /** Keeps unfinished input, such as a command line, in the browser across reloads and kernel restarts. An empty key disables it. */
 export function browserStorage(key) {
+  /** The values that a blocked or full storage has refused. Files do not depend on this. */
+  const unstored = new Map();
   return {
     get(name) {
+      if (unstored.has(name)) return unstored.get(name);
       try {
         return JSON.parse(localStorage.getItem(`k8scourse:${key}:${name}`) ?? "null");
       } catch {
@@ -11,8 +14,9 @@ export function browserStorage(key) {
     set(name, value) {
       try {
         if (key) localStorage.setItem(`k8scourse:${key}:${name}`, JSON.stringify(value));
+        unstored.delete(name);
       } catch {
-        // Storage is blocked or full. Files do not depend on this.
+        unstored.set(name, value);
       }
     },
   };
