@@ -268,8 +268,9 @@ export class Navigator {
     if (task) remember(LEFT_TASK, task);
     // An edit that a stalled kernel does not take stays in the queue, and the notice leads back to it.
     await Promise.race([lesson.sendEdits(), new Promise((resolve) => setTimeout(resolve, LEAVING_MS))]);
-    if (await lesson.save()) lesson.panel.dispose();
-    else lesson.panel.close(); // This asks about the unsaved changes.
+    if (!(await lesson.save())) return lesson.panel.close(); // This asks about the unsaved changes.
+    // A kernel that has work only in memory must go on trying to write it. The next move closes its lesson.
+    if (!lesson.protocol || !lesson.saveError) lesson.panel.dispose();
   }
 
   /** Opens the next unfinished step, at the task that the learner has started, if there is one. */
