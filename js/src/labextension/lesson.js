@@ -240,6 +240,8 @@ export class Lesson {
 
   /** Creates the workbenches again, in a new kernel if the notebook has lost its own. */
   async reconnect() {
+    // ipywidgets gives up on a notebook whose first kernel was refused, and would show no workbench.
+    if (this.#interruption === "refused") return location.reload();
     if (this.#interruption === "elsewhere") await this.#takeBack();
     const isStuck = this.interruption === "slow" || this.interruption === "download";
     await (isStuck ? this.#connection.revive() : this.#connection.reconnect());

@@ -7,7 +7,7 @@ const NOTICES = {
   elsewhere: { text: "This page is now open in another tab.", button: "Continue here" },
   offline: { text: "The server does not respond. Check that it is running and you are online.", button: "Reconnect" },
   stopped: { text: "The simulator has stopped.", button: "Reconnect" },
-  refused: { text: "The simulator could not be started.", button: "Try again" },
+  refused: { text: "The simulator could not be started.", button: "Reload" },
   slow: { text: "The simulator has not responded yet. Reconnect restarts it if it is stuck.", button: "Reconnect" },
   download: { text: "Python could not be downloaded. Check that you are online.", button: "Try again" },
 };
