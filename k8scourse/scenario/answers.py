@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from k8scourse.scenario import values
@@ -11,6 +11,7 @@ from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.findings import CommandOutput, Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.scenario.shortfalls import Shortfall, shortfall
 
 Argument = Mapping[str, Any]
 
@@ -25,7 +26,7 @@ def accepted(context: ScenarioContext, _: Any) -> UnmetExpectation | None:
 def rejected(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     answer = context.response({})
     if answer.ok:
-        return UnmetExpectation("it was accepted")
+        return UnmetExpectation(shortfall("request_succeeded"))
     status = answer.status or {}
     fits = (
         ("code" not in argument or status.get("code") == argument["code"])
@@ -46,13 +47,17 @@ def warning(context: ScenarioContext, argument: Argument) -> UnmetExpectation | 
     warnings = context.response({}).warnings
     if any(values.contains_all(text, argument["message_contains"]) for text in warnings):
         return None
-    return UnmetExpectation("\n".join(["the warnings", *warnings]) if warnings else "no warning")
+    return UnmetExpectation(_found_warnings(warnings))
 
 
 @expectation("no_warning", checks_response=True)
 def no_warning(context: ScenarioContext, _: Any) -> UnmetExpectation | None:
     warnings = context.response({}).warnings
-    return UnmetExpectation("\n".join(["the warnings", *warnings])) if warnings else None
+    return UnmetExpectation(_found_warnings(warnings)) if warnings else None
+
+
+def _found_warnings(warnings: Sequence[str]) -> Shortfall:
+    return shortfall("warnings_sent", warnings=tuple(warnings)) if warnings else shortfall("no_warning_sent")
 
 
 @expectation("output", checks_response=True)

@@ -10,7 +10,7 @@ from k8scourse.kube.apiserver.users import ANONYMOUS
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.findings import AccessReviewResult, Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
-from k8scourse.scenario.values import contains_all, matches_subset, show
+from k8scourse.scenario.values import contains_all, matches_subset
 
 Argument = Mapping[str, Any]
 
@@ -49,11 +49,7 @@ def rules(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
         and not any(matches_subset(rule, expected) for rule in listed for expected in argument.get("excludes", ()))
         and ("incomplete" not in argument or found["incomplete"] == argument["incomplete"])
     )
-    return (
-        None
-        if fits
-        else UnmetExpectation(f"{'incomplete' if found['incomplete'] else 'complete'} rules {show(listed)}")
-    )
+    return None if fits else UnmetExpectation(Observed({"incomplete": found["incomplete"], "rules": listed}))
 
 
 def _review(

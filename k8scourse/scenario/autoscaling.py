@@ -7,10 +7,12 @@ from typing import Any
 
 from k8scourse.kube.machinery.timestamps import format_time
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
 from k8scourse.scenario.objects import read_field
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.scenario.values import json_equal, nanoseconds, show
+from k8scourse.scenario.shortfalls import shortfall
+from k8scourse.scenario.values import json_equal, nanoseconds
 
 Argument = Mapping[str, Any]
 FINALIZER = "k8scourse.example/held"
@@ -146,7 +148,7 @@ def jobs_created(context: ScenarioContext, argument: Argument) -> UnmetExpectati
     return (
         None
         if found == argument["equals"]
-        else UnmetExpectation(str(found), ("ScaledJob", "default", argument["name"]))
+        else UnmetExpectation(Observed(found), ("ScaledJob", "default", argument["name"]))
     )
 
 
@@ -155,9 +157,9 @@ def each_job(context: ScenarioContext, argument: Argument) -> UnmetExpectation |
     """Check a field of every Job that the last sync created."""
     created = _created_jobs(context)
     if not created:
-        return UnmetExpectation("no job was created")
+        return UnmetExpectation(shortfall("no_job_created"))
     for job in created:
         found = read_field({"kind": "Job", **job}, argument["path"])
         if not json_equal(found, argument["equals"]):
-            return UnmetExpectation(f"{job['metadata']['name']}: {argument['path']}: {show(found)}")
+            return UnmetExpectation(Observed({job["metadata"]["name"]: {argument["path"]: found}}))
     return None

@@ -15,6 +15,7 @@ from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.scenario.shortfalls import Shortfall, shortfall
 from k8scourse.scenario.values import contains_all
 
 if TYPE_CHECKING:
@@ -37,16 +38,15 @@ def build(context: ScenarioContext, argument: Argument) -> ActionResponse:
         arguments=argument.get("build_args"),
         tag=argument.get("tag", ""),
     )
-    return ActionResponse(
-        ok=done.error is None, stdout="", stderr=_error_message(done), exit_code=int(done.error is not None)
-    )
-
-
-def _error_message(done: Build) -> str:
     if done.error is None:
-        return ""
-    place = f"line {done.error.line}: " if done.error.line else ""
-    return f"{place}{done.error}"
+        return ActionResponse(ok=True, stdout="", stderr="", exit_code=0)
+    return ActionResponse(ok=False, stdout="", stderr=str(_build_result(done)), exit_code=1)
+
+
+def _build_result(done: Build) -> Shortfall:
+    if done.error is None:
+        return shortfall("build_succeeded")
+    return shortfall("build_error", line=done.error.line or None, error=str(done.error))
 
 
 @action("write_files", fills=False)
@@ -81,7 +81,7 @@ def _runnable_image(context: ScenarioContext) -> Image:
 def _last_successful_build(context: ScenarioContext) -> Build:
     last = _last_build(context)
     if last.error is not None:
-        raise UndefinedNameError(f"the last build produced no image: {_error_message(last)}")
+        raise UndefinedNameError(f"the last build produced no image: {_build_result(last)}")
     return last
 
 
@@ -89,7 +89,7 @@ def _last_successful_build(context: ScenarioContext) -> Build:
 def built(context: ScenarioContext, argument: bool) -> UnmetExpectation | None:
     """Check that the last build succeeded."""
     last = _last_build(context)
-    return None if last.error is None else UnmetExpectation(_error_message(last))
+    return None if last.error is None else UnmetExpectation(_build_result(last))
 
 
 @expectation("build_error", checks_response=True)
@@ -97,12 +97,12 @@ def build_error(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
     """Check that the last build failed with the given message and line."""
     error = _last_build(context).error
     if error is None:
-        return UnmetExpectation("the build succeeded")
+        return UnmetExpectation(shortfall("build_succeeded"))
     line = error.line if error.names_line or argument.get("line") else None
     fits = argument.get("line", line or 0) == (line or 0)
     if fits and contains_all(str(error), argument.get("message_contains", [])):
         return None
-    return UnmetExpectation(_error_message(_last_build(context)))
+    return UnmetExpectation(_build_result(_last_build(context)))
 
 
 @expectation("image")
@@ -138,7 +138,8 @@ def image_file(context: ScenarioContext, argument: Argument) -> UnmetExpectation
     """Check the existence and attributes of a file in the image."""
     node = find(_last_successful_build(context).root, argument["file"], follow=False)
     if node is None:
-        return UnmetExpectation("there is no such file") if argument.get("exists", True) else None
+        missing = shortfall("image_lacks_file", path=argument["file"])
+        return UnmetExpectation(missing) if argument.get("exists", True) else None
     found = _file_attributes(node)
     if not argument.get("exists", True):
         return UnmetExpectation(Observed(found, "the file exists: "))
@@ -195,7 +196,7 @@ def image_exec(context: ScenarioContext, argument: Argument) -> UnmetExpectation
     answer = trial.kubectl(shlex.join(["exec", "probe", "--", *argument["command"]]))
     starts = _NOT_STARTED not in answer.combined_output
     fits = starts == argument["starts"] and contains_all(answer.combined_output, argument.get("message_contains", []))
-    return None if fits else UnmetExpectation(str(answer))
+    return None if fits else UnmetExpectation(answer)
 
 
 def _has_finding(context: ScenarioContext, argument: Argument) -> bool:
@@ -206,8 +207,10 @@ def _has_finding(context: ScenarioContext, argument: Argument) -> bool:
 
 
 def _lint_mismatch(context: ScenarioContext) -> UnmetExpectation:
-    found = [f"{finding.rule} (line {finding.line})" for finding in _last_build(context).findings]
-    return UnmetExpectation(", ".join(found) or "no findings")
+    findings = tuple((finding.line, finding.rule) for finding in _last_build(context).findings)
+    if not findings:
+        return UnmetExpectation(shortfall("no_lint_findings"))
+    return UnmetExpectation(shortfall("lint_findings", findings=findings))
 
 
 @expectation("lint")
@@ -226,7 +229,8 @@ def no_lint(context: ScenarioContext, argument: Argument) -> UnmetExpectation | 
 def not_pulled(context: ScenarioContext, argument: str) -> UnmetExpectation | None:
     """Check that the last build did not resolve the given image. The name may contain shell wildcards."""
     pulled = _last_build(context).plan.pulled
-    return UnmetExpectation(f"looked up: {', '.join(pulled)}") if fnmatch.filter(pulled, argument) else None
+    images = fnmatch.filter(pulled, argument)
+    return UnmetExpectation(shortfall("images_pulled", images=tuple(images))) if images else None
 
 
 @expectation("layer_bytes")
@@ -236,7 +240,7 @@ def layer_bytes(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
     return (
         None
         if argument.get("at_least", size) <= size <= argument.get("at_most", size)
-        else UnmetExpectation(f"{size} bytes")
+        else UnmetExpectation(shortfall("layer_size", size=size))
     )
 
 
@@ -260,7 +264,7 @@ def image_reference(context: ScenarioContext, argument: Argument) -> UnmetExpect
         return (
             None
             if "invalid" in argument and contains_all(str(error), argument["invalid"])
-            else UnmetExpectation(str(error))
+            else UnmetExpectation(shortfall("input_invalid", error=str(error)))
         )
     found = {
         "repository": parsed.repository,

@@ -33,6 +33,7 @@ from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.scenario.shortfalls import shortfall
 from k8scourse.scenario.values import as_list, is_one_of, matches_subset, nanoseconds
 
 Argument = Mapping[str, Any]
@@ -462,7 +463,7 @@ def _with_leases(context: ScenarioContext, value: Any) -> Any:
 def response(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     answer = _referenced_response(context, argument)
     if not answer.ok:
-        return UnmetExpectation(f"it was rejected: {answer.message}")
+        return UnmetExpectation(shortfall("etcd_rejected", error=answer.message))
     expected = {name: value for name, value in argument.items() if name != "of"}
     for name in ("ttl", "granted_ttl"):
         if name in expected:
@@ -478,14 +479,14 @@ def response(context: ScenarioContext, argument: Argument) -> UnmetExpectation |
 @expectation("etcd.ok")
 def ok(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     answer = _referenced_response(context, argument)
-    return None if answer.ok else UnmetExpectation(f"it was rejected: {answer.message}")
+    return None if answer.ok else UnmetExpectation(shortfall("etcd_rejected", error=answer.message))
 
 
 @expectation("etcd.error")
 def error(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     answer = _referenced_response(context, argument)
     if answer.ok:
-        return UnmetExpectation("the request succeeded")
+        return UnmetExpectation(shortfall("request_succeeded"))
     status = answer.status or {}
     fits = argument.get("code", status["code"]) == status["code"]
     if fits and ("message" not in argument or is_one_of(status["message"], argument["message"])):
@@ -510,14 +511,16 @@ def watched(context: ScenarioContext, argument: Argument) -> UnmetExpectation | 
 def watch_canceled(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     found = _watcher(context, argument["of"]).canceled_at
     if not found:
-        return UnmetExpectation("the watch is still active")
-    return None if argument.get("compact_revision", found) == found else UnmetExpectation(f"compact revision {found}")
+        return UnmetExpectation(shortfall("watch_active"))
+    holds = argument.get("compact_revision", found) == found
+    return None if holds else UnmetExpectation(Observed({"compact_revision": found}))
 
 
 @expectation("etcd.watch_progressed")
 def watch_progressed(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     found = _watcher(context, argument["of"]).progress
-    return None if found and argument.get("revision", found) == found else UnmetExpectation(f"revision {found}")
+    holds = found and argument.get("revision", found) == found
+    return None if holds else UnmetExpectation(Observed({"revision": found}))
 
 
 @expectation("etcd.alarms")
@@ -529,7 +532,7 @@ def alarms(context: ScenarioContext, argument: Argument) -> UnmetExpectation | N
 def _check_fields(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     answer = _referenced_response(context, argument)
     if not answer.ok:
-        return UnmetExpectation(f"it was rejected: {answer.message}")
+        return UnmetExpectation(shortfall("etcd_rejected", error=answer.message))
     found = {name: answer.body[name] for name in argument if name != "of"}
     return None if all(argument[name] == value for name, value in found.items()) else UnmetExpectation(Observed(found))
 
@@ -541,11 +544,9 @@ expectation("etcd.members")(_check_fields)
 @expectation("etcd.leader_changed")
 def leader_changed(context: ScenarioContext, _: Any) -> UnmetExpectation | None:
     etcd = context.backend.etcd
-    return (
-        None
-        if etcd.has_new_leader
-        else UnmetExpectation(f"member {etcd.leader} is the leader" if etcd.leader else "there is no leader")
-    )
+    if etcd.has_new_leader:
+        return None
+    return UnmetExpectation(shortfall("etcd_leader", member=etcd.leader) if etcd.leader else shortfall("no_leader"))
 
 
 @expectation("etcd.key")
@@ -554,7 +555,8 @@ def key(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None
     etcd = context.backend.etcd
     record = etcd.store.get(argument["key"])
     if argument.get("exists", True) != (record is not None):
-        return UnmetExpectation("there is no such key" if record is None else "it exists")
+        name = argument["key"]
+        return UnmetExpectation(shortfall("key_exists", key=name) if record else shortfall("key_missing", key=name))
     if record is None:
         return None
     found: dict[str, Any] = {name: getattr(record, name) for name in ("create_revision", "mod_revision", "version")}
@@ -562,7 +564,7 @@ def key(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None
     found["has_lease"] = bool(found["lease"])
     for name, value in found.items():
         if name in argument and str(argument[name]) != str(value):
-            return UnmetExpectation(f"{name}: {value}")
+            return UnmetExpectation(Observed({name: value}))
     if "value_contains" in argument:
         text = etcd.encode(argument["key"], record)
         if argument["value_contains"] not in text:

@@ -52,6 +52,16 @@ class ObjectMissing:
 
 
 @dataclass(frozen=True, slots=True)
+class ObjectPresent:
+    """The object that an expectation names exists. *deleted* is its `deletionTimestamp`, if it has one."""
+
+    deleted: str | None
+
+    def __str__(self) -> str:
+        return f"it exists, terminating since {self.deleted}" if self.deleted else "it exists"
+
+
+@dataclass(frozen=True, slots=True)
 class PodBound:
     """A pod is bound to this node."""
 

@@ -29,13 +29,17 @@ class UndefinedNameError(K8sCourseError, ValueError):
 class UnmetExpectation:
     """The actual value for an unmet expectation.
 
-    *found* is displayed with ``str()``. *about* is the (kind, namespace, name) of the object to explain. *reason* is
-    why a traced request failed.
+    *found* is data, such as a finding or a `Shortfall`, and is displayed with ``str()``. *about* is the (kind,
+    namespace, name) of the object to explain. *reason* is why a traced request failed.
     """
 
     found: object
     about: tuple[str, str, str] | None = None
     reason: Reason | None = None
+
+    def __post_init__(self) -> None:
+        if isinstance(self.found, str):
+            raise TypeError("`found` must be a finding or a shortfall, and not a sentence")
 
 
 ActionHandler = Callable[["ScenarioContext", Any], "ActionResponse | None"]

@@ -12,9 +12,10 @@ from k8scourse.kube.kubelet.pulling import pull_back_off
 from k8scourse.kube.machinery.duration import format_duration
 from k8scourse.kube.machinery.timestamps import format_time
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.scenario.values import nanoseconds, show
+from k8scourse.scenario.values import nanoseconds
 
 _MERGE_PATCH = "application/merge-patch+json"
 
@@ -97,14 +98,14 @@ def _image_gc_result(context: ScenarioContext) -> ImageCollection:
 def images_removed(context: ScenarioContext, argument: Any) -> UnmetExpectation | None:
     """Check which images were removed, in order."""
     ids = [one.image.id for one in _image_gc_result(context).removed]
-    return None if ids == argument else UnmetExpectation(show(ids))
+    return None if ids == argument else UnmetExpectation(Observed(ids))
 
 
 @expectation("kubelet.bytes_freed")
 def bytes_freed(context: ScenarioContext, argument: Any) -> UnmetExpectation | None:
     """Check the total size of the removed images."""
     freed = _image_gc_result(context).freed
-    return None if freed == argument else UnmetExpectation(str(freed))
+    return None if freed == argument else UnmetExpectation(Observed(freed))
 
 
 @expectation("kubelet.containers_left")
@@ -114,7 +115,7 @@ def containers_left(context: ScenarioContext, argument: Any) -> UnmetExpectation
     if found is None:
         raise UndefinedNameError("run kubelet.collect_containers before this expectation")
     ids = [one.id for one in found]
-    return None if sorted(ids) == sorted(argument) else UnmetExpectation(show(ids))
+    return None if sorted(ids) == sorted(argument) else UnmetExpectation(Observed(ids))
 
 
 @expectation("kubelet.pull_backoff")
@@ -123,7 +124,7 @@ def pull_backoff(context: ScenarioContext, argument: Mapping[str, Any]) -> Unmet
     waits = [pull_back_off(failure) for failure in range(1, argument["failures"] + 1)]
     if waits == [nanoseconds(text) for text in argument["equals"]]:
         return None
-    return UnmetExpectation(show([format_duration(wait) for wait in waits]))
+    return UnmetExpectation(Observed([format_duration(wait) for wait in waits]))
 
 
 @action("fail_pods")

@@ -10,7 +10,7 @@ from typing import Any
 from k8scourse.kube.machinery.fieldpath import MISSING
 from k8scourse.scenario import values
 from k8scourse.scenario.context import ScenarioContext
-from k8scourse.scenario.findings import ObjectCount, Observed
+from k8scourse.scenario.findings import CommandOutput, ObjectCount, Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
 from k8scourse.scenario.objects import read_field
 
@@ -47,7 +47,7 @@ def names(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
         body = context.response(argument).body
         items = body.get("items") if isinstance(body, dict) else None
         if items is None:
-            return UnmetExpectation(f"the response has no items: {context.response(argument)}")
+            return UnmetExpectation(context.response(argument))
         found = [_name(item) for item in items]
     else:
         found = sorted(map(_name, context.items(argument)))
@@ -75,7 +75,7 @@ def table(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
     answer = context.backend.kubectl(shlex.join(words))
     header, rows = parse_table(answer.stdout or "")
     if not answer.ok or not _rows_match(rows, argument["rows"]) or header != argument.get("columns", header):
-        return UnmetExpectation(answer.combined_output.rstrip() or "kubectl printed nothing")
+        return UnmetExpectation(CommandOutput(answer.exit_code, answer.stdout or "", answer.stderr or ""))
     return None
 
 

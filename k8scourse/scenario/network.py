@@ -7,6 +7,7 @@ from typing import Any
 
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
+from k8scourse.scenario.shortfalls import Shortfall, shortfall
 from k8scourse.scenario.values import show
 
 Argument = Mapping[str, Any]
@@ -29,12 +30,12 @@ def connect_matrix(context: ScenarioContext, argument: Argument) -> UnmetExpecta
         raise UndefinedNameError(
             f"denied lists {show(list(unknown[0]))}, which is not a pair of distinct entries in pods"
         )
-    wrong = [
-        f"{source} -> {target}: {found.why}"
-        for source, target in pairs
-        if (found := context.backend.connect(source, target, port, protocol)).allowed == ((source, target) in denied)
-    ]
-    return UnmetExpectation("\n".join(wrong)) if wrong else None
+    wrong = []
+    for source, target in pairs:
+        found = context.backend.connect(source, target, port, protocol)
+        if found.allowed == ((source, target) in denied):
+            wrong.append((source, target, found.why))
+    return UnmetExpectation(shortfall("connections_differ", connections=tuple(wrong))) if wrong else None
 
 
 @expectation("route")
@@ -45,8 +46,8 @@ def route(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
         raise UndefinedNameError(str(error)) from error
     if found == argument["service"]:
         return None
-    request = f"a request for {argument['url']}"
-    return UnmetExpectation(f"{request} is sent to {found}" if found else f"{request} matches no rule, and gets 404")
+    url = argument["url"]
+    return UnmetExpectation(shortfall("routed", url=url, service=found) if found else shortfall("not_routed", url=url))
 
 
 @expectation("dns")
@@ -55,27 +56,22 @@ def dns(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None
     found = context.backend.resolve(namespace, argument["host"])
     desired = argument["resolves"]
     if desired == "nxdomain":
-        return (
-            None
-            if not found.addresses and not found.alias
-            else UnmetExpectation(_format_resolution(found.addresses, found.alias))
-        )
-    if "cname" in desired:
-        alias = desired["cname"].rstrip(".").lower()
-        return None if found.alias == alias else UnmetExpectation(_format_resolution(found.addresses, found.alias))
-    namespaces = [found.service_namespace or namespace, namespace]
-    expected = _expected_addresses(context, desired, namespaces)
-    if sorted(found.addresses) == sorted(expected):
-        return None
-    return UnmetExpectation(
-        f"{_format_resolution(found.addresses, found.alias)}; expected {', '.join(sorted(expected))}"
-    )
+        holds = not found.addresses and not found.alias
+    elif "cname" in desired:
+        holds = found.alias == desired["cname"].rstrip(".").lower()
+    else:
+        expected = _expected_addresses(context, desired, [found.service_namespace or namespace, namespace])
+        holds = sorted(found.addresses) == sorted(expected)
+    return None if holds else UnmetExpectation(_resolution(argument["host"], found.addresses, found.alias))
 
 
-def _format_resolution(addresses: tuple[str, ...], alias: str) -> str:
+def _resolution(host: str, addresses: tuple[str, ...], alias: str) -> Shortfall:
+    addresses = tuple(sorted(addresses))
     if alias:
-        return f"an alias of {alias}" + (f" at {', '.join(addresses)}" if addresses else "")
-    return ", ".join(sorted(addresses)) if addresses else "no such name"
+        return shortfall("name_is_alias", host=host, alias=alias, addresses=addresses)
+    if addresses:
+        return shortfall("name_resolves", host=host, addresses=addresses)
+    return shortfall("name_unknown", host=host)
 
 
 def _expected_addresses(context: ScenarioContext, expected: Argument, namespaces: list[str]) -> list[str]:

@@ -11,8 +11,9 @@ from k8scourse.kube.machinery.fieldpath import FieldPathError, get_path
 from k8scourse.scenario import values
 from k8scourse.scenario.comparisons import effective_value, satisfies
 from k8scourse.scenario.context import ScenarioContext, subject_of
-from k8scourse.scenario.findings import FieldValue, ObjectMissing, Observed
+from k8scourse.scenario.findings import FieldValue, ObjectMissing, ObjectPresent, Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
+from k8scourse.scenario.shortfalls import shortfall
 
 Argument = Mapping[str, Any]
 
@@ -41,7 +42,7 @@ def absent(context: ScenarioContext, argument: Argument) -> UnmetExpectation | N
     if found is None:
         return None
     deleted = found["metadata"].get("deletionTimestamp")
-    return UnmetExpectation(f"it exists, terminating since {deleted}" if deleted else "it exists", subject_of(argument))
+    return UnmetExpectation(ObjectPresent(deleted), subject_of(argument))
 
 
 @expectation("terminating")
@@ -52,7 +53,7 @@ def terminating(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
     return (
         None
         if found["metadata"].get("deletionTimestamp")
-        else UnmetExpectation("no deletionTimestamp", subject_of(argument))
+        else UnmetExpectation(ObjectPresent(None), subject_of(argument))
     )
 
 
@@ -115,9 +116,9 @@ def event(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
     about_it = [item for item in events if _is_about(item.get("involvedObject", {}), argument)]
     if any(_event_matches(item, argument) for item in about_it):
         return None
-    listed = [f"{item.get('type')} {item.get('reason')}: {item.get('message')}" for item in about_it]
+    listed = tuple((item.get("type"), item.get("reason"), item.get("message")) for item in about_it)
     subject = subject_of(argument) if "kind" in argument and "name" in argument else None
-    return UnmetExpectation("\n".join(["no such event; there are", *listed]) if listed else "no event", subject)
+    return UnmetExpectation(shortfall("other_events", events=listed) if listed else shortfall("no_event"), subject)
 
 
 def _is_about(involved: Mapping[str, Any], argument: Argument) -> bool:
@@ -154,5 +155,6 @@ def _check_replica_history(context: ScenarioContext, argument: Argument) -> Unme
         if (minimum and later - earlier < values.nanoseconds(minimum)) or (
             maximum and later - earlier > values.nanoseconds(maximum)
         ):
-            return UnmetExpectation(f"two changes {format_duration(later - earlier)} apart", subject_of(argument))
+            found = shortfall("scaling_gap", gap=format_duration(later - earlier))
+            return UnmetExpectation(found, subject_of(argument))
     return None

@@ -11,6 +11,7 @@ from k8scourse.scenario.context import ScenarioContext, pod_subject_of
 from k8scourse.scenario.findings import ContainerStatus, ObjectMissing, Observed, PodBound, PodUnbound
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
 from k8scourse.scenario.objects import condition_of, reason_and_message_match
+from k8scourse.scenario.shortfalls import shortfall
 
 Argument = Mapping[str, Any]
 State = tuple[str, Mapping[str, Any]]
@@ -71,9 +72,7 @@ def container(context: ScenarioContext, argument: Argument) -> UnmetExpectation 
     found = _status_of(pod, name)
     if found is None:
         phase = get_path(pod, "status.phase")
-        return UnmetExpectation(
-            f"this container has no status (the pod is {values.show(phase)})", pod_subject_of(argument)
-        )
+        return UnmetExpectation(shortfall("no_container_status", container=name, phase=phase), pod_subject_of(argument))
     if "argv" in argument:
         argv = context.backend.argv(pod, name)
         if argv != argument["argv"]:

@@ -26,7 +26,8 @@ from k8scourse.kube.etcd.raft.types import (
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.findings import Observed, RaftCommits
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
-from k8scourse.scenario.values import as_list, show
+from k8scourse.scenario.shortfalls import Shortfall, shortfall
+from k8scourse.scenario.values import as_list
 
 Argument = Mapping[str, Any]
 
@@ -178,25 +179,26 @@ def _check_nodes(
 def leader(context: ScenarioContext, argument: Any) -> UnmetExpectation | None:
     """Check which running node is the leader with the highest term."""
     found = _group(context).leader
-    if argument == "none":
-        return None if not found else UnmetExpectation(f"node {found} is the leader")
-    if found in as_list(argument):
+    holds = not found if argument == "none" else found in as_list(argument)
+    if holds:
         return None
-    return UnmetExpectation((f"node {found} is the leader" if found else "there is no leader") + _connectivity(context))
+    if found:
+        return UnmetExpectation(shortfall("raft_leader", _connectivity(context), node=found))
+    return UnmetExpectation(shortfall("no_leader", _connectivity(context)))
 
 
-def _connectivity(context: ScenarioContext) -> str:
-    """Return a clause about the nodes that are down or cut off, or "" if all can reach each other."""
+def _connectivity(context: ScenarioContext) -> Shortfall | None:
+    """Return which nodes are down or cut off, or None if all can reach each other."""
     group = _group(context)
     running = [node for node, member in group.members.items() if member.node is not None]
     total = len(group.members)
-    facts = [f"{len(running)} of {total} nodes are running"] if len(running) < total else []
+    majority = total // 2 + 1
     sides = dict.fromkeys(tuple(other for other in running if group.linked(node, other)) for node in running)
     if len(sides) > 1:
-        facts.append("a partition divides them into " + " and ".join(str(list(side)) for side in sides))
-    if not facts:
-        return ""
-    return f"; {', and '.join(facts)}; an election needs a majority of {total // 2 + 1}"
+        return shortfall("raft_partitioned", running=len(running), total=total, sides=tuple(sides), majority=majority)
+    if len(running) < total:
+        return shortfall("raft_nodes_down", running=len(running), total=total, majority=majority)
+    return None
 
 
 @expectation("raft.agree")
@@ -209,18 +211,26 @@ def agree(context: ScenarioContext, argument: list[int]) -> UnmetExpectation | N
     known = set(views.values())
     if len(known) == 1 and all(view is not None and view[1] for view in known):
         return None
-    states = [
-        f"node {node} " + ("is down" if view is None else f"follows {view[1] or 'nobody'} in term {view[0]}")
-        for node, view in views.items()
-    ]
-    return UnmetExpectation(", ".join(states) + _connectivity(context))
+    states = [_view_of(node, view) for node, view in views.items()]
+    return UnmetExpectation(shortfall("raft_disagreement", *states, _connectivity(context)))
+
+
+def _view_of(node: int, view: tuple[int, int] | None) -> Shortfall:
+    if view is None:
+        return shortfall("raft_view_missing", node=node)
+    term, leader = view
+    return shortfall("raft_view", node=node, leader=leader or "nobody", term=term)
 
 
 @expectation("raft.role")
 def role(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     member = _member(context, argument["node"])
     found = _ROLES[member.raft.role] if member.node is not None else "down"
-    return None if found in as_list(argument["equals"]) else UnmetExpectation(found)
+    if found in as_list(argument["equals"]):
+        return None
+    if member.node is None:
+        return UnmetExpectation(shortfall("raft_node_stopped", node=member.id))
+    return UnmetExpectation(shortfall("raft_role", node=member.id, role=found))
 
 
 @expectation("raft.term")
@@ -236,7 +246,7 @@ def term(context: ScenarioContext, argument: Argument) -> UnmetExpectation | Non
         if name not in marks:
             raise UndefinedNameError(f"no term is marked as {name}")
         holds = found == marks[name] if "same_as" in argument else found > marks[name]
-    return None if holds else UnmetExpectation(f"term {found}")
+    return None if holds else UnmetExpectation(shortfall("raft_term", node=argument["node"], term=found))
 
 
 @expectation("raft.committed")
@@ -299,7 +309,7 @@ def proposal(context: ScenarioContext, argument: Argument) -> UnmetExpectation |
     if argument["value"] not in outcomes:
         raise UndefinedNameError(f"{argument['value']} was never proposed")
     found = outcomes[argument["value"]]
-    return None if found == argument["outcome"] else UnmetExpectation(found)
+    return None if found == argument["outcome"] else UnmetExpectation(Observed(found))
 
 
 @expectation("raft.read_result")
@@ -309,9 +319,9 @@ def read_result(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
         raise UndefinedNameError(f"no read is named {argument['of']}")
     seen = _member(context, reads[argument["of"]]).reads.get(argument["of"])
     if (seen is not None) != argument["served"]:
-        return UnmetExpectation("it was not served" if seen is None else f"it was served and saw {show(list(seen))}")
+        return UnmetExpectation(Observed({"served": seen is not None, "sees": list(seen or ())}))
     if "sees" in argument and list(seen or ()) != argument["sees"]:
-        return UnmetExpectation(f"it saw {show(list(seen or ()))}")
+        return UnmetExpectation(Observed({"sees": list(seen or ())}))
     return None
 
 
@@ -329,7 +339,7 @@ def _membership(state: ConfState) -> dict[str, list[int]]:
 @expectation("raft.rejected_appends")
 def rejected_appends(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     found = _member(context, argument["node"]).refused
-    return None if found <= argument["at_most"] else UnmetExpectation(str(found))
+    return None if found <= argument["at_most"] else UnmetExpectation(Observed(found))
 
 
 # Expectations that need no Raft group

@@ -10,14 +10,16 @@ from k8scourse.kube.machinery.duration import human_duration
 from k8scourse.kube.machinery.time_zones import TimeZoneError
 from k8scourse.kube.machinery.timestamps import format_time, parse_time
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.shortfalls import shortfall
 from k8scourse.scenario.values import nanoseconds
 
 
 @expectation("duration_text")
 def duration_text(_: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
     found = human_duration(nanoseconds(argument["duration"]))
-    return None if found == argument["equals"] else UnmetExpectation(found)
+    return None if found == argument["equals"] else UnmetExpectation(Observed(found))
 
 
 @expectation("cron_next")
@@ -27,8 +29,8 @@ def cron_next(_: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectati
     try:
         found = _cron_times(argument, max(len(expected), 1))
     except (CronError, TimeZoneError) as error:
-        return UnmetExpectation(str(error))
-    return None if found == expected else UnmetExpectation(", ".join(found) or "never")
+        return UnmetExpectation(shortfall("schedule_invalid", error=str(error)))
+    return None if found == expected else UnmetExpectation(Observed(found))
 
 
 def _cron_times(argument: Mapping[str, Any], count: int) -> list[str]:

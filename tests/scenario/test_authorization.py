@@ -65,7 +65,7 @@ def test_an_expectation_about_permissions_holds(expectation: str):
         ("can_i: {user: bob, verb: get, resource: pods, allowed: true}", "denied: no rule allows it"),
         (f"can_request: {{user: ann, method: GET, url: {POD}, allowed: false}}", "code 200"),
         (f"can_request: {{user: bob, method: GET, url: {POD}, allowed: true}}", "rejected: 403 Forbidden"),
-        ("rules: {user: ann, includes: [{resources: [nodes]}]}", "complete rules"),
+        ("rules: {user: ann, includes: [{resources: [nodes]}]}", "incomplete: false, rules:"),
     ],
 )
 def test_a_miss_says_what_was_found(expectation: str, found: str):

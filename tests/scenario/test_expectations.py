@@ -93,7 +93,7 @@ def test_it_holds(run, expectation):
         ("exists: {kind: ConfigMap, name: gone}", "there is no ConfigMap gone"),
         ("absent: {kind: ConfigMap, name: c}", "it exists"),
         ("absent: {kind: ConfigMap, name: d}", "it exists, terminating since 2026-01-01T00:00:00Z"),
-        ("terminating: {kind: ConfigMap, name: c}", "no deletionTimestamp"),
+        ("terminating: {kind: ConfigMap, name: c}", "it exists"),
         ("field: {kind: ConfigMap, name: c, path: data.a, equals: 1}", 'data.a: "1"'),
         ("field: {kind: ConfigMap, name: c, path: data.b, equals: '1'}", "data.b: nothing"),
         ("field: {kind: ConfigMap, name: gone, path: data, absent: true}", "there is no ConfigMap gone"),
@@ -102,8 +102,11 @@ def test_it_holds(run, expectation):
             '{type: Ready, status: "False", reason: X, message: not yet}',
         ),
         ("condition: {kind: Pod, name: p, type: Started}", "no condition Started; there are [Ready]"),
-        ("event: {kind: Pod, name: p, reason: Failed}", "no such event; there are\nWarning BackOff: back-off pulling"),
-        ("event: {kind: Pod, name: q, reason: Failed}", "no event"),
+        (
+            "event: {kind: Pod, name: p, reason: Failed}",
+            "there are only other Events:\nWarning BackOff: back-off pulling",
+        ),
+        ("event: {kind: Pod, name: q, reason: Failed}", "there is no Event"),
         ("replicas: {kind: Deployment, name: web, equals: 4}", "spec.replicas: 3"),
         ("replicas: {kind: Deployment, name: web, steps: [1, 3]}", "spec.replicas was [3]"),
         ("count: {kind: Pod, equals: 3}", "2: p, q"),
@@ -124,16 +127,16 @@ def test_it_holds(run, expectation):
             "{state: {waiting: {reason: CrashLoopBackOff, message: back-off 20s}}, "
             "lastState: {terminated: {reason: Error, exitCode: 3}}, restartCount: 2}",
         ),
-        ("container: {pod: q, container: app}", "this container has no status (the pod is nothing)"),
+        ("container: {pod: q, container: app}", "the container `app` has no status"),
         ("scheduler.score: {pod: p, node: n2, plugin: NodeName, equals: 0}", "NodeName gave n2 no score"),
-        ("duration_text: {duration: 125s, equals: 125s}", "2m5s"),
+        ("duration_text: {duration: 125s, equals: 125s}", '"2m5s"'),
         (
             "cron_next: {schedule: '@daily', after: '2026-07-01T00:00:00Z', next: []}",
-            "2026-07-02T00:00:00Z",
+            '["2026-07-02T00:00:00Z"]',
         ),
         (
             "cron_next: {schedule: '@reboot', after: '2026-07-01T00:00:00Z', next: []}",
-            "unrecognized descriptor: @reboot",
+            "the schedule is invalid: unrecognized descriptor: @reboot",
         ),
     ],
 )
@@ -172,11 +175,11 @@ def test_an_answer_is_as_expected(run, action, expectation):
 @pytest.mark.parametrize(
     ("action", "expectation", "found"),
     [
-        ("kubectl: say x", "rejected: {}", "it was accepted"),
+        ("kubectl: say x", "rejected: {}", "the request succeeded"),
         ("kubectl: fail x", "accepted: true", "exit code 1, printed:\nerror: x"),
         ("kubectl: fail x", "rejected: {code: 404}", "exit code 1, printed:\nerror: x"),
         ("kubectl: say x", "output: {stdout: 'y '}", "exit code 0\nstdout:\nx"),
-        ("kubectl: say x", "no_warning: true", "the warnings\nold"),
+        ("kubectl: say x", "no_warning: true", "the server warned:\nold"),
         ("watch: {url: /pods, for: 1s, as: w}", "watched: {of: w, equals: []}", None),
         (
             "patch: {kind: Pod, name: p, patch: {}}",

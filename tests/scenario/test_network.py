@@ -75,7 +75,7 @@ def test_what_holds(expectation: str) -> None:
             "'ftp://a.io/' is not a valid URL; expected SCHEME://HOST[:PORT][/PATH] with one of the schemes "
             "http, https, tcp, udp",
         ),
-        ("dns: {host: web, resolves: {cluster_ip_of: kubernetes}}", "no such name; expected 10.96.0.1"),
+        ("dns: {host: web, resolves: {cluster_ip_of: kubernetes}}", "web does not resolve"),
         ("dns: {host: kubernetes, resolves: nxdomain}", "10.96.0.1"),
         ("dns: {host: out, resolves: {cname: y.example}}", "an alias of x.example"),
         ("dns: {host: kubernetes, resolves: {cluster_ip_of: missing}}", "there is no Service missing"),
@@ -84,4 +84,4 @@ def test_what_holds(expectation: str) -> None:
 def test_what_does_not_hold_is_reported(expectation: str, found: str) -> None:
     outcome = run(expectation)
     assert outcome.verdict == "FAIL"
-    assert found in outcome.failures[0].found
+    assert found in str(outcome.failures[0].found)

@@ -171,9 +171,16 @@ def as_sentence(text: str) -> str:
     return f"{capitalized(_clause(text))}."
 
 
+def _line(item: str | tuple[Any, ...]) -> str:
+    """Return a message, after the fields that say what it is about if it has some."""
+    return item if isinstance(item, str) else f"{' '.join(map(str, item[:-1]))}: {item[-1]}"
+
+
 _FORMATS: Mapping[str, Callable[[Any], str]] = {
     "if": lambda _: "",
     "all": lambda items: enumeration(list(items)),
+    "lines": lambda items: "".join(f"\n{_line(item)}" for item in items),
+    "groups": lambda groups: " and ".join(str(list(group)) for group in groups),
     "names": lambda names: enumeration([f"**{name}**" for name in names]),
     "either": lambda names: enumeration([f"**{name}**" for name in names], "or"),
     "values": lambda values: enumeration([f"`{value}`" for value in values]),

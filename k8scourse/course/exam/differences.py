@@ -18,17 +18,16 @@ class Difference(NamedTuple):
     expected: Any
     actual: Any
 
-    def sentence(self, obj: Object, verb: str) -> str:
-        """State both values, without saying who set the wrong one. *verb* is "is" or "was"."""
+    def sentence(self, obj: Object) -> str:
+        """State both values in the past tense, without saying who set the wrong one."""
         title = f"{obj['kind']} `{obj['metadata']['name']}`"
         if not self.path:
-            return f"{title} {verb} missing"
-        return (
-            f"In {title}, `{format_path(self.path)}` {verb} {_shown(self.actual)} (expected: {_shown(self.expected)})"
-        )
+            return f"{title} was missing"
+        return f"In {title}, `{format_path(self.path)}` was {shown(self.actual)} (expected: {shown(self.expected)})"
 
 
-def _shown(value: Any) -> str:
+def shown(value: Any) -> str:
+    """Return the value of a field as Markdown."""
     if value is MISSING:
         return "not set"
     return f"`{value if value and isinstance(value, str) else json.dumps(value)}`"
@@ -53,7 +52,7 @@ def describe_faults(healthy: Sequence[Object], broken: Sequence[Object], singles
         sentences = []
         for (obj, actual), (other, own) in product(_by_object(healthy, broken), _by_object(healthy, single)):
             if obj is other and actual.path[: len(own.path)] == own.path[: len(actual.path)]:
-                sentences.append(f"{actual.sentence(obj, 'was')}.")
+                sentences.append(f"{actual.sentence(obj)}.")
         lines.append(f"{number}. {' '.join(dict.fromkeys(sentences))}")
     return "\n".join(lines)
 

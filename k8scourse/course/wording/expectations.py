@@ -7,7 +7,6 @@ from typing import Any
 
 from k8scourse.course.wording import etcd, images, network, objects, permissions, responses
 from k8scourse.course.wording.fields import Argument, field_name, listed, plain
-from k8scourse.course.wording.shortfalls import Shortfall
 from k8scourse.kube.machinery.fieldpath import MISSING, all_fields
 from k8scourse.scenario.backend import ConnectionResult
 from k8scourse.scenario.comparisons import COMPARISONS
@@ -20,12 +19,14 @@ from k8scourse.scenario.findings import (
     FieldValue,
     ObjectCount,
     ObjectMissing,
+    ObjectPresent,
     Observed,
     PodBound,
     PodUnbound,
     RaftCommits,
 )
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.scenario.shortfalls import Shortfall
 
 _MAX_LENGTH = 300
 """A longer sentence explains less than the goal does."""
@@ -114,6 +115,8 @@ def describe_observation(found: object, expected: FailedExpectation) -> str:
             return describe_actual(found)
         case ObjectMissing():
             return f"there is no {objects.title(argument)}"
+        case ObjectPresent():
+            return f"the {objects.title(argument)} still exists"
         case PodUnbound():
             return f"the {objects.title(argument)} is not scheduled"
         case PodBound():
@@ -144,18 +147,12 @@ def _observed_state(found: object, expected: FailedExpectation) -> str:
     """Describe a bare value, whose meaning only its expectation gives."""
     argument = expected.argument
     match expected.word, found:
-        case "absent", _:
-            return f"the {objects.title(argument)} still exists"
         case "condition", Observed(value=Mapping() as condition):
             return f"the {objects.title(argument)} has {objects.describe_condition(condition)}"
         case "condition", _:
             return f"the {objects.title(argument)} is not `{argument['type']}`"
-        case "raft.role", role:
-            return f"node {argument['node']} is {'stopped' if role == 'down' else f'running as a {role}'}"
         case "raft.same_log", Observed() as observed:
             return _describe_observed(observed, expected.word)
-        case _, str() as text:
-            return text
         case word, Observed() as observed if description := describe_expected(expected):
             return f"the goal expects that {description}, but finds: {_describe_observed(observed, word)}"
     return ""

@@ -13,8 +13,8 @@ from typing import Any, NamedTuple
 
 import k8scourse
 from k8scourse.analysis.reasons.words import table
-from k8scourse.course.wording.shortfalls import templates
 from k8scourse.kube.machinery.reasons import Code
+from k8scourse.scenario.shortfalls import templates
 
 PACKAGE = Path(k8scourse.__file__).parent
 PRODUCERS = ("kube", "cluster", "analysis/access/denials.py")

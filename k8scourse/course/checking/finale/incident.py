@@ -9,11 +9,11 @@ from k8scourse.api import Cluster
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.cluster.visitors import Visit
 from k8scourse.course.checking.answer_cluster import Moment, send_order
-from k8scourse.course.wording.shortfalls import Shortfall
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
 from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.scenario.shortfalls import Shortfall
 from k8scourse.views.live.scene import Flow
 from k8scourse.views.live.shop import NAMESPACE, count_orders
 

@@ -9,7 +9,6 @@ from urllib.parse import urlencode
 from k8scourse.analysis.reasons.links import follow, open_findings
 from k8scourse.api import Cluster
 from k8scourse.course.checking.finale.incident import Incident
-from k8scourse.course.wording.shortfalls import Shortfall, shortfall
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.processes import Processes
@@ -19,6 +18,7 @@ from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.kube.networking.request_trace import RequestTrace
+from k8scourse.scenario.shortfalls import Shortfall, shortfall
 from k8scourse.shop.packages import Package
 from k8scourse.simulation.journal import Reason
 

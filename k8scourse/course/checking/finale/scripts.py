@@ -13,7 +13,6 @@ from k8scourse.course.checking.finale.incident import URL, Incident
 from k8scourse.course.checking.objects import has_api_token
 from k8scourse.course.checking.phases import PHASES, apply_phase
 from k8scourse.course.wording.network import describe_connection
-from k8scourse.course.wording.shortfalls import Shortfall, shortfall
 from k8scourse.kube.component_helpers.taints import OUT_OF_SERVICE
 from k8scourse.kube.images.starting import find_shell
 from k8scourse.kube.kubelet.kubelet import Kubelet
@@ -24,6 +23,7 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.networking import request_trace
 from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS, INGRESS
 from k8scourse.kube.networking.request import OUTSIDE
+from k8scourse.scenario.shortfalls import Shortfall, shortfall
 from k8scourse.shop.photo_shop.albums import sample_pictures
 from k8scourse.views.live.damage import ORDER_REQUEST
 from k8scourse.views.live.scene import Flow, key_of

@@ -12,7 +12,6 @@ from k8scourse.api import Cluster
 from k8scourse.cluster.visitors import Visit
 from k8scourse.course.checking.finale.launch import NAMESPACE, WORKLOADS, Launch
 from k8scourse.course.checking.finale.play import Figure, Incidents, Play
-from k8scourse.course.wording.shortfalls import Shortfall, shortfall
 from k8scourse.kube.component_helpers.http_messages import Effect
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.images.builder.folders import read_folder
@@ -24,6 +23,7 @@ from k8scourse.kube.machinery.duration import HOUR, SECOND
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.shell.tree import File, walk
+from k8scourse.scenario.shortfalls import Shortfall, shortfall
 from k8scourse.shop.packages import MANIFEST_FOLDER, SECRET, SECRET_KEY, SOURCE_FOLDER
 from k8scourse.simulation.journal import Reason
 from k8scourse.views.live.scene import key_of

@@ -9,12 +9,12 @@ from k8scourse.course.checking.answer_cluster import answer_backend
 from k8scourse.course.checking.behavior import blind_probes, pauses
 from k8scourse.course.checking.objects import is_gone, pod_spec
 from k8scourse.course.wording.objects import title
-from k8scourse.course.wording.shortfalls import shortfall
 from k8scourse.kube.machinery.cron import CronError, parse_schedule
 from k8scourse.kube.machinery.duration import format_duration, parse_duration
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.findings import ObjectMissing
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.shortfalls import shortfall
 
 
 @expectation("probe")

@@ -12,7 +12,6 @@ from typing import Any
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import answer_backend, simulated
 from k8scourse.course.checking.objects import has_api_token
-from k8scourse.course.wording.shortfalls import Shortfall, shortfall
 from k8scourse.kube.images.starting import find_shell
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.fieldpath import get_path
@@ -20,6 +19,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.shortfalls import Shortfall, shortfall
 
 _ADDRESS_RANGE = re.compile(r"\d+\.\d+\.\d+\.\d+(?:/\d+)?")
 _LAST_ADDRESS = 2**32 - 1

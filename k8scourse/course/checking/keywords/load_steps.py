@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from k8scourse.course.checking.answer_cluster import AnswerBackend, answer_backend
-from k8scourse.course.wording.shortfalls import shortfall
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UnmetExpectation, action, expectation
+from k8scourse.scenario.shortfalls import shortfall
 
 _LOAD_PARAMETERS = {"rate": "orders", "service_time": "service"}
 

@@ -12,13 +12,13 @@ from typing import Any
 
 from k8scourse.course.checking.answer_cluster import AnswerBackend, answer_backend
 from k8scourse.course.checking.objects import is_gone
-from k8scourse.course.wording.shortfalls import shortfall
 from k8scourse.kube.apiserver.storage import key_prefix
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.machinery.labels import Selector, parse_selector
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.shortfalls import shortfall
 
 
 @expectation("ready_pods")

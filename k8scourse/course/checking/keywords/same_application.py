@@ -10,12 +10,13 @@ from k8scourse.course.checking.objects import RBAC_KINDS, object_title, pod_spec
 from k8scourse.course.checking.rules.diff import PROBES
 from k8scourse.course.checking.rules.evidence import Comparison
 from k8scourse.course.checking.rules.table import RULES
-from k8scourse.course.exam.differences import differences
+from k8scourse.course.exam.differences import differences, shown
 from k8scourse.course.tasks.restrictions import Restrictions
-from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path, parse_path, set_path
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, format_path, get_path, parse_path, set_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.shortfalls import Shortfall, shortfall
 from k8scourse.scenario.values import matches_subset
 
 _REPLACEABLE_KINDS = ("NetworkPolicy", *RBAC_KINDS)
@@ -38,14 +39,14 @@ def same_application(context: ScenarioContext, argument: Mapping[str, Any]) -> U
             continue
         current = context.find({"kind": healthy["kind"], "apiVersion": healthy["apiVersion"], **healthy["metadata"]})
         if current is None:
-            return UnmetExpectation(f"{object_title(healthy)} does not exist")
+            return UnmetExpectation(shortfall("object_gone", title=object_title(healthy)))
         if healthy["kind"] == "Service" and _selected_pods(context, healthy) != _selected_pods(context, current):
-            return UnmetExpectation(f"{object_title(current)} does not select the application's Pods")
+            return UnmetExpectation(shortfall("service_selects_others", title=object_title(current)))
         for path in (*argument["free_fields"], *_probe_addresses(healthy, current)):
             healthy = _adopt(healthy, current, path)
-        for rule, text in _differences(healthy, current):
+        for rule, found in _differences(healthy, current):
             if not rules.lifts(rule, current["metadata"]["name"]):
-                return UnmetExpectation(text)
+                return UnmetExpectation(found)
     return None
 
 
@@ -70,44 +71,46 @@ def _probe_addresses(healthy: Object, current: Object) -> Iterator[str]:
             yield from (f"{prefix}.{handler}.{key}" for handler in _PROBE_HANDLERS for key in ("port", "path"))
 
 
-def _differences(healthy: Object, current: Object) -> Iterator[tuple[str, str]]:
-    """Yield the name of a rule and a sentence for each difference."""
+def _differences(healthy: Object, current: Object) -> Iterator[tuple[str, Shortfall]]:
+    """Yield the name of a rule and the shortfall for each difference."""
     comparison = Comparison(healthy, current)
-    title = object_title(current)
     for rule in RULES:
         if rule.each is not None:
             yield from (
-                (rule.name, _describe(healthy, current, violation.path, rule.name))
+                (rule.name, _wrong_value(healthy, current, violation.path, rule.name))
                 for violation in rule.each(comparison)
             )
     for path in _CONTENT.get(healthy["kind"], ()):
         content = get_path(healthy, path)
         if content is not MISSING and not matches_subset(get_path(current, path), content):
-            yield "settings", _describe(healthy, current, parse_path(path), "settings")
+            yield "settings", _wrong_value(healthy, current, parse_path(path), "settings")
     if pod_spec(healthy):
-        for name, predicate in _pod_differences(pod_spec(healthy), pod_spec(current)):
-            yield name, f"{title} {predicate}"
+        yield from _pod_differences(object_title(current), pod_spec(healthy), pod_spec(current))
 
 
-def _describe(healthy: Object, current: Object, path: Path, rule: str) -> str:
-    """State a wrong value. The rules' own sentences blame the learner, but here the value may be the exam's fault."""
+def _wrong_value(healthy: Object, current: Object, path: Path, rule: str) -> Shortfall:
+    """Return a wrong value. The rules' own sentences blame the learner, but here the value may be the exam's fault."""
     found = list(differences(get_path(healthy, path), get_path(current, path), path))
     # The API server fills in what the manifest leaves out.
     stated = [difference for difference in found if difference.expected is not MISSING]
-    if stated or (path and len(found) == 1):
-        return (stated or found)[0].sentence(current, "is")
-    return f"{object_title(current)} differs from the healthy application (rule `{rule}`)"
+    title = object_title(current)
+    if not (stated or (path and len(found) == 1)):
+        return shortfall("rule_broken", title=title, rule=rule)
+    wrong = (stated or found)[0]
+    field = format_path(wrong.path)
+    actual = shown(wrong.actual)
+    return shortfall("value_differs", title=title, path=field, actual=actual, expected=shown(wrong.expected))
 
 
-def _pod_differences(healthy: Object, spec: Object) -> Iterator[tuple[str, str]]:
+def _pod_differences(title: str, healthy: Object, spec: Object) -> Iterator[tuple[str, Shortfall]]:
     for volume in healthy.get("volumes", ()):
         source = {key: value for key, value in volume.items() if key != "name"}
         if not any(matches_subset(item, source) for item in spec.get("volumes", ())):
-            yield "volumes", f"does not have the volume `{volume['name']}` with the source `{json.dumps(source)}`"
+            yield "volumes", shortfall("volume_gone", title=title, volume=volume["name"], source=json.dumps(source))
     for original, container in zip(healthy["containers"], spec["containers"], strict=False):
         if any(source not in container.get("envFrom", ()) for source in original.get("envFrom", ())):
-            yield "environment", "lacks a source in `envFrom`"
+            yield "environment", shortfall("env_source_gone", title=title)
     keys = {toleration.get("key") or "" for toleration in healthy.get("tolerations", ())}
     for key in (toleration.get("key") or "" for toleration in spec.get("tolerations", ())):
         if key not in keys and not key.startswith("node.kubernetes.io/"):
-            yield "placement", "tolerates a taint that it does not need to"
+            yield "placement", shortfall("toleration_added", title=title)

@@ -8,7 +8,6 @@ from http import HTTPStatus
 from typing import Any
 
 from k8scourse.course.checking.answer_cluster import Moment, answer_backend, send_order, simulated
-from k8scourse.course.wording.shortfalls import shortfall
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.text import pluralize
@@ -17,6 +16,7 @@ from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, VOLUMES
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.scenario.shortfalls import shortfall
 from k8scourse.views.live.shop import count_orders
 from k8scourse.views.live.storage import stores_of
 

@@ -11,12 +11,12 @@ from k8scourse.analysis.traffic import Probe, destination, send
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import answer_backend, simulated
 from k8scourse.course.checking.behavior import linked_urls
-from k8scourse.course.wording.shortfalls import shortfall
 from k8scourse.kube.kubelet.pod_network import reply_of
 from k8scourse.kube.machinery.labels import parse_selector
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.shortfalls import shortfall
 
 
 @expectation("traffic")

@@ -8,9 +8,9 @@ from typing import Any
 
 from k8scourse.course.checking.answer_cluster import UNKNOWN_RESPONSE, answer_backend, cut_power
 from k8scourse.course.tasks.shop_stage import visitors_of
-from k8scourse.course.wording.shortfalls import shortfall
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import NotSimulatedError, UnmetExpectation, action, expectation
+from k8scourse.scenario.shortfalls import shortfall
 
 
 @action("start_visitors")

@@ -1,4 +1,4 @@
-"""The reasons with which the course's expectations and incidents fail. Their words are in shortfalls.yaml."""
+"""The reasons with which expectations and the course's incidents fail. Their words are in shortfalls.yaml."""
 
 from __future__ import annotations
 
@@ -23,7 +23,9 @@ class Shortfall(Reason):
     __slots__ = ()
 
     def __str__(self) -> str:
-        parts = [fill(templates()[self.code], self.facts)]
+        own = fill(templates()[self.code], self.facts)
+        # The words of an expectation are a clause, which has to end before the sentences of its causes.
+        parts = [f"{own}." if self.causes and own[-1:].isalnum() else own]
         parts += [str(cause) for cause in self.causes if isinstance(cause, Shortfall)]
         recorded = tuple(cause for cause in self.causes if not isinstance(cause, Shortfall))
         parts.append(Finding(Severity.ERROR, recorded).text)
@@ -38,5 +40,5 @@ def shortfall(code: str, /, *causes: Reason | None, **facts: Any) -> Shortfall:
 @cache
 def templates() -> Mapping[str, str | list[str]]:
     """Return the words by code."""
-    text = resources.files("k8scourse.course.wording").joinpath("shortfalls.yaml").read_text(encoding="utf-8")
+    text = resources.files("k8scourse.scenario").joinpath("shortfalls.yaml").read_text(encoding="utf-8")
     return yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader))

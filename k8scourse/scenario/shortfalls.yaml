@@ -1,7 +1,49 @@
 # The words for each shortfall. The fields and formats are those of analysis/reasons/words.yaml.
 # In a list, a part is left out if one of its facts is empty or false.
 
-# Expectations. These are clauses, because they also follow "found:" in a report.
+# Expectations of any scenario. These are clauses, because they also follow "found:" in a report.
+request_succeeded: the request succeeded
+warnings_sent: "the server warned:{warnings:lines}"
+no_warning_sent: the server sent no warning
+other_events: "there are only other Events:{events:lines}"
+no_event: there is no Event
+scaling_gap: two changes of the replicas were {gap} apart
+no_job_created: no Job was created
+node_unscored: "{plugin} gave {node} no score"
+no_container_status: ["the container `{container}` has no status", "(its Pod is {phase})"]
+connections_differ: "these connections have another result:{connections:lines}"
+routed: a request for {url} is sent to {service}
+not_routed: a request for {url} matches no rule, and gets 404
+name_resolves: the name {host} resolves to {addresses:all}
+name_is_alias: ["the name {host} is an alias of {alias}", "at {addresses:all}"]
+name_unknown: the name {host} does not resolve
+build_succeeded: the build succeeded
+build_error: ["line {line}:", "{error}"]
+lint_findings: "the linter reports, by line:{findings:lines}"
+no_lint_findings: the linter reports nothing
+image_lacks_file: the image has no `{path}`
+images_pulled: the build pulls {images:values}
+layer_size: the layers that the Dockerfile adds have {size:,} bytes
+input_invalid: "it is invalid: {error}"
+etcd_rejected: ["etcd rejected the request:", "{error}"]
+etcd_leader: member {member} is the leader
+watch_active: the watch is still active
+key_exists: the key `{key}` exists
+key_missing: there is no key `{key}`
+no_leader: there is no leader
+raft_leader: node {node} is the leader
+raft_disagreement: the nodes do not agree on a leader
+raft_node_stopped: node {node} is stopped
+raft_role: node {node} is running as a {role}
+raft_term: node {node} is in term {term}
+
+# Their causes
+raft_view: Node {node} follows {leader} in term {term}.
+raft_view_missing: Node {node} is down.
+raft_nodes_down: "{running} of {total} nodes are running, and an election needs {majority}."
+raft_partitioned: A partition divides the {running} running nodes into {sides:groups}. An election needs {majority} of {total}.
+
+# Expectations of tasks
 gallery_fails: visitors get an error instead of the gallery
 pictures_missing: visitors see {seen:count picture} instead of {expected}
 page_status: visitors get the status {status}
@@ -42,6 +84,13 @@ toleration_unneeded: the Pods tolerate `{taint}`, which is not a taint of `{node
 address_refused: the address {address} is refused, although it is in `{range}`
 address_admitted: the address {address} is let in, although it is not in `{range}`
 load_exceeds: the load results in {amount:.0f} {unit}
+object_gone: "{title} does not exist"
+service_selects_others: "{title} does not select the application's Pods"
+value_differs: "In {title}, `{path}` is {actual} (expected: {expected})"
+rule_broken: "{title} differs from the healthy application (rule `{rule}`)"
+volume_gone: "{title} does not have the volume `{volume}` with the source `{source}`"
+env_source_gone: "{title} lacks a source in `envFrom`"
+toleration_added: "{title} tolerates a taint that it does not need to"
 
 # Incidents
 incident_failed: "" # Its causes are the incident's problems.
