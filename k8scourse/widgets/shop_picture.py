@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from k8scourse.course.checking.answer_cluster import Moment
 from k8scourse.course.checking.finale.incident import Incident
 from k8scourse.course.checking.finale.play import Figure, Incidents, Play
-from k8scourse.course.checking.finale.report import play_of, reference_files
+from k8scourse.course.checking.finale.report import play_of, reference_files, stated_incidents
 from k8scourse.course.checking.starting_state import deployed_state
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import Variant
@@ -59,8 +59,8 @@ class Finale:
         self._task = task
         self._variant = variant
         self.play = play_of(task)
-        goals = [goal for goal in task.instance(variant).goals if "survives" in goal.expect[0].value]
-        self.goal_ids = {goal.expect[0].value["survives"]: goal.id for goal in goals}
+        incidents = stated_incidents(task.instance(variant))
+        self.goal_ids = {title: goal_id for goal_id, (title, _) in incidents.items()}
         self._shown = 0
         self.count = 0
         self.progress = ""

@@ -5,7 +5,7 @@ task: Select **Check** to play four incidents against your files. Read the repor
 panels: [Shop, Connections]
 goals:
 - goal: "Sale: 60 orders are printed after at most 45 seconds on average, and that hour costs at most 7.5 Pod hours."
-  expect: [{survives: Sale}]
+  expect: [{survives: {incident: Sale, mean_wait_at_most: 45, pod_hours_at_most: 7.5}}]
   hints: ["A worker needs 10 seconds to start, and 3 for each print. When does the first one start, and how many follow?", "Look at `pollingInterval`, `maxReplicaCount` and `listLength`. Every Pod that is idle costs too, so check `cooldownPeriod` and `replicas`."]
 - goal: "Node failure: a minute after a node stops, the gallery works again. No order or picture is lost."
   expect: [{survives: Node failure}]

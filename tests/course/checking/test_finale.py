@@ -3,8 +3,7 @@
 import pytest
 import yaml
 
-from k8scourse.course.checking.finale.report import figures, play_all, reference_files
-from k8scourse.course.checking.finale.scripts import play
+from k8scourse.course.checking.finale.report import figures, play_all, play_of, reference_files
 from k8scourse.course.checking.starting_state import deployed_state
 from k8scourse.course.loader import find_task
 from k8scourse.kube.machinery.fieldpath import set_path
@@ -59,7 +58,7 @@ def reference():
 @pytest.mark.parametrize("setting", WEAKENED)
 def test_removing_a_protective_setting_fails_its_incident_and_worsens_the_report(reference, setting):
     files, title, row = WEAKENED[setting]
-    incident = play(deployed_state(FINALE, FILES | files).cluster, title)
+    incident = play_of(FINALE).run(deployed_state(FINALE, FILES | files).cluster, title)
     assert incident.problems
     assert not reference[title].problems
     cost, usual = (figures(incidents)[row].cost for incidents in (reference | {title: incident}, reference))
@@ -70,7 +69,7 @@ def test_removing_a_protective_setting_fails_its_incident_and_worsens_the_report
 
 def test_a_hook_that_cannot_run_in_the_distroless_image_is_named():
     files = changed("web", {f"{POD}.containers[0].lifecycle.preStop": {"exec": {"command": ["sleep", "5"]}}})
-    (problem,) = play(deployed_state(FINALE, FILES | files).cluster, "Releases").problems
+    (problem,) = play_of(FINALE).run(deployed_state(FINALE, FILES | files).cluster, "Releases").problems
     assert problem.facts["has_failed_hook"]
 
 
@@ -81,7 +80,7 @@ def test_a_required_spread_constraint_is_as_good_as_anti_affinity():
 
 def test_a_policy_that_also_closes_the_shop_does_not_pass_and_the_log_is_quoted():
     without_dns = {"shop/policies.yaml": FILES["shop/policies.yaml"].replace("port: 53", "port: 54")}
-    (problem,) = play(deployed_state(FINALE, FILES | without_dns).cluster, "Intruder").problems
+    (problem,) = play_of(FINALE).run(deployed_state(FINALE, FILES | without_dns).cluster, "Intruder").problems
     assert "name resolution" in problem.facts["line"]
 
 

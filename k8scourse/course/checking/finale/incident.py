@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from math import inf
+from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
 from k8scourse.api import Cluster
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.cluster.visitors import Visit
 from k8scourse.course.checking.answer_cluster import Moment, send_order
-from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
-from k8scourse.kube.machinery.duration import SECOND
-from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.course.checking.pod_time import HOUR_SECONDS, PodMeter, pods_on_nodes
+from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.shortfalls import Shortfall
 from k8scourse.views.live.scene import Flow
@@ -21,7 +22,21 @@ URL = "https://shop.example"
 _MAX_STEPS = 20_000
 
 
-class Incident:
+class Limits(NamedTuple):
+    """What a goal allows in an incident, in seconds and in Pod hours. Only the sale has limits."""
+
+    mean_wait_at_most: float = inf
+    pod_hours_at_most: float = inf
+
+
+def stated_incident(argument: str | Mapping[str, Any]) -> tuple[str, Limits]:
+    """Return the title and the limits in the argument of the expectation `survives`."""
+    if isinstance(argument, str):
+        return argument, Limits()
+    return argument["incident"], Limits(**{name: argument[name] for name in Limits._fields if name in argument})
+
+
+class Incident(PodMeter):
     """A fork of the deployed shop, which has visitors from now on.
 
     Attributes:
@@ -33,15 +48,13 @@ class Incident:
     namespace = NAMESPACE
 
     def __init__(self, shop: Cluster) -> None:
-        self.cluster = shop.fork()
+        super().__init__(shop.fork(), self.namespace)
         self.cluster.limit_steps(_MAX_STEPS)
         self.cluster.control.set_visitors(VisitorsConfig(self.url, is_watched=False))
         self.moments: list[Moment] = []
         self.problems: list[Shortfall] = []
         self.reached: list[str] = []
-        self.seconds = 0
         self.orders = 0
-        self.pod_seconds = 0
         self.waiting_seconds = 0
         self.lost_pictures = 0
 
@@ -56,10 +69,8 @@ class Incident:
 
     def run(self, seconds: int) -> None:
         """Let time pass. The present Pods and unprinted orders count for all of it, so keep busy steps short."""
-        self.pod_seconds += seconds * len(self.pods())
         self.waiting_seconds += seconds * self.unprinted_orders
-        self.cluster.control.run(seconds * SECOND)
-        self.seconds += seconds
+        super().run(seconds)
 
     def send(self, source: str, method: str, url: str, body: str, attempt: int = 0) -> int | None:
         """Send a request that changes data, and return its status."""
@@ -75,12 +86,7 @@ class Incident:
 
     def pods(self, app: str = "") -> list[Object]:
         """Return the Pods that occupy a node, of one application or of all."""
-        pods = []
-        for pod in self.cluster.view.informers.list("pods", self.namespace):
-            is_selected = not app or get_path(pod, "metadata.labels.app") == app
-            if is_selected and pod["spec"].get("nodeName") and not is_terminal(pod):
-                pods.append(pod)
-        return pods
+        return pods_on_nodes(self.cluster, self.namespace, app)
 
     def ready_pods(self, app: str) -> list[Object]:
         """Return the ready Pods of an application."""
@@ -116,4 +122,4 @@ class Incident:
     @property
     def pod_hours(self) -> float:
         """The time for which all Pods together have occupied nodes."""
-        return round(self.pod_seconds / 3600, 1)
+        return round(self.pod_seconds / HOUR_SECONDS, 1)

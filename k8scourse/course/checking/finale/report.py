@@ -4,23 +4,43 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from k8scourse.api import Cluster
+from k8scourse.course.checking.finale.incident import Incident, Limits, stated_incident
 from k8scourse.course.checking.finale.play import Figure, Incidents, Play
-from k8scourse.course.checking.finale.scripts import SCRIPTS, play
+from k8scourse.course.checking.finale.scripts import play
 from k8scourse.course.checking.finale.shipping import SHIPPING
 from k8scourse.course.checking.starting_state import deployed_state
-from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.model import Task, TaskInstance
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant, substitute_variables
 
 
 def play_of(task: Task) -> Play:
     """Return the incidents of a task that has some."""
-    return SHIPPING if task.policy.ships_program else FINALE
+    if task.policy.ships_program:
+        return SHIPPING
+    limits = dict(stated_incidents(task.instance(task.variant(SELF_STUDY))).values())
+
+    def run(shop: Cluster, title: str) -> Incident:
+        return play(shop, title, limits[title])
+
+    invitation = "This is your shop on a quiet day. Select Check to play the finale."
+    return Play("shop", invitation, tuple(limits), run, figures)
+
+
+def stated_incidents(instance: TaskInstance) -> dict[str, tuple[str, Limits]]:
+    """Return the title and the limits of each incident, by the ID of its goal."""
+    incidents = {}
+    for goal in instance.goals:
+        if argument := goal.expect[0].value.get("survives"):
+            incidents[goal.id] = stated_incident(argument)
+    return incidents
 
 
 def play_all(task: Task, files: Mapping[str, str], variant: Variant | None = None) -> Incidents:
     """Return each incident for *files*, by title. Raises StepLimitError or NotSimulatedError."""
     cluster = deployed_state(task, files, variant and task.instance(variant)).cluster
-    return {title: play_of(task).run(cluster, title) for title in play_of(task).titles}
+    series = play_of(task)
+    return {title: series.run(cluster, title) for title in series.titles}
 
 
 def reference_files(task: Task, variant: Variant | None = None) -> dict[str, str]:
@@ -53,11 +73,6 @@ def figures(incidents: Incidents) -> dict[str, Figure]:
         "Pod hours in the sale": Figure(str(sale.pod_hours), sale.pod_hours),
         "The intruder reached": Figure(", ".join(reached) or "nothing", len(reached)),
     }
-
-
-FINALE = Play(
-    "shop", "This is your shop on a quiet day. Select Check to play the finale.", tuple(SCRIPTS), play, figures
-)
 
 
 def report_text(task: Task, variant: Variant, files: Mapping[str, str]) -> str:

@@ -1,4 +1,4 @@
-"""What happens in each incident. The goals in exercises/project/tasks/finale.yaml state the same limits."""
+"""What happens in each incident. The goals in exercises/project/tasks/finale.yaml set the limits."""
 
 from __future__ import annotations
 
@@ -9,9 +9,10 @@ from http import HTTPStatus
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import cut_power
 from k8scourse.course.checking.clients import client_policies, exact_selectors, first_excess
-from k8scourse.course.checking.finale.incident import URL, Incident
+from k8scourse.course.checking.finale.incident import URL, Incident, Limits
 from k8scourse.course.checking.objects import has_api_token
 from k8scourse.course.checking.phases import PHASES, apply_phase
+from k8scourse.course.checking.pod_time import HOUR_SECONDS
 from k8scourse.course.wording.network import describe_connection
 from k8scourse.kube.component_helpers.taints import OUT_OF_SERVICE
 from k8scourse.kube.images.starting import find_shell
@@ -29,9 +30,6 @@ from k8scourse.views.live.damage import ORDER_REQUEST
 from k8scourse.views.live.scene import Flow, key_of
 from k8scourse.views.live.shop import INTRUDER, NAMESPACE, count_orders
 
-MAX_MEAN_WAIT = 45
-MAX_POD_HOURS = 7.5
-
 _SERVERS = ("web", "albums")
 _ALBUMS = "Service/shop/albums"
 _REDIS = "Service/shop/redis"
@@ -45,9 +43,9 @@ _DEFACED = (
 
 
 @lru_cache(maxsize=12)
-def play(shop: Cluster, title: str) -> Incident:
+def play(shop: Cluster, title: str, limits: Limits) -> Incident:
     """Play one of `SCRIPTS`. Neither *shop* nor the result may be changed. Raises StepLimitError."""
-    incident = SCRIPTS[title](shop)
+    incident = SCRIPTS[title](shop, limits)
     if outage := _outage(shop):
         incident.problems = [outage]
     return incident
@@ -66,7 +64,7 @@ def _outage(shop: Cluster) -> Shortfall | None:
     return shortfall("takes_no_orders", cause=trace.reason)
 
 
-def _sale(shop: Cluster) -> Incident:
+def _sale(shop: Cluster, limits: Limits) -> Incident:
     sale = Incident(shop)
     # The autoscalers have just looked at the queue, so that no design passes by lucky timing.
     apply_phase(sale.cluster, PHASES[0])
@@ -88,20 +86,19 @@ def _sale(shop: Cluster) -> Incident:
         sale.fail(shortfall("sale_unprinted", unprinted=sale.unprinted_orders, orders=sale.orders))
     else:
         sale.show(f"All orders are printed. Customers waited **{sale.mean_wait} seconds** on average.")
-        if sale.mean_wait > MAX_MEAN_WAIT:
+        if sale.mean_wait > limits.mean_wait_at_most:
             grown = len(sale.ready_pods("worker"))
             sale.problems.append(shortfall("sale_slow", wait=sale.mean_wait, idle=seconds_without_print, workers=grown))
 
-    while sale.seconds < 3600:
-        sale.run(min(30 if sale.seconds < 600 else 300, 3600 - sale.seconds))
+    sale.run_until(HOUR_SECONDS, step=30)
     workers = pluralize(len(sale.pods("worker")), "worker")
     sale.show(f"An hour later, the shop has **{workers}**. It has used **{sale.pod_hours} Pod hours**.")
-    if sale.pod_hours > MAX_POD_HOURS:
+    if sale.pod_hours > limits.pod_hours_at_most:
         sale.problems.append(shortfall("sale_costly", hours=sale.pod_hours, pods=len(sale.pods())))
     return sale
 
 
-def _worst_node_failure(shop: Cluster) -> Incident:
+def _worst_node_failure(shop: Cluster, _: Limits) -> Incident:
     nodes = set()
     for pod in shop.view.informers.list("pods", NAMESPACE):
         # The workers need the only printer, so no design could do without their node.
@@ -162,7 +159,7 @@ def _node_failure(shop: Cluster, node: str) -> Incident:
     return failure
 
 
-def _releases(shop: Cluster) -> Incident:
+def _releases(shop: Cluster, _: Limits) -> Incident:
     release = Incident(shop)
     release.run(5)
     for app in _SERVERS:
@@ -224,7 +221,7 @@ def _pods_with_failed_hook(cluster: Cluster) -> set[str]:
     return pods
 
 
-def _intruder(shop: Cluster) -> Incident:
+def _intruder(shop: Cluster, _: Limits) -> Incident:
     attack = Incident(shop)
     attack.cluster.kubectl("run intruder -n default --image=busybox:1.37 --labels=app=web -- sleep infinity")
     attack.run(10)
@@ -305,7 +302,7 @@ def _connects(attack: Incident, source: str, url: str) -> bool:
     return attack.cluster.request(source, url).outcome in (request_trace.REACHED, request_trace.LEFT)
 
 
-SCRIPTS: Mapping[str, Callable[[Cluster], Incident]] = {
+SCRIPTS: Mapping[str, Callable[[Cluster, Limits], Incident]] = {
     "Sale": _sale,
     "Node failure": _worst_node_failure,
     "Releases": _releases,

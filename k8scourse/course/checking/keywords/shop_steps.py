@@ -8,6 +8,7 @@ from http import HTTPStatus
 from typing import Any
 
 from k8scourse.course.checking.answer_cluster import Moment, answer_backend, send_order, simulated
+from k8scourse.course.checking.pod_time import HOUR_SECONDS, PodMeter
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.text import pluralize
@@ -92,25 +93,16 @@ def worker_minutes(context: ScenarioContext, limit: int) -> UnmetExpectation | N
     if backend.moments is None:  # A recorded test has a copy of its own, on which the picture shows the hour.
         cluster = cluster.fork()
         cluster.control.set_visitors(None)  # Looking at the gallery gives the workers nothing to do.
-    elapsed = 0
-    used = 0
-    most = 0
-    while elapsed < 3600:
-        pods = cluster.view.informers.list("pods")
-        workers = sum(get_path(pod, "metadata.labels.app") == "worker" for pod in pods)
-        is_settled = elapsed >= 600 or (most and not workers)  # The autoscalers have reacted to the last order.
-        step = min(300 if is_settled else 5, 3600 - elapsed)
-        used += workers * step
-        most = max(most, workers)
-        cluster.run(f"{step}s")
-        elapsed += step
-        if elapsed == 180:
-            show(context, f"After three minutes, the workers have used **{pluralize(round(used / 60), 'minute')}**.")
-    minutes = round(used / 60)
+    meter = PodMeter(cluster, "", "worker")
+    meter.run_until(180, step=5)
+    early_minutes = round(meter.pod_seconds / 60)
+    show(context, f"After three minutes, the workers have used **{pluralize(early_minutes, 'minute')}**.")
+    meter.run_until(HOUR_SECONDS, step=5)
+    minutes = round(meter.pod_seconds / 60)
     show(context, f"The hour is over, and the workers have used **{pluralize(minutes, 'minute')}**.")
     if minutes <= limit:
         return None
-    return UnmetExpectation(shortfall("workers_cost", workers=most, minutes=minutes))
+    return UnmetExpectation(shortfall("workers_cost", workers=meter.most, minutes=minutes))
 
 
 @expectation("on_volume")

@@ -57,11 +57,12 @@ def failed_requests(context: ScenarioContext, argument: Mapping[str, Any]) -> Un
 
 
 @expectation("survives")
-def survives(context: ScenarioContext, title: str) -> UnmetExpectation | None:
+def survives(context: ScenarioContext, argument: str | Mapping[str, Any]) -> UnmetExpectation | None:
     """Play an incident of the project's finale, or of a program that the learner ships."""
-    from k8scourse.course.checking.finale import scripts, shipping  # Only two tasks need these.
+    from k8scourse.course.checking.finale import incident, scripts, shipping  # Only two tasks need these.
 
     backend = answer_backend(context)
-    play = shipping.play if title in shipping.SCRIPTS else scripts.play
-    problems = play(backend.deployed or backend.cluster.fork(), title).problems
-    return UnmetExpectation(shortfall("incident_failed", *problems)) if problems else None
+    cluster = backend.deployed or backend.cluster.fork()
+    title, limits = incident.stated_incident(argument)
+    played = shipping.play(cluster, title) if title in shipping.SCRIPTS else scripts.play(cluster, title, limits)
+    return UnmetExpectation(shortfall("incident_failed", *played.problems)) if played.problems else None
