@@ -177,7 +177,9 @@ class TaskStory:
         after = self.look()
         if picture := panels.live:
             picture.show_marks(before)
-            picture.play(tests, after, stays=stays, is_on_new_cluster=bool(self._attempt.task.project))
+            task = self._attempt.task
+            is_on_new_cluster = bool(task.project) or task.is_checked_on_new_cluster
+            picture.play(tests, after, stays=stays, is_on_new_cluster=is_on_new_cluster)
 
 
 def _pod_states(cluster: BaseCluster) -> Counter[str]:

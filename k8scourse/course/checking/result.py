@@ -59,15 +59,14 @@ class RemedyStep:
     |---|---|
     | `edit` | Change `file` from `previous` to `text` |
     | `run` | Run the command `text` |
-    | `undo` | Go back to before the action at `position`, which takes back the last `runs` runs of the command `text` |
+    | `undo` | Select Undo `count` times, which takes back the command `text` and the commands and edits after it |
     """
 
     kind: Literal["edit", "run", "undo"]
     text: str
     file: str = ""
     previous: str = ""
-    position: int = 0
-    runs: int = 1
+    count: int = 1
 
     @property
     def line(self) -> int:
@@ -96,8 +95,9 @@ class RemedyStep:
         if self.listing is not None:
             return str(self.listing)
         command = self.text.partition("\n")[0]
-        taken_back = f"the last {self.runs} runs of `{command}` are" if self.runs > 1 else f"`{command}` is"
-        return f"Select **Undo** until {taken_back} taken back."
+        if self.count == 1:
+            return f"Select **Undo** to take back `{command}`."
+        return f"Select **Undo** {self.count} times, to go back to before `{command}`."
 
 
 @dataclass(frozen=True)
@@ -128,10 +128,11 @@ class Diagnosis:
 
     @property
     def place(self) -> str:
-        """The file and line, or the words that introduce a quoted command, or ""."""
+        """The file and line, or the words that introduce a quoted command, unless the remedy names it."""
         if self.line is not None:
             return f"{self.file}, line {self.line}" if self.file else f"Line {self.line}"
-        return "You ran" if self.quoted else ""
+        is_undone = any(step.kind == "undo" and step.text.startswith(self.quoted.rstrip("…")) for step in self.remedy)
+        return "You ran" if self.quoted and not is_undone else ""
 
     @property
     def starts_with_diff(self) -> bool:

@@ -87,8 +87,11 @@ def summary_of(instance: TaskInstance, result: TaskResult) -> str:
 def problems_of(task: Task, session: TaskSession, result: TaskResult) -> list[Problem]:
     """Return why goals could not be checked, and where the files and the cluster differ."""
     problems = [_problem(PROBLEM_HEADINGS[result.problem.kind], result.problem)] if result.problem else []
+    # While Check points to a mistake, a remark would repeat it, or distract from it.
+    has_mistake = any(goal.diagnosis and goal.diagnosis.quoted for goal in result.goals)
+    left_out = ("missing", "remark") if has_mistake else ("missing",)
     for note in result.notes:
-        if note.kind != "missing" and all(note.text != violation.sentence for violation in session.violations):
+        if note.kind not in left_out and all(note.text != violation.sentence for violation in session.violations):
             remedy = remedy_for_rule(session, None, note.source) if note.kind == "rule violation" else note.remedy
             problems.append(_problem(NOTE_HEADINGS[note.kind], replace(note, remedy=remedy)))
     if task.project:

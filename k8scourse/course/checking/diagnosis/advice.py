@@ -10,14 +10,17 @@ from dataclasses import replace
 from itertools import islice
 from typing import NamedTuple
 
+from k8scourse.analysis.reasons.words import Severity
 from k8scourse.course.checking.diagnosis.causes import has_helped
 from k8scourse.course.checking.diagnosis.changes import Change, Guess, Rank, Target, is_misspelling
 from k8scourse.course.checking.diagnosis.object_differences import MAX_REFERENCES, NAME, object_guesses
-from k8scourse.course.checking.diagnosis.remarks import omissions, remark_on, state_of
+from k8scourse.course.checking.diagnosis.remarks import is_news, omissions, remark_on, state_of
 from k8scourse.course.checking.diagnosis.snapshot import Case, Source, documents_of
+from k8scourse.course.checking.diagnosis.strategies import Differences
 from k8scourse.course.checking.diagnosis.trials import Correction, Trials
-from k8scourse.course.checking.diagnosis.wording import at_command, at_field, at_line, setting
+from k8scourse.course.checking.diagnosis.wording import at_command, at_field, at_line, code, setting
 from k8scourse.course.checking.goal_runner import Steps
+from k8scourse.course.checking.objects import stored_objects
 from k8scourse.course.checking.result import Diagnosis, RemedyStep
 from k8scourse.kube.machinery.fieldpath import MISSING, get_path
 
@@ -51,10 +54,9 @@ def advise(case: Case, trials: Trials, correction: Correction | None) -> Steps[A
     discarded = _discarded(correction)
     if discarded and (completion := (yield from _completion(case, trials))):
         return _choice(case, discarded, completion)
-    if _is_one_edit(case, correction):
-        return _with_steps(case, correction)
-    if part := (yield from _helpful_part(case, trials, correction)):
-        return _with_steps(case, part)
+    part = correction if _is_one_edit(case, correction) else (yield from _helpful_part(case, trials, correction))
+    if part:
+        return _without_removal(case, part) or _with_steps(case, part)
     if _blames_history(correction) and _is_advisable(correction):
         # The history itself fails the goal. What to do instead is work that the learner has not begun.
         remedy = tuple(correction.trial.steps[:1])
@@ -122,7 +124,8 @@ def _with_steps(case: Case, correction: Correction) -> Advice:
     if remedy and remedy[0].kind == "edit":
         place = at_line(case.answer, remedy[0].file, remedy[0].line)
         diagnosis = replace(diagnosis, file=place.file, line=place.line, quoted=place.quoted)
-    return Advice(diagnosis, correction, True, state_of(case, guess.changes[0]))
+    change = guess.changes[0]
+    return Advice(diagnosis, correction, True, state_of(case, change) if is_news(case, change) else "")
 
 
 def _is_advisable(correction: Correction) -> bool:
@@ -190,6 +193,40 @@ def _choice(case: Case, change: Change, completion: Correction) -> Advice:
     missing = omissions(case, completion.guesses)
     cause = f"{missing} You can change that, or choose a design without {setting(change.path, change.old)}."
     return Advice(replace(locate(case, change), cause=cause), completion, True)
+
+
+def _without_removal(case: Case, correction: Correction) -> Advice | None:
+    """Return advice that keeps a field, if a correction only deletes it and the task may need it.
+
+    Deleting a broken setting often meets the first goal, although the learner has added it for a later one. That is
+    possible wherever the solution has something else in the same object or file.
+    """
+    changes = [change for guess in correction.guesses for change in guess.changes]
+    change = changes[0]
+    is_removal = change.target.kind in ("object", "documents", "lines") and bool(change.path)
+    if not (is_removal and all(one.new is MISSING for one in changes) and case.answer.task.policy.shows_edits):
+        return None
+    if not _has_substitute(case, change.target) or (correction.solves_task and _is_healthy(correction, change.target)):
+        return None
+    removed = code(change.old.strip()) if change.target.kind == "lines" else setting(change.path, change.old)
+    cause = f"Removing {removed} helps, but does not solve the task. If your design needs it, correct it instead."
+    return Advice(replace(locate(case, change), cause=cause), correction, True)
+
+
+def _has_substitute(case: Case, target: Target) -> bool:
+    """Return whether the closest solution sets something in an object or a file that the learner has not."""
+    differences = Differences(case)
+    for guess in differences.objects if target.kind == "object" else differences.files:
+        if any(change.target == target and change.new is not MISSING for change in guess.changes):
+            return True
+    return False
+
+
+def _is_healthy(correction: Correction, target: Target) -> bool:
+    """Return whether the edited object works. In a stalled rollout, its earlier Pods may meet the goals."""
+    cluster = correction.runner.final_state.cluster
+    obj = stored_objects(cluster).get(target.key)
+    return obj is None or not correction.case.problems(cluster, obj, Severity.ERROR)
 
 
 # The place

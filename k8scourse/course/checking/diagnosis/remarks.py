@@ -138,7 +138,7 @@ def omissions(case: Case, guesses: Sequence[Guess]) -> str:
     edits = [change for change in changes if change.target.kind != "before"]
     if edits:
         # A field that only has to go is seldom what is missing.
-        edits = sorted(filter(partial(_is_news, case), edits), key=lambda change: change.new is MISSING)
+        edits = sorted(filter(partial(is_news, case), edits), key=lambda change: change.new is MISSING)
         sentences = dict.fromkeys(filter(None, (state_of(case, change) for change in edits)))
         return " ".join(list(sentences)[:_MAX_OMISSIONS])
     # A command may follow the variables that it needs.
@@ -147,7 +147,7 @@ def omissions(case: Case, guesses: Sequence[Guess]) -> str:
     return f"What remains can be done with {enumeration(names)}." if names else ""
 
 
-def _is_news(case: Case, change: Change) -> bool:
+def is_news(case: Case, change: Change) -> bool:
     """Return whether the state at a change is not what the goal's test has observed already."""
     return bool(change.path) or case.expectation.word != "absent" or change.target.key != case.result.source
 

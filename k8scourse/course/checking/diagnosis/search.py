@@ -41,8 +41,8 @@ from k8scourse.course.wording import permissions
 from k8scourse.kube.machinery.objects import controller_of
 
 UNKNOWN = "This goal is not met yet."
-_MAX_WORDS = 40
-"""A longer cause leaves its observation to the evidence, because a reason begins with its own symptom."""
+_MAX_WORDS = 35
+"""A longer message leaves its observation to the evidence, because a reason begins with its own symptom."""
 
 
 def diagnose(case: Case) -> Steps[Diagnosis]:
@@ -190,19 +190,16 @@ def _repetition(case: Case, trials: Trials, correction: Correction) -> Steps[Cor
 def _explained(case: Case, advice: Advice) -> Diagnosis:
     reason = why(case, advice.correction)
     observed = observation(case, is_own_mistake=advice.correction is not None and advice.correction.is_all_own)
-    diagnosis = (
-        advice.diagnosis if advice.is_about_own_work else _overruled(case, advice.correction) or advice.diagnosis
-    )
-    explanation = [reason.cause, diagnosis.cause]
-    is_state_shown = diagnosis.starts_with_diff or case.expectation.word == "field"
-    if not any(explanation) and not (observed and is_state_shown):
-        explanation = [advice.state]
-    is_long = len(" ".join([observed, *explanation]).split()) > _MAX_WORDS
-    is_folded = is_long and bool(reason.cause)
-    cause = " ".join(filter(None, explanation if is_folded else [observed, *explanation]))
-    article, _, rest = cause.partition(" ")
-    if case.goal.test and (is_folded or not observed) and reason.cause and article in ("The", "A"):
-        cause = f"In the test, {article.lower()} {rest}"  # The learner's own cluster may look fine.
+    diagnosis = advice.diagnosis
+    if not advice.is_about_own_work:
+        diagnosis = _overruled(case, advice.correction) or diagnosis
+    is_state_shown = case.expectation.word == "field" or any(step.kind == "edit" for step in diagnosis.remedy)
+    state = "" if observed and is_state_shown else advice.state
+    explanation = " ".join(filter(None, [reason.cause, diagnosis.cause])) or state
+    cause = f"{observed} {explanation}".strip()
+    is_folded = bool(reason.cause) and len(str(replace(diagnosis, cause=cause)).split()) > _MAX_WORDS
+    if is_folded or (reason.cause and not observed):
+        cause = _in_the_test(explanation) if case.goal.test else explanation
     evidence = [*captions_of_test(case), observed if is_folded else "", *reason.evidence]
     return replace(
         diagnosis,
@@ -211,6 +208,12 @@ def _explained(case: Case, advice: Advice) -> Diagnosis:
         evidence=tuple(filter(None, evidence)),
         command=permissions.review_command(case.expectation) or reason.command,
     )
+
+
+def _in_the_test(cause: str) -> str:
+    """Say that a cause is from the goal's test, because the learner's own cluster may look fine."""
+    article, _, rest = cause.partition(" ")
+    return f"In the test, {article.lower()} {rest}" if article in ("The", "A") else cause
 
 
 def _overruled(case: Case, correction: Correction | None) -> Diagnosis | None:

@@ -107,6 +107,7 @@ class Snapshot:
 
     def __init__(self, session: TaskSession) -> None:
         self.is_editing = session.terminal.editor is not None
+        self.undo_positions = [step.start for step in session.changes]
         self.session = session = session.fork()
         self.task = session.task
         self.variant = session.variant

@@ -38,6 +38,7 @@ from k8scourse.course.checking.objects import as_manifest, is_gone, object_id, s
 from k8scourse.course.checking.result import GoalResult, RemedyStep
 from k8scourse.course.checking.rules.exemptions import outcome_violations
 from k8scourse.course.checking.task_session import CommandRecord, TaskSession
+from k8scourse.course.tasks.model import Goal
 from k8scourse.course.tasks.project import EARLIER
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.fieldpath import MISSING
@@ -181,9 +182,17 @@ class Correction:
     @cached_property
     def keeps_goals(self) -> bool:
         """Whether the goals that the learner had met are still met."""
-        goals = [goal for goal in self.case.met_goals if not goal.question and not goal.id.startswith(EARLIER)]
+        return self._meets(self.case.met_goals)
+
+    @cached_property
+    def solves_task(self) -> bool:
+        """Whether the goals after the one that had failed are met too."""
+        return self._meets(goal for goal in self.runner.instance.goals if not goal.is_withheld)
+
+    def _meets(self, goals: Iterable[Goal]) -> bool:
+        checked = [goal for goal in goals if not goal.question and not goal.id.startswith(EARLIER)]
         try:
-            return all(self.runner.check(goal).verdict == "passed" for goal in goals)
+            return all(self.runner.check(goal).verdict == "passed" for goal in checked)
         except K8sCourseError:
             return False
 
@@ -222,8 +231,8 @@ class Trials:
         session.max_action_steps = _MAX_ACTION_STEPS
         for action in answer.actions[: command.start]:
             session.apply(action)
-        runs = sum(other.text == command.text and other.start >= command.start for other in answer.commands)
-        return Trial(session, command, [RemedyStep("undo", command.text, position=command.start, runs=runs)])
+        count = sum(position >= command.start for position in answer.undo_positions)
+        return Trial(session, command, [RemedyStep("undo", command.text, count=max(1, count))])
 
     def repeat(self, command: CommandRecord) -> CommandRecord:
         """Return what one of the learner's commands would do now."""

@@ -21,5 +21,5 @@ def follow(attempt: Attempt, diagnosis: Diagnosis) -> None:
         elif step.kind == "run":
             attempt.run(step.text)
         else:
-            while len(attempt.session.actions) > step.position and attempt.undo():
-                pass
+            for _ in range(step.count):
+                assert attempt.undo()
