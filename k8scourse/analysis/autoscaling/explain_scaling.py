@@ -252,15 +252,21 @@ def explain_keda_object(
         found = replace(found, headline=unchecked, tone=PLAIN, unchecked=(unchecked,), findings=())
     mistakes = (*broken, *_cron_warnings(obj), *misspelled_parameters(obj), *unreachable_hosts(cluster, obj))
     warnings = tuple(f"{text[0].upper()}{text[1:]}." for text in mistakes)
-    if ref[0] == "ScaledObject" and (hpa := cluster.view.informers.get(AUTOSCALERS, autoscaler_name(obj), ref[1])):
-        warnings += tuple(_overlap_warnings(cluster, hpa))
-        for finding in open_findings(cluster, reference(hpa)):
-            # The polls already show the errors of external metrics.
-            if finding.has(Code.HPA_FAILS) and "external metric" not in finding.chain[0].facts["error"]:
-                warnings += (finding.text,)
     if ref[0] == "ScaledObject":
-        warnings += tuple(_target_warnings(cluster, obj))
+        warnings += (*_warnings_of_own_hpa(cluster, obj), *_target_warnings(cluster, obj))
     return replace(found, notes=(*found.notes, *warnings), warnings=warnings)
+
+
+def _warnings_of_own_hpa(cluster: BaseCluster, scaled_object: Object) -> Iterator[str]:
+    """Yield what is wrong with the HPA that KEDA has created for a ScaledObject."""
+    hpa = cluster.view.informers.get(AUTOSCALERS, autoscaler_name(scaled_object), reference(scaled_object)[1])
+    if hpa is None:
+        return
+    yield from _overlap_warnings(cluster, hpa)
+    for finding in open_findings(cluster, reference(hpa)):
+        # The polls already show the errors of external metrics.
+        if finding.has(Code.HPA_FAILS) and "external metric" not in finding.chain[0].facts["error"]:
+            yield finding.text
 
 
 def _cron_warnings(obj: Object) -> list[str]:

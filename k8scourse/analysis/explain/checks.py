@@ -74,6 +74,11 @@ def find_problems(cluster: BaseCluster, resource: str, obj: Object) -> list[Find
         findings.append(
             Finding(table()[problem.code].severity, lead=f"{title(problem.subject)}: {cause}.", remedy=remedy)
         )
+    return _with_pods(cluster, resource, obj, findings)
+
+
+def _with_pods(cluster: BaseCluster, resource: str, obj: Object, findings: list[Finding]) -> list[Finding]:
+    """Return an object's own findings, followed by those about the Pods that it runs, selects or owns."""
     worst = max((finding.severity for finding in findings), default=Severity.NORMAL)
     if resource == "nodes" and obj["spec"].get("unschedulable"):
         return [*findings, *distinct(_refused_evictions(cluster, obj))]
@@ -82,10 +87,10 @@ def find_problems(cluster: BaseCluster, resource: str, obj: Object) -> list[Find
         behind = _of_pods(cluster, obj, network_checks.selected_pods(cluster, obj))
         return [*findings, *(one._replace(severity=min(one.severity, worst)) for one in distinct(behind, findings))]
     pods = [obj] if resource == "pods" else owned_pods(cluster, obj)
-    findings += distinct(_of_pods(cluster, obj, pods), findings)
-    return (
-        findings if resource == "pods" or worst is Severity.ERROR else [*findings, *_repeated_evictions(cluster, pods)]
-    )
+    findings = [*findings, *distinct(_of_pods(cluster, obj, pods), findings)]
+    if resource == "pods" or worst is Severity.ERROR:
+        return findings
+    return [*findings, *_repeated_evictions(cluster, pods)]
 
 
 def _of_pods(cluster: BaseCluster, owner: Object, pods: list[Object]) -> Iterator[Finding]:

@@ -46,11 +46,8 @@ def explain_generic(
     findings = find_problems(cluster, resource.group_resource, obj)
     is_bad = any(finding.severity is Severity.ERROR for finding in findings)
     pods = [obj] if resource.group_resource == "pods" else owned_pods(cluster, obj)
-    assumed = [note for pod in pods[:1] for note in assumptions(cluster, pod)]
-    mistakes = [*pod_warnings(cluster, pods), *object_warnings(cluster, obj)]
-    if resource.group_resource in ("services", "ingresses.networking.k8s.io") and not is_bad:
-        assumed += dict.fromkeys(network_assumptions(cluster, obj))
-        mistakes += network_warnings(cluster, obj)
+    checks_network = resource.group_resource in ("services", "ingresses.networking.k8s.io") and not is_bad
+    assumed, mistakes = _assumptions_and_mistakes(cluster, obj, pods, checks_network=checks_network)
     findings += [Finding(Severity.WARNING, lead=f"{subject} may not work as intended: {text}.") for text in mistakes]
     leading, tone = _leading(findings)
     headline = describe(leading) or f"{subject} is healthy."
@@ -58,13 +55,11 @@ def explain_generic(
         headline, tone = f"{describe(leading)} {limit}".strip(), PLAIN
     shown = _commands_that_show(cluster, findings) if tone != GOOD else ()
     warnings = tuple(finding.text for finding in findings if finding.severity is Severity.WARNING)
-    restarts = [f"pod {pod['metadata']['name']}: {note}" for pod in pods[:_MAX_PODS] for note in restart_notes(pod)]
     notes = (
         *dict.fromkeys(finding.remedy for finding in findings if finding.remedy),
         *(similar_labels(cluster, obj) if resource.group_resource == "services" else ()),
-        *(finding.text for finding in findings if finding.severity is Severity.WARNING and finding not in leading),
-        *(finding.lead for finding in findings if is_bad and finding.severity is Severity.WAITING and finding.lead),
-        *(() if is_bad else restarts),
+        *_lesser_findings(findings, leading),
+        *(() if is_bad else _restarts(pods)),
         # The volume controller writes many annotations for itself.
         *(() if resource.kind.startswith("PersistentVolume") else annotation_notes(cluster, obj)),
         *assumed,
@@ -72,6 +67,30 @@ def explain_generic(
     )
     steps = tuple(sorted((*steps, *annotation_read_steps(cluster, obj)), key=lambda step: step.time))
     return Explanation(subject, headline, tone, origin, steps, notes, warnings, tuple(assumed), tuple(findings), shown)
+
+
+def _assumptions_and_mistakes(
+    cluster: BaseCluster, obj: Object, pods: list[Object], *, checks_network: bool
+) -> tuple[list[str], list[str]]:
+    """Return what is only assumed about an object and its Pods, and the settings that are probably not intended."""
+    assumed = list(assumptions(cluster, pods[0])) if pods else []
+    mistakes = [*pod_warnings(cluster, pods), *object_warnings(cluster, obj)]
+    if checks_network:
+        assumed += dict.fromkeys(network_assumptions(cluster, obj))
+        mistakes += network_warnings(cluster, obj)
+    return assumed, mistakes
+
+
+def _lesser_findings(findings: Sequence[Finding], leading: Sequence[Finding]) -> list[str]:
+    """Return the warnings that the headline leaves out, and what only takes time if an error has the headline."""
+    notes = [finding.text for finding in findings if finding.severity is Severity.WARNING and finding not in leading]
+    if any(finding.severity is Severity.ERROR for finding in findings):
+        notes += [finding.lead for finding in findings if finding.severity is Severity.WAITING and finding.lead]
+    return notes
+
+
+def _restarts(pods: list[Object]) -> list[str]:
+    return [f"pod {pod['metadata']['name']}: {note}" for pod in pods[:_MAX_PODS] for note in restart_notes(pod)]
 
 
 def _limit_of_checks(

@@ -76,24 +76,30 @@ def check_endpoint_slice(cluster: BaseCluster, obj: Object) -> Iterator[Reason]:
 
 def network_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
     """Yield the likely mistakes in a Service or Ingress that has no errors."""
-    if obj["kind"] == "Service" and obj["spec"].get("clusterIP") == HEADLESS:
-        for port in obj["spec"].get("ports") or ():
+    return _service_warnings(cluster, obj) if obj["kind"] == "Service" else _ingress_warnings(cluster, obj)
+
+
+def _service_warnings(cluster: BaseCluster, service: Object) -> Iterator[str]:
+    if service["spec"].get("clusterIP") == HEADLESS:
+        for port in service["spec"].get("ports") or ():
             if isinstance(target := port["targetPort"], int) and target != port["port"]:
                 yield statement("headless_maps_no_port", target=target, port=port["port"])
-    if obj["kind"] == "Service":
-        for pod, target, declared in _assumed_ports(cluster, obj):
-            if not isinstance(target, int):
-                continue
-            mismatches = [cluster.view.servers.exposure_mismatch(one, target) for one in pod["spec"]["containers"]]
-            if any(mismatches):
-                yield statement("target_port_not_exposed", mismatch=max(mismatches))
-            elif declared and target not in declared:
-                yield statement("target_port_undeclared", target=target, pod=pod["metadata"]["name"])
-        return
-    paths = {path for path, _ in _backends(obj["spec"])}
+    for pod, target, declared in _assumed_ports(cluster, service):
+        if not isinstance(target, int):
+            continue
+        mismatches = [cluster.view.servers.exposure_mismatch(one, target) for one in pod["spec"]["containers"]]
+        if any(mismatches):
+            yield statement("target_port_not_exposed", mismatch=max(mismatches))
+        elif declared and target not in declared:
+            yield statement("target_port_undeclared", target=target, pod=pod["metadata"]["name"])
+
+
+def _ingress_warnings(cluster: BaseCluster, ingress: Object) -> Iterator[str]:
+    paths = {path for path, _ in _backends(ingress["spec"])}
     for other in cluster.view.informers.list(INGRESSES):
-        is_canary = any(f"{PREFIX}canary" in one["metadata"].get("annotations", ()) for one in (obj, other))
-        if other["metadata"]["uid"] != obj["metadata"]["uid"] and class_of(other) == class_of(obj) and not is_canary:
+        is_canary = any(f"{PREFIX}canary" in one["metadata"].get("annotations", ()) for one in (ingress, other))
+        is_itself = other["metadata"]["uid"] == ingress["metadata"]["uid"]
+        if class_of(other) == class_of(ingress) and not (is_itself or is_canary):
             for path in sorted(paths.intersection(path for path, _ in _backends(other["spec"]))):
                 yield statement("path_defined_twice", other=key_of(other), path=path)
 

@@ -59,6 +59,15 @@ def _port_findings(cluster: BaseCluster, service: Object, port: Object) -> Itera
     passing = [client for client in results if client not in stopped]
     if passing:
         yield from _findings(cluster, results[passing[0]])
+    yield from _stopped_clients(cluster, service, port, stopped, passing)
+    if targets and port.get("nodePort"):
+        yield from _node_port_findings(cluster, targets[0].node, port["nodePort"])
+
+
+def _stopped_clients(
+    cluster: BaseCluster, service: Object, port: Object, stopped: dict[str, Reason | None], passing: list[str]
+) -> Iterator[Finding]:
+    """Yield why some clients do not get as far as a port of a Service, given those that do."""
     answered = [client for client in passing if _is_own(client)]
     refused = [client for client in stopped if _is_own(client)]
     lead = "No client can connect."
@@ -75,8 +84,11 @@ def _port_findings(cluster: BaseCluster, service: Object, port: Object) -> Itera
         for why in whys:
             if why and _depends_on_client(why):
                 yield follow(cluster, why)._replace(severity=severity, lead=lead)
-    node = cluster.view.informers.get("nodes", targets[0].node) if targets and port.get("nodePort") else None
-    why = cluster.view.trace(f"tcp://{address_of(node)}:{port['nodePort']}", OUTSIDE).why if node else None
+
+
+def _node_port_findings(cluster: BaseCluster, node_name: str, node_port: int) -> Iterator[Finding]:
+    node = cluster.view.informers.get("nodes", node_name)
+    why = cluster.view.trace(f"tcp://{address_of(node)}:{node_port}", OUTSIDE).why if node else None
     if why and why.code == Code.POLICY_DROPS:
         yield follow(cluster, why)._replace(severity=Severity.WARNING, lead="External clients cannot connect.")
 

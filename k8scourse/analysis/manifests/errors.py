@@ -133,14 +133,8 @@ def _cause_error(cause: Mapping[str, str], path: Path, obj: Any) -> FieldError:
     if _IMMUTABLE.search(cause["message"]):
         return immutable_error(path, obj)
     reason = cause.get("reason")
-    has_value = reason not in (field_errors.REQUIRED, field_errors.FORBIDDEN, field_errors.TOO_LONG)
-    parts = (_CAUSE if has_value else _CAUSE_WITHOUT_VALUE).fullmatch(cause["message"].partition("\n")[0])
-    value = ((parts and parts["value"]) or "").strip('"')
-    detail = _REGEX_HINT.sub("", (parts["detail"] or "") if parts else cause["message"])[:_MAX_LINE_LENGTH]
-    # Some rules report the value of one field under the path of its neighbor.
-    if value and isinstance(own := get_path(obj, path), str) and value not in own and isinstance(path[-1], str):
-        neighbors = get_path(obj, path[:-1]).items()
-        path = next(((*path[:-1], key) for key, other in neighbors if other == value), path)
+    value, detail = _value_and_detail(cause)
+    path = _path_with_value(obj, path, value)
     name = as_code(_names(path)[-1] if _names(path) else "")
     written = get_path(obj, path)
     if "resources" in path and (limit := re.search(r"memory limit of (\d+m)\b", detail)):
@@ -152,17 +146,38 @@ def _cause_error(cause: Mapping[str, str], path: Path, obj: Any) -> FieldError:
         return FieldError(path, f"{as_code(written)} is read as a name here. It does not mean that there is none")
     if reason == field_errors.NOT_SUPPORTED and (choices := re.findall(r'"([^"]+)"', detail)):
         detail = f"use {' or '.join(map(as_code, choices))}"
-    if reason == field_errors.REQUIRED and not isinstance(written, dict | list):
-        text = f"{name} is missing {_place(_names(path)[:-1])}"
-    elif reason == field_errors.DUPLICATE:
-        text = f"{name} repeats {as_code(value)}" if _is_scalar(value) else f"{name} has this entry twice"
-    elif reason == field_errors.NOT_FOUND:
-        text = f"{name} refers to {as_code(value)}, which is not defined"
-    elif _is_scalar(value) and (not isinstance(written, str) or value in written or written in value):
-        text = f"{name} cannot be {as_code(value)}"
-    else:
-        text = f"{name} is not accepted"
+    text = f"{name} {_predicate(reason, path, value, written)}"
     return FieldError(path, f"{text}: {detail}" if detail else text)
+
+
+def _value_and_detail(cause: Mapping[str, str]) -> tuple[str, str]:
+    """Return the value that the API server quotes in a cause, if any, and what it says about it."""
+    has_value = cause.get("reason") not in (field_errors.REQUIRED, field_errors.FORBIDDEN, field_errors.TOO_LONG)
+    parts = (_CAUSE if has_value else _CAUSE_WITHOUT_VALUE).fullmatch(cause["message"].partition("\n")[0])
+    value = ((parts and parts["value"]) or "").strip('"')
+    detail = _REGEX_HINT.sub("", (parts["detail"] or "") if parts else cause["message"])[:_MAX_LINE_LENGTH]
+    return value, detail
+
+
+def _path_with_value(obj: Any, path: Path, value: str) -> Path:
+    """Return the field that has a reported value. Some rules report it under the path of its neighbor."""
+    if value and isinstance(own := get_path(obj, path), str) and value not in own and isinstance(path[-1], str):
+        neighbors = get_path(obj, path[:-1]).items()
+        return next(((*path[:-1], key) for key, other in neighbors if other == value), path)
+    return path
+
+
+def _predicate(reason: str | None, path: Path, value: str, written: Any) -> str:
+    """Return what follows the name of a field, for the type of its error and the reported *value*."""
+    if reason == field_errors.REQUIRED and not isinstance(written, dict | list):
+        return f"is missing {_place(_names(path)[:-1])}"
+    if reason == field_errors.DUPLICATE:
+        return f"repeats {as_code(value)}" if _is_scalar(value) else "has this entry twice"
+    if reason == field_errors.NOT_FOUND:
+        return f"refers to {as_code(value)}, which is not defined"
+    if _is_scalar(value) and (not isinstance(written, str) or value in written or written in value):
+        return f"cannot be {as_code(value)}"
+    return "is not accepted"
 
 
 def _is_scalar(printed: str) -> bool:
@@ -175,9 +190,22 @@ def syntax_remedy(text: str, error: ManifestError, cluster: BaseCluster | None =
 
     The parser often stops one field after the mistake. The schemas of a *cluster* tell which line is out of place.
     """
-    if lookalike := lookalike_in_yaml(text):
-        return lookalike
     lines = {number: line[:_MAX_LINE_LENGTH] for number, line in enumerate(text.splitlines(), 1)}
+    above = [number for number in lines if number < error.line and lines[number].partition("#")[0].strip()]
+    if found := lookalike_in_yaml(text) or _stray_text(lines, error) or _slip_nearby(lines, above, error):
+        return found
+    if remedy := _quoting_remedy(lines.get(error.line, ""), error):
+        return error.line, remedy
+    if cluster is None or "indent" not in error.remedy or len(text) > _MAX_SEARCHED_LENGTH:
+        return error.line, error.remedy
+    for number, remedy, edited in _layout_edits(text.splitlines(), [error.line, *reversed(above[-_MAX_SUSPECTS:])]):
+        if _is_well_formed(cluster, "\n".join(edited)):
+            return number, remedy
+    return error.line, "the indentation does not fit the lines above. Is a parent field missing, or out of line?"
+
+
+def _stray_text(lines: Mapping[int, str], error: ManifestError) -> tuple[int, str] | None:
+    """Find a line that was pasted along with the manifest, or that opens something and does not close it."""
     for number, line in lines.items():
         for pattern, remedy in _PASTED.items():
             if match := re.match(pattern, line):
@@ -185,7 +213,11 @@ def syntax_remedy(text: str, error: ManifestError, cluster: BaseCluster | None =
     for number, line in lines.items():
         if number <= error.line and (opened := _UNCLOSED.fullmatch(line)):
             return number, f"the `{opened[1][0]}` on this line is not closed"
-    above = [number for number in lines if number < error.line and lines[number].partition("#")[0].strip()]
+    return None
+
+
+def _slip_nearby(lines: Mapping[int, str], above: list[int], error: ManifestError) -> tuple[int, str] | None:
+    """Find a tab, or a missing space or colon, on the line of an error or next to it."""
     for number in (error.line, *above[-1:], error.line + 1):
         line = lines.get(number, "")
         if re.match(r" *\t", line):
@@ -196,20 +228,20 @@ def syntax_remedy(text: str, error: ManifestError, cluster: BaseCluster | None =
         may_lack_colon = error.message.startswith(_MISSING_COLON_ERRORS) and number <= error.line and not is_list_item
         if may_lack_colon and (remedy := _colon_remedy(line)):
             return number, remedy
-    if error.message.endswith("cannot start any token") and (value := lines.get(error.line, "")[error.column - 1 :]):
-        return error.line, f"a value that begins with {as_code(value[0])} needs quotation marks"
+    return None
+
+
+def _quoting_remedy(line: str, error: ManifestError) -> str:
+    """Return what to do if YAML reads a character of a key or a value as structure, or ""."""
+    if error.message.endswith("cannot start any token") and (value := line[error.column - 1 :]):
+        return f"a value that begins with {as_code(value[0])} needs quotation marks"
     if error.message.lower().startswith("unsupported map key"):
-        return error.line, "a field needs a name before its colon"
+        return "a field needs a name before its colon"
     if error.message.lower().startswith("invalid map key"):
-        return error.line, "YAML reads `{{ }}` and `[ ]` as structure: fill in the placeholder, or add quotation marks"
-    if error.message.startswith("mapping values") and lines.get(error.line, "").count(": ") > 1:
-        return error.line, "a value that contains `: ` needs quotation marks"
-    if cluster is None or "indent" not in error.remedy or len(text) > _MAX_SEARCHED_LENGTH:
-        return error.line, error.remedy
-    for number, remedy, edited in _layout_edits(text.splitlines(), [error.line, *reversed(above[-_MAX_SUSPECTS:])]):
-        if _is_well_formed(cluster, "\n".join(edited)):
-            return number, remedy
-    return error.line, "the indentation does not fit the lines above. Is a parent field missing, or out of line?"
+        return "YAML reads `{{ }}` and `[ ]` as structure: fill in the placeholder, or add quotation marks"
+    if error.message.startswith("mapping values") and line.count(": ") > 1:
+        return "a value that contains `: ` needs quotation marks"
+    return ""
 
 
 def _layout_edits(lines: list[str], suspects: list[int]) -> Iterator[tuple[int, str, list[str]]]:
@@ -373,11 +405,8 @@ def _type_problem(expected: str | None, value: Any) -> str:
         return f"must be a number with a suffix such as `m`, `M`, `Mi` or `Gi`, but is {as_code(value)}"
     if expected == "array" and not isinstance(value, list):
         return "must be a list: begin each entry with a hyphen and a space"
-    if expected in ("object", "map") and isinstance(value, list):
-        return "must be a mapping, and not a list: remove the `-`"
     if expected in ("object", "map") and not isinstance(value, dict):
-        remedy = _colon_remedy(str(value)[:_MAX_LINE_LENGTH]) if re.search("[ :=]", str(value)) else ""
-        return f"must be a mapping with fields of its own, but is {as_code(value)}" + (f": {remedy}" if remedy else "")
+        return _mapping_problem(value)
     if expected == "string" and isinstance(value, bool | int | float):
         read_as = "the boolean" if isinstance(value, bool) else "the number"
         return f"must be a string, but YAML reads its value as {read_as} {as_code(value)}: put it in quotation marks"
@@ -387,6 +416,14 @@ def _type_problem(expected: str | None, value: Any) -> str:
         wanted = "a number without quotation marks or a unit" if expected == "integer" else "`true` or `false`"
         return f"must be {wanted}, but is the string {as_code(value)}"
     return _scalar_problem(expected, value)
+
+
+def _mapping_problem(value: Any) -> str:
+    """Say what is wrong with a list or a scalar in the place of a mapping."""
+    if isinstance(value, list):
+        return "must be a mapping, and not a list: remove the `-`"
+    remedy = _colon_remedy(str(value)[:_MAX_LINE_LENGTH]) if re.search("[ :=]", str(value)) else ""
+    return f"must be a mapping with fields of its own, but is {as_code(value)}" + (f": {remedy}" if remedy else "")
 
 
 def _scalar_problem(expected: str | None, value: Any) -> str:

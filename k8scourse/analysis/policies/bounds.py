@@ -148,8 +148,17 @@ def _representatives(network: ClusterNetwork, policies: Sequence[Policy], with_i
     ports = {port for end in existing for port in end.ports}
     undeclared = sorted(interest.port_names - {name for name, _, _ in ports})
     named_ports = frozenset(ports | {(name, protocol, LAST_PORT) for name in undeclared for protocol in PROTOCOLS})
-    selections = [selection for policy in policies for selection in _selections(policy)]
     count = len(addresses)
+    for namespace, namespace_labels, labels in _possible_pods(network, policies):
+        count += len(pod_addresses)
+        _check_count(count)
+        for address in pod_addresses:
+            yield Endpoint(POD, "", namespace, (address,), labels, namespace_labels, ports=named_ports)
+
+
+def _possible_pods(network: ClusterNetwork, policies: Sequence[Policy]) -> Iterator[tuple[str, Labels, Labels]]:
+    """Yield a namespace, its labels and a Pod's labels, for each kind of Pod that the policies can tell apart."""
+    selections = [selection for policy in policies for selection in _selections(policy)]
     for namespace, namespace_labels in _namespaces(network, selections):
         selectors = (
             one.pods
@@ -157,10 +166,7 @@ def _representatives(network: ClusterNetwork, policies: Sequence[Policy], with_i
             if one.namespace in ("", namespace) and one.namespaces.matches(namespace_labels)
         )
         for labels in _label_sets(selectors):
-            count += len(pod_addresses)
-            _check_count(count)
-            for address in pod_addresses:
-                yield Endpoint(POD, "", namespace, (address,), labels, namespace_labels, ports=named_ports)
+            yield namespace, namespace_labels, labels
 
 
 def _check_count(count: int) -> None:

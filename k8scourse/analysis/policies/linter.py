@@ -323,22 +323,33 @@ class PolicyLinter:
         """Return a denied connection if the peers' policies deny everything that one port entry of *rule* allows."""
         others = self._matching_pods(peer) if isinstance(peer, Pods) else []
         ends = [pair for pair in product(_sample(self._selected_pods(policy)), _sample(others)) if is_not(*pair)]
-        # A rule without ports is useful if any port that some policy lists is open.
-        listed = [
-            entry for one in self._network.book.policies for _, again in self._rules(one) for entry in again.ports
-        ]
-        for entries in [[entry] for entry in rule.ports] or [listed]:
-            verdicts = [
-                self._network.evaluate(Connection(source, target, *port))
-                for source, target in (ends if direction == EGRESS else [pair[::-1] for pair in ends])
-                for port in dict.fromkeys((*([] if rule.ports else [(80, "TCP")]), *_sample_ports(entries, target)))
-            ]
-            for verdict in () if any(one.allowed for one in verdicts) else verdicts:
+        if direction != EGRESS:
+            ends = [pair[::-1] for pair in ends]
+        for connections in self._connections_by_port_entry(rule, ends):
+            verdicts = [self._network.evaluate(connection) for connection in connections]
+            if any(verdict.allowed for verdict in verdicts):
+                continue
+            for verdict in verdicts:
                 here, beyond = verdict.sides if direction == EGRESS else verdict.sides[::-1]
                 if here.reason == RULE and beyond.reason == NO_RULE:
                     one = verdict.connection
                     return one.source, one.destination, f"{one.port}/{one.protocol}", policy_names(beyond.policies)
         return None
+
+    def _connections_by_port_entry(
+        self, rule: Rule, ends: Sequence[tuple[Endpoint, ...]]
+    ) -> Iterator[list[Connection]]:
+        """Yield for each port entry of a rule some connections to its ports, between pairs of source and target."""
+        # A rule without ports is useful if any port that some policy lists is open.
+        rules = [other for policy in self._network.book.policies for _, other in self._rules(policy)]
+        listed = [entry for other in rules for entry in other.ports]
+        usual = [] if rule.ports else [(80, "TCP")]
+        for entries in [[entry] for entry in rule.ports] or [listed]:
+            connections = []
+            for source, target in ends:
+                ports = dict.fromkeys((*usual, *_sample_ports(entries, target)))
+                connections += [Connection(source, target, *port) for port in ports]
+            yield connections
 
 
 def _field(path: Path) -> str:

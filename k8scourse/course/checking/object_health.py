@@ -8,6 +8,7 @@ from typing import Any
 from k8scourse.analysis.access.unmatched_terms import UnmatchedTermFinder
 from k8scourse.analysis.explain.checks import find_problems
 from k8scourse.analysis.explain.common import explain_generic
+from k8scourse.analysis.explain.explanation import Explanation
 from k8scourse.analysis.explain.object import explain_object
 from k8scourse.analysis.reasons.links import Finding, describe
 from k8scourse.analysis.reasons.words import Severity, table
@@ -64,7 +65,11 @@ def object_problems(cluster: Cluster, obj: Object) -> list[Finding]:
         # A Pod's explanation also calls it bad while it is only starting.
         findings = find_problems(cluster, "pods", current)
         return [brief(finding) for finding in findings if finding.severity >= Severity.WARNING]
-    explanation = explain_object(cluster, resource, name, namespace)
+    return [brief(finding) for finding in _by_severity(explain_object(cluster, resource, name, namespace), subject)]
+
+
+def _by_severity(explanation: Explanation, subject: str) -> list[Finding]:
+    """Return the errors of an explanation, then its warnings, and then the reasons for what works as intended."""
     errors = [finding for finding in explanation.findings if finding.severity is Severity.ERROR]
     warnings = [finding for finding in explanation.findings if finding.severity is Severity.WARNING]
     # Some explainers have only sentences.
@@ -73,7 +78,7 @@ def object_problems(cluster: Cluster, obj: Object) -> list[Finding]:
     warnings = warnings or [Finding(Severity.WARNING, lead=f"{subject}: {text}") for text in explanation.warnings]
     remarks = [finding for finding in explanation.findings if finding.severity is Severity.NORMAL and finding.chain]
     remarks = [finding._replace(lead="") for finding in remarks]  # It would also list what works as intended.
-    return [brief(finding) for finding in (*errors, *warnings, *remarks)]
+    return [*errors, *warnings, *remarks]
 
 
 def _unmatched_terms(cluster: Cluster, rules: Sequence[Mapping[str, Any]]) -> Iterable[str]:

@@ -7,7 +7,7 @@ correction is known, a reason that was also recorded in the corrected test is no
 from __future__ import annotations
 
 import re
-from collections.abc import Hashable, Iterator, Mapping
+from collections.abc import Container, Hashable, Iterator, Mapping
 from dataclasses import replace
 from itertools import islice
 
@@ -163,14 +163,7 @@ def _findings(case: Case, correction: Correction | None) -> Iterator[tuple[Findi
     keys = _dependencies(case, correction, stored)
     remarks = []
     for obj in islice((stored[key] for key in keys if key in stored), _MAX_OBJECTS):
-        # Without a correction, nothing tells which goal a mere warning about a workload belongs to.
-        lowest = Severity.NORMAL if correction else Severity.ERROR if pod_spec(obj) else Severity.WARNING
-        for finding in case.problems(case.end, obj, lowest):
-            if correction is not None and _has_finding(case, correction.end, obj, finding):
-                continue
-            is_staged = correction is None and case.goal.do and object_id(obj) in case.stored
-            if is_staged and not _has_finding(case, case.cluster, obj, finding):
-                continue  # The test itself may have caused it.
+        for finding in _relevant_problems(case, correction, obj):
             if finding.chain or case.expectation.word != "output":
                 yield finding, obj
             else:
@@ -179,10 +172,30 @@ def _findings(case: Case, correction: Correction | None) -> Iterator[tuple[Findi
     if denial := _denial(case):
         yield Finding(Severity.ERROR, (denial,)), None
     for reason in _decisions(case, correction, keys) if correction else ():
-        kind, _, name = reason.subject
-        subject = _without_generated_name(case, reason) or f"{kind} {code(name)}"
-        lead = "" if word(reason).symptom else f"{subject[0].upper()}{subject[1:]}:"
-        yield follow(case.end, reason)._replace(lead=lead), None
+        yield follow(case.end, reason)._replace(lead=_lead_of(case, reason)), None
+
+
+def _relevant_problems(case: Case, correction: Correction | None, obj: Object) -> Iterator[Finding]:
+    """Yield an object's problems that the correction removes, or without one, those that the test has not caused."""
+    if correction:
+        for finding in case.problems(case.end, obj):
+            if not _has_finding(case, correction.end, obj, finding):
+                yield finding
+        return
+    is_staged = case.goal.do and object_id(obj) in case.stored
+    # Nothing tells which goal a mere warning about a workload belongs to.
+    for finding in case.problems(case.end, obj, Severity.ERROR if pod_spec(obj) else Severity.WARNING):
+        if not is_staged or _has_finding(case, case.cluster, obj, finding):
+            yield finding
+
+
+def _lead_of(case: Case, reason: Reason) -> str:
+    """Return the words that name the subject of a reason, if it has no symptom that does."""
+    if word(reason).symptom:
+        return ""
+    kind, _, name = reason.subject
+    subject = _without_generated_name(case, reason) or f"{kind} {code(name)}"
+    return f"{subject[0].upper()}{subject[1:]}:"
 
 
 def _new_denial(case: Case, correction: Correction | None) -> Finding | None:
@@ -225,25 +238,32 @@ def _dependencies(case: Case, correction: Correction | None, stored: Mapping[str
     """Return the IDs of the objects that the correction changes, that the test names, and that decide its result."""
     named = set(re.findall(r"[\w-]+", " ".join(case.goal_words)))
     kinds = next((kinds for words, kinds in _DECIDING_KINDS.items() if case.expectation.word in words.split()), ())
-    guesses = correction.guesses if correction else []
-    # Beside a mistake of the learner, the remaining steps may be needed only to keep another goal.
-    guesses = [guess for guess in guesses if guess.is_own] or guesses
-    targets = [change.target for guess in guesses for change in guess.changes]
-    keys = [target.key for target in targets if target.kind == "object"]
-    keys.append(case.result.source)
+    keys = [*(_corrected_objects(correction) if correction else ()), case.result.source]
     for key, written in case.objects.items():
         obj = written.latest
         is_counted = case.expectation.argument.get("kind") == "Pod" and pod_spec(obj)
         if obj not in case.runner.ignored and (obj["kind"] in kinds or obj["metadata"]["name"] in named or is_counted):
             keys.append(key)
     is_about_access = not {"NetworkPolicy", *RBAC_KINDS}.isdisjoint(kinds)
-    for key, obj in stored.items():
-        is_named = obj["metadata"]["name"] in named and (obj["kind"] == "Service" or pod_spec(obj))
-        is_shop = case.expectation.word in _SHOP_EXPECTATIONS and obj["kind"] in (*WORKLOADS, "Service")
-        is_system = obj["metadata"].get("namespace", "").startswith("kube-") or obj["metadata"]["name"] == "kubernetes"
-        if (is_named or (is_shop and not is_system)) and not is_about_access:
-            keys.append(key)
+    if not is_about_access:
+        keys += [key for key, obj in stored.items() if _serves_the_test(case, obj, named)]
     return list(dict.fromkeys(filter(None, keys)))
+
+
+def _corrected_objects(correction: Correction) -> list[str]:
+    # Beside a mistake of the learner, the remaining steps may be needed only to keep another goal.
+    guesses = [guess for guess in correction.guesses if guess.is_own] or correction.guesses
+    targets = [change.target for guess in guesses for change in guess.changes]
+    return [target.key for target in targets if target.kind == "object"]
+
+
+def _serves_the_test(case: Case, obj: Object, named: Container[str]) -> bool:
+    """Return whether an object is a workload or a Service that the test names, or a part of the shop that it visits."""
+    name = obj["metadata"]["name"]
+    if name in named and (obj["kind"] == "Service" or pod_spec(obj)):
+        return True
+    is_system = obj["metadata"].get("namespace", "").startswith("kube-") or name == "kubernetes"
+    return case.expectation.word in _SHOP_EXPECTATIONS and obj["kind"] in (*WORKLOADS, "Service") and not is_system
 
 
 def _decisions(case: Case, correction: Correction, keys: list[str]) -> list[Reason]:

@@ -46,28 +46,42 @@ def near_misses(case: Case) -> list[Guess]:
     changes = []
     for written in case.objects.values():
         target = written.target
-        version = case.version(target)
-        for path, value in islice(scalars(version.stated or {}), _MAX_OWN_VALUES):
-            if not path or path[-1] in ("kind", "apiVersion") or not version.is_own(path):
-                continue
+        for path, value in _own_values(case.version(target)):
             if str(value) not in correct and (word := _intended(value, words)):
                 changes.append(Change(target, path, value, word))
-            if path[-3:-2] == ("metadata",) and path[-2] in _OTHER_GROUP and not case.reference:
-                key = _intended(path[-1], words)
-                other = (*path[:-1], key) if key else (*path[:-2], _OTHER_GROUP[str(path[-2])], path[-1])
-                if other[-1] in words:
-                    changes += [Change(target, path, value, MISSING), Change(target, other, MISSING, value)]
-            solved = solved_objects.get(target.key)
-            is_in_doubt = written.given and not (solved and get_path(solved.obj, path) == value)
-            if path[0] == "metadata" and len(path) == 3 and get_path(written.obj, "spec.template") and is_in_doubt:
-                # An object's own labels and annotations do not reach its Pods.
-                inner = ("spec", "template", *path)
-                changes += [Change(target, path, value, MISSING), Change(target, inner, MISSING, value)]
-        namespace = get_path(written.obj, NAMESPACE)
-        wanted = case.expectation.argument.get("namespace") or ("default" if "default" in words else namespace)
-        if namespace and wanted != namespace and written.is_new and not case.answer.task.project:
-            changes.append(Change(target, NAMESPACE, namespace, wanted))
+            for other in _other_places(case, written, path, value, words):
+                changes += [Change(target, path, value, MISSING), Change(target, other, MISSING, value)]
+        changes += _namespace_changes(case, written, words)
     return field_guesses(case, changes)
+
+
+def _own_values(version: Version) -> Iterator[tuple[Path, Any]]:
+    """Yield the path and the value of each scalar that the learner has written, other than the object's type."""
+    for path, value in islice(scalars(version.stated or {}), _MAX_OWN_VALUES):
+        if path and path[-1] not in ("kind", "apiVersion") and version.is_own(path):
+            yield path, value
+
+
+def _other_places(case: Case, written: WrittenObject, path: Path, value: Any, words: Sequence[str]) -> Iterator[Path]:
+    """Yield where a label or an annotation may belong: under another key, in the other group, or in the template."""
+    if path[-3:-2] == ("metadata",) and path[-2] in _OTHER_GROUP and not case.reference:
+        key = _intended(path[-1], words)
+        other = (*path[:-1], key) if key else (*path[:-2], _OTHER_GROUP[str(path[-2])], path[-1])
+        if other[-1] in words:
+            yield other
+    solved = case.reference.objects.get(written.target.key) if case.reference else None
+    is_in_doubt = written.given and not (solved and get_path(solved.obj, path) == value)
+    if path[0] == "metadata" and len(path) == 3 and get_path(written.obj, "spec.template") and is_in_doubt:
+        # An object's own labels and annotations do not reach its Pods.
+        yield "spec", "template", *path
+
+
+def _namespace_changes(case: Case, written: WrittenObject, words: Sequence[str]) -> Iterator[Change]:
+    """Yield the move of a new object to the namespace in which the goal looks, if it is in another."""
+    namespace = get_path(written.obj, NAMESPACE)
+    wanted = case.expectation.argument.get("namespace") or ("default" if "default" in words else namespace)
+    if namespace and wanted != namespace and written.is_new and not case.answer.task.project:
+        yield Change(written.target, NAMESPACE, namespace, wanted)
 
 
 def _intended(written: object, words: Sequence[str]) -> str:
@@ -182,25 +196,40 @@ def _changes(reference: Snapshot, written: WrittenObject, wanted: Object) -> Ite
 
 
 def _guesses(case: Case, reference: Snapshot, pairs: _Pairs) -> list[Guess]:
+    if renaming := _renaming_of_copy(pairs):
+        return [Guess(Rank.NEAR_MISS, (renaming,))]
     guesses = []
     changes: list[Change] = []
-    lacking = [wanted for written, wanted in pairs if wanted and not written.latest]
     for written, wanted in pairs:
-        for other in lacking if written.obj and wanted and wanted is written.given else ():
-            if other.get("spec") == get_path(written.obj, "spec"):  # A copy has replaced its original.
-                renaming = Change(written.target, NAME, get_path(wanted, NAME), get_path(other, NAME))
-                return [Guess(Rank.NEAR_MISS, (renaming,))]
         if written.obj and wanted and written.obj["kind"] == wanted["kind"]:
             # An object that was deleted as a consequence of the answer cannot be edited.
             changes += _changes(reference, written, wanted) if case.written(written.target.key).obj else ()
         elif written.obj or (wanted and not controller_of(wanted)):
-            target = written.target if written.obj else Target("object", object_id(wanted or {}))
-            stated = _stated_fields(reference, wanted["kind"]) if wanted else set()
-            manifest = _without_defaults(as_manifest(wanted), (), stated) if wanted else MISSING
-            change = Change(target, (), written.obj or MISSING, manifest)
-            rank = Rank.WRONG_VALUE if wanted else Rank.SURPLUS
-            guesses.append(Guess(rank if target.key in case.objects else Rank.UNTOUCHED, (change,)))
+            guesses.append(_whole_object_guess(case, reference, written, wanted))
     return [*field_guesses(case, changes), *guesses]
+
+
+def _renaming_of_copy(pairs: _Pairs) -> Change | None:
+    """Return the new name for a copy that has kept the name of its original, and so has replaced it."""
+    lacking = [wanted for written, wanted in pairs if wanted and not written.latest]
+    for written, wanted in pairs:
+        if not (written.obj and wanted and wanted is written.given):
+            continue
+        for other in lacking:
+            if other.get("spec") == get_path(written.obj, "spec"):
+                return Change(written.target, NAME, get_path(wanted, NAME), get_path(other, NAME))
+    return None
+
+
+def _whole_object_guess(case: Case, reference: Snapshot, written: WrittenObject, wanted: Object | None) -> Guess:
+    """Return the guess that creates or deletes an object, or replaces it with one of another kind."""
+    target = written.target if written.obj else Target("object", object_id(wanted or {}))
+    manifest = MISSING
+    if wanted:
+        manifest = _without_defaults(as_manifest(wanted), (), _stated_fields(reference, wanted["kind"]))
+    rank = Rank.WRONG_VALUE if wanted else Rank.SURPLUS
+    change = Change(target, (), written.obj or MISSING, manifest)
+    return Guess(rank if target.key in case.objects else Rank.UNTOUCHED, (change,))
 
 
 def field_guesses(case: Case, changes: Sequence[Change]) -> list[Guess]:
@@ -324,6 +353,15 @@ def _pairs(case: Case, reference: Snapshot) -> Iterator[tuple[WrittenObject, Obj
             lacking.append(other.obj)
         elif other.obj is not None:  # It has been deleted as a consequence of the answer.
             yield WrittenObject(other.given, other.given), other.obj
+    yield from _pairs_of_new_objects(created, lacking)
+
+
+def _pairs_of_new_objects(
+    created: Sequence[WrittenObject], lacking: Sequence[Object]
+) -> Iterator[tuple[WrittenObject, Object | None]]:
+    """Pair the objects that only the learner has created with the most similar that only the reference has."""
+    created = list(created)
+    lacking = list(lacking)
     # A learner may choose other names, and may have chosen the wrong namespace or a related kind.
     for group_of in (lambda obj: obj["kind"], _family):
         for group in dict.fromkeys(map(group_of, lacking)):

@@ -35,26 +35,45 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
         return TIMING_NOTE
     if saved := _saved_output(case):
         return saved
-    word, argument = case.expectation.word, case.expectation.argument
     if case.failure is None:
         return ""
-    is_symptom = str(argument.get("path")).startswith("status.") or argument.get("equals") in case.stated_words
-    is_own_mistake = is_own_mistake or case.written(case.result.source).is_new
-    if case.hides_faults and word in _REVEALING and not (is_own_mistake or is_symptom):
-        found = case.failure.found
-        allowed = found.allowed if word == "connect" and isinstance(found, ConnectionResult) else None
-        outcome = allowed is not None and network.connect({**argument, "allowed": allowed})
-        return f"The client {outcome}." if outcome else ""
-    kind = argument.get("kind")
+    if _would_reveal_fault(case) and not is_own_mistake:
+        return _connection_symptom(case, case.failure)
+    kind = case.expectation.argument.get("kind")
     if kind in WORKLOADS and kind not in case.visible_text and case.result.source not in case.stored:
         return ""  # Choosing the kind may be the task.
     text = shorten(_found(case, case.failure), _MAX_LENGTH)
     if not text:
         return ""
-    namesakes = [obj for obj in case.stored.values() if subject_of(obj)[::2] == (kind, argument.get("name"))]
-    if namesakes and case.result.source not in case.stored:
-        text += f", but there is one in {enumeration([code(subject_of(obj)[1]) for obj in namesakes])}"
+    if namespaces := _namespaces_of_namesakes(case):
+        text += f", but there is one in {enumeration([code(namespace) for namespace in namespaces])}"
     return sentence(f"In the test, {text}" if case.goal.test else text)
+
+
+def _would_reveal_fault(case: Case) -> bool:
+    """Return whether what was found may be a planted fault itself, which the learner is to find."""
+    argument = case.expectation.argument
+    is_symptom = str(argument.get("path")).startswith("status.") or argument.get("equals") in case.stated_words
+    is_given = not case.written(case.result.source).is_new
+    return case.hides_faults and case.expectation.word in _REVEALING and is_given and not is_symptom
+
+
+def _connection_symptom(case: Case, failure: Failure) -> str:
+    """Say whether the client of a goal can connect, without the policy that decides it. Other goals get ""."""
+    found = failure.found
+    if case.expectation.word != "connect" or not isinstance(found, ConnectionResult) or found.allowed is None:
+        return ""
+    outcome = network.connect({**case.expectation.argument, "allowed": found.allowed})
+    return f"The client {outcome}." if outcome else ""
+
+
+def _namespaces_of_namesakes(case: Case) -> list[str]:
+    """Return where objects have the kind and the name of one that the goal does not find."""
+    if case.result.source in case.stored:
+        return []
+    wanted = case.expectation.argument.get("kind"), case.expectation.argument.get("name")
+    subjects = map(subject_of, case.stored.values())
+    return [namespace for kind, namespace, name in subjects if (kind, name) == wanted]
 
 
 def captions_of_test(case: Case) -> list[str]:

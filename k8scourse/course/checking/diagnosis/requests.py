@@ -166,13 +166,22 @@ def _rejection(case: Case, path: str, result: Output) -> Diagnosis | None:
     answer = case.answer
     if diagnosis := _unreadable(case, path):
         return diagnosis
-    if not answer.is_manifest(path):
-        if path.endswith("Dockerfile") and (place := re.search(r"Dockerfile:(\d+)", result.stderr)):
-            return at_line(answer, path, int(place[1]), f"The build failed: {_error_text(result)}")
-        if place := re.search(rf"\s+at \S*{re.escape(path)}:(\d+)", result.stderr):
-            reason = _error_text(replace(result, stderr=result.stderr[: place.start()]))
-            return at_line(answer, path, int(place[1]), f"{code(path)} was rejected: {reason}")
-        return None
+    return _rejected_manifest(case, path, result) if answer.is_manifest(path) else _rejected_line(case, path, result)
+
+
+def _rejected_line(case: Case, path: str, result: Output) -> Diagnosis | None:
+    """Describe the error of a build, a chart or an overlay, if it names a line of the file."""
+    if path.endswith("Dockerfile") and (place := re.search(r"Dockerfile:(\d+)", result.stderr)):
+        return at_line(case.answer, path, int(place[1]), f"The build failed: {_error_text(result)}")
+    if place := re.search(rf"\s+at \S*{re.escape(path)}:(\d+)", result.stderr):
+        reason = _error_text(replace(result, stderr=result.stderr[: place.start()]))
+        return at_line(case.answer, path, int(place[1]), f"{code(path)} was rejected: {reason}")
+    return None
+
+
+def _rejected_manifest(case: Case, path: str, result: Output) -> Diagnosis | None:
+    """Describe why a document of a file was not accepted, if there is such a document."""
+    answer = case.answer
     accepted = [written.document.value for written in result.written]
     sources = [Source(path, *entry) for entry in enumerate(documents_of(answer.files[path]))]
     sources = [source for source in sources if source.document.value not in accepted]

@@ -111,21 +111,32 @@ def _word_guesses(typed: CommandRecord, needed: CommandRecord) -> Iterator[Guess
         if (word := _same_value_of_another_flag(words[index], lacking)) is not None:
             yield Guess(Rank.NEAR_MISS, (Change(target, (index,), surplus.pop(index), word),))
             lacking.remove(word)
-    end = next((index for index, word in enumerate(words) if word in ("--", "|")), len(words))
     for flag in dict.fromkeys(flag_and_value(word)[0] for word in (*surplus.values(), *lacking)):
         indexes = [index for index in surplus if meanings[index][0] == flag]
         others = [word for word in lacking if flag_and_value(word)[0] == flag]
         partners = pair([words[index] for index in indexes], others)
         for number, index in enumerate(indexes):
             replacement = others[partners[number]] if number in partners else MISSING
-            if with_key := _with_key_of(words[index], replacement):
-                yield Guess(Rank.NEAR_MISS, (Change(target, (index,), words[index], with_key),))
-            rank = Rank.NEAR_MISS if is_misspelling(words[index], replacement) else Rank.WRONG_VALUE
-            yield Guess(rank if replacement else Rank.SURPLUS, (Change(target, (index,), words[index], replacement),))
+            yield from _replacements(Change(target, (index,), words[index], replacement))
         for number, word in enumerate(others):
             if number not in partners.values():
-                place = end if flag.startswith("-") else len(words) if flag else wanted.index(word)
-                yield Guess(Rank.LEFT_OUT, (Change(target, (place,), MISSING, word),))
+                yield Guess(Rank.LEFT_OUT, (Change(target, (_place_for(word, words, wanted),), MISSING, word),))
+
+
+def _replacements(change: Change) -> Iterator[Guess]:
+    """Yield the guesses for one word of a command: that only its key is wrong, and that all of it is."""
+    if with_key := _with_key_of(change.old, change.new):
+        yield Guess(Rank.NEAR_MISS, (change._replace(new=with_key),))
+    rank = Rank.NEAR_MISS if is_misspelling(change.old, change.new) else Rank.WRONG_VALUE
+    yield Guess(rank if change.new else Rank.SURPLUS, (change,))
+
+
+def _place_for(word: str, typed: Sequence[str], wanted: Sequence[str]) -> int:
+    """Return where a missing word goes: a flag before `--` or a pipe, and a redirection at the end."""
+    flag = flag_and_value(word)[0]
+    if flag.startswith("-"):
+        return next((index for index, other in enumerate(typed) if other in ("--", "|")), len(typed))
+    return len(typed) if flag else wanted.index(word)
 
 
 def _same_value_of_another_flag(word: str, others: Sequence[str]) -> str | None:

@@ -248,25 +248,22 @@ class Trials:
         ordered = sorted(guesses, key=lambda guess: guess.rank)
         if not ordered or (undoes and _are_further_commands(ordered)):
             return None
-        # If the remaining steps are enough, the learner's own choices are not at fault, however much they differ.
-        remaining = [] if undoes else [guess for guess in ordered if not guess.is_own]
-        correction = None
-        first = [] if _are_further_commands(ordered) else ordered[:1]
-        # The second of two would have to be tried alone after both, too.
-        second = ordered[1:] if first and len(ordered) == 2 else []
-        for group in filter(None, (first, remaining, second, ordered)):
+        for group in _groups_to_try(ordered, undoes=undoes):
             correction = yield from self.attempt(group, undoes=undoes)
             if correction and len(group) > 1 and not _are_further_commands(group):
                 needed = yield from self._needed([], group, undoes=undoes)
                 correction = None if self.is_exhausted else (yield from self.attempt(needed, undoes=undoes))
             if correction:
-                break
+                return (yield from self._with_or_without_undo(correction, undoes=undoes))
+        return None
+
+    def _with_or_without_undo(self, correction: Correction, *, undoes: bool) -> Steps[Correction]:
+        """Return the same edits with Undo if they need it to do no harm, or without it if they do not need it."""
         # Only Undo gives the learner back what they have deleted.
-        restores = correction and any(guess.restores_object for guess in correction.guesses)
-        if correction and (not restores if undoes else correction.broken_rules or restores):
-            other = yield from self.attempt(correction.guesses, undoes=not undoes)
-            return other if other and not other.broken_rules else correction
-        return correction
+        restores = any(guess.restores_object for guess in correction.guesses)
+        is_worth_trying = not restores if undoes else correction.broken_rules or restores
+        other = (yield from self.attempt(correction.guesses, undoes=not undoes)) if is_worth_trying else None
+        return other if other and not other.broken_rules else correction
 
     def _needed(self, kept: list[Guess], others: list[Guess], *, undoes: bool) -> Steps[list[Guess]]:
         """Return a minimal part of *others* that meets the goal together with *kept* (Junker's QuickXplain)."""
@@ -391,6 +388,16 @@ class Trials:
         else:
             return False
         return True
+
+
+def _groups_to_try(ordered: list[Guess], *, undoes: bool) -> list[list[Guess]]:
+    """Return the parts of some guesses that may be enough, from the most likely single one to all of them."""
+    first = [] if _are_further_commands(ordered) else ordered[:1]
+    # If the remaining steps are enough, the learner's own choices are not at fault, however much they differ.
+    remaining = [] if undoes else [guess for guess in ordered if not guess.is_own]
+    # The second of two would have to be tried alone after both, too.
+    second = ordered[1:] if first and len(ordered) == 2 else []
+    return [group for group in (first, remaining, second, ordered) if group]
 
 
 def _are_further_commands(guesses: Sequence[Guess]) -> bool:

@@ -61,14 +61,19 @@ def diff(old: Any, new: Any, path: Path = (), field: tuple[str, ...] = ()) -> It
         for key in {**old, **new}:
             yield from diff(old.get(key), new.get(key), (*path, key), (*field, str(key)))
     elif _are_both(list, old, new) and name not in ("command", "args"):
-        for index, key, before, after in _paired_entries(name, old or [], new or []):
-            change = FieldChange((*path, index), (*field, key), before, after)
-            if before is not None and after is not None:
-                yield from diff(before, after, change.path, change.field)
-            elif not _BOOKKEEPING.fullmatch(".".join(change.field)):
-                yield change
+        yield from _entry_changes(old or [], new or [], path, field)
     elif not is_same_value(format_path(path), old, new):
         yield FieldChange(path, field, old, new)
+
+
+def _entry_changes(old: list[Any], new: list[Any], path: Path, field: tuple[str, ...]) -> Iterator[FieldChange]:
+    """Yield the entries that a list has gained or lost, and the changes within the others."""
+    for index, key, before, after in _paired_entries(field[-1] if field else "", old, new):
+        change = FieldChange((*path, index), (*field, key), before, after)
+        if before is not None and after is not None:
+            yield from diff(before, after, change.path, change.field)
+        elif not _BOOKKEEPING.fullmatch(".".join(change.field)):
+            yield change
 
 
 def overlaps(first: Path, second: Path) -> bool:
