@@ -85,6 +85,8 @@ class VisitorsConfig:
     """Requests per second."""
     is_watched: bool = True
     """Whether a picture may play their past requests. Counting alone needs fewer traces."""
+    is_counted: bool = True
+    """Whether they send requests while time passes. If not, only their next requests can be looked at."""
 
 
 @dataclass(frozen=True)

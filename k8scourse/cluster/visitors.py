@@ -109,6 +109,8 @@ class Visitors:
 
     def send_until(self, cluster: VisitedCluster, end: int) -> None:
         """Send the requests from now until just before *end*, in nanoseconds. No timer may be due before then."""
+        if not self.config.is_counted:
+            return
         self._detect_changes(cluster)
         numbers = range(self._number_at(cluster.now), self._number_at(end))
         if not numbers:

@@ -49,11 +49,13 @@ class Replay:
         effort: Effort,
         files: Mapping[str, str] | None = None,
         *,
-        keeps_last_change: bool = True,
+        is_graded: bool = True,
     ) -> None:
         log = [entry for entry in entries if isinstance(entry, Action)]
         self.session = TaskSession(task, variant, log, files, is_watched=False)
-        self.session.keeps_last_change = keeps_last_change
+        if not is_graded:
+            self.session.keeps_last_change = False
+            self.session.stop_counting_visitors()
         self.session.max_action_steps = MAX_ACTION_STEPS * effort.max_steps // DEFAULT_MAX_STEPS
         self.failures: list[AnswerProblem] = []
         self.entry_at: dict[int | None, int] = {}

@@ -219,6 +219,13 @@ class TaskSession(Session):
         clone.keeps_last_change = False
         return clone
 
+    def stop_counting_visitors(self) -> None:
+        """Spare the visitors' requests from now on, unless a goal counts them. They take a third of a trial's time."""
+        visitors = self.cluster.view.visitors
+        steps = [step.value for goal in self.instance.goals for step in (*goal.do, *goal.expect)]
+        if visitors is not None and "failed_requests" not in repr(steps):
+            self.cluster.control.set_visitors(replace(visitors.config, is_counted=False))
+
     def fork_backend(self) -> AnswerBackend:
         """Return a copy of the present cluster, on which a goal's steps can run."""
         backend = self._backend.fork()

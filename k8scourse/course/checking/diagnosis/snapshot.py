@@ -372,5 +372,5 @@ def _names_in(objects: Iterable[Object]) -> set[str]:
 
 @lru_cache(maxsize=32)
 def _replayed(solution: Submitted) -> Snapshot | None:
-    replay = Replay(solution.task, solution.variant, solution.entries, Effort(), keeps_last_change=False)
+    replay = Replay(solution.task, solution.variant, solution.entries, Effort(), is_graded=False)
     return None if replay.is_too_long else Snapshot(replay.session)

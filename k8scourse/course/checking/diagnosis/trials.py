@@ -219,6 +219,7 @@ class Trials:
         """Begin a trial in the learner's present state."""
         session = self._case.answer.session.fork()
         session.max_action_steps = _MAX_ACTION_STEPS
+        session.stop_counting_visitors()
         return Trial(session)
 
     def replay(self, command: CommandRecord) -> Trial:
@@ -229,6 +230,7 @@ class Trials:
         session = TaskSession(answer.task, answer.variant, is_watched=False)
         session.keeps_last_change = False
         session.max_action_steps = _MAX_ACTION_STEPS
+        session.stop_counting_visitors()
         for action in answer.actions[: command.start]:
             session.apply(action)
         count = sum(position >= command.start for position in answer.undo_positions)
