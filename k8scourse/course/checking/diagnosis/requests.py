@@ -42,7 +42,9 @@ from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 from k8scourse.session.session import FileUse
 
 _MAX_ERROR_LENGTH = 350
-_NOISE = re.compile(r"^.*unable to start container process: |failed to compute cache key: .*? ref \w+: ")
+_NOISE = re.compile(
+    r"^.*unable to start container process: |failed to compute cache key: .*? ref \w+: |\s+at \S+:\d+:\d+$"
+)
 _SCHEMA_ERRORS = (None, HTTPStatus.BAD_REQUEST, HTTPStatus.UNPROCESSABLE_ENTITY, HTTPStatus.INTERNAL_SERVER_ERROR)
 
 
