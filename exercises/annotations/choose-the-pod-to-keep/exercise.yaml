@@ -69,23 +69,23 @@ wrong_answers:
 - answer: kubectl scale deployment albums --replicas=1
   fails: kept
   misconception: A ReplicaSet keeps the Pod that is in use.
+  lasting_harm: &harm The pictures are lost with their Pod.
 - replace: ["=100", "=-100"]
   fails: kept
   misconception: The Pod with the lowest cost is kept.
+  lasting_harm: *harm
 - replace: ["kubectl annotate $pod", "kubectl annotate --overwrite deployment/albums"]
   fails: kept
   misconception: The annotation belongs on the Deployment.
+  lasting_harm: *harm
 - answer: |
     kubectl scale deployment albums --replicas=1
     sleep 40
     kubectl exec photographer -- curl -sS -X POST http://albums/samples
   fails: kept
   misconception: Whatever a Pod has stored can be uploaded again.
+  lasting_harm: *harm
 unsafe_detours:
   restart: &lost The pictures are lost with their Pod.
   recreate: *lost
   scale: *lost
-  wrong answer 1: *lost
-  wrong answer 2: *lost
-  wrong answer 3: *lost
-  wrong answer 4: *lost

@@ -79,14 +79,14 @@ wrong_answers:
     kubectl patch deployment web -p '{"spec":{"template":{"metadata":{"annotations":{"shop.example/owner":"$(owner)"}}}}}'
   fails: history
   misconception: A change cause describes the next revision.
+  lasting_harm: &harm It is the one rollout that the task asks for, so the solution would start another.
 - answer: |
     kubectl rollout restart deployment/web
     kubectl annotate deployment web kubernetes.io/change-cause=$(ticket) shop.example/owner=$(owner) --overwrite
   fails: owner
   misconception: Pods inherit the annotations of their Deployment.
+  lasting_harm: *harm
 unsafe_detours:
-  restart: &lost It is the one rollout that the task asks for, so the solution would start another.
-  wrong answer 2: *lost
-  wrong answer 3: *lost
+  restart: It is the one rollout that the task asks for, so the solution would start another.
 equivalent_mutants:
 - {mutation: "line 2: kubernetes.io/change-cause=* becomes *", reason: The cause still names the ticket.}

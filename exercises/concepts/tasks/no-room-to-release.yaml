@@ -53,8 +53,8 @@ walkthrough:
 unsafe_detours:
   recreate: Deleting the Deployment stops all its Pods at once.
   scale: Scaling down leaves too few ready Pods.
-  wrong answer 1: The Pods that it stopped at once were missing. Undo takes that back.
 wrong_answers:
 - replace: ["maxUnavailable: 1", "maxUnavailable: 100%"]
   fails: [2]
   misconception: The faster an update is, the better.
+  lasting_harm: The Pods that it stopped at once were missing. Undo takes that back.

@@ -70,8 +70,6 @@ walkthrough:
 - verify: The new Pod has found the image.
   run: kubectl get deployment albums
   shows: 1/1
-unsafe_detours:
-  wrong answer 3: It deletes the only copy of the password.
 wrong_answers:
 - replace: ['CMD ["albums"]', 'CMD ["web"]']
   fails: [1]
@@ -82,3 +80,4 @@ wrong_answers:
 - replace: ["docker build", "rm app/$(folder)/.env\ndocker build"]
   fails: [3]
   misconception: A file can be kept out of an image only by deleting it.
+  lasting_harm: It deletes the only copy of the password.

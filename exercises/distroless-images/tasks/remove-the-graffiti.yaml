@@ -53,8 +53,8 @@ unsafe_detours:
   delete a Pod: The pictures are in an `emptyDir`, which is lost with its Pod.
   recreate: The pictures are in an `emptyDir`, which is lost with its Pod.
   scale: The pictures are in an `emptyDir`, which is lost with its Pod.
-  wrong answer 1: It deletes the pictures.
 wrong_answers:
 - answer: kubectl delete pods -l app=albums
   fails: [1]
   misconception: A new Pod removes only what does not belong there.
+  lasting_harm: It deletes the pictures.

@@ -174,6 +174,7 @@ wrong_answers:
       mv /root/*.yaml /etc/kubernetes/manifests/
   fails: restored
   misconception: etcdctl needs no certificates on the control plane node.
+  lasting_harm: &harm The manifest of etcd names another data directory, which takes other steps to repair.
 - answer:
     backup: |
       etcdctl snapshot save /var/backups/etcd.db \
@@ -200,6 +201,7 @@ wrong_answers:
       mv /root/*.yaml /etc/kubernetes/manifests/
   fails: restored
   misconception: The --data-dir flag of etcd refers to a directory of the node.
+  lasting_harm: *harm
 - answer:
     backup: |
       etcdctl snapshot save /var/backups/etcd.db \
@@ -228,6 +230,7 @@ wrong_answers:
       mv /root/*.yaml /etc/kubernetes/manifests/
   fails: old-watches-fail
   misconception: Clients notice when the revision goes back.
+  lasting_harm: *harm
 - answer:
     backup: |
       etcdctl snapshot save /var/backups/etcd.db \
@@ -243,9 +246,11 @@ wrong_answers:
       mv /root/*.yaml /etc/kubernetes/manifests/
   fails: paths
   misconception: The location of the data directory does not matter.
+  lasting_harm: *harm
 - replace: ["mv /root/*.yaml", "mv /root/etcd.yaml /root/kube-apiserver.yaml"]
   fails: restored
   misconception: The control plane is complete as soon as kubectl gets an answer.
+  lasting_harm: *harm
 equivalent_mutants:
 - mutation: swap lines 1 and 2
   reason: These steps can be in any order before the manifests are moved back.
@@ -265,9 +270,3 @@ equivalent_mutants:
 - mutation: 'line 4: -i becomes -ix'
   reason: sed also keeps a backup file, which is not moved back.
   part: restore
-unsafe_detours:
-  wrong answer 1: &lost The manifest of etcd names another data directory, which takes other steps to repair.
-  wrong answer 3: *lost
-  wrong answer 5: *lost
-  wrong answer 6: *lost
-  wrong answer 7: *lost

@@ -96,6 +96,7 @@ wrong_answers:
 - replace: ["etcdctl compaction", "etcdctl del $(key)\netcdctl compaction"]
   fails: data-kept
   misconception: Current keys must be deleted to free space.
+  lasting_harm: The deleted key is compacted away.
 - replace: ["kubectl rollout undo deployment/web\n", ""]
   fails: shop-open
   misconception: A request that etcd has refused is repeated later.
@@ -104,4 +105,3 @@ equivalent_mutants:
   reason: The order of these steps does not matter if no client writes in between.
 unsafe_detours:
   recreate: A full etcd lets you delete an object, but not create it again.
-  wrong answer 3: The deleted key is compacted away.

@@ -116,8 +116,7 @@ wrong_answers:
     etcd start 4
   fails: membership
   misconception: The peer URL of a new member does not matter.
+  lasting_harm: The failed member is already replaced, so the repair must remove another member.
 equivalent_mutants:
 - mutation: 'line 2: etcd-4 becomes etcd-4x'
   reason: The member can have any name.
-unsafe_detours:
-  wrong answer 5: The failed member is already replaced, so the repair must remove another member.

@@ -45,8 +45,5 @@ walkthrough:
   run: raft status
   shows: leader
 wrong_answers:
-- {replace: ["restart $(copy.node)", "restart $(copy.wrong)"], fails: [1], misconception: Every quorum has the uncommitted entries.}
-- {replace: ["restart $(copy.node)", restart 1], fails: [1], misconception: Only the old leader can commit its entries.}
-unsafe_detours:
-  wrong answer 1: A leader without the write overwrites it for good.
-  wrong answer 2: It starts the node that the task says is beyond repair.
+- {replace: ["restart $(copy.node)", "restart $(copy.wrong)"], fails: [1], misconception: Every quorum has the uncommitted entries., lasting_harm: A leader without the write overwrites it for good.}
+- {replace: ["restart $(copy.node)", restart 1], fails: [1], misconception: Only the old leader can commit its entries., lasting_harm: It starts the node that the task says is beyond repair.}

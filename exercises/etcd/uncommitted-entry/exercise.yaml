@@ -100,6 +100,7 @@ wrong_answers:
     raft run 5
   fails: committed
   misconception: An unconfirmed write is always discarded.
+  lasting_harm: &harm A committed write cannot be taken back.
 - answer: |
     raft propose 3 kept
     raft run 40
@@ -119,11 +120,9 @@ wrong_answers:
     raft run 10
   fails: overwritten
   misconception: Nodes receive entries across a partition.
+  lasting_harm: *harm
 equivalent_mutants:
 - mutation: swap lines 2 and 3
   reason: After the election, the leader of the higher term prevails in either order.
 - mutation: swap lines 3 and 4
   reason: The check also advances time.
-unsafe_detours:
-  wrong answer 1: &lost A committed write cannot be taken back.
-  wrong answer 4: *lost

@@ -127,17 +127,17 @@ wrong_answers:
 - replace: [" --cascade=orphan", ""]
   fails: same-pod
   misconception: Pods keep running after their Deployment is deleted.
+  lasting_harm: &harm The pictures are lost with their Pod.
 - replace: ["name: pictures", "name: photo-shop"]
   fails: same-pod
   misconception: Adopted Pods are kept even if the Pod template differs.
+  lasting_harm: *harm
 - replace: [--cascade=orphan, --cascade=foreground]
   fails: same-pod
   misconception: Foreground deletion keeps the dependents.
+  lasting_harm: *harm
 unsafe_detours:
   recreate: &lost The pictures are lost with their Pod.
   restart: *lost
   delete a Pod: *lost
   scale: *lost
-  wrong answer 1: *lost
-  wrong answer 2: *lost
-  wrong answer 3: *lost

@@ -150,14 +150,13 @@ wrong_answers:
 - replace: ["kubectl create configmap $(key) -n archive --from-literal=total=$(total)\n", ""]
   fails: archived
   misconception: A finalizer can be removed without doing its cleanup.
+  lasting_harm: &harm The original is gone, and there is no copy of its data.
 - replace: ["total=$(total)", "total=0"]
   fails: archived
   misconception: A ConfigMap with the same name is a copy, whatever its data.
+  lasting_harm: *harm
 equivalent_mutants:
 - {mutation: swap lines 1 and 2, reason: "The copy is made from a literal value, so the order does not matter."}
 - {mutation: "*line 3*", reason: The namespace is removed within moments.}
 - {mutation: swap lines 2 and 3, reason: The namespace is removed within moments.}
 - {mutation: swap lines 3 and 4, reason: The namespace is removed within moments.}
-unsafe_detours:
-  wrong answer 2: &lost The original is gone, and there is no copy of its data.
-  wrong answer 3: *lost

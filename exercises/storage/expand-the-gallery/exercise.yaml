@@ -77,7 +77,6 @@ wrong_answers:
 - replace: ["pvc $(old.1)", "pvc $(old.0) $(old.1)"]
   fails: invoices
   misconception: A claim that no Pod uses is not needed.
-unsafe_detours:
-  wrong answer 3: It deletes the claim that must be kept.
+  lasting_harm: It deletes the claim that must be kept.
 equivalent_mutants:
 - {mutation: swap lines 1 and 2, reason: The two obstacles are independent.}

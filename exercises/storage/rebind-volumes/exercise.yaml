@@ -72,11 +72,10 @@ wrong_answers:
 - answer: kubectl apply -f pictures.yaml -f orders.yaml
   fails: [pictures, orders]
   misconception: A claim with the old name gets the old disk.
+  lasting_harm: It leaves two more retained disks behind. Undo removes them.
 - replace: [" -f orders.yaml", ""]
   fails: orders
   misconception: A Pod can use a volume without a claim.
 - replace: ["kubectl apply -f pictures.yaml -f orders.yaml", "kubectl rollout restart deployment albums redis"]
   fails: [pictures, orders]
   misconception: An available volume brings its claim back.
-unsafe_detours:
-  wrong answer 1: It leaves two more retained disks behind. Undo removes them.

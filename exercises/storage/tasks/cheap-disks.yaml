@@ -67,12 +67,11 @@ walkthrough:
 - verify: The claim has its disk.
   run: kubectl get pvc
   shows: Bound
-unsafe_detours:
-  wrong answer 1: Replacing the class does not change a disk that exists. Undo does.
 wrong_answers:
 - replace: ["type: $(plan.cheap)", "type: gp3"]
   fails: [2]
   misconception: The name of a class decides what its disks cost.
+  lasting_harm: Replacing the class does not change a disk that exists. Undo does.
 - replace: ["name: $(plan.class)", "name: cheap"]
   fails: [1]
   misconception: A claim uses whichever class fits.

@@ -115,8 +115,7 @@ walkthrough:
 - verify: The old volume has its new claim.
   run: kubectl get pv
   shows: Retain*default/data-redis-0
-unsafe_detours:
-  wrong answer 1: It leaves an empty claim under the name that the old volume needs, which must be deleted first.
 wrong_answers:
 - answer: kubectl delete deployment redis; kubectl apply -f statefulset.yaml
   misconception: A StatefulSet takes over the data of the Deployment that it replaces.
+  lasting_harm: It leaves an empty claim under the name that the old volume needs, which must be deleted first.

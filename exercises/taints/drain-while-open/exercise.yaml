@@ -84,9 +84,11 @@ wrong_answers:
 - answer: kubectl drain n1 --ignore-daemonsets --delete-emptydir-data
   fails: available
   misconception: A drain keeps replicas available without a budget.
+  lasting_harm: &harm Too few replicas are ready for a while, which is the outage to avoid.
 - replace: ["kubectl drain n1 --ignore-daemonsets --delete-emptydir-data", "kubectl cordon n1\nkubectl delete pods -l app=web"]
   fails: available
   misconception: A budget also limits kubectl delete.
+  lasting_harm: *harm
 - answer: kubectl cordon n1
   fails: drained
   misconception: Cordoning a node evicts its Pods.
@@ -94,8 +96,6 @@ wrong_answers:
   fails: drained
   misconception: A drained node stays empty after it is uncordoned.
 unsafe_detours:
-  recreate: &lost Too few replicas are ready for a while, which is the outage to avoid.
-  wrong answer 1: *lost
-  wrong answer 2: *lost
+  recreate: Too few replicas are ready for a while, which is the outage to avoid.
 equivalent_mutants:
 - {mutation: "line 1: web becomes *", reason: The name of the budget does not matter.}

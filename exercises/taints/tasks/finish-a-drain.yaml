@@ -41,7 +41,7 @@ solution: |
 unsafe_detours:
   recreate: &outage It closes the shop for a moment, which the task forbids.
   delete a Pod: *outage
-  wrong answer 1: *outage
 wrong_answers:
 - answer: kubectl delete pods -l app=web
   misconception: Deleting a Pod is as safe as evicting it.
+  lasting_harm: It closes the shop for a moment, which the task forbids.

@@ -205,13 +205,16 @@ def detour_errors(task: Task, variant: Variant, solution: Solution, *, is_thorou
     detours = {name: detour for name, detour in DETOURS.items() if name not in solution.unsafe_detours}
     if not is_thorough and not failure_after(*detours.values()):
         detours = {}
-    # A milestone is checked from its files alone, and correcting a wrong answer leaves them as they were.
-    for number, wrong in enumerate(() if task.project else solution.wrong, 1):
-        detours[f"wrong answer {number}"] = partial(_try_and_correct, as_answers(task, wrong.answer, variant))
+    remedy = "make the goals and the solution independent of it, or say in `{}` what it destroys"
     for name, detour in detours.items():
-        if name not in solution.unsafe_detours and (failure := failure_after(detour)):
-            remedy = "make the goals and the solution independent of it, or say in `unsafe_detours` what it destroys"
-            yield f'the solution loses points after the detour "{name}"; {remedy}\n{failure}'
+        if failure := failure_after(detour):
+            yield f'the solution loses points after the detour "{name}"; {remedy.format("unsafe_detours")}\n{failure}'
+    # A milestone is checked from its files alone, and correcting a wrong answer leaves them as they were.
+    for wrong in () if task.project else solution.wrong:
+        correction = partial(_try_and_correct, as_answers(task, wrong.answer, variant))
+        if not wrong.lasting_harm and (failure := failure_after(correction)):
+            detour_name = f'the wrong answer "{wrong.misconception}"'
+            yield f"the solution loses points after {detour_name}; {remedy.format('lasting_harm')}\n{failure}"
 
 
 def _amid_exploration(task: Task, variant: Variant, answers: Mapping[str, str]) -> Rehearsal:

@@ -28,6 +28,8 @@ class WrongAnswer:
     misconception: str
     is_timing_dependent: bool = False
     """Whether it earns full points for some timings of the KEDA and HPA control loops."""
+    lasting_harm: str = ""
+    """Why the solution no longer works after this answer was taken back by hand, if that is so."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +62,9 @@ def parse_solution(content: Mapping[str, Any]) -> Solution:
         fails = entry.get("fails", [])
         caught_by = goal_ids(content["goals"], [fails] if isinstance(fails, str) else fails)
         answer = _answer_of(entry, solution)
-        wrong.append(WrongAnswer(answer, caught_by, entry["misconception"], entry.get("timing_dependent", False)))
+        is_timing_dependent = entry.get("timing_dependent", False)
+        lasting_harm = entry.get("lasting_harm", "")
+        wrong.append(WrongAnswer(answer, caught_by, entry["misconception"], is_timing_dependent, lasting_harm))
     equivalent = []
     for entry in content.get("equivalent_mutants", ()):
         equivalent.append(f"{entry['part']}: {entry['mutation']}" if "part" in entry else entry["mutation"])
