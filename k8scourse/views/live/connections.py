@@ -8,6 +8,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.reasons.words import enumeration, statement
+from k8scourse.kube.component_helpers.endpoints import selects
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.runtime import ClientRequest
 from k8scourse.kube.machinery.fieldpath import get_path
@@ -199,9 +200,7 @@ def _are_alike(one: Endpoint, other: Endpoint) -> bool:
 
 
 def _selects(service: Object, endpoint: Endpoint) -> bool:
-    selector = service["spec"].get("selector")
-    is_near = service["metadata"]["namespace"] == endpoint.namespace
-    return bool(selector) and is_near and selector.items() <= endpoint.labels.items()
+    return service["metadata"]["namespace"] == endpoint.namespace and selects(service, endpoint.labels)
 
 
 def _cause(arrow: Arrow) -> str:

@@ -6,12 +6,14 @@ from collections.abc import Iterator, Mapping
 from textwrap import shorten
 
 from k8scourse.analysis.system_objects import is_system
+from k8scourse.kube.kubectl import change_cause
+from k8scourse.kube.kubectl.history import revision_of
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.machinery.well_known import REVISION_ANNOTATION
 from k8scourse.views.live import settings
 from k8scourse.views.live.diagram import Box, Entry, Row, Tags, diagram_scene
-from k8scourse.views.live.relations import revision_of
 from k8scourse.views.live.scene import (
     OWNERS,
     Objects,
@@ -24,8 +26,7 @@ from k8scourse.views.live.scene import (
 )
 
 _KINDS = ("Ingress", "Service", "ConfigMap", *OWNERS, "Pod")
-_BOOKKEEPING = ("/last-applied-configuration", "deployment.kubernetes.io/revision")
-_CHANGE_CAUSE = "kubernetes.io/change-cause"
+_BOOKKEEPING = ("/last-applied-configuration", REVISION_ANNOTATION)
 _MAX_ANNOTATIONS = 6
 _MAX_REVISIONS = 4
 _MAX_VALUE_LENGTH = 80
@@ -106,7 +107,7 @@ def _revisions(deployment: Object, objects: list[Object]) -> Box:
     replica_sets = [obj for obj in objects if obj["kind"] == "ReplicaSet" and controller_key(obj) == key_of(deployment)]
     rows = []
     for replica_set in sorted(replica_sets, key=revision_of)[-_MAX_REVISIONS:]:
-        cause = _annotations(replica_set).get(_CHANGE_CAUSE, "<none>")
+        cause = _annotations(replica_set).get(change_cause.ANNOTATION, "<none>")
         replicas = replica_set["spec"]["replicas"]
         pods = pluralize(replicas, "Pod") if replicas else ""
         rows.append(Row(f"{revision_of(replica_set)}  {cause}", pods, "new" if replicas else "code"))

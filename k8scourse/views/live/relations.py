@@ -11,6 +11,7 @@ from k8scourse.analysis.access.subjects import is_default, subject_of
 from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.apiserver.authorization.rbac import AccessCheck, find_grant
+from k8scourse.kube.kubectl.history import revision_of
 from k8scourse.kube.machinery.duration import SECOND, human_duration
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
@@ -18,6 +19,7 @@ from k8scourse.kube.machinery.quantity import parse_quantity
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.timestamps import parse_time
+from k8scourse.kube.machinery.well_known import JOB_TRACKING_FINALIZER
 from k8scourse.views.live.scene import (
     OWNERS,
     Card,
@@ -37,7 +39,6 @@ if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 _BOOKKEEPING = ("Event", "Lease", "Endpoints", "EndpointSlice")
-_JOB_TRACKING = "batch.kubernetes.io/job-tracking"
 _SINGLES_PER_ROW = 3
 _MAX_DEPTH = 8
 _BINDINGS = ("RoleBinding", "ClusterRoleBinding")
@@ -77,7 +78,7 @@ class OwnerStage(Stage):
 
     def _object(self, obj: Object) -> Card:
         # The Job controller protects each of its Pods for a moment, which has nothing to do with deleting owners.
-        names = [name for name in obj["metadata"].get("finalizers") or () if name != _JOB_TRACKING]
+        names = [name for name in obj["metadata"].get("finalizers") or () if name != JOB_TRACKING_FINALIZER]
         finalizers = [f"finalizer {name}" for name in names]
         if obj["kind"] == "Pod":
             return replace(self._pod(obj), notes=finalizers, links=())
@@ -93,14 +94,13 @@ class OwnerStage(Stage):
         return _time_to_live(obj, self._time)
 
 
-def revision_of(obj: Object) -> int:
+def _revision(obj: Object) -> int:
     """Return the revision of a Deployment's ReplicaSet, or 0."""
-    revision = get_path(obj, ("metadata", "annotations", "deployment.kubernetes.io/revision")) or ""
-    return int(revision) if revision.isdecimal() and obj["kind"] == "ReplicaSet" else 0
+    return max(0, revision_of(obj)) if obj["kind"] == "ReplicaSet" else 0
 
 
 def _tree_order(obj: Object) -> tuple[bool, int, str]:
-    return obj["kind"] != "Service", revision_of(obj), key_of(obj)
+    return obj["kind"] != "Service", _revision(obj), key_of(obj)
 
 
 def _workload(obj: Object) -> Card:
@@ -110,7 +110,7 @@ def _workload(obj: Object) -> Card:
     conditions = get_path(obj, "status.conditions") or ()
     if obj["kind"] == "ReplicaSet" and any(condition["type"] == "ReplicaFailure" for condition in conditions):
         return card_of(obj, "failing", "Cannot create Pods")
-    if revision := revision_of(obj):
+    if revision := _revision(obj):
         return card_of(obj, "plain" if replicas else "done", f"revision {revision}" + ("" if replicas else ", old"))
     return card_of(obj, "plain", pluralize(replicas, "replica"))
 
@@ -191,6 +191,7 @@ class RoleStage(Stage):
 
     kinds = (*_BINDINGS, *_ROLES, "ServiceAccount", "Pod")
     _seen = 0
+    _next_decision = 0
     _asked: Card | None = None
     _path: tuple[str, ...] = ()
 

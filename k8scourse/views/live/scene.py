@@ -311,7 +311,7 @@ class Stage:
     _servers: ContainerServers | None = None
     _request: object = None
     _refusal: Refusal | None = None
-    _next_decision: int = 0
+    _next_refusal: int = 0
     _routes_checked_at: int = 0
     _broken_routes: Mapping[str, str] = field(default_factory=dict)
 
@@ -367,8 +367,8 @@ class Stage:
 
     def observe_first(self, cluster: BaseCluster) -> Iterator[News]:
         """Take in what must have happened before any new write."""
-        self._refusal = refusal_since(cluster, self._next_decision) or self._refusal
-        self._next_decision = cluster.view.journal.end
+        self._refusal = refusal_since(cluster, self._next_refusal) or self._refusal
+        self._next_refusal = cluster.view.journal.end
         if self._is_api_down and not cluster.view.api_problem:
             self._is_api_down = False
             yield News("The **API server** answers again.")

@@ -122,6 +122,12 @@ def test_a_request_that_rbac_allows_can_still_be_rejected() -> None:
     assert "Allowed" not in picture.describe()
 
 
+def test_a_refusal_has_its_caption_although_the_same_command_wrote_another_object() -> None:
+    picture = shop(widgets.RoleGraph)
+    story = play(picture, "kubectl create role reader --verb=get --resource=pods; kubectl create serviceaccount A_B")
+    assert_in_order(story, "reader", "rejected")
+
+
 def test_a_connection_is_judged_on_the_port_that_the_program_opens() -> None:
     picture = shop(widgets.PolicyGraph)
     play(picture, "kubectl run shop --image=photo-shop:1.0")
