@@ -10,7 +10,7 @@ unexport PYTHONDONTWRITEBYTECODE
 export PATH := $(CURDIR)/build/clients/bin:$(PATH)
 NOTEBOOKS := $(sort $(wildcard notebooks/*.ipynb notebooks/*/*.ipynb))
 NBVAL := -n auto --dist loadscope --nbval --nbval-current-env
-BENCHMARKS := lessons opening attempts diagnosis startup nbgrader simulator picture finale images grading reconciliation spreading editor autoscaling
+BENCHMARKS := lessons opening attempts diagnosis startup nbgrader simulator picture finale incident images grading reconciliation spreading editor autoscaling
 
 .PHONY: help lab dev test test-slow test-long check lessons lite site-test lite-check first-task newest-jupyterlab binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
 

@@ -18,7 +18,7 @@ from rich.progress import track
 from k8scourse.cli import autograder, grade, review
 from k8scourse.cli.grade import GradingJob, UsageError
 from k8scourse.cli.subparsers import SubParsers
-from k8scourse.course.exam.generator import Exam
+from k8scourse.course.exam.model import Exam
 from k8scourse.course.loader import exercise_ids, find_task, load_all, load_solution, task_ids
 from k8scourse.course.outline import course_outline
 from k8scourse.grading.classroom.assigned import asks_the_same, read_task_lists
@@ -44,7 +44,7 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import suggest
 
 PRACTICE_NOTICE = (
-    "The solutions of built-in tasks and exam topics are part of every k8scourse installation. For grades that "
+    "The solutions of built-in tasks and incidents are part of every k8scourse installation. For grades that "
     "matter, use your own exercises, or an exam on your own application; see docs/private-exams.md."
 )
 
@@ -176,8 +176,7 @@ def _assign(args: argparse.Namespace) -> int:
     files = hand_out(course, assignment)
     for name in sorted(earlier.keys() - {*assignment.graded_ids, *assignment.dropped}):
         print(f"{name} is no longer part of the assignment. Whoever has worked on it is pending until you `drop` it.")
-    # An exam that is not private takes its faults, and so its fixes, from the package.
-    if any(one.source_id not in course.own_exercises or type(one) is Exam for one in assignment.exercises):
+    if any(one.source_id not in course.own_exercises for one in assignment.exercises):
         print(PRACTICE_NOTICE)
     for one in assignment.exercises:
         if one.id != one.source_id:
@@ -219,17 +218,17 @@ def _validate_own_exercises(course: Course, assignment: Assignment) -> None:
 
 
 def _exam_errors(course: Course, exams: Sequence[Exam]) -> list[str]:
-    """Verify that each learner's exam is broken, diagnosable and solvable."""
-    from k8scourse.course.authoring.exam_validation import exam_errors
+    """Verify that each learner's exam or incident is broken, diagnosable and solvable."""
+    from k8scourse.course.checking.fault_verifier import fault_errors
 
     ids = [learner.id for learner in course.learners] if course.learners else ["anyone"]
     pairs = [(exam, learner) for exam in exams for learner in ids]
     shown = track(
-        pairs, "Verifying exams", console=Console(stderr=True), transient=True, disable=not sys.stderr.isatty()
+        pairs, "Verifying faults", console=Console(stderr=True), transient=True, disable=not sys.stderr.isatty()
     )
     errors: dict[str, str] = {}
     for exam, learner in shown:
-        for error in exam_errors(exam, variant_for(exam, learner, course.secret)):
+        for error in fault_errors(exam, variant_for(exam, learner, course.secret)):
             errors.setdefault(f"{exam.id} {error}", f"{exam.id}, learner {learner}: {error}")
     return list(errors.values())
 

@@ -10,10 +10,11 @@ from typing import TextIO
 
 from k8scourse.cli import drafting
 from k8scourse.cli.subparsers import SubParsers
-from k8scourse.course.authoring.exam_validation import exam_errors, private_exam_errors
+from k8scourse.course.authoring.exam_validation import private_exam_errors
 from k8scourse.course.authoring.validation import VARIANTS, ValidationReport, validate_task, variants_of
+from k8scourse.course.checking.fault_verifier import fault_errors
 from k8scourse.course.content import content_dir
-from k8scourse.course.exam.generator import Exam
+from k8scourse.course.exam.model import Exam
 from k8scourse.course.exam.private import PrivateExam
 from k8scourse.course.learner.exercise_notebook import is_exercise_notebook, notebook_name, notebook_text
 from k8scourse.course.loader import EXERCISE_FILE, LESSON_FOLDER, TaskNotFoundError, load_all, load_solution
@@ -126,7 +127,7 @@ def _validate(task: Task, variants: int, is_quick: bool) -> ValidationReport:
     if isinstance(task, Exam):
         errors = list(private_exam_errors(task)) if isinstance(task, PrivateExam) and not is_quick else []
         chosen = [] if errors else variants_of(task, variants)
-        errors += dict.fromkeys(error for variant in chosen for error in exam_errors(task, variant))
+        errors += dict.fromkeys(error for variant in chosen for error in fault_errors(task, variant))
         return ValidationReport(task.id, variants, errors=errors)
     solution = load_solution(task)
     is_own = not task.folder.resolve().is_relative_to(content_dir("exercises").resolve())

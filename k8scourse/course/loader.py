@@ -12,8 +12,11 @@ from pathlib import Path as FilePath
 from typing import Any, NamedTuple
 
 from k8scourse.course.content import content_dir
-from k8scourse.course.exam.generator import Exam, create_exam
+from k8scourse.course.exam.model import Exam
 from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam, create_private_exam, fault_violations
+from k8scourse.course.on_call import pool
+from k8scourse.course.on_call.incident import find_incident
+from k8scourse.course.on_call.shop import Shop, needed_files
 from k8scourse.course.tasks import project, shop_stage
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.policy import EXAM, POLICIES, type_problem
@@ -32,7 +35,11 @@ from k8scourse.scenario.model import ScenarioFile, show_path
 EXERCISE_FILE = "exercise.yaml"
 LESSON_FOLDER = "tasks"
 STARTS_FOLDER = "lessons"
-_START_KEYS = ("stage", "about", "changes", "prepare", "url", "cluster", "addons", "panels", "incident")
+_START_KEYS = ("stage", "about", "changes", "prepare", "url", "cluster", "addons", "panels", "hides_causes")
+_TOPICS_REMOVED = (
+    "is no longer supported, because incidents have replaced the built-in exam; delete this exercise, and write "
+    "`incidents: {count: 3, chapters: 1-6}` in its assignment. If it was handed out, grade it with release 0.3.0"
+)
 
 
 class TaskNotFoundError(K8sCourseError, LookupError):
@@ -93,6 +100,8 @@ def select_exercises(names: Sequence[str] | None, known: Sequence[str]) -> list[
 @lru_cache(maxsize=256)
 def find_task(name: str, root: FilePath | None = None) -> Task:
     """Load the task with ID *name* without validating it. Raises TaskNotFoundError or InvalidScenarioFileError."""
+    if (incident := find_incident(name, reference_shop)) is not None:
+        return incident
     top = root or content_dir("exercises")
     chapter, _, slug = name.partition("/")
     if name in task_ids(root, chapter):
@@ -128,6 +137,8 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
     if content.get("kind") == EXAM:
         # Up to release 0.3.0, this was how an instructor declared an exam.
         content = {"type": EXAM, **{key: value for key, value in content.items() if key != "kind"}}
+    if "topics" in content:
+        _raise_violations(path, document, identity, [Violation(("topics",), True, _TOPICS_REMOVED)])
     is_in_project = not has_notebook and (chapter / project.FILE).is_file()
     if problem := type_problem(content, has_notebook=has_notebook, is_in_project=is_in_project):
         _raise_violations(path, document, identity, [Violation(("type",), False, problem)])
@@ -139,8 +150,6 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
     if strict:
         violations = [*consistency_violations(content), *repeated_keys(text)]
         _raise_violations(path, document, identity, violations)
-    if content["type"] == EXAM and "topics" in content:
-        return create_exam(identity, content, folder)
     if content["type"] == EXAM and is_private_exam(content):
         return _load_private_exam(path, document, identity, strict=strict)
     if POLICIES[content["type"]].continues_project:
@@ -149,6 +158,14 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
     raw = {key: value for key, value in content.items() if key not in SOLUTION_KEYS}
     solution = parse_solution(content) if "solution" in content else None
     return Task(identity, folder, raw, ScenarioFile(str(path), {}, [], document.positions), solution)
+
+
+@lru_cache(maxsize=16)
+def reference_shop(chapter: int) -> Shop:
+    """Return the shop of the reference solutions at the end of a chapter from 1 to 10."""
+    milestone = find_task(pool.topics()[chapter].milestone)
+    files = {**milestone.raw["files"], **load_solution(milestone).as_written["files"]}
+    return Shop(chapter, needed_files(files), _read(milestone.folder.parent / project.FILE)[1].value)
 
 
 @lru_cache(maxsize=32)
@@ -179,8 +196,8 @@ def find_lesson_start(name: str, root: FilePath | None = None) -> LessonStart | 
     with _locating_stage_errors(path, document, name):
         stage = (find_stage(content["stage"]) if "stage" in content else ShopStage()).changed_by(content)
     options = {**content.get("cluster", {}), "panels": content.get("panels", ())}
-    if "incident" in content:
-        options["incident"] = content["incident"]
+    if "hides_causes" in content:
+        options["hides_causes"] = content["hides_causes"]
     if stage.addons:
         options["addons"] = list(stage.addons)
     return LessonStart(stage, options)

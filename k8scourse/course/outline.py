@@ -24,6 +24,7 @@ import yaml
 from k8scourse.course.content import FILES_FOLDER, ContentNotFoundError, content_dir
 from k8scourse.course.glossary import definitions
 from k8scourse.course.loader import find_task
+from k8scourse.course.on_call.incident import is_incident_id
 from k8scourse.errors import K8sCourseError
 
 START_PAGE = "00-start.ipynb"
@@ -182,7 +183,8 @@ def _read_page(path: Path, file: str) -> tuple[Page, Mapping[str, Any]]:
             problem = f"is {json.dumps(lesson[key])}; use a value such as {example}"
             raise OutlineError(f"{file}: metadata.k8scourse.lesson.{key} {problem}")
     heading = _HEADING.search(_text(notebook, "markdown"))
-    tasks = tuple(dict.fromkeys(_TASK.findall(_text(notebook, "code"))))
+    # An incident can be skipped, so a page is done without it.
+    tasks = tuple(task for task in dict.fromkeys(_TASK.findall(_text(notebook, "code"))) if not is_incident_id(task))
     lesson = {**lesson, "needs": tuple(lesson.get("needs", ()))}
     return Page(file, heading[1].strip() if heading else path.stem, tasks, **lesson), metadata
 
@@ -237,6 +239,7 @@ def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, A
             "number": chapter.number,
             "title": chapter.title,
             "about": chapter.about,
+            "topic": chapter.exercises,
             "prerequisites": list(chapter.prerequisites),
             "minutes": chapter.minutes,
             "pages": [page_data(page) for page in chapter.pages],

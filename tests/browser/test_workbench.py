@@ -4,19 +4,22 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
+from pathlib import Path
 
 import pytest
 from lab_in_browser import TIMEOUT_MS, Lab, axe_findings
 from playwright.sync_api import Page, expect
 from workbench_in_browser import WorkbenchPage
 
+from k8scourse.course import Attempt
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.learner.exercise_notebook import handout_notebook, public_part
-from k8scourse.course.learner.practice_exam import practice_exam
 from k8scourse.course.loader import find_task, load_solution
+from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import parse_handout
 from k8scourse.course.tasks.variants import SELF_STUDY
+from tests.exams import example_exam
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: main, image: nginx}]}\n"
 
@@ -211,24 +214,27 @@ def test_a_prediction_is_answered_and_checked(run_notebook: Callable[..., Page])
 
 
 def test_an_exam_handout_fills_its_answer_cell_and_shows_no_verdict(run_notebook: Callable[..., Page]) -> None:
-    exam, variant = practice_exam(1, ["taints"])
+    exam = example_exam()
+    variant = exam.variant("ada")
     notebook = handout_notebook(parse_handout(public_part(exam, variant)))
     without_docks = "get_ipython().magics_manager.registry['WorkbenchMagics'].service._client = None\n"
     notebook["cells"][1]["source"].insert(-1, without_docks)
     del notebook["metadata"]["k8scourse"]  # In a new page, it would open a second workbench in a dock.
     bench = WorkbenchPage(run_notebook(notebook)).reveal()
-    bench.run(exam.faults(variant)[0].fix)
+    bench.run("kubectl create configmap notes", "created")
     bench.run("echo the last command", "the last command")
     cell = "jupyterapp.shell.currentWidget.content.model.sharedModel.cells.at(-1).source"
     bench.page.wait_for_function(f"{cell}.includes('the last command')")
-    assert check_answer(exam, variant, {"": bench.page.evaluate(cell).partition("\n")[2]}).complete
+    answer = bench.page.evaluate(cell).partition("\n")[2]
+    assert "kubectl create configmap notes" in answer
+    assert check_answer(exam, variant, {"": answer}).problem is None
     expect(bench.root.get_by_role("button", name="Check")).to_have_count(0)
 
 
 def test_a_practice_exam_has_flags_a_timer_and_a_confirmation(run_notebook: Callable[..., Page]) -> None:
-    bench = open_task(run_notebook, "practice/exam-1+taints+rbac")
-    bench.click("Start the exam (12 min)")
-    expect(bench.root.get_by_role("timer", name="Time left")).to_contain_text("11:")
+    bench = open_task(run_notebook, "on-call/exam-1")
+    bench.click("Start the exam (20 min)")
+    expect(bench.root.get_by_role("timer", name="Time left")).to_contain_text("19:")
     bench.root.get_by_role("button", name=re.compile("^Goal 2")).click()
     bench.click("Flag")
     expect(bench.root.get_by_role("button", name=re.compile("^Goal 2.*flagged"))).to_be_visible()
@@ -236,8 +242,22 @@ def test_a_practice_exam_has_flags_a_timer_and_a_confirmation(run_notebook: Call
     bench.click("Finish exam")
     expect(bench.root.get_by_role("alert")).to_contain_text("1 goal is flagged")
     bench.click("Finish now")
-    bench.root.get_by_text("Face search: 0 of").click()
-    expect(bench.root.get_by_role("link", name="Review chapter 3")).to_be_visible()
+    bench.root.get_by_text(": 0 of 5").first.click(timeout=TIMEOUT_MS)
+    expect(bench.root.get_by_text("See the lesson").first).to_be_visible()
+    assert axe_findings(bench.page, bench.root) == []
+
+
+def test_an_incident_goes_from_its_report_to_its_debrief(run_notebook: Callable[..., Page], tmp_path: Path) -> None:
+    twin = Attempt.open("on-call/incident-1", tmp_path)  # Equal progress gives the same fault.
+    assert isinstance(twin.task, Incident)
+    [fault] = twin.task.shop_faults(twin.variant)
+    bench = open_task(run_notebook, "on-call/incident-1")
+    expect(bench.root.locator(".k8s-wb-report")).to_contain_text(twin.instance.reports[0]["text"])
+    expect(bench.root.locator(".k8s-wb-follow-up")).to_have_count(0)
+    bench.run(fault.repair.strip())
+    for answer in (fault.place, fault.why):
+        bench.root.get_by_role("button", name=answer.replace("`", "")[:14]).click(timeout=TIMEOUT_MS)
+    expect(bench.root.get_by_role("region", name="Debrief")).to_be_visible(timeout=TIMEOUT_MS)
     assert axe_findings(bench.page, bench.root) == []
 
 

@@ -14,7 +14,7 @@ from k8scourse.cli import grade
 from k8scourse.cli.autograder import grade_submission
 from k8scourse.cli.main import main
 from k8scourse.course.authoring.notebook_runner import read_notebook, run_notebook
-from k8scourse.course.exam.generator import Exam
+from k8scourse.course.exam.model import Exam
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.handout import variant_id
 from k8scourse.grading.classroom.course import load_course
@@ -23,6 +23,7 @@ from k8scourse.grading.execution.dask_pool import _remote_request
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import make_check_request
 from k8scourse.grading.gradebook import history
+from tests.exams import EXAMPLE
 from tests.grading.classes import PREDICT, fill_in
 from tests.grading.conftest import HereWorkers
 from tests.grading.downloads import handed_out, opened
@@ -89,7 +90,13 @@ def test_init_and_copy_overwrite_nothing(course, capsys) -> None:
         ("time_zone: UTC", "time_zone: Mars/Olympus", "time_zone: is not a time zone"),
         ("2030-03-01", "2030-13-01", "assignments.homework.due: month must be"),
         ("[deployments/scale-out]", "[deployments/scale-up]", r"assignments.homework.exercises\[0\]: .*scale-out"),
-        ("exercises: [exams/midterm]", "tasks: [concepts/typo]", r"assignments.midterm.tasks\[0\]: there is no"),
+        ("count: 3, chapters: 1-6", "count: 9, chapters: 6", "assignments.midterm.incidents: asks for more"),
+        ("chapters: 1-6", "chapters: 1-12", "assignments.midterm.incidents.chapters: "),
+        (
+            "incidents: {count: 3, chapters: 1-6}",
+            "tasks: [concepts/typo]",
+            r"assignments.midterm.tasks\[0\]: there is no",
+        ),
         ("chapters: [concepts]", "chapters: [own.md]", r"assignments.practice.chapters\[0\]: .*does not exist"),
         ("chapters: [concepts]", "chapters: [own.ipynb]", r"assignments.practice.chapters\[0\]: .*Markdown"),
         ("roster: roster.csv", "roster: class.csv", "roster: .*does not exist"),
@@ -125,11 +132,14 @@ def test_a_broken_exercise_is_not_handed_out(capsys, old, new, message) -> None:
     assert not Path("handouts").exists()
 
 
+def assign_the_example_exam() -> None:
+    shutil.copytree(EXAMPLE, "exercises/exams/midterm")
+    edit("course.yaml", "incidents: {count: 3, chapters: 1-6}", "exercises: [exams/midterm]")
+
+
 @pytest.mark.long
 def test_an_exam_that_exceeds_the_step_limit_is_pending() -> None:
-    Path("exercises/exams/midterm/exercise.yaml").write_text(
-        "{title: Exam, type: exam, minutes: 5, topics: {rbac: easy}}"
-    )
+    assign_the_example_exam()
     assert main(["course", "assign", "midterm"]) == 0
     handed_out("ada", "submissions/midterm/ada", "midterm")
     fill_in(
@@ -143,6 +153,7 @@ def test_an_exam_that_exceeds_the_step_limit_is_pending() -> None:
 
 @pytest.mark.parametrize(("assignment", "name"), [("homework", OWN), ("midterm", "exams/midterm")])
 def test_a_handout_contains_nothing_private(assignment, name) -> None:
+    assign_the_example_exam()
     assert main(["course", "assign", assignment]) == 0
     loaded = load_course(Path())
     exercise = loaded.own_exercises[name]
@@ -152,7 +163,7 @@ def test_a_handout_contains_nothing_private(assignment, name) -> None:
         private += [goal["explanation"], goal["feedback"]] if goal.get("hidden") else []
     if isinstance(exercise, Exam):
         private += ['"expect', "fault_", *(text for one in exercise.faults(variant) for text in (one.id, one.cause))]
-        private += [one.fix[:40] for one in exercise.faults(variant)]
+        private += [one.fix[:26] for one in exercise.faults(variant)]
     else:
         private += ["kubectl scale deployment", "delete pods --all"]
         private += ["kubectl patch", *(wrong.misconception for wrong in load_solution(exercise).wrong)]

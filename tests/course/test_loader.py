@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from pathlib import Path
 
 import pytest
@@ -18,6 +19,7 @@ from k8scourse.course.tasks.handout import serialize_handout
 from k8scourse.course.tasks.model import Task
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from tests.course.conftest import EXERCISE, POD, SOLUTION, grade, write_exercise
+from tests.exams import EXAMPLE
 
 
 def faults(folder: Path, text: str) -> str:
@@ -92,8 +94,7 @@ def test_a_key_that_stands_twice_is_a_fault(tmp_path: Path) -> None:
         ("type: exercise\n", "", "type: is missing; expected exercise or exam"),
         ("type: exercise", "type: milestone", "type: is invalid for this file"),
         ("type: exercise", "type: [exam]", "type: is invalid for this file"),
-        ("wait: 0s", "topics: {rbac: easy}", "type: does not generate faults"),
-        ("type: exercise", "type: exam\ntopics: {rbac: easy}", "goals: has no effect in this exam"),
+        ("type: exercise", "type: exam\ntopics: {rbac: easy}", "topics: is no longer supported"),
         ("parts:", "parts:\n- type: shell", "parts[0]: has a missing or duplicate name"),
         ("wait: 0s", "rules: {penalty: 50}", "rules.penalty: "),
         ("wait: 0s", "rules: {allow: [{rule: probe}]}", "rules.allow[0].rule: "),
@@ -107,7 +108,9 @@ def test_what_does_not_fit_together_is_a_fault(tmp_path: Path, old: str, new: st
 
 
 def test_an_exam_that_an_earlier_release_declared_still_loads(tmp_path: Path) -> None:
-    folder = write_exercise(tmp_path, "{title: Exam, kind: exam, minutes: 5, topics: {rbac: easy}}", "")
+    folder = shutil.copytree(EXAMPLE, tmp_path / "exams/library")
+    file = folder / "exercise.yaml"
+    file.write_text(file.read_text("utf-8").replace("type: exam", "kind: exam"), "utf-8")
     assert load_task(folder, strict=True).policy.is_timed
 
 

@@ -1,18 +1,19 @@
 """What happens between handing out and the final grade: edits, updates, other computers and repeated submissions."""
 
-import re
 import shutil
 from pathlib import Path
 
 import pytest
 import yaml
 
-from k8scourse.course.exam.generator import fault_variable
+from k8scourse.course.checking.starting_state import correct_options
+from k8scourse.course.exam.private import fault_variable
 from k8scourse.course.learner import archive
 from k8scourse.course.learner.archive import pack_work, restore_work
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.learner.lab import sync_work_folder
-from k8scourse.course.loader import load_solution, load_task
+from k8scourse.course.loader import find_task, load_solution, load_task
+from k8scourse.course.on_call.incident import Incident, assigned_ids
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.assigned import asks_the_same, with_record, write_record
@@ -223,24 +224,34 @@ def test_work_under_a_classmates_id_is_flagged_and_never_a_final_zero(term: Cour
     assert term.grade()["bob"] == "5"
 
 
-def test_a_dropped_fault_earns_its_points_and_a_dropped_task_counts_for_nobody(term: Course) -> None:
-    Path("exercises/exams/short").mkdir(parents=True)
-    Path("exercises/exams/short/exercise.yaml").write_text(
-        "{title: E, type: exam, minutes: 5, topics: {concepts: easy}}"
-    )
-    term.assignment["exercises"] = [EXERCISE, "exams/short"]
+def test_incidents_are_graded_and_a_dropped_fault_earns_its_points(term: Course) -> None:
+    term.assignment["incidents"] = {"count": 1, "chapters": "1-2"}
     term.hand_out()
-    term.submit({f"{learner}/short.sh": b"kubectl get pods" for learner in NAMES})
-    assert set(term.grade().values()) == {"0"}
-    faults = {}
-    for learner in NAMES:
-        report = Path(f"grades/homework/reports/{learner}.html").read_text("utf-8")
-        (faults[learner],) = re.findall(r"exams/short/concepts/[\w-]+", report)
-    term.assignment["drop"] = [faults["ada"], EXERCISE]
+    [name] = assigned_ids(1, 1, 2)
+    incident = with_record(find_task(name), Path())
+    assert isinstance(incident, Incident)
+    variants = {learner: variant_for(incident, learner, SECRET) for learner in NAMES}
+    faults = {learner: incident.faults(variant)[0] for learner, variant in variants.items()}
+    unlucky = next(learner for learner in NAMES if faults[learner].id != faults["ada"].id)
+    uploads = {}
+    for learner in ("ada", unlucky):
+        opened(learner, f"work/{learner}")
+        attempt = open_attempt(Path("work", learner), name)
+        attempt.run(faults[learner].fix if learner == "ada" else "kubectl get pods")
+        for question, (option,) in correct_options(incident, variants[learner]).items():
+            attempt.choose(question, option)
+        attempt.check()
+        uploads[f"{learner}/upload.zip"] = archive.hand_in(Path("work", learner), "homework").archive
+    term.submit(uploads)
+    term.assignment["drop"] = [EXERCISE]
     term.grade()
     percent = term.column("final-grades.csv", "learner", "percent")
-    assert percent == {learner: "100" if faults[learner] == faults["ada"] else "0" for learner in NAMES}
-    assert "0" in percent.values()
+    assert (percent["ada"], percent[unlucky]) == ("100", "0")
+    dropped = incident.fault_name(faults[unlucky])
+    assert dropped in Path(f"grades/homework/reports/{unlucky}.html").read_text("utf-8")
+    term.assignment["drop"] = [EXERCISE, dropped]
+    term.grade()
+    assert term.column("final-grades.csv", "learner", "percent")[unlucky] == "100"
 
 
 def test_a_workshop_needs_no_roster(course: Course) -> None:

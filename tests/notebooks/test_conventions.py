@@ -16,10 +16,8 @@ from course_index import outdated_files
 
 from k8scourse.course.learner.namespace import preloaded_names
 from k8scourse.course.learner.predictions import course_predictions
-from k8scourse.course.learner.review_schedule import review_seed
-from k8scourse.course.loader import exercise_ids, find_lesson_start, find_task, task_ids
+from k8scourse.course.loader import exercise_ids, find_lesson_start, task_ids
 from k8scourse.course.outline import Chapter, course_notebooks, course_outline
-from k8scourse.course.tasks.variants import SELF_STUDY
 from tests.lesson_needs import unmet_needs
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -172,21 +170,6 @@ def test_the_course_index_agrees_with_the_chapter(chapter: Chapter) -> None:
     linked = re.findall(r"\]\((?:\.\./)+exercises/([\w-]+/[\w-]+)/", "\n".join(map(text_of, paths)))
     unlinked = set(chapter.exercise_ids) - set(linked)
     assert not unlinked, f"Link to {unlinked} under **More practice** in a lesson."
-
-
-def test_every_task_of_the_core_path_comes_back_with_other_values() -> None:
-    pages = [page for chapter in COURSE for page in chapter.pages if page.core]
-    for task in (find_task(name) for page in pages for name in page.tasks):
-        if task.project:
-            continue  # The review never repeats a milestone.
-        lesson = task.variant(SELF_STUDY).values
-        review = task.variant(review_seed({"due": "2026-01-01"})).values
-        remedy = (
-            f"{task.id} is in a core lesson, so the review repeats it with other values. Give it `variables` with "
-            "at least two values each, such as `variables: {app: [web, api]}`, and write $(app) for the value."
-        )
-        assert lesson, remedy
-        assert all(review[name] != value for name, value in lesson.items()), remedy
 
 
 @pytest.mark.parametrize("only_core", [True, False], ids=["core path", "complete course"])

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import json
+import shutil
 import subprocess
 import sys
 import sysconfig
@@ -12,10 +13,11 @@ from pathlib import Path
 import pytest
 
 import start
-from k8scourse.course.exam.generator import Exam
+from k8scourse.course.exam.model import Exam
 from k8scourse.course.outline import course_notebooks
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
+from tests.exams import EXAMPLE
 from tests.grading.classes import archive, fill_in
 from tests.grading.downloads import handed_out
 from tests.grading.lms.test_moodle import HEADER
@@ -137,6 +139,7 @@ def test_a_new_course_goes_from_init_to_an_lms_export(wheel: Path, tmp_path: Pat
     instructor, student = install(wheel, tmp_path / "instructor"), install(wheel, tmp_path / "student")
     course, home = tmp_path / "course", tmp_path / "home"
     run(instructor, "course", "init", course, cwd=tmp_path)
+    shutil.copytree(EXAMPLE, course / "exercises/exams/library")
     settings = "{exercises: [deployments, exams], submissions: moodle.zip, worksheet: moodle.csv}"
     (course / "course.yaml").write_text(f"title: Test\nassignments:\n  final: {settings}\n")
     run(instructor, "course", "assign", "final", cwd=course)
@@ -151,7 +154,7 @@ def test_a_new_course_goes_from_init_to_an_lms_export(wheel: Path, tmp_path: Pat
     away = course.rename(tmp_path / "away")
     for name, text, feedback in (
         (exercise.id, f"kubectl scale deploy --all --replicas={replicas}", "6 of 6 points; your instructor checks 4"),
-        (exam.id, "\n".join(fixes[1:]), "your instructor checks this answer for 24 points"),
+        (exam.id, "\n".join(fixes[1:]), f"your instructor checks this answer for {exam.points} points"),
     ):
         fill_in(home / f"{name}.ipynb", text)
         printed = run(student, "task", "check", f"{name}.ipynb", cwd=home)
@@ -160,7 +163,10 @@ def test_a_new_course_goes_from_init_to_an_lms_export(wheel: Path, tmp_path: Pat
 
     files = {f"Ada Lovelace_101_assignsubmission_file/{path.name}": path.read_bytes() for path in home.rglob("*.ipynb")}
     archive(course / "moodle.zip", files)
-    (course / "moodle.csv").write_text(f'{HEADER}"Participant 101","Ada Lovelace",,ada@example.org,,,34.00,Yes,-,-,\n')
+    total = exercise.points + exam.points
+    (course / "moodle.csv").write_text(
+        f'{HEADER}"Participant 101","Ada Lovelace",,ada@example.org,,,{total}.00,Yes,-,-,\n'
+    )
     run(instructor, "course", "grade", "final", "--jobs=1", cwd=course)
     (row,) = csv.DictReader((course / "grades/final/moodle-grades.csv").read_text("utf-8-sig").splitlines())
-    assert row["Grade"] == "30"
+    assert row["Grade"] == str(total - exam.raw["goals"][0]["points"])

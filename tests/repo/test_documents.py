@@ -75,14 +75,15 @@ def test_the_example_scenario_passes() -> None:
 
 @pytest.mark.usefixtures("empty_folder")
 def test_the_example_settings_load_in_a_new_course() -> None:
-    settings, written, exam = fences(guide("for-instructors"), "yaml")
+    settings, written, incidents = fences(guide("for-instructors"), "yaml")
     assert main(["course", "init", "course"]) == 0
     Path("course/course.yaml").write_text(settings, encoding="utf-8")
-    Path("course/exercises/exams/midterm/exercise.yaml").write_text(exam, encoding="utf-8")
     used = set(re.findall(r"k8scourse course (?:assign|grade) (\w+)", guide("for-instructors")))
     assert set(load_course(Path("course")).assignments) == used
     Path("course/course.yaml").write_text(written, encoding="utf-8")
     assert load_course(Path("course")).assignments["homework"].questions
+    Path("course/course.yaml").write_text(f"title: Course\n{incidents}", encoding="utf-8")
+    assert len(load_course(Path("course")).assignments["midterm"].exercises) == 3
 
 
 @cache

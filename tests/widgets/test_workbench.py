@@ -172,15 +172,15 @@ def test_a_choice_is_judged_only_on_request(tmp_path: Path) -> None:
 
 
 def test_an_exam_shows_no_result_until_it_is_finished_and_keeps_its_flags(tmp_path: Path) -> None:
-    name = "practice/exam-1+taints"
+    name = "on-call/exam-1"
     view = open_task(name, tmp_path)
     attempt = view.workbench.attempt
     view.send("start_exam", time=1000)
-    view.send("flag", goal="taints")
-    attempt.run(attempt.task.faults(attempt.variant)[0].fix)
+    view.send("flag", goal="symptom-2")
+    attempt.apply_solution()
     view = open_task(name, tmp_path)
     exam = view.wait_until_current()["exam"]
-    assert (exam["started"], exam["flags"], exam["review"]) == (1000, ["taints"], "")
+    assert (exam["started"], exam["flags"], exam["review"]) == (1000, ["symptom-2"], "")
     assert "check" not in view.workbench.message_handlers()
     points = attempt.task.points
     assert f"{points} of {points} points" in view.send("finish_exam")["task"]["exam"]["review"]

@@ -26,6 +26,7 @@ from k8scourse.course.checking.starting_state import (
 from k8scourse.course.checking.task_session import Checkpoint, TaskSession
 from k8scourse.course.checking.undecided import OwnAssumptions, is_about_settings
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, AnswerPart, Goal, Task, TaskInstance
+from k8scourse.course.tasks.shop_stage import visitors_of
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.kubelet.queries import AssumedPart
 from k8scourse.kube.machinery.objects import Object
@@ -186,8 +187,11 @@ class GoalRunner:
     def _record_from(self, start: AnswerBackend, goal: Goal) -> RecordedTest:
         backend = start.fork()
         moments = backend.moments = []
-        if (visitors := backend.cluster.view.config.visitors) and not backend.cluster.view.visitors:
-            backend.cluster.control.set_visitors(visitors)
+        view = backend.cluster.view
+        if view.visitors is None:
+            backend.cluster.control.set_visitors(view.config.visitors)
+        elif not view.visitors.config.rate:
+            backend.cluster.control.set_visitors(visitors_of(view.visitors.config.url))
         failures = self._run_goal_actions(backend, goal.do, goal.expect)
         end = backend.cluster
         if not moments or moments[-1].cluster.now < end.now:
@@ -214,6 +218,8 @@ class GoalRunner:
         if chosen is None:
             return GoalResult(goal.id, "unanswered", goal.points, goal.feedback)
         options = {option.name: option for option in goal.options}
+        if chosen in options and options[chosen].is_false:
+            return GoalResult(goal.id, "failed", goal.points, goal.feedback, options[chosen].text, is_choice=True)
         failures = option_failures(self.task, self.instance, options[chosen]) if chosen in options else ()
         if failures or chosen not in options:
             return wrong_choice(self.task, goal, chosen, failures)
@@ -243,6 +249,9 @@ class GoalRunner:
         backend = (starting_state(self.task, self.instance) if is_new else checkpoint.backend).fork()
         backend.cluster.limit_steps(self.effort.max_steps * self.task.max_steps_factor)
         backend.learners_keys = frozenset(edit.key for edit in checkpoint.evidence.edits if edit.is_created)
+        if self.task.policy.is_from_pool and (visitors := backend.cluster.view.visitors):
+            # No goal of an incident counts requests, and tracing them would take most of the time.
+            backend.cluster.control.set_visitors(replace(visitors.config, rate=0))
         for obj in self.ignored:
             backend.delete_now(obj)
         backend.settle()

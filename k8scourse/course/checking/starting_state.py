@@ -128,12 +128,15 @@ def correct_options(task: Task, variant: Variant) -> dict[str, tuple[str, ...]]:
     instance = task.instance(variant)
     correct = {}
     for goal in instance.questions:
-        correct[goal.id] = tuple(option.name for option in goal.options if not option_failures(task, instance, option))
+        candidates = [option for option in goal.options if not option.is_false]
+        correct[goal.id] = tuple(option.name for option in candidates if not option_failures(task, instance, option))
     return correct
 
 
 def option_failures(task: Task, instance: TaskInstance, option: Option) -> tuple[Failure, ...]:
     """Return the failed expectations of a question's option, evaluated without a learner's answer."""
+    if not (option.do or option.expect):
+        return ()
     # Most options have the same actions and differ only in their expectations, so they share a run.
     scenario = Scenario(task.id, instance.config, task.file, do=option.do, expect=option.expect)
     allowed = [may_fail(scenario, index) for index in range(len(option.do))]

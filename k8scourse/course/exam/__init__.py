@@ -1,1 +1,1 @@
-"""Troubleshooting exams, generated from a catalog of faults in the photo shop."""
+"""Exams: tasks with planted faults, and those that an instructor generates from their own application."""

@@ -13,14 +13,14 @@ from itertools import combinations
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.exam.catalog import broken_object
 from k8scourse.course.exam.differences import describe_faults, restored
-from k8scourse.course.exam.generator import Exam, Fault, fault_variable, with_exam_settings
+from k8scourse.course.exam.model import NO_FAULT, Exam, Fault
 from k8scourse.course.exam.requirements import guards, readiness
 from k8scourse.course.exam.stated_values import offset_rule, offset_variable, stated_variables, wrong_values
+from k8scourse.course.tasks.policy import EXAM
 from k8scourse.course.tasks.restrictions import RULE_NAMES
 from k8scourse.course.tasks.variants import Variant, substitute_variables
-from k8scourse.kube.machinery.fieldpath import FieldPathError
+from k8scourse.kube.machinery.fieldpath import FieldPathError, remove_path, set_path
 from k8scourse.kube.machinery.fieldpath import Path as FieldPath
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml_writer import dump_yaml
@@ -29,9 +29,6 @@ from k8scourse.scenario.diagnostics import Violation, suggest
 Data = Mapping[str, Any]
 
 FAULTS_FILE = "faults.yaml"
-
-NO_FAULT = "none"
-"""The fault of a goal that has none, as while the faults of another goal are verified."""
 
 _INSTRUCTIONS = (
     "A goal can have several faults, and a setting that causes no error can still contradict the requirement. Correct "
@@ -63,11 +60,17 @@ class PrivateExam(Exam):
             ]
             script = [fault["fix"].strip()] if "fix" in fault else []
             script += ["kubectl replace --force -f - <<'EOF'", "\n---\n".join(replaced), "EOF"] if replaced else []
-            if script:
-                singles = self._single_faults(name, variant).values()
-                cause = describe_faults(goal["objects"], self._broken_objects(name, variant), singles)
-                faults.append(Fault(name, fault["id"], cause, {}, "\n".join(script)))
+            singles = self._single_faults(name, variant).values()
+            cause = describe_faults(goal["objects"], self._broken_objects(name, variant), singles)
+            faults.append(Fault(name, fault["id"], cause, "\n".join(script)))
         return faults
+
+    @property
+    def fault_names(self) -> list[str]:
+        names = []
+        for goal in self.raw["goals"]:
+            names += [f"{self.id}/{goal['id']}/{one}" for one in self.raw["variables"][fault_variable(goal["id"])]]
+        return names
 
     def definition(self, variant: Variant) -> Mapping[str, Any]:
         template = {key: value for key, value in self.raw.items() if key not in ("variables", "topics")}
@@ -177,7 +180,46 @@ def create_private_exam(name: str, settings: Data, folder: Path = Path()) -> Pri
         "rules": {"allow": allow},
         "goals": list(goals.values()),
     }
-    return PrivateExam(name, folder, with_exam_settings(content))
+    return PrivateExam(name, folder, _with_exam_settings(content))
+
+
+def _with_exam_settings(content: Data) -> dict[str, Any]:
+    # Deleting a Pod or a ReplicaSet is a usual way to restart a workload.
+    allow = [{"kind": "Pod"}, {"kind": "ReplicaSet"}, *content["rules"]["allow"]]
+    return {
+        **content,
+        "type": EXAM,
+        "objectives": ["Diagnose and fix faults in a running application."],
+        "max_steps_factor": 5,
+        "cluster": {"start_delays": False, **content["cluster"]},
+        "rules": {**content["rules"], "allow": allow},
+        "setup": [{"run": "10m"}],  # This lets the symptoms appear.
+        "wait": "6m",  # This outlasts the kubelet's longest back-off.
+        "goals": [_hidden_goal(goal) for goal in content["goals"]],
+    }
+
+
+def _hidden_goal(goal: Data) -> dict[str, Any]:
+    return {
+        **{key: goal[key] for key in ("id", "title", "points", "goal", "do", "expect") if key in goal},
+        "hidden": True,
+        "explanation": f"{goal['title']}: all requirements are met.",
+        "feedback": f"{goal['title']}: a requirement is not met.",
+    }
+
+
+def fault_variable(goal: str) -> str:
+    """Return the name of the variable that selects the fault of a goal."""
+    return f"fault_{goal.replace('-', '_')}"
+
+
+def broken_object(obj: Any, edits: Data) -> Any:
+    """Return an object with the `unset` and `set` of a fault. Raises FieldPathError."""
+    for path in edits.get("unset", ()):
+        obj = remove_path(obj, path)
+    for path, value in edits.get("set", {}).items():
+        obj = set_path(obj, path, value)
+    return obj
 
 
 def with_faults(

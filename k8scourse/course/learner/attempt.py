@@ -20,10 +20,10 @@ from k8scourse.course.checking.checker import CheckedWork, Steps, best_work, che
 from k8scourse.course.checking.goal_runner import GoalRunner, Work
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.task_session import TaskSession
+from k8scourse.course.learner import on_call
 from k8scourse.course.learner.answer_text import all_answers, answers_digest, file_answers
 from k8scourse.course.learner.course_command import run_course_command
 from k8scourse.course.learner.hints import Hint, Hints, current_hints
-from k8scourse.course.learner.practice_exam import find_practice_exam
 from k8scourse.course.learner.progress import Progress, progress_key
 from k8scourse.course.learner.project_files import (
     FILES_SUFFIX,
@@ -34,9 +34,10 @@ from k8scourse.course.learner.project_files import (
     updated_files,
     valid_files,
 )
-from k8scourse.course.learner.review_schedule import record_solution
+from k8scourse.course.learner.review_schedule import record_incident
 from k8scourse.course.learner.walkthrough import WalkthroughStep, walkthrough_of
 from k8scourse.course.loader import find_task
+from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.tasks.answer_cells import as_answers, starting_answers
 from k8scourse.course.tasks.handout import Handout
 from k8scourse.course.tasks.model import Task
@@ -66,6 +67,7 @@ class Attempt(Recording):
         name: The name under which the attempt is saved. The default is the task's ID.
 
     Attributes:
+        draw: The shop and the faults that were chosen for an incident, or None in any other task.
         result: The result of the latest check, which may be out of date; see `is_result_current`.
         terminal_check: Computes the result for `course check`. A workbench returns None if it is still at work.
 
@@ -86,23 +88,29 @@ class Attempt(Recording):
     session: TaskSession
 
     def __init__(self, task: Task, variant: Variant, folder: str | PathLike[str] | None = None, name: str = "") -> None:
+        self.key = name or progress_key(task.id, variant.seed)
+        self.progress = Progress(None if folder is None else Path(folder))
+        path = self.progress.folder / attempt_path(self.key)
+        journal = Journal(path.with_name(f"{path.name}.jsonl"))
+        self.draw: on_call.Draw | None = None
+        if isinstance(task, Incident) and task.policy.is_drawn:
+            self.draw, task = self._drawn(task, journal)
+            variant = task.variant(SELF_STUDY)
         self.task = task
         self.variant = variant
         self.instance = task.instance(variant)
-        self.key = name or progress_key(task.id, variant.seed)
-        self.progress = Progress(None if folder is None else Path(folder))
         self.result: TaskResult | None = None
         self.terminal_check: Callable[[], TaskResult | None] = partial(self.check, diagnoses=True)
         self._result_signature: object = None
         self._evaluations: dict[Work, CheckedWork] = {}
         self._saved_files: object = None
-        path = self.progress.folder / attempt_path(self.key)
         self._files_path = path.with_name(f"{path.name}{FILES_SUFFIX}")
-        journal = Journal(path.with_name(f"{path.name}.jsonl"))
         self._starting_files, notices = self._carry_files(journal)
         super().__init__(self._new_session, journal)
         if self._starting_files is not None:
             self.remember("files", self._starting_files)
+        if self.draw is not None:
+            self.remember("draw", list(self.draw))
         self.notices.extend(notices)
         self._compare_with_recorded()
         self._report(opened=datetime.now(UTC).isoformat(timespec="seconds"))
@@ -112,7 +120,8 @@ class Attempt(Recording):
         """Create or resume an attempt.
 
         Args:
-            task_id: A task or an exercise as chapter/slug, or a practice exam such as "practice/exam-1".
+            task_id: A task or an exercise as chapter/slug, an incident such as "on-call/incident-1", or a practice
+                exam such as "on-call/exam-1".
             folder: The working folder. The attempt is saved in its subfolder `my-work`.
             seed: The variant.
 
@@ -123,8 +132,6 @@ class Attempt(Recording):
             TaskNotFoundError: If there is no such task.
             OSError: If the saved attempt cannot be read.
         """
-        if (exam := find_practice_exam(task_id)) is not None:
-            return cls(*exam, folder, task_id)
         task = find_task(task_id)
         return cls(task, task.variant(seed), folder)
 
@@ -308,6 +315,15 @@ class Attempt(Recording):
         return self.session.signature if has_cluster_goals else None, self._file_answers()
 
     @property
+    def is_repaired(self) -> bool:
+        """Whether the latest result lacks nothing, or only the answers to an incident's questions."""
+        if self.result is None:
+            return False
+        asked = {goal.id for goal in self.instance.follow_ups}
+        is_met = all(goal.verdict == "passed" or goal.id in asked for goal in self.result.goals)
+        return self.result.complete or (bool(asked) and is_met and not self.result.has_violation)
+
+    @property
     def is_result_current(self) -> bool:
         """Whether nothing has changed since `result` was computed."""
         return self.result is not None and self._result_signature == self.signature
@@ -319,6 +335,12 @@ class Attempt(Recording):
 
     def _new_session(self, log: list[Action]) -> Session:
         return TaskSession(self.task, self.variant, log, self._starting_files)
+
+    def _drawn(self, task: Incident, journal: Journal) -> tuple[on_call.Draw, Incident]:
+        """Return an incident with its shop and its faults. The first action fixes them."""
+        is_begun = has_work(journal.actions) or journal.earlier or journal.settings.get("started")
+        resumed = on_call.resume(task, journal.settings.get("draw")) if is_begun else None
+        return resumed or on_call.draw(task, self.progress)
 
     def _carry_files(self, journal: Journal) -> tuple[dict[str, str] | None, list[str]]:
         """Return the starting files of a milestone, and notices about them. The first action fixes them."""
@@ -362,6 +384,7 @@ class Attempt(Recording):
                 self.remember("check", list(check_of(result)))
                 self.remember("checked work", work)
             self.remember("best", max(result.earned, self.setting("best", int)))
+            self._note_wrong_answer(result)
             if result.complete and self.task.policy.continues_project:
                 self.remember(SOLVED_VERSION, self._version)
             if result.complete and not self.setting("solved", bool):
@@ -369,12 +392,17 @@ class Attempt(Recording):
                 self._schedule_review()
             self._report()
 
+    def _note_wrong_answer(self, result: TaskResult) -> None:
+        """Remember that a cause was named wrongly, which Undo must not take back."""
+        asked = {goal.id for goal in self.instance.follow_ups}
+        if any(goal.verdict == "failed" and goal.id in asked for goal in result.goals):
+            self.remember("missed", True)
+
     def _schedule_review(self) -> None:
-        task = self.task
-        if task.policy.is_reviewed and not isinstance(task, Handout):
-            had_help = bool(self.setting("revealed", list)) or self.setting("solution", bool)
+        if isinstance(self.task, Incident) and self.instance.follow_ups:
+            had_help = any(self.journal.settings.get(name) for name in ("revealed", "solution", "missed"))
             with suppress(OSError):  # As in `_report`.
-                record_solution(self.progress, task.id, self.variant.seed, had_help=had_help)
+                record_incident(self.progress, self.task.shop_faults(self.variant), had_help=had_help)
 
     def _report(self, **more: object) -> None:
         """Copy the scores from the log, which is the original, to the summary."""

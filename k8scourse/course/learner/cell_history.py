@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-_SETUP = re.compile(r"^%lesson |^from k8scourse\.course import .*\b(new_cluster|Incident)\b", re.MULTILINE)
+_SETUP = re.compile(r"^%lesson |^from k8scourse\.course import .*\bnew_cluster\b", re.MULTILINE)
 _INDEPENDENT = re.compile(r"^%task |^%%answer\b", re.MULTILINE)
 _ONLY_WATCHES = re.compile(r"#|$|sleep \S+$|kubectl (get|describe|logs|events|wait|rollout status)\b[^>;&|]*$")
 

@@ -43,8 +43,8 @@ class ClusterMagics(Magics):
 
         The configuration is a YAML flow mapping with the arguments of `new_cluster`, such as `{nodes: 2}`.
         Containers take a few seconds to start, unless it sets `start_delays: false`. `panels` names the pictures
-        beside the lesson, such as `[Storage, Cluster]`. `incident: [NUMBER, TOPIC, ...]` starts from the broken
-        shop of that `Incident`. Without a configuration, a lesson of the course opens as its file in
+        beside the lesson, such as `[Storage, Cluster]`. With `hides_causes: true`, they show only
+        symptoms. Without a configuration, a lesson of the course opens as its file in
         `exercises/CHAPTER/lessons` says.
         """
         self.start_lesson(line)
@@ -71,7 +71,7 @@ class ClusterMagics(Magics):
                 raise UsageError("usage: %lesson FOLDER [CONFIGURATION], for example: %lesson demo/pods {nodes: 2}")
             start = lesson_start(folder, options)
             self.panels = list(start.options.get("panels", ()))
-            self.hides_causes = "incident" in start.options
+            self.hides_causes = start.options.get("hides_causes") is True
             self._ipython.user_ns["cluster"] = lesson_cluster(folder, start)
         except (K8sCourseError, ValueError, TypeError, OSError) as error:
             raise UsageError(f"%lesson: {error}") from None

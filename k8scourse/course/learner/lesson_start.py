@@ -19,30 +19,14 @@ def lesson_start(folder: str, options: Mapping[str, Any]) -> LessonStart:
 
 def lesson_cluster(folder: str, start: LessonStart) -> Cluster:
     """Create a lesson's cluster with its stage running. Raises ValueError if the options or the stage are invalid."""
-    cluster = _new_cluster(folder, {key: value for key, value in start.options.items() if key != "panels"})
+    settings = {key: value for key, value in start.options.items() if key not in ("panels", "hides_causes")}
+    cluster = new_cluster(folder, **{"start_delays": True, **settings})
     if isinstance(cluster.workspace, LessonFolder):
         cluster.workspace.begin_run({**start.stage.source, **start.stage.files})
     if start.stage.commands:
         _open(start.stage, cluster)
     # What is assumed about the starting state is not about any cell. A click on a Pod still shows it.
     cluster.terminal().take_notes()
-    return cluster
-
-
-def _new_cluster(folder: str, settings: dict[str, Any]) -> Cluster:
-    if "incident" not in settings:
-        settings.setdefault("start_delays", True)
-        return new_cluster(folder, **settings)
-
-    from k8scourse.course.learner.practice_exam import Incident  # Imported on first use, to keep startup fast.
-
-    match settings.pop("incident"):
-        case [int(number), *topics] if settings.keys() <= {"visitors"}:
-            incident = Incident(number, *map(str, topics), **settings)
-        case _:
-            raise ValueError("write `incident: [NUMBER, TOPIC, ...]`, and combine it only with visitors and panels")
-    cluster = new_cluster(folder)
-    cluster.restore(incident.cluster)
     return cluster
 
 

@@ -60,12 +60,9 @@ class CourseMagics(Magics):
 
     def task(self, name: str) -> tuple[Task, Variant]:
         """Return a task and its selected variant. Raises UsageError."""
-        from k8scourse.course.learner.practice_exam import find_practice_exam
         from k8scourse.course.loader import TaskNotFoundError, find_task
 
         try:
-            if (exam := find_practice_exam(name)) is not None:
-                return exam
             task = self._handouts.get(name) or find_task(name)
         except TaskNotFoundError as error:
             raise UsageError(str(error)) from None
@@ -76,14 +73,19 @@ class CourseMagics(Magics):
         """The attempts that the notebook has opened."""
         return list(self._attempts.values())
 
-    def attempt(self, name: str) -> Attempt:
-        """Return the attempt at a task. All cells and workbenches of the notebook share it. Raises UsageError."""
+    def attempt(self, name: str, *, is_opening: bool = False) -> Attempt:
+        """Return the attempt at a task. All cells and workbenches of the notebook share it. Raises UsageError.
+
+        When a workbench *is_opening*, an incident that has not been begun is drawn again: the learner may have
+        finished their shop in the meantime.
+        """
         from k8scourse.course.learner.attempt import Attempt
 
         task, variant = self.task(name)
         key = name, variant.seed
-        if key not in self._attempts:
-            self._attempts[key] = Attempt(task, variant, self._folder, "" if name == task.id else name)
+        known = self._attempts.get(key)
+        if known is None or (is_opening and known.draw is not None and not has_work(known.journal.actions)):
+            self._attempts[key] = Attempt(task, variant, self._folder)
         return self._attempts[key]
 
     @no_var_expand
@@ -123,7 +125,7 @@ class CourseMagics(Magics):
 
     @line_magic
     def review(self, _line: str) -> Review:
-        """%review: show the predictions and tasks that are due, and offer a practice exam."""
+        """%review: offer the next incident and a practice exam, and show the predictions that are due."""
         from k8scourse.course.learner.progress import Progress
         from k8scourse.course.learner.review import todays_review
 

@@ -11,7 +11,7 @@ from datetime import timedelta
 from itertools import pairwise
 
 from k8scourse.course.checking.answer_cluster import AnswerBackend
-from k8scourse.course.checking.starting_state import first_answer_index, run_steps
+from k8scourse.course.checking.starting_state import first_answer_index, is_answer, run_steps
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.tasks.model import Goal, Task, TaskInstance
 from k8scourse.course.tasks.project import is_added_goal
@@ -108,9 +108,9 @@ def _is_judged_on_own_cluster(task: Task, instance: TaskInstance) -> bool:
     """Return whether nothing but time lies between the learner's cluster and the one that the goals look at."""
     if task.project:
         return not task.policy.plays_incidents  # Apply deploys the same files.
-    if task.is_checked_on_new_cluster or not all(part.is_about_cluster for part in task.parts):
+    if task.is_checked_on_new_cluster or not task.is_about_cluster:
         return False
-    return all("run" in action.value for action in instance.do[first_answer_index(instance) + 1 :])
+    return all("run" in action.value or is_answer(action) for action in instance.do[first_answer_index(instance) :])
 
 
 def _holding(session: TaskSession, backend: AnswerBackend, goals: Iterable[Goal]) -> set[str]:

@@ -28,6 +28,7 @@ _FIELDS: Mapping[str, type] = {
     "opened": str,
     "due": str,
     "passes": int,
+    "reviews": int,
 }
 
 Entry = dict[str, Any]
@@ -58,7 +59,8 @@ class Progress:
     """For each task: the `best` score, its `points`, whether it is `solved`, the `hints` used and when it was `opened`.
 
     What is to be reviewed also has the date on which it is `due`, and its number of `passes`. No value ever decreases,
-    so a solved task stays solved when the course is updated. A handout is `answered` after the first action.
+    so a solved task stays solved when the course is updated. Only a topic's schedule does, as its `reviews` increase.
+    A handout is `answered` after the first action.
 
     Args:
         folder: The working folder. The default is the one that contains the current directory.
@@ -85,12 +87,19 @@ class Progress:
         before = self.read()
         after = dict(before)
         for key, entry in _valid_entries(entries).items():
-            known = before.get(key, {})
-            after[key] = {**known, **{name: max(value, known.get(name, value)) for name, value in entry.items()}}
+            after[key] = _merged(before.get(key, {}), entry)
         if after != before:
             self.folder.mkdir(parents=True, exist_ok=True)
             with atomic_write(self.path, durable=False) as file:
                 file.write(json.dumps(after, indent=1, sort_keys=True) + "\n")
+
+
+def _merged(known: Entry, entry: Entry) -> Entry:
+    merged = {**known, **{name: max(value, known.get(name, value)) for name, value in entry.items()}}
+    if known.get("reviews", 0) != entry.get("reviews", 0):
+        latest = max(known, entry, key=lambda one: one.get("reviews", 0))
+        merged |= {name: latest[name] for name in ("due", "passes") if name in latest}
+    return merged
 
 
 def _valid_entries(entries: object) -> dict[str, Entry]:

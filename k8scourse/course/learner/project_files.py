@@ -19,7 +19,7 @@ from k8scourse.course.content import content_dir
 from k8scourse.course.learner.manifest_text import MARK
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.project_merge import merge_files
-from k8scourse.course.loader import TaskNotFoundError, find_task
+from k8scourse.course.loader import TaskNotFoundError, find_task, milestone_ids
 from k8scourse.course.tasks.model import Project, Task
 from k8scourse.course.tasks.project import with_starters
 from k8scourse.host.filenames import is_portable
@@ -104,6 +104,18 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
     first, *others = task.raw["files"]
     own_names = [path for path in own if path not in reference]
     return with_starters(files, project.starters, [first, *own_names, *others]), notices
+
+
+def solved_files(milestone: str, progress: Progress) -> dict[str, str]:
+    """Return the learner's shop as it is after a milestone, or no files if they have solved none up to it.
+
+    If their latest solved milestone is an earlier one, the files have the reference's changes since then.
+    """
+    milestones = milestone_ids(milestone.partition("/")[0])
+    following = find_task(milestones[milestones.index(milestone) + 1])
+    latest = _latest_solved(following, progress)
+    own = project_files(following, latest.files)
+    return _merged_with_reference(project_of(following), own, latest.covered, latest.release)[0] if own else {}
 
 
 def updated_files(task: Task, files: Mapping[str, str], recorded: str) -> tuple[dict[str, str], list[str]]:

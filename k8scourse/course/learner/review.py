@@ -1,115 +1,132 @@
-"""The review page: a few minutes of what is due, and a practice exam on the finished chapters."""
+"""The page On call: the next incident, the predictions that are due, and a practice exam."""
 
 from __future__ import annotations
 
 import random
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from itertools import count, zip_longest
 from string import ascii_uppercase
-from typing import NamedTuple
 
-from k8scourse.course.exam import catalog
-from k8scourse.course.learner.practice_exam import practice_exam_id
+from k8scourse.course.learner.on_call import finished_chapters
 from k8scourse.course.learner.predictions import Prediction, course_predictions
 from k8scourse.course.learner.progress import Entry, Progress
-from k8scourse.course.learner.review_schedule import due_items, review_seed
+from k8scourse.course.learner.review_schedule import due_items, is_due, topic_key
 from k8scourse.course.learner.task_card import TaskCard, task_button
-from k8scourse.course.loader import TaskNotFoundError, find_task
-from k8scourse.course.outline import Chapter, course_outline
+from k8scourse.course.loader import find_task
+from k8scourse.course.on_call.incident import FOLDER
+from k8scourse.course.on_call.pool import topics
+from k8scourse.course.outline import course_outline
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.views.drawing.markup import Html, element, fragment, prose
 
-MINUTES = 5
-_PREDICTION_MINUTES = 1
+MAX_PREDICTIONS = 5
 _LISTING_STYLE = "margin:6px 0;padding:6px 10px;background:var(--jp-layout-color2,#eee)"
-
-
-class Item(NamedTuple):
-    """A question or a task to review."""
-
-    key: str
-    chapter: str
-    minutes: int
-    html: Html
 
 
 @dataclass(frozen=True, slots=True, repr=False)
 class Review:
-    """Today's `items`, the number of due items that are `left` for another review, and the ID of an `exam`."""
+    """What the page offers today.
 
-    items: tuple[Item, ...]
-    left: int
-    finished: tuple[Chapter, ...]
+    Attributes:
+        incident: The ID of the first incident that is not solved and has not been passed over.
+        is_opened: Whether the learner has seen that incident.
+        exam: The ID of the next practice exam.
+        topics: The title of each finished chapter, with its schedule.
+        predictions: The due predictions to ask now, from alternating chapters, each with its due date.
+        left: The number of those that wait for the next visit.
+    """
+
+    incident: str
+    is_opened: bool
     exam: str
+    topics: Mapping[str, Entry]
+    predictions: tuple[tuple[Prediction, str], ...]
+    left: int
+    today: date | None
 
     def __repr__(self) -> str:
-        return f"<Review: {len(self.items) + self.left} due>"
+        return f"<Review: {len(self.predictions) + self.left} predictions due>"
 
     def _repr_html_(self) -> str:
+        return element("div", self._incident(), self._topics(), self._predictions(), self._exam())
+
+    def _incident(self) -> Html:
+        task = find_task(self.incident)
+        card = TaskCard(self.incident, task, task.variant(SELF_STUDY), has_text=True)
+        if not self.is_opened:
+            return card.html(has_button=True)
+        another = f"{FOLDER}/incident-{int(self.incident.rpartition('-')[2]) + 1}"
+        button = task_button(another, "Leave it, and take another", f"For another one, run `%task {another}`.")
+        return fragment(card.html(has_button=True), element("div", button, style="margin-top:12px"))
+
+    def _topics(self) -> Html:
+        if not self.topics:
+            return element("p", "You have not finished a chapter yet, so the faults are from chapter 1.")
+        rows = [_row("th", "Topic", "Diagnosed without help", "Returns")]
+        for title, entry in self.topics.items():
+            returns = "today" if is_due(entry, self.today) else entry.get("due", "any time")
+            rows.append(_row("td", title, "yes" if entry.get("solved") else "not yet", returns))
+        return fragment(element("h2", "Your topics"), element("table", rows, style="margin-left:0"))
+
+    def _predictions(self) -> Html:
         more = f"{self.left} more are due. They appear the next time that you open this page."
-        titles = ", ".join(chapter.title for chapter in self.finished)
-        return element(
-            "div",
-            element("h2", "Due today"),
-            [element("div", item.html, style="margin-bottom:1.5em") for item in self.items],
-            None if self.items else element("p", "Nothing is due."),
+        return fragment(
+            element("h2", "Predictions that you missed"),
+            [element("div", _question(*one), style="margin-bottom:1.5em") for one in self.predictions],
+            None if self.predictions else element("p", "None is due."),
             element("p", more) if self.left else None,
-            element("h2", "Practice exam"),
-            element("p", f"One fault to find for each chapter that you have finished: {titles}.")
-            if self.finished
-            else element("p", "An exam appears here once you have solved the core tasks of a chapter."),
-            task_button(self.exam, "Open the exam") if self.finished else None,
         )
+
+    def _exam(self) -> Html:
+        about = "Three faults at once in the reference shop, with a timer, and without hints or pictures."
+        return fragment(element("h2", "Practice exam"), element("p", about), task_button(self.exam, "Open the exam"))
 
 
 def todays_review(progress: Progress, today: date | None = None) -> Review:
-    """Return about five minutes of due items, alternating between chapters. There is at least one if any is due."""
-    by_chapter: dict[str, list[Item]] = {}
-    due_entries = due_items(progress, today)
-    for item in _items(due_entries):
-        by_chapter.setdefault(item.chapter, []).append(item)
-    due = [item for row in zip_longest(*by_chapter.values()) for item in row if item]
-    removed = due_entries.keys() - {item.key for item in due}
+    """Return what the page offers to a learner."""
+    due = _due_predictions(progress, today)
+    entries = progress.read()
+    numbers = finished_chapters(entries)
+    finished = [chapter for chapter in course_outline().chapters if chapter.number in numbers]
+    incident = _next_id(f"{FOLDER}/incident", entries, lambda entry: entry.get("solved", False))
+    return Review(
+        incident=incident,
+        is_opened=incident in entries,
+        exam=_next_id(f"{FOLDER}/exam", entries, lambda entry: entry.get("best", 0) > 0),
+        topics={chapter.title: entries.get(topic_key(chapter.exercises), {}) for chapter in finished},
+        predictions=tuple(due[:MAX_PREDICTIONS]),
+        left=len(due[MAX_PREDICTIONS:]),
+        today=today,
+    )
+
+
+def _next_id(prefix: str, entries: Mapping[str, Entry], is_done: Callable[[Entry], bool]) -> str:
+    """Return the last numbered task that the learner has opened, or the one after it if that is done."""
+    unopened = next(number for number in count(2) if f"{prefix}-{number}" not in entries)
+    last = f"{prefix}-{unopened - 1}"
+    return f"{prefix}-{unopened}" if is_done(entries.get(last, {})) else last
+
+
+def _due_predictions(progress: Progress, today: date | None) -> list[tuple[Prediction, str]]:
+    """Return the due predictions with their dates, alternating between chapters."""
+    by_chapter: dict[str, list[tuple[Prediction, str]]] = {}
+    known_topics = {topic_key(topic.name) for topic in topics().values()}
+    removed = []
+    for key, entry in due_items(progress, today).items():
+        if (prediction := course_predictions().get(key)) is not None:
+            by_chapter.setdefault(prediction.page.chapter, []).append((prediction, entry["due"]))
+        elif key not in known_topics:
+            removed.append(key)
     with suppress(OSError):  # The menu would count what an update has removed as due forever.
         progress.merge({key: {"due": date.max.isoformat()} for key in removed})
-    chosen: list[Item] = []
-    for item in due:
-        if not chosen or sum(one.minutes for one in chosen) + item.minutes <= MINUTES:
-            chosen.append(item)
-    entries = progress.read()
-    finished = tuple(chapter for chapter in course_outline().chapters if _is_finished(chapter, entries))
-    exams = (practice_exam_id(number, [chapter.exercises for chapter in finished]) for number in count(1))
-    exam = next(name for name in exams if not entries.get(name, {}).get("best"))
-    return Review(tuple(chosen), len(due) - len(chosen), finished, exam)
+    return [item for row in zip_longest(*by_chapter.values()) for item in row if item]
 
 
-def _is_finished(chapter: Chapter, entries: Mapping[str, Entry]) -> bool:
-    tasks = [task for page in chapter.pages if page.core for task in page.tasks]
-    tasks = [task for task in tasks if not task.startswith("project/")]  # A milestone has no other variant.
-    is_solved = all(entries.get(task, {}).get("solved") for task in tasks)
-    return bool(tasks) and is_solved and chapter.exercises in catalog.TOPICS
-
-
-def _items(entries: Mapping[str, Entry]) -> Iterator[Item]:
-    """Yield the items for due entries, except those that an update has removed from the course."""
-    for key, entry in entries.items():
-        seed = review_seed(entry)
-        if (prediction := course_predictions().get(key)) is not None:
-            yield Item(key, prediction.page.file[:2], _PREDICTION_MINUTES, _question(prediction, seed))
-            continue
-        try:
-            task = find_task(key)
-        except TaskNotFoundError:
-            continue
-        card = TaskCard(f"{key} {seed}", task, task.variant(seed), has_text=True)
-        yield Item(key, _chapter_number(key), task.minutes, card.html(has_button=True))
-
-
-def _chapter_number(task: str) -> str:
-    folder = task.partition("/")[0]
-    return next((chapter.file[:2] for chapter in course_outline().chapters if chapter.exercises == folder), "")
+def _row(tag: str, *texts: str) -> Html:
+    return element("tr", [element(tag, text, style="text-align:left") for text in texts])
 
 
 def _listing(text: str) -> Html:

@@ -1,31 +1,45 @@
-"""Decides when a missed prediction, or a task that needed hints, comes back.
+"""Decides when a topic returns as an incident, and when a missed prediction is asked again.
 
-An item is first due on the next day. Each success makes the interval longer, and a miss brings it back the next day.
+Each success on or after the due date makes the interval longer, and a miss brings the item back on the next day.
 """
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 
 from k8scourse.course.learner.progress import Entry, Progress
-from k8scourse.course.tasks.variants import REVIEW_PREFIX
+from k8scourse.course.on_call.incident import FOLDER
+from k8scourse.course.on_call.pool import ShopFault
 
 INTERVALS = (3, 7, 21)
-"""The days until the next review after the first, second and third success. After the fourth, there is none."""
+"""The days until a prediction returns after its first, second and third success. After the fourth, it does not."""
+
+TOPIC_INTERVALS = (3, 7, 21, 60)
+"""The same for a topic, which keeps returning at the last interval."""
 
 _NEVER = date.max.isoformat()
 
 
+def topic_key(topic: str) -> str:
+    """Return the key of a topic's schedule. It is `solved` once the learner has diagnosed it without help."""
+    return f"{FOLDER}/topic-{topic}"
+
+
+def fault_key(fault: str) -> str:
+    """Return the key of the entry that says that the learner has had a fault."""
+    return f"{FOLDER}/fault-{fault}"
+
+
+def is_due(entry: Entry, today: date | None = None) -> bool:
+    """Return whether an entry of the progress is scheduled for today or earlier."""
+    return "due" in entry and entry["due"] <= _in_days(0, today)
+
+
 def due_items(progress: Progress, today: date | None = None) -> dict[str, Entry]:
     """Return the entries that are due by key, with the longest overdue first."""
-    due = {key: entry for key, entry in progress.read().items() if _is_due(entry, today)}
+    due = {key: entry for key, entry in progress.read().items() if is_due(entry, today)}
     return dict(sorted(due.items(), key=lambda item: item[1]["due"]))
-
-
-def review_seed(entry: Entry) -> str:
-    """Return the variant in which a due task is reviewed. Each review has a new one, and so a new attempt."""
-    day = "".join(filter(str.isdigit, entry["due"]))
-    return f"{REVIEW_PREFIX}{day}-{entry.get('passes', 0)}"
 
 
 def record_answer(progress: Progress, key: str, *, is_right: bool, today: date | None = None) -> None:
@@ -33,27 +47,36 @@ def record_answer(progress: Progress, key: str, *, is_right: bool, today: date |
     entry = progress.read().get(key)
     if entry is None:
         progress.merge({key: {"solved": is_right, **({} if is_right else {"due": _in_days(1, today)})}})
-    elif _is_due(entry, today):
-        progress.merge({key: _rescheduled(entry, is_right, today)})
+    elif is_due(entry, today) and not is_right:
+        progress.merge({key: {"due": _in_days(1, today)}})
+    elif is_due(entry, today):
+        passes = entry.get("passes", 0)
+        due = _in_days(INTERVALS[passes], today) if passes < len(INTERVALS) else _NEVER
+        progress.merge({key: {"due": due, "passes": passes + 1}})
 
 
-def record_solution(progress: Progress, task: str, seed: str, *, had_help: bool, today: date | None = None) -> None:
-    """Record that a task was solved for the first time in the variant *seed*. Raises OSError."""
-    entry = progress.read().get(task, {})
-    if "due" not in entry and had_help:
-        progress.merge({task: {"due": _in_days(1, today)}})
-    elif "due" in entry and seed == review_seed(entry):
-        progress.merge({task: _rescheduled(entry, not had_help, today)})
+def record_incident(
+    progress: Progress, faults: Iterable[ShopFault], *, had_help: bool, today: date | None = None
+) -> None:
+    """Record that an incident was solved, and schedule its topics. Raises OSError."""
+    entries = progress.read()
+    changes: dict[str, Entry] = {}
+    for fault in faults:
+        key = topic_key(fault.topic.name)
+        changes[key] = _rescheduled(entries.get(key, {}), had_help, today)
+        changes[fault_key(fault.id)] = {"solved": True}
+    progress.merge(changes)
 
 
-def _is_due(entry: Entry, today: date | None) -> bool:
-    return "due" in entry and entry["due"] <= _in_days(0, today)
-
-
-def _rescheduled(entry: Entry, is_success: bool, today: date | None) -> Entry:
+def _rescheduled(entry: Entry, had_help: bool, today: date | None) -> Entry:
+    reviews = entry.get("reviews", 0) + 1
+    if had_help:
+        return {"reviews": reviews, "due": _in_days(1, today), "passes": 0}
+    if "due" in entry and not is_due(entry, today):
+        return {"solved": True}  # Several successes in one sitting say nothing about next month.
     passes = entry.get("passes", 0)
-    due = _in_days(INTERVALS[passes], today) if passes < len(INTERVALS) else _NEVER
-    return {"due": due, "passes": passes + 1} if is_success else {"due": _in_days(1, today)}
+    days = TOPIC_INTERVALS[min(passes, len(TOPIC_INTERVALS) - 1)]
+    return {"solved": True, "reviews": reviews, "due": _in_days(days, today), "passes": passes + 1}
 
 
 def _in_days(days: int, today: date | None) -> str:

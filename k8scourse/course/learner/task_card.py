@@ -71,8 +71,11 @@ class TaskCard:
 
     def _files(self) -> list[Html]:
         """Render the files with which the task opens, for a reader who has no editor."""
-        # A milestone starts with the learner's own files.
-        files = {} if self.task.project or self.task.policy.is_timed else self.task.instance(self.variant).files
+        # A milestone and an incident start with the learner's own files.
+        policy = self.task.policy
+        if self.task.project or policy.is_timed or policy.is_drawn:
+            return []
+        files = self.task.instance(self.variant).files
         blocks = []
         for path, text in files.items():
             if text.strip():
@@ -85,6 +88,6 @@ class TaskCard:
 
     @property
     def _goals(self) -> list[str]:
-        if self.task.policy.is_timed:
+        if self.task.policy.is_timed or self.task.policy.is_drawn:
             return []
         return [goal.text for goal in goals_of(self.task.instance(self.variant), None, has_feedback=False)]

@@ -2,21 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from k8scourse.course.tasks.variants import FAULT, REVIEW_PREFIX, SELF_STUDY
-
-
-def faults_for(faults: list[Any], seed: str) -> list[Any]:
-    """Return the faults from which a seed draws. Self-study has the first, and reviews take the others in turn."""
-    if seed == SELF_STUDY:
-        return faults[:1]
-    others = faults[1:]
-    if review := re.fullmatch(rf"{REVIEW_PREFIX}\d+-(\d{{1,3}})", seed):
-        return [others[int(review[1]) % len(others)]]
-    return others
+from k8scourse.course.tasks.variants import FAULT
 
 
 def fault_names(entry: Any) -> list[str]:

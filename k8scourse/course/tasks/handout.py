@@ -19,7 +19,7 @@ TOLERATED = "tolerated"
 """The key for digests of what the reference solutions do, so that the workbench can judge as the grader does."""
 
 _PUBLIC_KEYS = (
-    *("title", "type", "minutes", "objectives", "task"),
+    *("title", "type", "minutes", "objectives", "task", "reports"),
     *("cluster", "addons", "given", "setup", "files", "opening", "parts", "starter", "wait"),
     *("clock", "panels", "image_tag", "terminal", "max_steps_factor"),
 )
@@ -72,7 +72,7 @@ def _placeholder(goal: Mapping[str, Any]) -> dict[str, Any]:
     if goal.get("hints") and ("goal" in goal or "question" in goal):
         shown["hints"] = goal["hints"]
     if "question" in goal:
-        shown |= {key: goal[key] for key in ("id", "question") if key in goal}
+        shown |= {key: goal[key] for key in ("id", "question", "after") if key in goal}
         shown["options"] = {name: {"text": option["text"], "expect": []} for name, option in goal["options"].items()}
     return {**shown, "explanation": "", "withheld": True}
 
@@ -84,7 +84,8 @@ def parse_handout(text: str) -> Handout:
         raise ValueError("required keys are missing")
     raw.setdefault("type", _type_before_declarations(raw))
     policy = POLICIES.get(str(raw["type"]))
-    if policy is None or policy.continues_project or policy.ships_program != bool(get_path(raw, "cluster.program")):
+    ships_program = bool(get_path(raw, "cluster.program"))
+    if policy is None or policy.continues_project or policy.is_drawn or policy.ships_program != ships_program:
         raise ValueError("its type is invalid")
     match raw.get("parts", []):
         case list(parts) if all(map(_has_valid_name, parts)):

@@ -11,12 +11,11 @@ from pathlib import Path as FilePath
 from typing import Any, Literal
 
 from k8scourse.course.tasks.digests import requirements_digest
-from k8scourse.course.tasks.faults import faults_for, for_variant
+from k8scourse.course.tasks.faults import for_variant
 from k8scourse.course.tasks.policy import POLICIES, Policy
 from k8scourse.course.tasks.restrictions import DEFAULT_PENALTY, Restrictions, describe_restrictions
 from k8scourse.course.tasks.solution import Solution, goal_id, goal_ids
 from k8scourse.course.tasks.variants import (
-    FAULT,
     SELF_STUDY,
     AssignedVariant,
     Variant,
@@ -86,6 +85,8 @@ class Option:
     """The misconception behind this choice, or ""."""
     do: tuple[LocatedValue, ...]
     expect: tuple[LocatedValue, ...]
+    is_false: bool = False
+    """Whether it is wrong by its origin, as is the explanation of another fault. Nothing is simulated then."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -169,11 +170,18 @@ class TaskInstance:
     """The commands with which the terminal opens."""
     image_tag: str = ""
     """The name and tag that the Build button gives an image, if the goals need a particular one."""
+    reports: tuple[Mapping[str, str], ...] = ()
+    """What people have noticed in an incident: who it is `from`, and their `text`."""
 
     @property
     def questions(self) -> tuple[Goal, ...]:
         """The goals that ask a question."""
         return tuple(goal for goal in self.goals if goal.question)
+
+    @property
+    def follow_ups(self) -> tuple[Goal, ...]:
+        """The questions that would give a fault away, and so appear only after the goals that they follow."""
+        return self.questions if self.policy.is_from_pool else ()
 
     def names(self, name: str) -> bool:
         """Return whether the text or a goal has *name* in backticks."""
@@ -268,6 +276,11 @@ class Task:
         return all(part.kind == "choice" for part in self.parts)
 
     @property
+    def is_about_cluster(self) -> bool:
+        """Whether all work happens in the cluster. The questions of an incident only follow that work."""
+        return self.policy.is_from_pool or all(part.is_about_cluster for part in self.parts)
+
+    @property
     def has_terminal(self) -> bool:
         return self.raw.get("terminal", True)
 
@@ -351,10 +364,8 @@ def _with_own_hints(goal: Mapping[str, Any], variant: Variant) -> Mapping[str, A
 def _variant(task: Task, seed: str) -> Variant:
     variables = task.raw.get("variables", {})
     if not task.policy.has_notebook:
-        # The lesson always has the first value, and a review never has it.
+        # The lesson always has the first value, and another variant never has it.
         variables = {name: values[:1] if seed == SELF_STUDY else values[1:] for name, values in variables.items()}
-        if FAULT in variables:
-            variables[FAULT] = faults_for(task.raw["variables"][FAULT], seed)
     drawn = choose_variant(variables, task.id, seed)
     if seed not in task.assigned:
         return drawn
@@ -385,6 +396,7 @@ def _instance(task: Task, seed: str) -> TaskInstance:
         goals=goals,
         files=raw.get("files", {}),
         image_tag=raw.get("image_tag", ""),
+        reports=tuple(raw.get("reports", ())),
         opening=tuple(raw.get("opening", ())),
         starter=starter if isinstance(starter, dict) else {task.parts[0].name: starter},
     )
@@ -457,6 +469,7 @@ def _parse_option(name: str, body: Mapping[str, Any], path: Path) -> Option:
         misconception=body.get("misconception", ""),
         do=with_paths(body.get("do", ()), (*path, "do")),
         expect=with_paths(body["expect"], (*path, "expect")),
+        is_false=body.get("is_false", False),
     )
 
 

@@ -25,10 +25,11 @@ class Policy:
         shows_edits: Check may show the edit that it has tested. Otherwise, it shows only the place of the mistake.
         has_notebook: The task has a notebook of its own, in a variant for each learner. Others are done in a lesson.
         has_independent_goals: Each goal is a problem of its own, so that an answer to some of them is finished work.
-        is_reviewed: The review brings the task back.
         continues_project: The task starts with the learner's files from earlier milestones.
         ships_program: The learner builds and deploys the packaged program that `cluster.program` names.
         plays_incidents: The goals are played as a series of incidents, with a report.
+        is_from_pool: The task is generated from the pool of faults, and has no file. A report describes its symptom.
+        is_drawn: Its shop and its faults are chosen for the learner when they open it.
     """
 
     hides_faults: bool = False
@@ -37,10 +38,11 @@ class Policy:
     shows_edits: bool = False
     has_notebook: bool = False
     has_independent_goals: bool = False
-    is_reviewed: bool = False
     continues_project: bool = False
     ships_program: bool = False
     plays_incidents: bool = False
+    is_from_pool: bool = False
+    is_drawn: bool = False
 
     @property
     def pictures_hide_causes(self) -> bool:
@@ -49,15 +51,21 @@ class Policy:
 
 
 EXAM = "exam"
+INCIDENT = "incident"
+ASSIGNED_INCIDENT = "assigned incident"
+PRACTICE_EXAM = "practice exam"
 
 POLICIES = {
-    "practice": Policy(shows_edits=True, is_reviewed=True),
-    "diagnosis": Policy(shows_edits=True, is_reviewed=True, hides_faults=True),
+    "practice": Policy(shows_edits=True),
+    "diagnosis": Policy(shows_edits=True, hides_faults=True),
     "milestone": Policy(shows_edits=True, continues_project=True),
     "finale": Policy(shows_edits=True, continues_project=True, plays_incidents=True),
-    "exercise": Policy(has_notebook=True, is_strict=True, is_reviewed=True),
+    "exercise": Policy(has_notebook=True, is_strict=True),
     "capstone": Policy(has_notebook=True, ships_program=True, plays_incidents=True),
     EXAM: Policy(has_notebook=True, is_strict=True, is_timed=True, has_independent_goals=True),
+    INCIDENT: Policy(is_from_pool=True, is_drawn=True, hides_faults=True),
+    ASSIGNED_INCIDENT: Policy(is_from_pool=True, has_notebook=True, hides_faults=True),
+    PRACTICE_EXAM: Policy(is_from_pool=True, is_drawn=True, is_timed=True, has_independent_goals=True),
 }
 """The policy of each type."""
 
@@ -73,7 +81,7 @@ def type_problem(content: Mapping[str, Any], *, has_notebook: bool, is_in_projec
     place = has_notebook, is_in_project, bool(get_path(content, "cluster.program"))
     fitting = []
     for name, policy in POLICIES.items():
-        if (policy.has_notebook, policy.continues_project, policy.ships_program) == place:
+        if (policy.has_notebook, policy.continues_project, policy.ships_program) == place and not policy.is_from_pool:
             fitting.append(name)
     if content.get("type") in fitting:
         return ""

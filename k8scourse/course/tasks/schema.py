@@ -23,7 +23,6 @@ if TYPE_CHECKING:
 
 Content = Mapping[str, Any]
 
-_EXAM_KEYS = ("title", "type", "minutes", "topics")
 _PRIVATE_EXAM_KEYS = ("title", "type", "minutes", "task", "variables", "cluster", "addons", "manifest", "goals")
 _PRIVATE_GOAL_KEYS = ("id", "title", "points", "goal", "manifest", "do", "expect", "rules", "operators", "faults")
 
@@ -50,16 +49,14 @@ def consistency_violations(content: Content) -> list[Violation]:
     """Return the errors between the keys of a task, each of which is valid. Its stage must be written out."""
     policy = POLICIES[content["type"]]
     violations = []
-    if content["type"] != EXAM and ("topics" in content or is_private_exam(content)):
-        return [Violation(("type",), False, f"does not generate faults from `topics` or `manifest`; expected {EXAM}")]
-    if "topics" in content:
-        return list(_unused_keys(content, (), _EXAM_KEYS))
+    if content["type"] != EXAM and is_private_exam(content):
+        return [Violation(("type",), False, f"does not generate faults from `manifest`; expected {EXAM}")]
     if is_private_exam(content):
         return [*_goal_violations(content), *_private_exam_violations(content)]
     if not policy.has_notebook:
         for name, values in content.get("variables", {}).items():
             if not isinstance(values, list) or len(values) < 2 or values[0] in values[1:]:
-                text = "has no value for reviews; expected a list of the lesson's value and different ones"
+                text = "has no value for other variants; expected a list of the lesson's value and different ones"
                 violations.append(Violation(("variables", name), False, text))
     violations += _unknown_faults(content)
     violations += _unstated_limits(content)

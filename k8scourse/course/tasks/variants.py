@@ -17,9 +17,6 @@ from k8scourse.errors import K8sCourseError
 SELF_STUDY = "self-study"
 """The public seed used by the bundled notebooks."""
 
-REVIEW_PREFIX = "review-"
-"""The seed of a review continues with its date and the number of earlier reviews that succeeded."""
-
 FAULT = "fault"
 """The variable whose values are the causes of a task's symptom. They may refer to the other variables."""
 

@@ -10,7 +10,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.exam.generator import Exam
+from k8scourse.course.exam.model import Exam
 from k8scourse.course.tasks.digests import requirements_digest, start_digest
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import AssignedVariant, Variant

@@ -10,7 +10,7 @@ from importlib import resources
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.exam.generator import Exam
+from k8scourse.course.exam.model import Exam
 from k8scourse.course.loader import (
     TaskNotFoundError,
     exercise_ids,
@@ -19,6 +19,7 @@ from k8scourse.course.loader import (
     select_exercises,
     task_ids,
 )
+from k8scourse.course.on_call.incident import assigned_ids
 from k8scourse.course.outline import Chapter, course_outline
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.assigned import has_record, read_deadlines, read_task_lists, with_record
@@ -98,9 +99,9 @@ class Course:
 
     @property
     def exercise_ids(self) -> list[str]:
-        """The IDs of the built-in exercises and tasks, and of the instructor's own exercises."""
-        repeated = [task.id for one in self.assignments.values() for task in one.exercises if task.id != task.source_id]
-        return [*exercise_ids(), *task_ids(), *self.own_exercises, *repeated]
+        """The IDs of everything that is built in, the instructor's own, or assigned."""
+        assigned = [task.id for one in self.assignments.values() for task in one.exercises]
+        return list(dict.fromkeys([*exercise_ids(), *task_ids(), *self.own_exercises, *assigned]))
 
 
 def course_schema() -> dict[str, Any]:
@@ -221,14 +222,15 @@ def _selection(
     key, value = ("assignments", name), file.value["assignments"][name]
     if not NAME.fullmatch(name):
         raise file.error(key, f"is not a valid assignment name; {NAME_RULE}")
-    if not any(value.get(kind) for kind in ("exercises", "tasks", "written")):
-        raise file.error(key, "has nothing to grade; add `exercises`, `tasks` or `written`")
+    if not any(value.get(kind) for kind in ("exercises", "tasks", "incidents", "written")):
+        raise file.error(key, "has nothing to grade; add `exercises`, `tasks`, `incidents` or `written`")
     for index, one in enumerate(value.get("exercises", ())):
         if one not in own and (one == PROJECT or one in task_ids(chapter=one.partition("/")[0])):
             raise file.error((*key, "exercises", index), f"{one} is done in a lesson; list it under `tasks`")
     sources = {one: one for one in _selected_lesson_tasks(file, name, taken, recorded)}
     issued_as = {source: one for one, source in recorded.items()}
-    for one in _select(file, (*key, "exercises"), value.get("exercises", ()), [*exercise_ids(), *own]):
+    exercises = _select(file, (*key, "exercises"), value.get("exercises", ()), [*exercise_ids(), *own])
+    for one in (*exercises, *_incident_ids(file, key, value.get("incidents"))):
         # Under an ID of its own, a retake has its own values, log and grade.
         sources[issued_as.get(one) or (f"{one}-{name}" if one in taken else one)] = one
     return sources | {f"{name}/{slug}": f"{name}/{slug}" for slug in value.get("written", {})}
@@ -253,6 +255,20 @@ def _selected_lesson_tasks(
             text = f"{one} is already part of {taken[one]}; a lesson's task has one log, so assign it only once"
             raise file.error(key, text)
     return tasks
+
+
+def _incident_ids(file: ConfigFile, key: KeyPath, settings: Mapping[str, Any] | None) -> list[str]:
+    """Return the IDs of the tasks that an assignment's `incidents` stands for."""
+    if settings is None:
+        return []
+    first, _, last = str(settings["chapters"]).partition("-")
+    ids = assigned_ids(settings["count"], int(first), int(last or first))
+    try:
+        find_task(ids[-1])
+    except TaskNotFoundError:
+        text = "asks for more incidents than these chapters have faults; lower `count`, or write `chapters: 1-10`"
+        raise file.error((*key, "incidents"), text) from None
+    return ids
 
 
 def _issued_task(file: ConfigFile, assignment: str, graded_id: str, source: str, own: Mapping[str, Task]) -> Task:

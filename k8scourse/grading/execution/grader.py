@@ -16,7 +16,7 @@ from typing import NamedTuple
 from k8scourse import __version__
 from k8scourse.course.checking.answers import MAX_ANSWER_LENGTH
 from k8scourse.course.checking.result import ResultCache
-from k8scourse.course.exam.generator import Exam
+from k8scourse.course.exam.model import Exam
 from k8scourse.course.tasks.assignment_file import normalized_id
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
@@ -371,8 +371,8 @@ class _Grading:
             return replace(blank, reason=reply["error"])
         result = reply["result"]
         if isinstance(task, Exam) and self.grader.dropped_faults:
-            dropped = [one.topic for one in task.faults(variant) if task.fault_name(one) in self.grader.dropped_faults]
-            result = with_waived_goals(result, dropped)
+            dropped = [one for one in task.faults(variant) if task.fault_name(one) in self.grader.dropped_faults]
+            result = with_waived_goals(result, [goal for one in dropped for goal in task.goals_of(one)])
         is_oversized = any(len(text) > MAX_ANSWER_LENGTH for text in answers.values())
         is_pending = result["problem"] and (is_oversized or result["problem"]["kind"] in _PENDING_PROBLEMS)
         return replace(

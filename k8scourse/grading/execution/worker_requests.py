@@ -46,8 +46,8 @@ def make_apply_request(task: Task, seed: str, answers: Mapping[str, str]) -> Wor
 
 
 def _name(task: Task, seed: str) -> dict[str, Any]:
-    """Identify a variant. Lesson tasks have no root, because every installation includes them."""
-    root = str(task.folder.parent.parent) if task.policy.has_notebook else ""
+    """Identify a variant. Lesson tasks and incidents have no root, because every installation includes them."""
+    root = str(task.folder.parent.parent) if task.policy.has_notebook and not task.policy.is_from_pool else ""
     return {
         "exercise": task.source_id,
         "id": task.id,

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from pathlib import Path
 
-from k8scourse.course.exam.generator import Exam
+from k8scourse.course.exam.model import Exam
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.receipt import Claim
 from k8scourse.grading.classroom.assigned import received, statement

@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from markdown_it import MarkdownIt
 
-from k8scourse.course.exam.generator import Exam
+from k8scourse.course.exam.model import Exam
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.assigned import received, statement
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion

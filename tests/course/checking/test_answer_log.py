@@ -130,7 +130,7 @@ def test_a_typed_manifest_that_renames_an_object_replaces_it() -> None:
         "concepts/turn-into-a-sidecar",
         "distroless-images/multi-stage-build",
         "etcd/backup-and-restore",
-        "practice/exam-1+taints",
+        "on-call/incident-1",
         "project/front-page",
         "taints/taint-effects",
         "taints/one-replica-per-node",

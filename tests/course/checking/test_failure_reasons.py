@@ -4,21 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
-
 from k8scourse.course import Attempt
-from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.learner.practice_exam import practice_exam
-
-
-@pytest.mark.slow
-def test_a_pending_pod_explains_only_the_check_that_concerns_it() -> None:
-    exam, variant = practice_exam(1)
-    reasons = {
-        goal.id: str(goal.diagnosis)
-        for goal in check_answer(exam, variant, {"": "kubectl get pods"}, diagnoses=True).goals
-    }
-    assert [name for name, reason in reasons.items() if "face-search" in reason] == ["taints"]
 
 
 def test_a_healthy_pod_needs_no_explanation(tmp_path: Path) -> None:

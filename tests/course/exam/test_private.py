@@ -23,8 +23,7 @@ from k8scourse.course.tasks.schema import task_schema
 from k8scourse.course.tasks.variants import Variant, substitute_variables
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from tests.effort import long_except
-
-EXAMPLE = Path(__file__).parents[3] / "k8scourse/course/exam/example"
+from tests.exams import EXAMPLE
 
 
 @pytest.fixture(scope="module")
@@ -202,7 +201,8 @@ def test_a_fault_for_an_unknown_object_is_reported_with_its_line(tmp_path: Path)
 def test_a_private_exam_goes_from_its_manifests_to_a_grade(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     assert main(["course", "init", str(tmp_path / "course")]) == 0
     monkeypatch.chdir(tmp_path / "course")
-    shutil.rmtree("exercises/exams/midterm")
+    settings = Path("course.yaml")
+    settings.write_text(settings.read_text().replace("incidents: {count: 3, chapters: 1-6}", "exercises: [exams]"))
     folder = copy_example(Path("exercises/exams/midterm"))
     content = yaml.safe_load((folder / "exercise.yaml").read_text())
     for goal, operators in zip(content["goals"], ([], ["class"], ["selector"]), strict=True):

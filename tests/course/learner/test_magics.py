@@ -7,7 +7,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from IPython.core.error import UsageError
 from IPython.core.interactiveshell import InteractiveShell
 
 from k8scourse import load_ipython_extension
@@ -117,19 +116,3 @@ def test_the_selected_variant_survives_reloading_the_extension(shell: Interactiv
     run(shell, f"%exercise {NAME} seed")
     load_ipython_extension(shell)
     assert run(shell, f"%%answer {NAME}\n# nothing\n").variant == "seed"
-
-
-def test_a_lesson_starts_from_an_incident_with_visitors_and_its_own_folder(shell: InteractiveShell) -> None:
-    options = '{incident: [1038, concepts], visitors: {url: "http://photos.example", from: outside}}'
-    shell.run_line_magic("lesson", f"demo {options}")
-    cluster = shell.user_ns["cluster"]
-    cluster.shell("sleep 10; kubectl get service web > service.txt")
-    answered, failed = cluster.view.visitors.counts(cluster.now)
-    assert answered == 0 < failed
-    assert "ClusterIP" in Path("files/demo/service.txt").read_text(encoding="utf-8")
-
-
-@pytest.mark.parametrize("options", ["{incident: 1}", "{incident: [storage]}", "{incident: [1], nodes: 2}"])
-def test_an_invalid_incident_is_a_usage_error(shell: InteractiveShell, options: str) -> None:
-    with pytest.raises(UsageError, match="NUMBER, TOPIC"):
-        shell.run_line_magic("lesson", f"demo {options}")

@@ -6,20 +6,19 @@ from dataclasses import replace
 from pathlib import Path
 
 import nbformat
-import pytest
 
 from k8scourse.course import Attempt
 from k8scourse.course.authoring.validation import variants_of
 from k8scourse.course.content import content_dir
-from k8scourse.course.learner.review_schedule import review_seed
 from k8scourse.course.learner.walkthrough import PHASES, Walkthrough, WalkthroughStep
 from k8scourse.course.loader import find_task, load_solution, task_ids
-from k8scourse.course.outline import Chapter, course_outline
+from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.faults import for_variant
 from k8scourse.course.tasks.solution import has_files
-from k8scourse.course.tasks.variants import FAULT, SELF_STUDY, substitute_variables
+from k8scourse.course.tasks.variants import SELF_STUDY, substitute_variables
 from k8scourse.course.wording.listings import command_listing
+from tests.exams import seed_of_second_fault
 
 TASK = "concepts/ready-but-refused"
 CHAPTERS = course_outline().chapters
@@ -32,7 +31,7 @@ def lines(step: WalkthroughStep, role: str) -> list[str]:
 
 
 def test_the_solution_shows_the_learners_own_fault_and_leaves_their_work_alone(tmp_path: Path) -> None:
-    attempt = Attempt.open(TASK, tmp_path, seed=review_seed({"due": "2026-01-01"}))
+    attempt = Attempt.open(TASK, tmp_path, seed=seed_of_second_fault(TASK))
     assert attempt.reveal_solution() == []
     attempt.run("course hint\ncourse hint")
     _, diagnosis, fix, _ = attempt.reveal_solution()
@@ -80,16 +79,6 @@ def test_every_diagnosis_goes_from_a_symptom_over_a_decisive_line_to_a_verificat
             assert {"symptom", "shows"} <= first.keys(), task.id
             assert any({"diagnose", "shows"} <= step.keys() for step in middle), task.id
             assert {"verify", "shows"} <= last.keys(), task.id
-
-
-@pytest.mark.parametrize("chapter", CHAPTERS, ids=lambda chapter: chapter.exercises)
-def test_reviews_of_a_core_diagnosis_have_each_of_the_other_faults(chapter: Chapter) -> None:
-    for page in chapter.pages:
-        for task in map(find_task, page.tasks):
-            if page.core and task.policy.hides_faults:
-                names = [fault["name"] for fault in task.raw["variables"][FAULT]]
-                reviews = [review_seed({"due": "2026-01-01", "passes": passes}) for passes in range(len(names) - 1)]
-                assert [task.variant(seed).values[FAULT]["name"] for seed in (SELF_STUDY, *reviews)] == names
 
 
 def tasks_with_earlier_lessons() -> Iterator[tuple[str, str]]:

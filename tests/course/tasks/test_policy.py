@@ -5,21 +5,22 @@ from dataclasses import replace
 
 import pytest
 
-from k8scourse.course.learner.practice_exam import practice_exam
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from k8scourse.course.tasks.policy import POLICIES
 from k8scourse.course.tasks.schema import task_schema
 from k8scourse.course.tasks.variants import SELF_STUDY
+from tests.exams import example_exam
 
 
 def handout_content(name: str) -> dict[str, object]:
-    task = practice_exam(1, ["rbac"])[0] if name == "exam" else find_task(name)
+    task = example_exam() if name == "exam" else find_task(name)
     return json.loads(serialize_handout(task, task.variant(SELF_STUDY)))
 
 
-def test_the_schema_offers_every_type() -> None:
-    assert task_schema()["properties"]["type"]["enum"] == list(POLICIES)
+def test_the_schema_offers_every_type_that_has_a_file() -> None:
+    types = [name for name, policy in POLICIES.items() if not policy.is_from_pool]
+    assert task_schema()["properties"]["type"]["enum"] == types
 
 
 def test_the_finale_plays_its_incidents_with_any_pictures() -> None:
@@ -36,7 +37,7 @@ def test_a_handout_from_before_types_keeps_its_policy(name: str, old_keys: dict[
     assert parse_handout(json.dumps(content | old_keys)).type == declared
 
 
-@pytest.mark.parametrize("claimed", ["milestone", "capstone", "unknown", ["exam"]])
+@pytest.mark.parametrize("claimed", ["milestone", "capstone", "incident", "unknown", ["exam"]])
 def test_a_handout_cannot_claim_a_type_that_does_not_fit_it(claimed: object) -> None:
     content = handout_content("rbac/restrict-to-one-secret")
     with pytest.raises(ValueError, match="type"):

@@ -1,10 +1,10 @@
 """The learner's grade report."""
 
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.learner.practice_exam import practice_exam
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from tests.exams import example_exam
 from tests.grading.classes import with_final_grades
 
 UNJUDGED = Grade("demo/place", "v", "s", 3, None, "other variant", "the learner worked with other values")
@@ -28,5 +28,8 @@ def test_words_between_backticks_are_code() -> None:
 
 
 def test_every_failed_check_is_explained() -> None:
-    result = check_answer(*practice_exam(1, ("rbac", "etcd")), {"": "kubectl version"}).to_dict()
-    assert page(Grade("demo/exam", "v", "s", 10, 0, "graded", result=result)).count(">Expected<") == 2
+    exam = example_exam()
+    result = check_answer(exam, exam.variant("ada"), {"": "kubectl version"}).to_dict()
+    assert page(Grade("demo/exam", "v", "s", 10, 0, "graded", result=result)).count(">Expected<") == len(
+        result["goals"]
+    )

@@ -85,6 +85,13 @@ def printed(context: ScenarioContext, count: int) -> UnmetExpectation | None:
     return UnmetExpectation(shortfall("orders_unprinted", printed=found, ordered=count)) if found < count else None
 
 
+@expectation("waiting")
+def waiting(context: ScenarioContext, limit: int) -> UnmetExpectation | None:
+    """Check how many orders wait in Redis, at most."""
+    found = count_orders(answer_backend(context).cluster).waiting
+    return UnmetExpectation(shortfall("orders_waiting", waiting=found)) if found > limit else None
+
+
 @expectation("worker_minutes")
 def worker_minutes(context: ScenarioContext, limit: int) -> UnmetExpectation | None:
     """Check for how long all workers together run during the next hour."""

@@ -30,14 +30,14 @@ assignments:
           limit: {points: 1, description: Names a failure that affects every replica.}
     weight: 10
     due: 2030-03-24 23:59
-  midterm: {exercises: [exams/midterm], weight: 15, due: 2030-03-25 12:00, late: {per_day: 100, grace: 5m}}
+  midterm: {incidents: {count: 5, chapters: 1-6}, weight: 15, due: 2030-03-25 12:00, late: {per_day: 100, grace: 5m}}
   # Weeks 8 to 13
   garbage-collection: {chapters: [garbage-collection], tasks: [garbage-collection/*], weight: 2, due: 2030-03-31 23:59}
   scaling: {chapters: [event-driven-scaling], tasks: [event-driven-scaling/*], weight: 2, due: 2030-04-07 23:59}
   etcd: {chapters: [etcd], tasks: [etcd/*], weight: 2, due: 2030-04-14 23:59}
   images: {chapters: [distroless-images], tasks: [distroless-images/*], weight: 2, due: 2030-04-21 23:59}
   releasing: {chapters: [releasing], tasks: [releasing/*], weight: 2, due: 2030-04-28 23:59}
-  troubleshooting: {chapters: [troubleshooting], tasks: [troubleshooting/*], weight: 2, due: 2030-05-05 23:59}
+  troubleshooting: {chapters: [troubleshooting], incidents: {count: 2, chapters: 7-10}, weight: 2, due: 2030-05-05 23:59}
   homework-2:
     exercises: [garbage-collection/terminating-namespace, event-driven-scaling/print-in-batches, etcd/backup-and-restore, distroless-images/multi-stage-build, troubleshooting/fix-three-faults]
     weight: 10

@@ -18,8 +18,8 @@ assignments:
     tasks: [event-driven-scaling, event-driven-scaling/give-keda-a-password, distroless-images, releasing/*, project/autoscaling, project/own-image]
   friday:   # operations
     chapters: [garbage-collection, etcd, troubleshooting]
-    tasks: [garbage-collection, etcd, troubleshooting/*]
-    exercises: [exams/midterm]   # your own exam, in exercises/
+    tasks: [garbage-collection, etcd]
+    incidents: {count: 4, chapters: 1-10}
     written:
       incident-report:
         title: An incident report

@@ -16,7 +16,7 @@ assignments:
     exercises: [deployments/scale-out]   # your own exercise, in exercises/
     due: 2030-03-01 23:59
   midterm:
-    exercises: [exams/midterm]
+    incidents: {count: 3, chapters: 1-6}   # outages to diagnose; each learner gets other faults
     due: 2030-04-01 12:00
     late:
       per_day: 100

@@ -14,7 +14,6 @@ from k8scourse.course.checking import checker
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.diagnosis import search, trials
 from k8scourse.course.checking.result import Diagnosis, TaskResult
-from k8scourse.course.learner.review_schedule import review_seed
 from k8scourse.course.loader import find_task, load_solution, load_task
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
@@ -22,6 +21,7 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.policy import POLICIES, Policy
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.session.actions import Action
+from tests.exams import seed_of_second_fault
 
 TASK = """\
 title: Publish the shop
@@ -213,7 +213,7 @@ def test_correct_work_beside_a_mistake_is_not_blamed(name: str, script: str, nam
 def test_a_newline_at_the_end_of_a_secret_is_named() -> None:
     task = find_task("concepts/broken-by-a-restart")
     script = "echo sesame > staff; kubectl create secret generic passwords --from-file=staff"
-    result = check_answer(task, task.variant(review_seed({"due": "2026-01-01"})), {"": script}, diagnoses=True)
+    result = check_answer(task, task.variant(seed_of_second_fault(task.id)), {"": script}, diagnoses=True)
     assert "newline" in str(diagnosis_of(result))
 
 
@@ -287,9 +287,8 @@ def test_an_eviction_is_the_cause_and_not_the_wait_that_followed_it() -> None:
 
 
 def test_saved_output_is_not_taken_for_a_file_to_apply() -> None:
-    task = find_task("troubleshooting/preview-a-repair")
-    for command in solution_of(task).splitlines():
-        assert "Apply" not in str(diagnose(task, command))
+    task = find_task("concepts/ready-but-refused")
+    assert "before.yaml" not in str(diagnose(task, "kubectl get service web -o yaml > before.yaml"))
 
 
 def test_the_terminal_the_grader_and_a_typed_manifest_agree(tmp_path: Path) -> None:

@@ -9,11 +9,11 @@ import pytest
 
 from k8scourse.course import Attempt
 from k8scourse.course.checking.result import Diagnosis
-from k8scourse.course.learner.review_schedule import review_seed
 from k8scourse.course.loader import load_solution, load_task
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.kube.machinery.fieldpath import get_path
 from tests.course.checking.diagnosis.following import advice_for, follow
+from tests.exams import seed_of_second_fault
 
 CLAIM_TASK = """\
 title: A cheap disk
@@ -113,7 +113,9 @@ def test_a_copied_claim_needs_a_new_name_and_must_not_replace_the_original(claim
 
 
 def test_a_corrected_secret_needs_the_suggested_restart(tmp_path: Path) -> None:
-    attempt = Attempt.open("concepts/broken-by-a-restart", tmp_path, seed=review_seed({"due": "2026-01-01"}))
+    attempt = Attempt.open(
+        "concepts/broken-by-a-restart", tmp_path, seed=seed_of_second_fault("concepts/broken-by-a-restart")
+    )
     create = "kubectl create secret generic passwords --from-literal=staff="
     attempt.run(f"{create}hunter2; sleep 60")
     attempt.run(f"kubectl delete secret passwords; {create}sesame")

@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course import Attempt
-from k8scourse.course.learner.review_schedule import review_seed
 from k8scourse.course.tasks.model import Task
 from tests.course.conftest import POD, grade, make_exercise
+from tests.exams import seed_of_second_fault
 
 SETTINGS = """
 cluster: {nodes: 2}
@@ -107,7 +107,9 @@ def test_harm_is_noticed_even_if_it_is_indirect_or_in_the_future(task: Task, har
     ],
 )
 def test_a_service_that_answers_for_the_wrong_reason_is_not_repaired(tmp_path: Path, shortcut: str) -> None:
-    attempt = Attempt.open("concepts/ready-but-refused", tmp_path, seed=review_seed({"due": "2026-01-01"}))
+    attempt = Attempt.open(
+        "concepts/ready-but-refused", tmp_path, seed=seed_of_second_fault("concepts/ready-but-refused")
+    )
     attempt.run(f"{shortcut}; sleep 10")
     assert attempt.cluster.view.visits(attempt.cluster.now)[0].is_answered
     assert not attempt.check().complete

@@ -1,0 +1,95 @@
+"""What a learner is told after an incident: how the fault led to the symptom, and the quickest way to find it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import lru_cache
+from typing import NamedTuple
+
+from k8scourse.analysis.reasons.links import Finding, follow, open_findings
+from k8scourse.analysis.reasons.words import word
+from k8scourse.api import Cluster
+from k8scourse.course.checking.goal_runner import Effort, GoalRunner, works_of
+from k8scourse.course.checking.phases import PHASES
+from k8scourse.course.checking.task_session import TaskSession
+from k8scourse.course.on_call.incident import Incident
+from k8scourse.course.on_call.pool import ShopFault, shared
+from k8scourse.course.outline import course_outline
+from k8scourse.course.tasks.variants import Variant
+from k8scourse.kube.machinery.reasons import subject_of
+from k8scourse.simulation.journal import Reason
+
+_WATCHED = ("services", "deployments.apps", "pods", "persistentvolumeclaims", "jobs.batch", "scaledobjects.keda.sh")
+_MAX_OWN_COMMANDS = 12
+
+
+class FaultDebrief(NamedTuple):
+    """One fault of an incident. The texts are Markdown.
+
+    Attributes:
+        chain: What somebody did, what the components then recorded, and the symptom.
+        commands: The quickest commands that reveal it, each with what its output means.
+        lesson: The title of the lesson that explains it.
+        path: That lesson's notebook, in the working folder.
+    """
+
+    chain: Sequence[str]
+    commands: Sequence[tuple[str, str]]
+    lesson: str
+    path: str
+
+
+@lru_cache(maxsize=8)
+def debriefs_of(incident: Incident, seed: str) -> list[FaultDebrief]:
+    """Return the debrief of each fault of a variant."""
+    variant = incident.variant(seed)
+    pages = {page.name: page for chapter in course_outline().chapters for page in chapter.pages}
+    debriefs = []
+    for fault, reasons in zip(incident.shop_faults(variant), recorded_chains(incident, variant), strict=True):
+        page = pages[fault.lesson]
+        sentences = (" ".join(filter(None, word(reason)[:2])) for reason in reasons)
+        recorded = list(dict.fromkeys(filter(None, sentences))) or [fault.why]
+        chain = [fault.story, *recorded, shared("symptoms")[fault.symptom]["effect"]]
+        commands = [(step["run"], step["means"]) for step in fault.evidence]
+        debriefs.append(FaultDebrief(chain, commands, page.title, f"notebooks/{page.file}"))
+    return debriefs
+
+
+def distraction_note(incident: Incident) -> str:
+    """Return what an incident's distraction was, or ""."""
+    return shared("distractions")[incident.distraction]["story"] if incident.distraction else ""
+
+
+def own_commands(session: TaskSession) -> list[str]:
+    """Return the first lines of the learner's latest commands."""
+    lines = [command.text.partition("\n")[0] for command in session.commands if not command.text.startswith("course ")]
+    return list(dict.fromkeys(lines))[-_MAX_OWN_COMMANDS:]
+
+
+def recorded_chains(incident: Incident, variant: Variant) -> list[Sequence[Reason]]:
+    """Return for each fault the reasons from its own to the symptom, or none if no component has noticed it."""
+    session = TaskSession(incident, variant, is_watched=False)
+    runner = GoalRunner(incident, works_of(session)[-1], Effort(phases=PHASES[:1]), ())
+    chains = []
+    for fault, goal in zip(incident.shop_faults(variant), session.instance.goals, strict=False):
+        runner.check(goal)
+        failure = runner.failures.get(goal.id)
+        findings = _findings(runner.ends[goal.id], failure.reason if failure else None)
+        chains.append(next(_chains_to(fault, findings), ()))
+    return chains
+
+
+def _findings(cluster: Cluster, symptom: Reason | None) -> Iterator[Finding]:
+    """Yield why the symptom's request failed, and then what is wrong with the shop's objects."""
+    if symptom is not None:
+        yield follow(cluster, symptom)
+    for resource in _WATCHED:
+        for obj in cluster.view.informers.list(resource, "shop"):
+            yield from open_findings(cluster, subject_of(obj))
+
+
+def _chains_to(fault: ShopFault, findings: Iterator[Finding]) -> Iterator[Sequence[Reason]]:
+    for finding in findings:
+        codes = [reason.code for reason in finding.chain]
+        if fault.reason in codes:
+            yield finding.chain[codes.index(fault.reason) :: -1]

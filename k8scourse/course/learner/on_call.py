@@ -1,0 +1,151 @@
+"""Chooses a learner's next incident: their own shop, and a verified fault from a finished chapter."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
+from itertools import islice
+from typing import Any, NamedTuple
+
+from k8scourse.course.checking.fault_verifier import fault_errors
+from k8scourse.course.checking.phases import PHASES
+from k8scourse.course.checking.starting_state import BrokenTaskError
+from k8scourse.course.learner.progress import Entry, Progress
+from k8scourse.course.learner.project_files import project_files, solved_files, valid_files
+from k8scourse.course.learner.review_schedule import fault_key, is_due, topic_key
+from k8scourse.course.loader import find_task, reference_shop
+from k8scourse.course.on_call.incident import Incident, create_incident, is_incident_id
+from k8scourse.course.on_call.pool import ShopFault, faults_for, shared, topics
+from k8scourse.course.on_call.shop import Shop, needed_files
+from k8scourse.course.outline import course_outline
+from k8scourse.course.tasks.variants import SELF_STUDY
+
+_TRIES_ON_OWN_SHOP = 4
+"""After this many faults have failed verification, the learner's design is taken to be unfit for incidents."""
+_SOLVED_BEFORE_DISTRACTIONS = 3
+_SOLVED_BEFORE_TWO_FAULTS = 6
+_EXAM_FAULTS = 3
+
+
+class Draw(NamedTuple):
+    """What was chosen for an attempt. It is saved with the log, which makes sense only in this incident.
+
+    Attributes:
+        chapters: The chapters whose faults the learner could have had.
+        faults: The IDs of those that they have.
+        distraction: Something harmless that also looks wrong, or "".
+        files: The learner's own shop, or none for the reference shop.
+    """
+
+    chapters: Sequence[int]
+    faults: Sequence[str]
+    distraction: str
+    files: Mapping[str, str]
+
+
+def finished_chapters(entries: Mapping[str, Entry]) -> list[int]:
+    """Return the chapters of the core path whose last milestone is solved, or else all other core tasks."""
+    finished = []
+    for chapter in course_outline().chapters:
+        if (topic := topics().get(chapter.number)) is None:
+            continue
+        tasks = [task for page in chapter.pages if page.core for task in page.tasks if not task.startswith("project/")]
+        solved = {task for task in (topic.milestone, *tasks) if entries.get(task, {}).get("solved")}
+        if topic.milestone in solved or solved.issuperset(tasks):
+            finished.append(chapter.number)
+    return finished
+
+
+def draw(task: Incident, progress: Progress, today: date | None = None) -> tuple[Draw, Incident]:
+    """Choose the shop and the faults for an incident that has none yet. Equal progress gives the same choice.
+
+    Raises:
+        BrokenTaskError: If no fault works even on the reference shop.
+    """
+    entries = progress.read()
+    finished = finished_chapters(entries)
+    if task.policy.is_timed:
+        chapters = finished or list(topics())
+        own_files = {}
+    else:
+        chapters = sorted({*finished, task.shop.chapter})
+        own_files = needed_files(solved_files(topics()[max(chapters)].milestone, progress))
+    own = islice(_candidates(task, chapters, own_files, entries, today), _TRIES_ON_OWN_SHOP if own_files else 0)
+    for candidates in (own, _candidates(task, chapters, {}, entries, today)):
+        for candidate in candidates:
+            incident = _incident(task, candidate)
+            # The pool's tests try the other timings of the autoscalers.
+            if not any(fault_errors(incident, incident.variant(SELF_STUDY), PHASES[:1])):
+                return candidate, incident
+    raise BrokenTaskError(f"{task.id}: no fault of the pool works on the reference shop")
+
+
+def resume(task: Incident, saved: Any) -> tuple[Draw, Incident] | None:
+    """Return a *saved* draw, which may be hostile, or None if it is damaged or an update has removed its fault."""
+    match saved:
+        case [[*chapters], [*faults], str(distraction), dict(files)] if chapters and 0 < len(faults) <= _EXAM_FAULTS:
+            pass
+        case _:
+            return None
+    if not all(type(chapter) is int and chapter in topics() for chapter in chapters):
+        return None
+    milestone = find_task(topics()[max(chapters)].milestone)
+    earlier = Draw(chapters, faults, distraction, needed_files(project_files(milestone, valid_files(files))))
+    try:
+        return earlier, _incident(task, earlier)
+    except (LookupError, TypeError):
+        return None
+
+
+def _shop(chapters: Sequence[int], files: Mapping[str, str]) -> Shop:
+    reference = reference_shop(max(chapters))
+    return Shop(reference.chapter, files, reference.project) if files else reference
+
+
+def _incident(task: Incident, choice: Draw) -> Incident:
+    shop = _shop(choice.chapters, choice.files)
+    pool = faults_for(shop.names, choice.chapters)
+    return create_incident(task.id, task.type, shop, pool, [" ".join(choice.faults)], choice.distraction)
+
+
+def _candidates(
+    task: Incident, chapters: Sequence[int], files: Mapping[str, str], entries: Mapping[str, Entry], today: date | None
+) -> Iterator[Draw]:
+    """Yield a draw for each fault, the most useful for the learner first."""
+    solved = sum(is_incident_id(key) and entry.get("solved", False) for key, entry in entries.items())
+    # An exam's number stands for its faults. Otherwise, learners with the same progress need not get the same fault.
+    chance = random.Random(task.id if task.policy.is_timed else ascii([task.id, solved, sorted(files.items())]))
+    faults = list(faults_for(_shop(chapters, files).names, chapters).values())
+    chance.shuffle(faults)
+    count = _EXAM_FAULTS
+    distraction = ""
+    if not task.policy.is_timed:
+        faults = _by_need(faults, entries, chance, today)
+        count = 2 if solved >= _SOLVED_BEFORE_TWO_FAULTS and chance.random() < 1 / 3 else 1
+        if count == 1 and solved >= _SOLVED_BEFORE_DISTRACTIONS and chance.random() < 2 / 3:
+            distraction = chance.choice(list(shared("distractions")))
+    for index in range(len(faults)):
+        chosen = _with_companions([*faults[index:], *faults[:index]], count)
+        yield Draw(list(chapters), [fault.id for fault in chosen], distraction, dict(files))
+
+
+def _by_need(
+    faults: Sequence[ShopFault], entries: Mapping[str, Entry], chance: random.Random, today: date | None
+) -> list[ShopFault]:
+    """Order faults by their topics, with the due ones first, and within a topic put the unseen ones first."""
+    ranks = {}
+    for topic in sorted({fault.topic.name for fault in faults}):
+        entry = entries.get(topic_key(topic), {})
+        # A new topic is likelier, but not certain: that would tell the learner to look in the latest chapter.
+        ranks[topic] = not is_due(entry, today), chance.random() * (1 if entry else 0.6)
+    return sorted(faults, key=lambda fault: (ranks[fault.topic.name], fault_key(fault.id) in entries))
+
+
+def _with_companions(faults: Sequence[ShopFault], count: int) -> list[ShopFault]:
+    """Return the first fault and others with other symptoms, from other topics if there are any."""
+    chosen = [faults[0]]
+    while len(chosen) < count:
+        fitting = [fault for fault in faults if all(fault.symptom != other.symptom for other in chosen)]
+        chosen.append(min(fitting, key=lambda fault: any(fault.topic == other.topic for other in chosen)))
+    return chosen

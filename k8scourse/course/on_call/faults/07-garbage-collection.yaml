@@ -1,0 +1,100 @@
+finished-pods-in-the-quota:
+  symptom: release
+  lesson: garbage-collection/finished-jobs
+  story: Mira's exports ran as Jobs without a time to live, in a namespace with a quota.
+  inject: |
+    for week in 11 12 13 14 15 16; do kubectl create job export-week-$week --image=busybox:1.37 -- true; done
+    sleep 20
+    kubectl create quota objects --hard=count/pods=$(kubectl get pods --no-headers | wc -l)
+    kubectl label quota objects owner=administrators
+    kubectl annotate quota objects shop.example/note='Set by the cluster administrators. Do not change it.'
+  place: "The Jobs `export-week-…`: no `ttlSecondsAfterFinished`"
+  why: Finished Jobs keep their Pods, and the quota counts those too, so there was no room for the rollout's extra Pod.
+  wrong:
+  - The finished Pods still held their CPU requests, so no node had room.
+  - The garbage collector was busy with the Jobs, and had not yet removed the old ReplicaSet.
+  reason: pod_refused
+  evidence:
+  - {run: "kubectl rollout restart deployment/web; kubectl events --types=Warning", shows: exceeded quota, means: The quota refuses the new Pod.}
+  - {run: kubectl get pods, shows: Completed, means: Pods that finished long ago use it up.}
+  repair: kubectl delete jobs export-week-11 export-week-12 export-week-13 export-week-14 export-week-15 export-week-16
+  gone: [&quota-kept {kept: {kind: ResourceQuota, namespace: shop, selector: owner=administrators}}, {absent: {kind: Job, namespace: shop, name: export-week-11}}]
+  masks: [kubectl delete quota objects]
+
+jobs-in-the-quota:
+  symptom: smoke-test
+  lesson: garbage-collection/finished-jobs
+  story: Theo ran the smoke test by hand a few times, from a copy without a time to live.
+  inject: |
+    for run in 1 2 3 4; do kubectl create job check-$run --image=busybox:1.37 -- true; done
+    kubectl create quota objects --hard=count/jobs.batch=4
+    kubectl label quota objects owner=administrators
+    kubectl annotate quota objects shop.example/note='Set by the cluster administrators. Do not change it.'
+    sleep 480
+  place: "The Jobs `check-…`: no `ttlSecondsAfterFinished`"
+  why: Nothing deletes a finished Job that has no time to live and no CronJob, so the quota for Jobs stayed full.
+  wrong:
+  - A CronJob waits until all other Jobs in its namespace have been deleted.
+  - The history limit of the CronJob was reached, and it creates no Job beyond that limit.
+  evidence:
+  - {run: kubectl create job try --from=cronjob/smoke-test, shows: exceeded quota, means: The quota refuses a new Job.}
+  - {run: kubectl get jobs, shows: check-4, means: Four finished Jobs use it up.}
+  repair: kubectl delete jobs check-1 check-2 check-3 check-4
+  gone: [*quota-kept, {absent: {kind: Job, namespace: shop, name: check-1}}]
+  masks: [kubectl delete quota objects]
+
+orphaned-replicaset:
+  symptom: gallery
+  lesson: garbage-collection/owners-and-dependents
+  story: Mira deleted her trial of version 2.1, with an option that keeps the dependents.
+  inject: |
+    kubectl create -f - <<'EOF'
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: trial}
+    spec:
+      selector: {matchLabels: {track: trial}}
+      template:
+        metadata: {labels: {app: web, track: trial}}
+        spec: {containers: [{name: photo-shop, image: "photo-shop:2.1"}]}
+    EOF
+    kubectl label replicasets -l track=trial app-
+    kubectl delete deployment trial --cascade=orphan
+  place: "ReplicaSet `trial-…`: it had no owner"
+  why: The garbage collector deletes only objects whose owner is gone. This one named no owner, so it stayed and kept a broken Pod behind the Service.
+  wrong:
+  - The Deployment `web` adopted the ReplicaSet, and rolled back to its version.
+  - A finalizer kept the deleted Deployment, which went on creating Pods.
+  reason: server_error
+  evidence:
+  - {run: kubectl get pods -l app=web, shows: trial, means: A Pod that is not from the Deployment `web` gets some of the requests.}
+  - {run: "kubectl get deployments,replicasets", shows: replicaset.apps/trial, means: "A ReplicaSet keeps it running, and has no Deployment."}
+  repair: kubectl delete replicasets -l track=trial
+
+stuck-in-deletion:
+  symptom: smoke-test
+  lesson: garbage-collection/finished-jobs
+  story: A reporting tool put its finalizer on two Jobs. Theo uninstalled the tool, and then deleted the Jobs.
+  inject: |
+    for run in 1 2; do
+      kubectl create job report-$run --image=busybox:1.37 -- true
+      kubectl patch job report-$run -p '{"metadata":{"finalizers":["reports.example/archive"],"annotations":{"shop.example/note":"The reporting tool has been uninstalled."}}}'
+    done
+    kubectl create quota objects --hard=count/jobs.batch=2
+    kubectl label quota objects owner=administrators
+    kubectl annotate quota objects shop.example/note='Set by the cluster administrators. Do not change it.'
+    sleep 20
+    kubectl delete jobs report-1 report-2 --wait=false
+    sleep 480
+  place: "The Jobs `report-…`: `metadata.finalizers`"
+  why: An object stays until its finalizers are removed, and no controller was left to do that, so the Jobs still filled the quota.
+  wrong:
+  - The Jobs were waiting for their time to live, which starts again with each deletion.
+  - A quota counts the objects that were ever created, and not those that exist.
+  reason: finalizers_remain
+  evidence:
+  - {run: kubectl delete jobs --all --wait=false; kubectl get jobs, shows: "report-1 ", means: "Two finished Jobs fill the quota, and stay when they are deleted."}
+  - {run: kubectl get job report-1 -o yaml, shows: reports.example/archive, means: They wait for a tool that no longer runs.}
+  repair: for job in report-1 report-2; do kubectl patch job $job -p '{"metadata":{"finalizers":null}}'; done
+  gone: [*quota-kept, {absent: {kind: Job, namespace: shop, name: report-1}}, {absent: {kind: Job, namespace: shop, name: report-2}}]
+  masks: [kubectl delete quota objects]

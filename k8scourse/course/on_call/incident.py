@@ -1,0 +1,261 @@
+"""Makes a task of a shop and some faults of the pool.
+
+    on-call/chapter-3                   the incident at the end of a chapter
+    on-call/incident-7                  one from the page On call
+    on-call/chapters-1-6-incident-2-3   the second of three in an assignment
+    on-call/exam-1                      a practice exam, with several faults and a timer
+
+Only an assignment's faults follow from the ID and a seed. `learner/on_call.py` draws the others.
+"""
+
+from __future__ import annotations
+
+import random
+import re
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import asdict, dataclass, field, replace
+from pathlib import Path
+from string import ascii_lowercase
+from typing import Any
+
+from k8scourse.course.exam.model import Exam, Fault
+from k8scourse.course.on_call.pool import Data, ShopFault, faults_for, shared
+from k8scourse.course.on_call.shop import Shop
+from k8scourse.course.tasks.policy import ASSIGNED_INCIDENT, INCIDENT, POLICIES, PRACTICE_EXAM
+from k8scourse.course.tasks.solution import parse_solution
+from k8scourse.course.tasks.variants import SELF_STUDY, Variant, escape_variables, substitute_variables
+
+FOLDER = "on-call"
+LASTING = "lasting"
+"""The ID of the goal that refuses a repair which only hides the symptom."""
+
+_VARIABLE = "faults"
+"""The variable of a variant's faults. Its value is their IDs, joined by spaces."""
+_PLACES = 5
+_PARTS = [{"name": "repair", "type": "shell"}, {"name": "cause", "type": "choice"}]
+_EXAM_POINTS = 5
+_PERSONAL_ID = re.compile(rf"{FOLDER}/(?:chapter-(?P<chapter>[1-9]|10)|incident-[1-9][0-9]{{0,5}})")
+_EXAM_ID = re.compile(rf"{FOLDER}/exam-[0-9]{{1,9}}")
+_ASSIGNED_ID = re.compile(rf"{FOLDER}/chapters-([1-9]|10)-([1-9]|10)-incident-([1-9][0-9]?)-([1-9][0-9]?)")
+
+
+@dataclass(frozen=True, eq=False, kw_only=True)
+class Incident(Exam):
+    """A shop with the faults that a variant names.
+
+    Attributes:
+        pool: The faults that the learner could have, by ID. The wrong options of a question come from them too.
+        distraction: The name of something harmless that also looks wrong, or "".
+    """
+
+    shop: Shop
+    pool: Mapping[str, ShopFault] = field(repr=False)
+    distraction: str = ""
+
+    def shop_faults(self, variant: Variant) -> list[ShopFault]:
+        """Return the entries of the pool that a variant has. Raises LookupError if one no longer exists."""
+        return [self.pool[name] for name in variant.values[_VARIABLE].split()]
+
+    def faults(self, variant: Variant) -> list[Fault]:
+        faults = []
+        for number, fault in enumerate(self.shop_faults(variant), 1):
+            cause = f"{fault.story} {fault.why}"
+            faults.append(Fault(_symptom_id(number), fault.id, cause, fault.repair.strip(), fault.evidence))
+        return faults
+
+    @property
+    def fault_names(self) -> list[str]:
+        return [f"{self.id}/{name}" for name in self.raw["variables"][_VARIABLE]]
+
+    def fault_name(self, fault: Fault) -> str:
+        return f"{self.id}/{fault.id}"
+
+    def goals_of(self, fault: Fault) -> list[str]:
+        return [goal["id"] for goal in self.raw["goals"]]
+
+    def correct_answers(self, variant: Variant) -> Sequence[Any]:
+        return [_answer(self.definition(variant), self.shop_faults(variant))]
+
+    def definition(self, variant: Variant) -> Mapping[str, Any]:
+        faults = self.shop_faults(variant)
+        writer = _Writer(self.type, self.shop, self.pool, faults, self.distraction, variant.seed)
+        return {**writer.content(), "title": self.title}
+
+
+def create_incident(
+    name: str, kind: str, shop: Shop, pool: Mapping[str, ShopFault], choices: Sequence[str], distraction: str = ""
+) -> Incident:
+    """Create an incident.
+
+    Args:
+        name: Its ID.
+        kind: Its type.
+        shop: The design that it breaks.
+        pool: The faults that apply to that design.
+        choices: What a variant can have. Each choice is the IDs of some faults, joined by spaces.
+        distraction: A key of `distractions` in incident.yaml.
+    """
+    first = [pool[fault] for fault in choices[0].split()]
+    content = _Writer(kind, shop, pool, first, distraction, SELF_STUDY).content()
+    raw = {**content, "variables": {_VARIABLE: list(choices)}}
+    solution = None
+    if len(choices) > 1:  # The version must change with any learner's fault.
+        raw["pool"] = [asdict(pool[fault]) for fault in choices]
+    elif first:
+        solution = parse_solution({"solution": _answer(content, first), "walkthrough": _walkthrough(first)})
+    return Incident(name, Path(name), raw, solution=solution, shop=shop, pool=pool, distraction=distraction)
+
+
+def find_incident(name: str, reference_shop: Callable[[int], Shop]) -> Incident | None:
+    """Return the incident with an ID, or None. One that is drawn for each learner has no fault yet."""
+    if match := _ASSIGNED_ID.fullmatch(name):
+        first, last, number, count = map(int, match.groups())
+        shop = reference_shop(last)
+        pool = faults_for(shop.names, range(1, last + 1))
+        # Each of a learner's incidents has its own share of the faults, so no two of them are the same.
+        share = [fault.id for fault in pool.values() if fault.topic.chapter >= first][number - 1 :: count]
+        if not share or number > count:
+            return None
+        incident = create_incident(name, ASSIGNED_INCIDENT, shop, pool, share)
+        return replace(incident, raw={**incident.raw, "title": f"Incident {number} of {count}"})
+    if match := _PERSONAL_ID.fullmatch(name):
+        return create_incident(name, INCIDENT, reference_shop(int(match["chapter"] or 1)), {}, [""])
+    return create_incident(name, PRACTICE_EXAM, reference_shop(1), {}, [""]) if _EXAM_ID.fullmatch(name) else None
+
+
+def assigned_ids(count: int, first: int, last: int) -> list[str]:
+    """Return the IDs of an assignment's incidents, whose faults are from the chapters *first* to *last*."""
+    return [f"{FOLDER}/chapters-{first}-{last}-incident-{number}-{count}" for number in range(1, count + 1)]
+
+
+def is_incident_id(name: str) -> bool:
+    """Return whether a task's ID is that of an incident or a practice exam."""
+    return any(pattern.fullmatch(name) for pattern in (_PERSONAL_ID, _EXAM_ID, _ASSIGNED_ID))
+
+
+def _symptom_id(number: int) -> str:
+    return f"symptom-{number}"
+
+
+def _answer(content: Data, faults: Sequence[ShopFault]) -> Any:
+    """Return the repairs, with the right options if the content has questions."""
+    script = escape_variables("\n".join(fault.repair.strip() for fault in faults))
+    choices = ""
+    for goal in content["goals"]:
+        for name, option in goal.get("options", {}).items():
+            choices += "" if option["is_false"] else f"{goal['id']}: {name}\n"
+    return {"repair": script, "cause": choices} if choices else script
+
+
+def _walkthrough(faults: Sequence[ShopFault]) -> list[Data]:
+    steps: list[Data] = []
+    for fault in faults:
+        for step in fault.evidence:
+            command = escape_variables(step["run"])
+            steps.append({"diagnose": step["means"], "run": command, "shows": step.get("shows", [])})
+    return [*steps, {"fix": " ".join(fault.story for fault in faults)}]
+
+
+@dataclass(frozen=True)
+class _Writer:
+    """Writes the content of one variant, in the format of a task's file."""
+
+    kind: str
+    shop: Shop
+    pool: Mapping[str, ShopFault]
+    faults: Sequence[ShopFault]
+    distraction: str
+    seed: str
+
+    def content(self) -> dict[str, Any]:
+        content = {
+            **shared("task"),
+            "type": self.kind,
+            "cluster": self.shop.project["cluster"],
+            "addons": self.shop.up_to_now(shared("addons")),
+            "files": dict(self.shop.files),
+            "setup": self._setup(),
+        }
+        if POLICIES[self.kind].is_timed:
+            return content | {**shared("exam"), "goals": self._exam_goals()}
+        return content | {"parts": _PARTS, "reports": list(map(self._report, self.faults)), "goals": self._goals()}
+
+    def _setup(self) -> list[Data]:
+        scripts = [shared("distractions")[self.distraction]["inject"]] if self.distraction else []
+        scripts += [fault.inject for fault in self.faults]
+        injections = [{"shell": f"set -e\n{script}"} for script in scripts]
+        return [*self.shop.setup, *injections, *shared("aftermath")["do"]]
+
+    def _symptom(self, fault: ShopFault) -> Data:
+        return substitute_variables(shared("symptoms")[fault.symptom], self.shop.names)
+
+    def _random(self, fault: ShopFault) -> random.Random:
+        return random.Random(f"{self.seed} {fault.id}")
+
+    def _report(self, fault: ShopFault) -> Data:
+        """Return a report of the symptom. Any fault with that symptom can have any of them."""
+        return self._random(fault).choice(self._symptom(fault)["reports"])
+
+    def _test(self, fault: ShopFault) -> dict[str, Any]:
+        symptom = self._symptom(fault)
+        return {key: symptom[key] for key in ("title", "goal", "test", "do", "expect") if key in symptom}
+
+    def _exam_goals(self) -> list[Data]:
+        goals = []
+        for number, fault in enumerate(self.faults, 1):
+            test = self._test(fault)
+            report = self._report(fault)
+            test["goal"] = f"{report['from']} writes: “{report['text']}”\n\n**Goal:** {test['goal']}"
+            test["expect"] = [*test["expect"], *fault.gone]
+            goals.append({**test, "id": _symptom_id(number), "points": _EXAM_POINTS})
+        return goals
+
+    def _goals(self) -> list[Data]:
+        symptoms = []
+        questions = []
+        for number, fault in enumerate(self.faults, 1):
+            goal = {**self._test(fault), "id": _symptom_id(number), "points": 4, "hints": self._hints(fault)}
+            symptoms.append(goal)
+            questions += self._questions(number, fault, questions[-1]["id"] if questions else LASTING)
+        return [*symptoms, self._lasting([goal["id"] for goal in symptoms]), *questions]
+
+    def _hints(self, fault: ShopFault) -> list[str]:
+        method = self._symptom(fault)["method"]
+        if POLICIES[self.kind].has_notebook:
+            return [method]
+        command = fault.evidence[-1]["run"]
+        return [method, f"Read the output of `{command}` closely.", f"Look at this: {fault.place}."]
+
+    def _lasting(self, after: Sequence[str]) -> Data:
+        goal = substitute_variables(shared("lasting"), self.shop.names)
+        gone = [expectation for fault in self.faults for expectation in fault.gone]
+        # A symptom's test may be the same, and the learner need not watch it twice.
+        if any(self._symptom(fault).get("test") == goal["test"] for fault in self.faults):
+            del goal["test"]
+        expect = [*self.shop.up_to_now(goal["expect"]), *gone]
+        do = [*goal["do"], *goal.pop("then")]
+        return {**goal, "id": LASTING, "points": 4, "after": list(after), "do": do, "expect": expect}
+
+    def _questions(self, number: int, fault: ShopFault, after: str) -> list[Data]:
+        chance = self._random(fault)
+        others = [other for other in self.pool.values() if other not in self.faults and other.place != fault.place]
+        chance.shuffle(others)
+        # A place that could not cause this symptom would be no real choice.
+        others.sort(key=lambda other: other.symptom != fault.symptom)
+        places = list(dict.fromkeys(other.place for other in others))[: _PLACES - 1]
+        which = f" behind report {number}" if len(self.faults) > 1 else ""
+        where = self._question(f"Where was the fault{which}?", fault.place, places, chance)
+        why = self._question("Why did it have that effect?", fault.why, fault.wrong, chance)
+        replies = shared("wrong answer")
+        return [
+            {**where, "id": f"where-{number}", "after": [after], "feedback": replies["where"]},
+            {**why, "id": f"why-{number}", "after": [f"where-{number}"], "feedback": replies["why"]},
+        ]
+
+    def _question(self, text: str, right: str, wrong: Sequence[str], chance: random.Random) -> Data:
+        options = {}
+        for letter, option in zip(ascii_lowercase, chance.sample([right, *wrong], len(wrong) + 1), strict=False):
+            options[letter] = {"text": option, "expect": [], "is_false": option != right}
+        # For credit, an answer that is checked at once could be found by trying them all.
+        is_hidden = POLICIES[self.kind].has_notebook
+        return {"question": text, "options": options, "explanation": "", "hidden": is_hidden}

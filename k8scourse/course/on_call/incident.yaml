@@ -1,0 +1,248 @@
+# What all incidents share. A key that is a number lists what a shop has from that chapter on.
+milestones:
+  concepts: project/print-orders
+  annotations: project/staff-page
+  taints: project/gpu-node
+  storage: project/volumes
+  network-policies: project/policies
+  rbac: project/deployer
+  garbage-collection: project/cleanup
+  event-driven-scaling: project/autoscaling
+  etcd: project/recovery
+  distroless-images: project/own-image
+
+task:
+  title: On call
+  minutes: 5
+  objectives: [Find a fault from its symptom, repair it, and name its cause.]
+  task: >-
+    Somebody has reported a problem. Find the fault, repair it, and name its cause.
+    The files in `shop/` are what was last deployed, but Mira and Theo can change the cluster too.
+  panels: [Visitors]
+  max_steps_factor: 10
+  wait: 2m
+  # A list of the fault's own objects would tell where it is, so the goal `lasting` guards these instead.
+  rules:
+    allow:
+    - {rule: containers}
+    - {rule: names}
+    - {kind: ConfigMap}
+    - {kind: CronJob}
+    - {kind: Deployment}
+    - {kind: Ingress}
+    - {kind: Job}
+    - {kind: NetworkPolicy}
+    - {kind: Node}
+    - {kind: PersistentVolume, fields: [spec.claimRef]}
+    - {kind: Pod}
+    - {kind: ReplicaSet}
+    - {kind: Role}
+    - {kind: RoleBinding}
+    - {kind: ScaledObject}
+    - {kind: Secret}
+    - {kind: Service}
+    - {kind: ServiceAccount}
+    - {kind: StatefulSet}
+
+exam:
+  title: Practice exam
+  minutes: 20
+  panels: []
+  task: >-
+    The shop has three faults, each with its own report. One fault can hide another.
+    The files in `shop/` are what was last deployed, but Mira and Theo can change the cluster too.
+    A repair counts only if the fault itself is gone.
+
+addons:
+  1: [ingress-nginx]
+  4: [aws-ebs-csi-driver]
+  8: [keda]
+  9: [kubeadm]
+
+before:
+  10: [docker build -q -t my-shop:1.0 app]
+
+after:
+  1:
+  - run: 40s
+  - kubectl: exec -n studio photographer -- curl -fsS -m 3 -X POST http://albums.shop/samples
+  - run: 3m
+
+# Two orders arrive after the fault, and the symptoms get time to appear.
+aftermath:
+  do:
+  - run: 1m
+  - shell: for picture in alps city; do curl -s -m 3 -d picture=$picture http://shop.example/orders || true; done
+  - run: 50s
+  - start_visitors: http://shop.example
+  - run: 10s
+
+symptoms:
+  gallery:
+    title: The gallery
+    effect: Visitors did not see the pictures.
+    goal: Every visitor sees the gallery with its pictures.
+    expect: [{gallery: 6}]
+    method: Ask as a visitor does, several times, with `kubectl exec -n default visitor -- curl -i http://shop.example`. Then follow the request through the Ingress and `web` to `albums`.
+    reports:
+    - {from: A customer, text: "I wanted to show my sister your pictures, but they don't come up. Is the shop closed?"}
+    - {from: Theo, text: "Three people have written that they can't see the gallery. I'm on a train. Can you have a look?"}
+    - {from: The photographer, text: "I sent a client to the shop, and she says that she can't find any of my work there."}
+  orders:
+    title: The orders
+    effect: Customers got no prints.
+    goal: A customer can order a print, and every order is printed within two minutes.
+    test: Order a print
+    do:
+    - &order {shell: "curl -sS -m 3 -d picture=alps http://shop.example/orders || true"}
+    - check: [{output: {contains: Thank you}}]
+    - show: A customer orders **a print**.
+    - run: 90s
+    expect: [{printed: 1}, {waiting: 0}]
+    method: >-
+      An order goes from `web` to Redis, and from there to `worker`. Place one with `curl -d picture=alps http://shop.example/orders`,
+      and find out how far it gets.
+    reports:
+    - {from: Theo, text: "The printer hasn't made a sound all morning. That can't be right, on a Saturday."}
+    - {from: A customer, text: "I have been trying to get a print of the Alps from you since breakfast. It's for a birthday."}
+    - {from: Mira, text: "Visitors are looking at the gallery as always, but we haven't shipped a single print today."}
+  staff:
+    title: The staff page
+    effect: The staff could not see the orders.
+    goal: From the office, the staff can log in at `http://shop.example/staff` with the password in the Secret `passwords`.
+    do:
+    - &login
+      shell: |
+        password=$(kubectl get secret passwords -n shop -o jsonpath='{.data.staff}' | base64 -d)
+        curl -sS -m 3 -u "staff:$password" http://shop.example/staff || true
+    expect: [{output: {contains: "Orders: "}}]
+    method: Your terminal is in the office. Try the login with `curl -i -u staff:PASSWORD`, and read the status code. Who sent it, the Ingress controller or `web`?
+    reports:
+    - {from: Theo, text: "I can't get to the list of orders. I'm in the office, and I copied the password from the Secret."}
+    - {from: Mira, text: "The staff page won't give me today's orders. It did on Friday, from this same desk."}
+  strangers:
+    title: The strangers
+    effect: Anybody could try passwords on the staff page.
+    goal: Only the office, `192.0.2.0/24`, can reach the staff page.
+    expect: [&office {admits: {only: 192.0.2.0/24, url: "http://shop.example/staff"}}]
+    method: Ask as a stranger would, with `kubectl exec -n default visitor -- curl -i http://shop.example/staff`. What should have refused that request?
+    reports:
+    - {from: Theo, text: "Somebody has been guessing staff passwords all night, and nobody was in the office."}
+  intruder:
+    title: The intruder
+    effect: Any Pod in the cluster could replace a picture.
+    goal: Only `web` and the namespace `studio` can connect to `albums`.
+    expect: [&albums-closed {connections: {namespace: shop, to: {app: albums}, only_from: [{app: web}, {app: canary}], namespaces: [studio]}}]
+    method: Try it as the stranger did, with `kubectl exec -n default visitor -- curl -m 3 http://albums.shop/pictures`. What lets that request in?
+    reports:
+    - {from: The photographer, text: "One of my pictures was replaced by an advertisement last night. I have put it back, but who can do that?"}
+  uploads:
+    title: The uploads
+    effect: The photographer could not upload.
+    goal: The Pod `photographer` in the namespace `studio` can upload pictures, and visitors see them.
+    test: Upload a picture
+    do:
+    - shell: kubectl exec -n studio photographer -- curl -sS -m 3 -X PUT -d '<svg/>' http://albums.shop/pictures/zebra.svg || true
+    - show: The photographer uploads **zebra**.
+    - check: [{output: {contains: Stored}}]
+    expect: [{page: {contains: zebra}}]
+    method: Upload as the photographer does, with `kubectl exec -n studio photographer -- curl -m 3 -X POST http://albums.shop/samples`. Does `albums` get the request?
+    reports:
+    - {from: The photographer, text: "I have a new series ready, and I can't get it into the shop. The old pictures are all there."}
+  release:
+    title: The release
+    effect: The release did not reach the visitors.
+    goal: The next release of `web` reaches all its Pods within two minutes.
+    test: Release the next version
+    do:
+    - shell: kubectl set env -n shop deployment/web RELEASE=next $(pipeline) || true
+    - check: [{output: {contains: env updated}}]
+    - show: The pipeline starts **a release** of `web`.
+    - shell: kubectl rollout status -n shop deployment/web --timeout=2m $(pipeline) || true
+    expect: [{output: {contains: successfully rolled out}}]
+    method: Start a release as the pipeline does, with `kubectl rollout restart deployment/web $(pipeline)`. Follow it from the Deployment to its ReplicaSet and its Pods.
+    reports:
+    - {from: Mira, text: "My release of web from this morning hasn't reached the visitors, and the pipeline is red. The shop itself looks fine."}
+    - {from: Mira, text: "I've tried twice to release a small change to web, and it doesn't go through. We need it before the weekend."}
+  replacement:
+    title: The rehearsal
+    effect: The shop worked only until its Pods were replaced.
+    goal: After the shop's Pods are replaced, visitors see the gallery and get their prints.
+    test: Replace the Pods
+    do: &replace
+    - shell: kubectl delete pods -n shop -l 'app in ($(replaceable))' --wait=false || true
+    - show: The shop's Pods are **deleted**, as they would be when the nodes are updated.
+    - run: 75s
+    - *order
+    - run: 75s
+    expect: [{gallery: 6}, {printed: 1}, {waiting: 0}]
+    method: Running Pods can outlive what they needed to start. Delete one Pod of each workload, and watch its replacement.
+    reports:
+    - {from: Theo, text: "The nodes get their updates tonight, so every Pod will be replaced. I rehearsed that on a copy of the cluster, and the shop didn't fully come back."}
+  sale:
+    title: The sale
+    effect: Orders piled up during the sale.
+    goal: In a sale, 40 orders that arrive at once are printed within two minutes.
+    test: Start the sale
+    do:
+    - order_prints: 40
+    - show: The **sale** begins, and customers order 40 prints.
+    - run: 2m
+    expect: [{waiting: 0}]
+    method: >-
+      Fill the queue with `for i in $(seq 40); do curl -s -d picture=alps http://shop.example/orders; done`. How many workers are asked
+      for, and how many run?
+    reports:
+    - {from: Theo, text: "Single orders are fine, but in yesterday's sale people waited far too long for their prints. The next sale is tomorrow."}
+  smoke-test:
+    title: The smoke test
+    effect: The smoke test no longer ran.
+    goal: A new run of the CronJob `smoke-test` succeeds.
+    test: Run the smoke test
+    do:
+    - shell: kubectl create job trial -n shop --from=cronjob/smoke-test && kubectl wait -n shop job/trial --for=condition=Complete || true
+    - show: The **smoke test** is due.
+    expect: [{output: {contains: condition met}}]
+    method: Start a run with `kubectl create job try --from=cronjob/smoke-test`. Does it get a Job, a Pod and an answer?
+    reports:
+    - {from: Mira, text: "The smoke test has stopped reporting success, but the gallery looks fine to me. I'd like to be able to trust it."}
+
+lasting:
+  goal: The fault itself is gone, the rest of the shop works, and no protection has been removed.
+  test: Replace the Pods
+  hints: ["The symptom is gone. Did you undo what went wrong, or work around it? Take back a workaround with **Undo**."]
+  do: *replace
+  then: [*login]
+  expect:
+    1: [{output: {contains: "Orders: "}}, {gallery: 6}, {printed: 1}, {waiting: 0}]
+    2: [*office]
+    3:
+    - field: {kind: Node, name: gpu-1, path: spec.taints, includes: {key: dedicated, effect: NoSchedule}}
+    - names: {kind: Pod, namespace: shop, selector: app=worker, field_selector: "status.phase=Running,spec.nodeName!=gpu-1", equals: []}
+    5:
+    - *albums-closed
+    - connections: {namespace: shop, to: {app: redis}, only_from: [{app: web}, {app: worker}, {app: canary}], namespaces: [keda]}
+    6:
+    - permissions:
+        permitted:
+        - subject: service account shop/deployer
+          namespaces: [shop]
+          rules:
+          - {apiGroups: [apps], resources: [deployments, deployments/scale, deployments/status], verbs: [get, list, watch, patch, update]}
+          - {apiGroups: [apps], resources: [replicasets], verbs: [get, list, watch]}
+    10: [{intruder: {namespace: shop, selector: app=web, finds_no: [shell, root, writable image]}}]
+
+wrong answer:
+  where: The fault was not there. What did your repair change?
+  why: That is not how it works. Think of what the commands showed you.
+
+distractions:
+  crashing-experiment:
+    inject: kubectl run experiment -n shop --image=busybox:1.37 --labels=owner=mira -- sh -c 'echo cannot open model.bin; exit 1'
+    story: The crashing Pod `experiment` is Mira's, and has nothing to do with the shop.
+  unused-service:
+    inject: kubectl create service clusterip thumbnails -n shop --tcp=80:8080
+    story: The Service `thumbnails` has no endpoints, but nothing uses it.
+  missing-image:
+    inject: kubectl create deployment newsletter -n default --image=photo-shop:9.9
+    story: The Deployment `newsletter` cannot pull its image, but the shop does not depend on it.

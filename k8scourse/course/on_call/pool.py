@@ -1,0 +1,107 @@
+"""The pool of faults, with the symptoms that they cause. "On call" in docs/tasks.md describes its files."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cache
+from importlib import resources
+from typing import Any
+
+from k8scourse.course.tasks.variants import referenced_variables, substitute_variables
+from k8scourse.kube.machinery.yaml import read_documents
+
+Data = Mapping[str, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class Topic:
+    """A chapter of the core path, with the milestone that ends it."""
+
+    chapter: int
+    name: str
+    milestone: str
+
+
+@dataclass(frozen=True, slots=True)
+class ShopFault:
+    """One way to break the shop. Its texts may refer to `Shop.names`, and it applies to a design that has them all.
+
+    Attributes:
+        chapters: The chapters that a learner needs for it. The first is its topic.
+        symptom: The name of an entry of symptoms.yaml.
+        lesson: The lesson that explains it.
+        story: What happened, for the debrief.
+        inject: The script that causes it.
+        place: The object and the setting that are at fault.
+        why: How that leads to the symptom.
+        wrong: Other explanations that sound right.
+        evidence: The quickest way to find it, as in `Fault.evidence`.
+        repair: The script that removes it.
+        reason: The code of a reason that it must produce, unless no component notices it.
+        gone: Expectations that fail if only the symptom is gone.
+        masks: Scripts that hide the symptom, and must be refused.
+    """
+
+    id: str
+    chapters: Sequence[int]
+    symptom: str
+    lesson: str
+    story: str
+    inject: str
+    place: str
+    why: str
+    wrong: Sequence[str]
+    evidence: Sequence[Mapping[str, str]]
+    repair: str
+    reason: str = ""
+    gone: Sequence[Data] = ()
+    masks: Sequence[str] = field(default=(), repr=False)
+
+    @property
+    def topic(self) -> Topic:
+        """The chapter that explains it."""
+        return topics()[self.chapters[0]]
+
+
+@cache
+def _read(path: str) -> Data:
+    text = resources.files("k8scourse.course.on_call").joinpath(path).read_text("utf-8")
+    return read_documents(text, path)[0].value
+
+
+def shared(key: str) -> Data:
+    """Return a section of incident.yaml, which has what all incidents share."""
+    return _read("incident.yaml")[key]
+
+
+@cache
+def topics() -> Mapping[int, Topic]:
+    """Return the topics by the numbers of their chapters."""
+    milestones = enumerate(shared("milestones").items(), 1)
+    return {number: Topic(number, name, milestone) for number, (name, milestone) in milestones}
+
+
+@cache
+def _entries() -> Mapping[str, Data]:
+    numbers = {topic.name: number for number, topic in topics().items()}
+    entries = {}
+    for topic in topics().values():
+        for name, entry in _read(f"faults/{topic.chapter:02}-{topic.name}.yaml").items():
+            chapters = [topic.chapter, *(numbers[needed] for needed in entry.get("needs", ()))]
+            entries[name] = {key: value for key, value in entry.items() if key != "needs"} | {"chapters": chapters}
+    return entries
+
+
+def all_faults() -> list[ShopFault]:
+    """Return the pool in the order of the chapters, with the names of a design left open."""
+    return [ShopFault(name, **entry) for name, entry in _entries().items()]
+
+
+def faults_for(names: Data, chapters: Collection[int]) -> dict[str, ShopFault]:
+    """Return the faults, by ID, that need only the given *chapters* and apply to a design with these *names*."""
+    faults = {}
+    for name, entry in _entries().items():
+        if set(entry["chapters"]).issubset(chapters) and referenced_variables(entry).issubset(names):
+            faults[name] = ShopFault(name, **substitute_variables(entry, names))
+    return faults

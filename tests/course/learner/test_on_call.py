@@ -1,0 +1,162 @@
+"""A learner on call: which incident they get, what they must do, and when its topic returns."""
+
+from __future__ import annotations
+
+import json
+from datetime import date, timedelta
+from pathlib import Path
+
+import pytest
+
+from k8scourse.course import Attempt
+from k8scourse.course.checking.starting_state import correct_options
+from k8scourse.course.learner import on_call
+from k8scourse.course.learner.archive import pack_work, restore_work
+from k8scourse.course.learner.progress import Progress
+from k8scourse.course.learner.review_schedule import record_incident, topic_key
+from k8scourse.course.loader import find_task, reference_shop
+from k8scourse.course.on_call.incident import Incident
+from k8scourse.course.on_call.pool import all_faults, topics
+from k8scourse.widgets import TaskWorkbench
+
+pytestmark = pytest.mark.slow
+
+INCIDENT = "on-call/incident-1"
+DAY_0 = date(2026, 3, 1)
+FAULTS = {fault.id: fault for fault in all_faults()}
+
+
+def finish(folder: Path, *chapters: int) -> Progress:
+    progress = Progress(folder)
+    progress.merge({topics()[chapter].milestone: {"solved": True} for chapter in chapters})
+    return progress
+
+
+def save_shop(folder: Path, chapter: int, old: str, new: str) -> Path:
+    """Save the files of a solved milestone, which differ from the reference in one passage."""
+    files = {path: text.replace(old, new) for path, text in reference_shop(chapter).files.items()}
+    path = finish(folder, chapter).folder / f"{topics()[chapter].milestone}.files.json"
+    path.parent.mkdir()
+    path.write_text(json.dumps(files))
+    return path
+
+
+def undrawn(name: str = INCIDENT) -> Incident:
+    task = find_task(name)
+    assert isinstance(task, Incident)
+    return task
+
+
+def repair(attempt: Attempt) -> None:
+    assert isinstance(attempt.task, Incident)
+    for fault in attempt.task.faults(attempt.variant):
+        attempt.run(fault.fix)
+
+
+def card(workbench: TaskWorkbench) -> dict:
+    workbench.message_handlers()["check"]({})
+    return workbench.describe_state({})["task"]
+
+
+def test_an_incident_happens_to_the_learners_shop_and_leaves_it_unchanged(tmp_path: Path) -> None:
+    saved = save_shop(tmp_path, 1, "Aurora Prints", "Ada's Prints")
+    before = saved.read_bytes()
+    attempt = Attempt.open(INCIDENT, tmp_path)
+    assert "Ada's Prints" in attempt.run("kubectl get configmap settings -o yaml").stdout
+    attempt.run("rm -r shop")
+    attempt.check()
+    assert saved.read_bytes() == before
+
+
+def test_a_shop_that_does_not_work_gives_way_to_the_reference(tmp_path: Path) -> None:
+    save_shop(tmp_path, 1, "kind: Service", "kind: Servant")
+    attempt = Attempt.open(INCIDENT, tmp_path)
+    assert attempt.draw is not None and not attempt.draw.files
+    attempt.apply_solution()
+    assert attempt.check().complete
+
+
+def test_an_incident_survives_download_and_restore(tmp_path: Path) -> None:
+    save_shop(tmp_path / "old", 1, "Aurora Prints", "Ada's Prints")
+    attempt = Attempt.open(INCIDENT, tmp_path / "old")
+    attempt.run("kubectl create configmap notes")
+    (tmp_path / "new").mkdir()
+    restore_work(pack_work(tmp_path / "old")[0], tmp_path / "new")
+    restored = Attempt.open(INCIDENT, tmp_path / "new")
+    assert restored.draw == attempt.draw
+    assert restored.run("kubectl get configmap notes").ok
+
+
+def test_the_first_command_fixes_the_incident(tmp_path: Path) -> None:
+    attempt = Attempt.open(INCIDENT, tmp_path)
+    attempt.run("kubectl get pods")
+    finish(tmp_path, 1, 2, 3)
+    assert Attempt.open(INCIDENT, tmp_path).draw == attempt.draw
+
+
+@pytest.mark.parametrize(
+    "saved",
+    [
+        None,
+        [[1], ["no-such-fault"], "", {}],
+        [[99], ["target-port"], "", {}],
+        [[1], [["x"]], "", {}],
+        [[1], ["target-port"], "x", {}],
+    ],
+)
+def test_a_damaged_draw_is_not_resumed(saved: object) -> None:
+    assert on_call.resume(undrawn(), saved) is None
+
+
+def test_a_due_topic_comes_first_and_only_finished_chapters_are_drawn(tmp_path: Path) -> None:
+    progress = finish(tmp_path, 1, 3)
+    record_incident(progress, [FAULTS["forgotten-maintenance"]], had_help=True, today=DAY_0)
+    draw, _ = on_call.draw(undrawn(), progress, DAY_0 + timedelta(1))
+    assert draw.chapters == [1, 3]
+    [name] = draw.faults
+    assert FAULTS[name].topic.name == "taints"
+    assert name != "forgotten-maintenance"
+
+
+def test_later_incidents_have_a_distraction_or_two_faults(tmp_path: Path) -> None:
+    progress = finish(tmp_path, 1, 2)
+    progress.merge({f"on-call/incident-{number}": {"solved": True} for number in range(1, 7)})
+    draws = (on_call.draw(undrawn(f"on-call/incident-{number}"), progress)[0] for number in range(7, 40))
+    kinds = set()
+    while not {"two", "distraction"} <= kinds:
+        draw = next(draws)
+        kinds.add("two" if len(draw.faults) == 2 else "distraction" if draw.distraction else "plain")
+
+
+def test_the_cause_is_asked_after_the_repair_and_a_wrong_answer_is_a_miss(tmp_path: Path) -> None:
+    attempt = Attempt.open(INCIDENT, tmp_path)
+    workbench = TaskWorkbench(attempt)
+    where, why = attempt.instance.follow_ups
+    assert not any(option.text in json.dumps(card(workbench)) for option in (*where.options, *why.options))
+    repair(attempt)
+    assert [goal["id"] for goal in card(workbench)["goals"]][-1] == where.id
+    attempt.choose(where.id, next(option.name for option in where.options if option.is_false))
+    assert card(workbench)["goals"][-1]["verdict"] == "failed"
+    for question, (option,) in correct_options(attempt.task, attempt.variant).items():
+        attempt.choose(question, option)
+    solved = card(workbench)
+    assert solved["solved"] and solved["debrief"]["own_commands"]
+    entry = attempt.progress.read()[topic_key("concepts")]
+    assert not entry.get("solved") and entry["passes"] == 0
+
+
+def test_an_incident_without_help_counts_as_diagnosed(tmp_path: Path) -> None:
+    attempt = Attempt.open("on-call/chapter-2", tmp_path)
+    attempt.apply_solution()
+    assert attempt.check().complete
+    assert attempt.progress.read()[topic_key("annotations")]["solved"]
+
+
+def test_a_practice_exam_has_three_faults_from_the_finished_chapters(tmp_path: Path) -> None:
+    finish(tmp_path, 1, 2, 3)
+    attempt = Attempt.open("on-call/exam-1", tmp_path)
+    assert attempt.draw is not None
+    assert sorted(FAULTS[name].topic.chapter for name in attempt.draw.faults) == [1, 2, 3]
+    assert attempt.check().earned == 0
+    attempt.apply_solution()
+    assert attempt.check().complete

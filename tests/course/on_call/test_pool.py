@@ -1,0 +1,116 @@
+"""Every fault of the pool is a fair problem, on the reference shop and on other designs."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+
+import pytest
+
+from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.checking.fault_verifier import fault_errors
+from k8scourse.course.checking.phases import PHASES
+from k8scourse.course.checking.starting_state import prepare
+from k8scourse.course.learner.debrief import recorded_chains
+from k8scourse.course.learner.walkthrough import Walkthrough
+from k8scourse.course.loader import find_task, load_solution, reference_shop
+from k8scourse.course.on_call.incident import LASTING, Incident, create_incident
+from k8scourse.course.on_call.pool import ShopFault, all_faults, faults_for, shared, topics
+from k8scourse.course.on_call.shop import Shop
+from k8scourse.course.outline import course_outline
+from k8scourse.course.tasks.policy import INCIDENT
+from k8scourse.course.tasks.solution import as_text
+from k8scourse.course.tasks.variants import SELF_STUDY
+from tests.course.on_call.designs import DESIGNS, design, mounted_settings
+
+FAULTS = all_faults()
+each_fault = pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.id)
+
+
+def incident_with(fault: str, shop: Shop, distraction: str = "") -> Incident:
+    pool = faults_for(shop.names, range(1, shop.chapter + 1))
+    return create_incident("on-call/test", INCIDENT, shop, pool, [fault], distraction)
+
+
+def errors_of(incident: Incident) -> list[str]:
+    return list(fault_errors(incident, incident.variant(SELF_STUDY), PHASES[:1]))
+
+
+@pytest.mark.slow
+@each_fault
+def test_a_fault_works_in_the_first_shop_that_can_have_it(fault: ShopFault) -> None:
+    incident = incident_with(fault.id, reference_shop(max(fault.chapters)))
+    variant = incident.variant(SELF_STUDY)
+    assert errors_of(incident) == []
+    [chain] = recorded_chains(incident, variant)
+    assert [reason.code for reason in chain[:1]] == ([fault.reason] if fault.reason else [])
+    for mask in incident.pool[fault.id].masks:
+        result = check_answer(incident, variant, {"repair": mask}, phases=PHASES[:1])
+        assert [goal.id for goal in result.goals if goal.verdict == "failed"] == [LASTING], mask
+
+
+@pytest.mark.long
+@each_fault
+def test_a_fault_works_in_every_later_reference_shop(fault: ShopFault) -> None:
+    for chapter in range(max(fault.chapters) + 1, 10):
+        assert errors_of(incident_with(fault.id, reference_shop(chapter))) == [], chapter
+    last = incident_with(fault.id, reference_shop(10))
+    assert list(fault_errors(last, last.variant(SELF_STUDY))) == []
+    assert Walkthrough(last, last.variant(SELF_STUDY), load_solution(last)).errors == []
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name", DESIGNS)
+@each_fault
+def test_a_fault_works_in_other_designs(fault: ShopFault, name: str) -> None:
+    assert errors_of(incident_with(fault.id, design(DESIGNS[name]))) == []
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name", DESIGNS)
+def test_the_other_designs_solve_the_last_milestone(name: str) -> None:
+    milestone = find_task(topics()[10].milestone)
+    script = "rm shop/*\n" + as_text({"files": design(DESIGNS[name]).files})
+    assert check_answer(milestone, milestone.variant(SELF_STUDY), {"": script}).complete
+
+
+@pytest.mark.long
+def test_comparing_the_cluster_with_the_files_is_not_enough_for_most_faults() -> None:
+    differing = []
+    for fault in FAULTS:
+        incident = incident_with(fault.id, reference_shop(max(fault.chapters)))
+        if prepare(incident, incident.variant(SELF_STUDY)).cluster.shell("kubectl diff -f shop/").stdout:
+            differing.append(fault.id)
+    assert len(differing) < len(FAULTS) / 2, differing
+
+
+@pytest.mark.slow
+def test_a_fault_that_a_design_is_immune_to_fails_verification() -> None:
+    [error, *_] = errors_of(incident_with("staff-password-rotated", design(mounted_settings)))
+    assert error == "symptom-1/staff-password-rotated is not broken"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("distraction", shared("distractions"))
+def test_a_distraction_is_harmless(distraction: str) -> None:
+    assert errors_of(incident_with("target-port", reference_shop(1), distraction)) == []
+
+
+def test_the_pool_covers_every_topic_and_no_symptom_tells_the_topic() -> None:
+    assert len(FAULTS) >= 40
+    counts = Counter(fault.topic for fault in FAULTS)
+    assert min(counts[topic] for topic in topics().values()) >= 3
+    by_symptom = defaultdict(set)
+    for fault in FAULTS:
+        by_symptom[fault.symptom].add(fault.topic)
+    assert by_symptom.keys() == shared("symptoms").keys()
+    assert [symptom for symptom, causes in by_symptom.items() if len(causes) < 2] == []
+
+
+def test_every_fault_applies_to_the_reference_and_names_a_core_lesson_that_the_learner_has_had() -> None:
+    lessons = {
+        page.name: chapter.number for chapter in course_outline().chapters for page in chapter.pages if page.core
+    }
+    for fault in FAULTS:
+        assert fault.id in faults_for(reference_shop(max(fault.chapters)).names, fault.chapters)
+        assert lessons[fault.lesson] in fault.chapters
+        assert len({fault.why, *fault.wrong}) >= 3
