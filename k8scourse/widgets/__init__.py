@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from k8scourse.widgets.raft_visualizer import RaftVisualizer
     from k8scourse.widgets.scaling_timeline import ScalingTimeline
     from k8scourse.widgets.storage_map import StorageMap
-    from k8scourse.widgets.task_workbench import PracticeExam, TaskWorkbench
+    from k8scourse.widgets.task_workbench import TaskWorkbench
     from k8scourse.widgets.traffic_split import TrafficSplit
     from k8scourse.widgets.who_can import WhoCan
     from k8scourse.widgets.workbench import Terminal, Workbench
@@ -39,7 +39,6 @@ __all__ = [
     "MetadataView",
     "ObjectGraph",
     "PolicyGraph",
-    "PracticeExam",
     "RaftVisualizer",
     "RoleGraph",
     "ScalingTimeline",
@@ -66,7 +65,6 @@ _EXPORTS = {
     "LayerStack": "k8scourse.widgets.layer_stack",
     "PolicyGraph": "k8scourse.widgets.policy_graph",
     "RoleGraph": "k8scourse.widgets.live_picture",
-    "PracticeExam": "k8scourse.widgets.task_workbench",
     "RaftVisualizer": "k8scourse.widgets.raft_visualizer",
     "ScalingTimeline": "k8scourse.widgets.scaling_timeline",
     "StorageMap": "k8scourse.widgets.storage_map",

@@ -91,7 +91,7 @@ class LessonService:
         if name == "sandbox":
             workbench = previous or SandboxWorkbench(open_sandbox())
         elif name:
-            workbench = TaskWorkbench(self._course.attempt(name))
+            workbench = TaskWorkbench(self._course.attempt(name, is_opening=True))
         else:
             lesson = self._lesson
             cluster = lesson.require_cluster()

@@ -33,7 +33,7 @@ class WorkbenchMagics(Magics):
 
     @line_magic
     def task(self, line: str) -> None:
-        """%task chapter/slug [VARIANT]: show a lesson's task, or a practice exam such as practice/exam-1."""
+        """%task chapter/slug [VARIANT]: show a lesson's task, or a practice exam such as on-call/exam-1."""
         self._show(self._course.select(line), has_text=True, target=" ".join(line.split()))
 
     @line_magic
@@ -73,7 +73,8 @@ class WorkbenchMagics(Magics):
         from k8scourse.widgets.task_workbench import TaskWorkbench
 
         # Without a kernel, as on GitHub, readers see the card in place of the widget.
-        bundle, metadata = TaskWorkbench(self._course.attempt(name))._repr_mimebundle_() or ({}, {})
+        workbench = TaskWorkbench(self._course.attempt(name, is_opening=True))
+        bundle, metadata = workbench._repr_mimebundle_() or ({}, {})
         display({**bundle, "text/plain": repr(card), "text/html": card.html()}, raw=True, metadata=metadata)
 
 

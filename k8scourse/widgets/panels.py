@@ -352,6 +352,7 @@ PANELS: Mapping[str, Panel] = {
     "Layers": LivePanel("LayerStack"),
     "Owners": LivePanel("ObjectGraph"),
     "Traffic": LivePanel("TrafficSplit"),
+    "Visitors": LivePanel("shop_picture.OutsidePicture", has_history=False),
     "Shop": LivePanel("shop_picture.ShopPicture", has_history=False),
 }
 """The pictures by title, as named under `panels` in a task."""

@@ -18,7 +18,7 @@ from k8scourse.simulation.engine import gc_paused
 from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.live.preview import Preview
 from k8scourse.views.live.scene import News, Scene
-from k8scourse.views.live.shop import ShopStage
+from k8scourse.views.live.shop import CLOSED_SHOP, OutsideStage, ShopStage
 from k8scourse.views.live.traffic import Audience
 from k8scourse.widgets.base import Message
 from k8scourse.widgets.frames import Marks, PlayedTest
@@ -44,6 +44,21 @@ class ShopPicture(LivePicture):
         # Routes are not drawn, so the lines from the visitors lead straight to the Services.
         reached = set(chain.from_iterable(request["path"] for request in traffic["requests"]))
         return {**traffic, "entrances": [card.key for card in scene.services if card.key in reached]}
+
+
+class OutsidePicture(LivePicture):
+    """Shows only what people outside the cluster can see: the visitors' page and the orders."""
+
+    _stage_type = OutsideStage
+
+    def _shown_traffic(self, scene: Scene, traffic: Message | None) -> Message | None:
+        if traffic is None:
+            return None
+        requests = [{**request, "path": [CLOSED_SHOP]} for request in traffic["requests"]]
+        return {**traffic, "requests": requests, "entrances": [CLOSED_SHOP]}
+
+    def _heading(self, cluster: Cluster) -> Html:
+        return Html("")
 
 
 class Finale:

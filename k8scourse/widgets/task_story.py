@@ -69,8 +69,7 @@ class TaskStory:
 
     def forget_failed(self) -> None:
         """Take back the ticks that the latest result does not support, so that their tests are played again."""
-        result = self._attempt.result
-        if result is None or not result.complete:
+        if not self._attempt.is_repaired:
             self._played &= self._passed()
 
     def _passed(self) -> set[str]:

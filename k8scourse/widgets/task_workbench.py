@@ -12,11 +12,10 @@ from typing import TYPE_CHECKING
 
 from k8scourse.course.checking.checker import Steps
 from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.exam.generator import Exam
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.learner.goals import GoalView, goals_of, problems_of
-from k8scourse.course.learner.practice_exam import practice_exam_id, review
 from k8scourse.course.learner.walkthrough import INTRODUCTION
+from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
 from k8scourse.course.tasks.model import TaskInstance
 from k8scourse.course.tasks.project import EARLIER
@@ -28,6 +27,7 @@ from k8scourse.session.session import FileUse, note
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.widgets.base import Message
 from k8scourse.widgets.frames import Marks
+from k8scourse.widgets.incident_card import exam_review, incident_card
 from k8scourse.widgets.panels import PANELS, PANELS_FOR_KIND, find_panels
 from k8scourse.widgets.task_story import TaskStory
 from k8scourse.widgets.workbench import BaseWorkbench, Handler
@@ -73,7 +73,8 @@ class TaskWorkbench(BaseWorkbench):
         self._has_terminal = attempt.task.has_terminal
         is_secret = all(goal.is_withheld for goal in attempt.instance.goals)
         self._finale = _finale_of(attempt)
-        self._is_live = not (self._is_timed or is_secret or attempt.instance.questions or self._finale)
+        is_quiz = bool(attempt.instance.questions) and not attempt.instance.follow_ups
+        self._is_live = not (self._is_timed or is_secret or is_quiz or self._finale)
         self._starts_paused = attempt.task.starts_paused
         self._has_feedback = False
         self._search: Steps[TaskResult] | None = None
@@ -112,6 +113,8 @@ class TaskWorkbench(BaseWorkbench):
         state["task"] = self._exam() if self._is_timed else self._task()
         if self._finale is not None:
             state["task"] |= self._finale_card(state["task"], self._finale)
+        if attempt.instance.follow_ups:
+            state["task"] |= incident_card(attempt, state["task"]["goals"], is_judged=self._is_judged)
         state["progress"] = f"{attempt.setting('best', int)} {attempt.setting('solved', bool)}"
         state["stale"] |= self._needs_live_check() or self._is_success_due()
         state["stale"] |= self._answer_signature != self._cell_signature()
@@ -174,8 +177,7 @@ class TaskWorkbench(BaseWorkbench):
     def _unapplied(self) -> Message | None:
         """Return the files that Check would judge differently from the cluster, and the commands that apply them."""
         attempt = self.attempt
-        is_about_cluster = all(part.is_about_cluster for part in attempt.task.parts)
-        paths = attempt.session.unapplied_files() if is_about_cluster and not self._finale else []
+        paths = attempt.session.unapplied_files() if attempt.task.is_about_cluster and not self._finale else []
         # An image must exist before a manifest can use it.
         buttons = sorted(map(self._file_command, paths), key=lambda button: button[0] is not FileUse.BUILD)
         commands = list(dict.fromkeys(command for _, command in buttons))
@@ -221,8 +223,7 @@ class TaskWorkbench(BaseWorkbench):
             return self._live_check is not None and self._checked_work == self._work_signature()
         if self._live_check is not None or self._checked_work != self._work_signature():
             return True
-        is_solved = attempt.result is not None and attempt.result.complete
-        return not (attempt.is_result_current or is_solved) and time.monotonic() >= self._next_idle_check
+        return not (attempt.is_result_current or attempt.is_repaired) and time.monotonic() >= self._next_idle_check
 
     def _update_in_background(self) -> None:
         if self.panels.is_stale(self.cluster):
@@ -236,11 +237,14 @@ class TaskWorkbench(BaseWorkbench):
             self._update_answer()
 
     @property
+    def _is_judged(self) -> bool:
+        """Whether the latest result is that of the present work."""
+        return self._live_check is None and self._checked_work == self._work_signature()
+
+    @property
     def _is_complete(self) -> bool:
-        """Whether the present work has been found to solve the task."""
-        result = self.attempt.result
-        is_checked = self._live_check is None and self._checked_work == self._work_signature()
-        return result is not None and result.complete and is_checked
+        """Whether the present work has been found to leave nothing to do in the cluster."""
+        return self.attempt.is_repaired and self._is_judged
 
     def _is_success_due(self) -> bool:
         return not (self._story.has_ended or self._is_timed) and self._is_complete and not self._awaits_apply()
@@ -312,9 +316,9 @@ class TaskWorkbench(BaseWorkbench):
             # The search for the cause runs between the learner's requests, so that the terminal stays usable.
             self._live_check = self._search = self.attempt.check_in_steps(diagnoses=True)
             self._observations = self.attempt.observations()
-        if result.complete and not self._awaits_apply():
+        if self.attempt.is_repaired and not self._awaits_apply():
             self._play_success()
-        elif not result.complete and (self.attempt.task.project or not self._unapplied()):
+        elif not self.attempt.is_repaired and (self.attempt.task.project or not self._unapplied()):
             self._story.play_failure(self.panels)
 
     def _check_for_terminal(self) -> TaskResult | None:
@@ -465,7 +469,7 @@ class TaskWorkbench(BaseWorkbench):
         attempt = self.attempt
         task = attempt.task
         is_finished = attempt.setting("finished", bool)
-        rules = attempt.instance.text.rstrip().rpartition("\n\n")[2]
+        rules = attempt.instance.text.rstrip().rpartition("\n\n")[2] if task.policy.is_strict else ""
         return {
             "id": attempt.key,
             "title": task.title,
@@ -486,9 +490,9 @@ class TaskWorkbench(BaseWorkbench):
 
     def _review(self) -> str:
         attempt = self.attempt
-        if not isinstance(attempt.task, Exam):
+        if not isinstance(attempt.task, Incident):
             return "<p><strong>Finished.</strong> Choose Hand in, and submit the file to your instructor.</p>"
-        return review(attempt.task, attempt.variant, attempt.result or attempt.check())
+        return exam_review(attempt, attempt.task)
 
     def _toggle_flag(self, message: Message) -> None:
         flags = self.attempt.setting("flags", list)
@@ -532,18 +536,3 @@ def _finale_of(attempt: Attempt) -> Finale | None:
     from k8scourse.widgets.shop_picture import Finale  # Only two tasks need this.
 
     return Finale(attempt.task, attempt.variant)
-
-
-class PracticeExam(TaskWorkbench):
-    """A troubleshooting exam with a timer. Finishing it shows the score for each task and explains the faults.
-
-    Args:
-        number: Selects the names and the faults. Use another number for a new exam.
-        *topics: The topics, named after the chapters' exercise folders. The default is all of them.
-
-    Raises:
-        ValueError: If a topic does not exist.
-    """
-
-    def __init__(self, number: int, *topics: str) -> None:
-        super().__init__(practice_exam_id(number, topics))

@@ -118,7 +118,7 @@ export class Course {
     return tasks.filter(this.isStarted);
   }
 
-  /** The number of predictions and tasks that are due for review. */
+  /** The number of predictions and topics that are due for review. */
   get dueCount() {
     const today = new Date().toLocaleDateString("sv"); // YYYY-MM-DD in the learner's time zone
     return Object.values(this.progress).filter((entry) => entry?.due && entry.due <= today).length;

@@ -93,12 +93,22 @@ export class CoursePanel extends Widget {
       this.#replacedTasks(),
       outline.start && h("ul", {}, this.#page(outline.start, "Start here")),
       review && h("ul", {}, this.#page({ ...review, note: due > 0 && `${due} due` })),
+      this.#diagnosedTopics(),
       sandbox && h("ul", {}, this.#page(sandbox)),
       outline.chapters.map((chapter) => this.#chapter(chapter)),
       reference.length > 0 && this.#folded("reference", "Reference", h("ul", {}, reference)),
     );
     redraw(this.node, [this.#header(next), list, this.#footer()]);
     list.scrollTop = scrollTop;
+  }
+
+  /** The chapters from which the learner has found an incident's fault without help. */
+  #diagnosedTopics() {
+    const chapters = this.#course.outline.chapters.filter(({ topic }) =>
+      this.#course.isSolved({ id: `on-call/topic-${topic}` }),
+    );
+    const titles = chapters.map(({ title }) => title).join(" · ");
+    return titles && h("p", { class: "k8s-course-topics" }, `Diagnosed without help: ${titles}`);
   }
 
   #header(next) {

@@ -235,6 +235,7 @@ function listen(course, navigator) {
   const handlers = {
     answer: (lesson, { detail }) => lesson.writeAnswers(detail),
     progress: () => course.refresh(),
+    lesson: (_, { detail }) => navigator.open(course.steps.find(({ path }) => path.endsWith(detail.path)).path),
     next: (lesson, { detail }) => navigator.next(lesson, detail.task),
   };
   for (const [name, handle] of Object.entries(handlers)) {

@@ -4,7 +4,7 @@ const TASK_TARGET = /^[\w-]+\/[\w.+-]+( [\w.-]+)?$/;
 const NAMES_PACKAGE = /^\s*(%(re)?load_ext|import|from) k8scourse\b/m;
 const LESSON_MAGIC = /^%(lesson|task|review|exercise|handout)\b/m;
 /** In a notebook without `%lesson`, each lesson begins by importing what creates its cluster. */
-const SETUP = /^%lesson |^from k8scourse\.course import .*\b(new_cluster|Incident)\b/m;
+const SETUP = /^%lesson |^from k8scourse\.course import .*\bnew_cluster\b/m;
 const STILL = /^!\[(?<caption>.*)\]\((?<path>(\.\.\/)?figures\/stills\/[\w-]+\.png)\)/;
 
 export const SANDBOX_LINE = "%workbench sandbox";

@@ -13,11 +13,13 @@ export function taskInFrame(task, frame) {
   if (task.exam || !task.goals) return task;
   const met = frame?.met ?? task.met;
   const awaited = frame?.awaited ?? [];
-  const goals = task.goals.map((goal) => {
+  const marked = task.goals.map((goal) => {
     if (awaited.includes(goal.id)) return { ...goal, verdict: "testing", feedback: [], diagnosis: null };
     if (frame?.refuted?.includes(goal.id) && goal.verdict === "open") return { ...goal, verdict: "failed" };
     return goal.verdict === "passed" && !met.includes(goal.id) ? { ...goal, verdict: "open" } : goal;
   });
+  // An incident asks for its cause only when the picture has shown the repair.
+  const goals = marked.filter((goal) => !goal.is_follow_up || met.includes(SOLVED));
   const solved = task.solved && met.includes(SOLVED) && goals.every((goal) => goal.verdict === "passed");
   const problems = awaited.length ? [] : task.problems;
   return { ...task, goals, solved, problems, summary: solved ? "Solved" : task.status || score(task, goals) };

@@ -1,5 +1,6 @@
 import { button, element } from "../dom.js";
 import { ExamView, primary } from "./exam.js";
+import { debriefView, followUpView, reportView } from "./incident.js";
 import { listing, WalkthroughView } from "./walkthrough.js";
 
 const VERDICTS = {
@@ -52,6 +53,7 @@ export class TaskPane {
     if (text === this.#shown) return;
     if (task.warnings?.length > (this.#task?.warnings?.length ?? 0)) this.#scrollTarget = ":scope > *";
     if (task.solved > this.#task?.solved) this.#scrollTarget = ".k8s-wb-success";
+    if (task.goals?.length > this.#task?.goals?.length) this.#scrollTarget ||= ".k8s-wb-goal:last-child";
     if (hasDiagnosis(task) && !hasDiagnosis(this.#task)) this.#scrollTarget ||= ".k8s-wb-failed";
     this.#shown = text;
     this.#task = task;
@@ -123,12 +125,17 @@ export class TaskPane {
     if (!task.goals) return [text];
     const parts = [];
     if (!this.isDocked) parts.push(text);
+    parts.push(...(task.reports ?? []).map(reportView));
     parts.push(...task.problems.map((problem) => this.#problem(problem)));
     const goals = task.goals.map((goal) => this.#goal(goal));
     parts.push(element("ul", { className: "k8s-wb-goals", "aria-label": "Goals" }, ...goals));
     if (task.solved) parts.push(element("p", { className: "k8s-wb-success" }, this.#inline(task.success)));
     else if (task.unapplied) parts.push(this.#applyOffer(task.unapplied));
     else if (task.subject) parts.push(element("p", { className: "k8s-hint" }, this.#inline(task.subject)));
+    if (task.solved && task.debrief) {
+      const openLesson = (path) => this.emit("lesson", { path });
+      parts.push(debriefView(task.debrief, (text) => this.#inline(text), openLesson));
+    }
     if (this.#showsSolution) parts.push(this.walkthrough.render(task.solution));
     // The notebook beside a docked workbench shows the rest of the text.
     if (this.isDocked && task.rules && !task.solved)
@@ -200,6 +207,8 @@ export class TaskPane {
   }
 
   #question(goal) {
+    const choose = (name) => this.send("act", { action: ["choose", goal.id, name] });
+    if (goal.is_follow_up) return followUpView(goal, (text) => this.#inline(text), choose);
     const options = goal.options.map(({ name, label }) => {
       const radio = element("input", {
         type: "radio",
@@ -207,7 +216,7 @@ export class TaskPane {
         value: name,
         checked: goal.chosen === name,
         "data-key": `${goal.id}:${name}`,
-        onchange: () => this.send("act", { action: ["choose", goal.id, name] }),
+        onchange: () => choose(name),
       });
       return element("label", {}, radio, this.#inline(label));
     });

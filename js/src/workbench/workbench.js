@@ -188,8 +188,9 @@ class Workbench {
     if (is_sandbox) owner = "Sandbox";
     const menu = new ClusterMenu({ owner, send, run: (command) => this.terminal.run(command) });
     menu.dom.classList.toggle("k8s-wb-of-task", Boolean(dock && task));
-    // A lesson shows its files in its own cells.
-    this.editor.dom.classList.toggle("k8s-wb-folded", Boolean(dock && !task && !is_sandbox));
+    // A lesson shows its files in its own cells, and an incident begins with the cluster.
+    const isLesson = Boolean(dock && !task && !is_sandbox);
+    this.editor.dom.classList.toggle("k8s-wb-folded", isLesson || Boolean(task?.reports));
     menu.addPaneToggle(this.editor.dom, "editor");
     menu.addPaneToggle(this.panels.dom, "picture");
     if (dock?.dataset.k8sClosable) menu.add("Close the task", () => this.#emit("close"));

@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
 NAMESPACE = "shop"
 INTRUDER = "Pod/default/intruder"
+CLOSED_SHOP = "/shop/shop"
 _QUEUE_PLACES = 60
 _MAX_NOTE_LENGTH = 14
 """A longer note would cover the neighboring Pod."""
@@ -83,9 +84,12 @@ class ShopStage(Stage):
     def _small_service(self, service: Card) -> Card:
         if not self._is_shop or service.label != "redis" or service.state == "failing":
             return replace(service, notes=())
+        return self._with_orders(service)
+
+    def _with_orders(self, card: Card) -> Card:
         waiting, printed = self._orders
         badges = [Badge("", 3, place < waiting) for place in range(_QUEUE_PLACES)]
-        return replace(service, status=f"{waiting} waiting", notes=[f"{printed} printed"], badges=badges)
+        return replace(card, status=f"{waiting} waiting", notes=[f"{printed} printed"], badges=badges)
 
     def _small_node(self, node: Card) -> Card:
         pods = [_small_pod(pod) if pod else None for pod in node.members or ()]
@@ -96,6 +100,21 @@ class ShopStage(Stage):
         if node.label in self._powered_off:
             return replace(node, state="failing", status=node.status or "No power")
         return node
+
+
+class OutsideStage(ShopStage):
+    """Shows the shop as a closed box beside its orders. In an incident, even a Pod's state says where to look."""
+
+    has_preview = False
+    invitation = "What is inside the shop, only the terminal can tell you."
+
+    def tells_about(self, kind: str, author: str) -> bool:
+        return not author and self.needs(kind)
+
+    def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
+        orders = self._with_orders(Card("/shop/orders", "orders", "Queue", "Print orders", "plain", ""))
+        shop = Card(CLOSED_SHOP, "shop", "Shop", "The shop", "plain", "", links=[(orders.key, "route")])
+        return Scene(levels=[[shop], [orders]], style="outside")
 
 
 def _small_pod(pod: Card) -> Card:

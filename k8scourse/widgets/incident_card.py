@@ -1,0 +1,87 @@
+"""What the card of an incident has besides its goals: the reports, the questions after the repair, and the debrief."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from k8scourse.course.learner.attempt import Attempt
+from k8scourse.course.learner.debrief import debriefs_of, distraction_note, own_commands
+from k8scourse.course.learner.goals import goals_of
+from k8scourse.course.on_call.incident import Incident
+from k8scourse.views.drawing.markup import Html, element, fragment, prose
+from k8scourse.widgets.base import Message
+
+_OWN_SHOP = "This is a copy of your shop. Nothing here changes the files of your milestones."
+_REFERENCE_SHOP = "This is the reference shop."
+
+
+def incident_card(attempt: Attempt, goals: Sequence[Message], *, is_judged: bool) -> Message:
+    """Return the entries of the task's message that differ in an incident.
+
+    Args:
+        attempt: The work on an incident.
+        goals: The messages of all its goals.
+        is_judged: Whether the latest result is that of the present work.
+    """
+    is_solved = attempt.result is not None and attempt.result.complete
+    return {
+        "reports": attempt.instance.reports,
+        "goals": [*goals[: -len(attempt.instance.follow_ups)], *_questions(attempt, is_judged)],
+        "subject": _OWN_SHOP if attempt.draw and attempt.draw.files else _REFERENCE_SHOP,
+        "success": "**Solved.** This is what happened.",
+        "debrief": _debrief(attempt) if is_solved else None,
+    }
+
+
+def _questions(attempt: Attempt, is_judged: bool) -> list[Message]:
+    """Return the questions that the learner has reached. The others do not leave the kernel."""
+    views = {view.id: view for view in goals_of(attempt.instance, attempt.result, has_feedback=True)}
+    choices = attempt.session.choices
+    done = {name for name, view in views.items() if view.verdict == "passed"}
+    done |= {name for name in choices if views.get(name) and views[name].verdict == "hidden"}
+    questions = []
+    for goal in attempt.instance.follow_ups:
+        if not (attempt.is_repaired and done.issuperset(goal.after)):
+            break
+        view = views[goal.id]
+        question = view._asdict() | {"chosen": choices.get(goal.id), "is_follow_up": True}
+        question["options"] = [{"name": option.name, "label": option.text} for option in goal.options]
+        if goal.id not in choices:
+            question["feedback"] = ()
+        elif not is_judged and view.verdict not in ("passed", "hidden"):
+            question |= {"verdict": "testing", "feedback": ()}
+        questions.append(question)
+    return questions
+
+
+def _debrief(attempt: Attempt) -> Message | None:
+    incident = attempt.task
+    if not isinstance(incident, Incident):
+        return None  # A handout has no answers. The instructor's report has them.
+    return {
+        "faults": [debrief._asdict() for debrief in debriefs_of(incident, attempt.variant.seed)],
+        "distraction": distraction_note(incident),
+        "own_commands": own_commands(attempt.session),
+    }
+
+
+def exam_review(attempt: Attempt, incident: Incident) -> Html:
+    """Render the score of a practice exam, and for each fault its cause, its evidence, its repair and its lesson."""
+    result = attempt.result or attempt.check()
+    items = []
+    debriefs = debriefs_of(incident, attempt.variant.seed)
+    faults = incident.faults(attempt.variant)
+    for goal, outcome, fault, debrief in zip(attempt.instance.goals, result.goals, faults, debriefs, strict=True):
+        title = f"{'✔' if outcome.verdict == 'passed' else '✘'} {goal.title}: {outcome.earned} of {outcome.points}"
+        commands = ["# Diagnose", *(command for command, _ in debrief.commands), "# Repair", fault.fix]
+        items.append(
+            element(
+                "details",
+                element("summary", title),
+                element("p", prose(fault.cause)),
+                element("pre", "\n".join(commands)),
+                element("p", f'See the lesson "{debrief.lesson}".'),
+            )
+        )
+    problems = [element("pre", problem.text) for problem in (result.problem, *result.notes) if problem]
+    return fragment(element("p", element("strong", f"{result.earned} of {result.points} points")), problems, items)
