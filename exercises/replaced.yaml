@@ -216,3 +216,11 @@ taints/tolerate-any-value: One toleration for every team
 taints/tolerate-multiple-taints: Tolerate several taints
 taints/use-a-node-last: Use the expensive node last
 taints/write-a-budget: Protect a quorum
+troubleshooting/incident-bad-release: 'Incident: undo a bad release'
+troubleshooting/incident-control-plane: 'Incident: no new Pod starts'
+troubleshooting/incident-forbidden: 'Incident: the report is forbidden'
+troubleshooting/incident-gallery: 'Incident: the gallery is unreachable'
+troubleshooting/incident-invoices: 'Incident: the invoices do not start'
+troubleshooting/incident-timeout: 'Incident: the checkout times out'
+troubleshooting/incident-wrong-page: 'Incident: the wrong page'
+troubleshooting/preview-a-repair: Save and preview, but do not change

@@ -16,7 +16,6 @@ MINUTES_PER_CELL = 0.5
 MINUTES_PER_PREDICTION = 0.5
 MINUTES_PER_TASK = 3
 MINUTES_PER_GOAL = 3
-EXAM_MINUTES = 60
 ROUNDING = 5
 
 _NOT_READ = re.compile(r"---\n\nPrevious: |<details><summary>What is running|\*\*More practice|!\[[^\]]*\]\([^)]*\)$")
@@ -35,8 +34,6 @@ def estimated_minutes(cells: Sequence[Mapping[str, Any]], exercises: Path) -> in
             # A second card for a task offers another variant, which is optional.
             minutes += 0 if task[1] in seen else _task_minutes(task[1], exercises)
             seen.add(task[1])
-        elif re.search(r"^PracticeExam\(", source, re.M):
-            minutes += EXAM_MINUTES
         elif not source.startswith("%reload_ext"):
             minutes += MINUTES_PER_CELL + len(source.split()) / CODE_WORDS_PER_MINUTE
     return max(ROUNDING, ROUNDING * round(minutes / ROUNDING))

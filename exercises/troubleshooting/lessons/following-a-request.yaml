@@ -1,3 +1,0 @@
-incident: [1038, concepts]
-cluster:
-  visitors: {url: "http://photos.example", from: outside}

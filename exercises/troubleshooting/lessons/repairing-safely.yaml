@@ -1,2 +1,0 @@
-incident: [27, storage]
-panels: [Cluster, Storage]
