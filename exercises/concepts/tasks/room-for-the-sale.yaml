@@ -34,9 +34,14 @@ goals:
 - goal: No node gets more Pods than it can give $(sale.least) each.
   after: [1, 2]
   feedback: The scheduler knows only what you request, and not what a Pod uses. With a lower request, it puts more Pods on a node.
-  test: Ask for 11 replicas
-  do: [{shell: "kubectl scale deployment web --replicas=$(sale.all); sleep 30; kubectl get pods"}]
-  expect: [{output: {contains: Pending}}]
+  causes:
+  - when: [{count: {kind: Pod, selector: app=web, where: {spec.nodeName: n1}, equals: 0}}]
+    text: &one_node All Pods run on one node, whose two cores cannot give each of them $(sale.least).
+  - when: [{count: {kind: Pod, selector: app=web, where: {spec.nodeName: n2}, equals: 0}}]
+    text: *one_node
+  test: Ask for too many replicas
+  do: [{shell: "kubectl scale deployment web --replicas=$(sale.all); sleep 30; kubectl get pods -o wide"}]
+  expect: [{output: {contains: [Pending, " n1 ", " n2 "]}}]
   hints: ["Request at least $(sale.least)."]
 takeaway: >-
   The shop is open, and ready for the sale. Your request is large enough to protect each Pod, and small enough for all of them to fit.
@@ -59,3 +64,6 @@ wrong_answers:
 - replace: ["cpu: $(sale.least)", "cpu: 10m"]
   fails: [3]
   misconception: A request only has to fit.
+- replace: ["cpu: $(sale.least)", "cpu: 200m\n      nodeSelector: {kubernetes.io/hostname: n1}"]
+  fails: [3]
+  misconception: A request only has to leave some Pods pending.

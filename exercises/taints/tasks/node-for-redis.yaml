@@ -26,17 +26,20 @@ goals:
   expect: [{count: {kind: Pod, selector: app=redis, where: {spec.nodeName: n1}, equals: 0}}]
   hints:
   - Label the node, and require that label in the Pod template of Redis. If the node has a taint, Redis must also tolerate it.
-- goal: In the next sale, no Pod of the shop except Redis is on that node, and orders are printed.
+- goal: In the next sale, no other Pod is on that node, not even one of a new Deployment, and orders are printed.
   after: [1]
   feedback: >-
     A `NoSchedule` taint keeps new Pods away, but leaves those that already run there. `PreferNoSchedule` gives way when the other nodes are
     full.
   test: Start the sale
   do:
-  - shell: kubectl scale deployment web --replicas=12; sleep 30
-  - show: The **sale** begins, and `web` is scaled to twelve replicas.
+  - shell: |
+      kubectl create deployment sale-page --image=photo-shop:1.0 --replicas=2
+      kubectl scale deployment web --replicas=12
+      sleep 30
+  - show: The **sale** begins. `web` is scaled to twelve replicas, and Mira starts the Deployment `sale-page`.
   - check:
-    - count: {kind: Pod, selector: "app in (web,worker)", where: {spec.nodeName: $(node)}, equals: 0}
+    - count: {kind: Pod, selector: "app in (web,worker,sale-page)", where: {spec.nodeName: $(node)}, equals: 0}
   - shell: kubectl delete pods -l app=redis; sleep 30
   - show: The Pod of **Redis** is replaced.
   - order_prints: 3
@@ -88,3 +91,8 @@ wrong_answers:
 - replace: ["kubectl taint node $(node) dedicated=database:NoSchedule\n", ""]
   fails: [2]
   misconception: A label reserves a node.
+- replace:
+  - kubectl taint node $(node) dedicated=database:NoSchedule
+  - 'kubectl patch deployment web worker -p ''{"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/hostname": "n1"}}}}}'''
+  fails: [2]
+  misconception: A node is reserved if today's workloads select another one.
