@@ -3,9 +3,9 @@ type: diagnosis
 variables:
   fault:
   - name: object
-    network: 192.0.2.0/24
-    plant: kubectl annotate service web nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.0/24
-    fix: kubectl annotate ingress preview nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.0/24
+    network: 192.0.2.192/27
+    plant: kubectl annotate service web nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.192/27
+    fix: kubectl annotate ingress preview nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.192/27
     why: The annotation is on the Service, and the controller reads it only on an Ingress.
   - name: range
     network: 192.0.2.192/26

@@ -6,7 +6,7 @@ files:
   shop/routes.yaml: ""
 goals:
 - goal: An Ingress sends every path of `http://shop.example` to `web`.
-  feedback: "`kubectl describe ingress` lists the rules with their endpoints."
+  feedback: "`kubectl describe ingress` lists the rules with their endpoints. Only the path type `Prefix` also matches longer paths."
   do: [{kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://shop.example/", may_fail: true}}]
   expect:
   - route: {url: "http://shop.example/orders", service: web}
@@ -40,3 +40,6 @@ walkthrough:
 - verify: The shop answers under its public name.
   run: kubectl exec -n default visitor -- curl -sSi -m 3 http://shop.example
   shows: 200 OK
+wrong_answers:
+- replace: ["pathType: Prefix", "pathType: Exact"]
+  misconception: The path `/` stands for the whole site.

@@ -81,6 +81,9 @@ wrong_answers:
 - replace: ["/readyz", "/healthz"]
   fails: [1]
   misconception: A process that is alive can serve pages.
+- replace: ["httpGet:\n              path: /readyz\n", "tcpSocket:\n"]
+  fails: [1]
+  misconception: A program whose port is open can serve pages.
 - replace: ["seconds: 5", "seconds: 0"]
   fails: [2]
   misconception: A readiness probe alone prevents downtime.
