@@ -14,7 +14,7 @@ variables:
     saved: {with_shop: tuesday, after_deletion: wednesday}
     mounted: /var/lib/etcd
     fix: "sed -i 's|path: /var/lib/etcd$|path: /var/lib/etcd-restored|' /root/manifests/etcd.yaml"
-task: Theo restored a snapshot to get the namespace `shop` back, and restarted the control plane. Visitors still get no page. The shop was deleted on $(fault.day) afternoon, and a snapshot is saved in `/var/backups` every morning. Your colleague left notes in `/root/notes.txt`.
+task: Theo restored a snapshot to get the namespace `shop` back, and restarted the control plane. Visitors still get no page. The shop was deleted on $(fault.day) afternoon, and a snapshot is saved in `/var/backups` every morning. Theo has left notes in `/root/notes.txt`.
 stage: front-page-on-kubeadm
 cluster: {}
 setup:

@@ -2,7 +2,7 @@ title: Repair a patch
 type: practice
 variables:
   limit: [256Mi, 192Mi, 384Mi]
-task: A colleague wrote a patch to limit the memory in production. Now the overlay cannot be applied.
+task: Mira wrote a patch to limit the memory in production. Now the overlay cannot be applied.
 setup:
 - kubectl: create namespace staging
 - kubectl: create namespace production

@@ -1,6 +1,6 @@
 title: Upgrade without losing settings
 type: practice
-task: A colleague installed the release `shop` with several values, and kept no file. Move it to version 1.2.0 of `course/website`, and give it a third replica.
+task: Theo installed the release `shop` with several values, and kept no file. Move it to version 1.2.0 of `course/website`, and give it a third replica.
 setup:
 - shell: helm repo add course https://charts.k8scourse.example
 - kubectl: run client --image=busybox:1.37 -- sleep infinity
@@ -28,7 +28,7 @@ goals:
   hints:
   - *hint-1
   - Change `replicaCount` in that file, and pass it to `helm upgrade` with `-f`.
-- goal: The colleague's page and port still work.
+- goal: Theo's page and port still work.
   after: [1]
   feedback: An upgrade with values of its own replaces all earlier ones. `helm get values shop --revision 1` shows the first values.
   do: [{shell: "kubectl exec client -- wget -qO- -T 2 http://shop-website:8080 2>&1; true"}]
