@@ -131,4 +131,4 @@ wrong_answers:
   fails: build
   misconception: Adding a letter does not change a value for the tool that reads it.
 equivalent_mutants:
-- {mutation: swap lines 1 and 2, reason: The two edits are independent.}
+- {mutation: "swap `sed *` and `sed *`", reason: The two edits are independent.}

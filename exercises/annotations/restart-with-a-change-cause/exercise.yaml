@@ -89,4 +89,4 @@ wrong_answers:
 unsafe_detours:
   restart: It is the one rollout that the task asks for, so the solution would start another.
 equivalent_mutants:
-- {mutation: "line 2: kubernetes.io/change-cause=* becomes *", reason: The cause still names the ticket.}
+- {mutation: "`kubectl annotate *`: kubernetes.io/change-cause=* becomes *", reason: The cause still names the ticket.}

@@ -252,21 +252,21 @@ wrong_answers:
   misconception: The control plane is complete as soon as kubectl gets an answer.
   lasting_harm: *harm
 equivalent_mutants:
-- mutation: swap lines 1 and 2
+- mutation: "swap `etcdutl *` and `mv *`"
   reason: These steps can be in any order before the manifests are moved back.
   part: restore
-- mutation: swap lines 2 and 3
+- mutation: "swap `mv *` and `sleep 30`"
   reason: These steps can be in any order before the manifests are moved back.
   part: restore
-- mutation: swap lines 3 and 4
+- mutation: "swap `sleep 30` and `sed *`"
   reason: These steps can be in any order before the manifests are moved back.
   part: restore
-- mutation: drop line 3
+- mutation: "drop `sleep 30`"
   reason: Only the final state is checked, not how long the control plane was stopped.
   part: restore
-- mutation: 'line 3: *'
+- mutation: "`sleep 30`: *"
   reason: Only the final state is checked, not how long the control plane was stopped.
   part: restore
-- mutation: 'line 4: -i becomes -ix'
+- mutation: "`sed *`: -i becomes -ix"
   reason: sed also keeps a backup file, which is not moved back.
   part: restore

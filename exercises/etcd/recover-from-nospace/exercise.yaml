@@ -101,7 +101,7 @@ wrong_answers:
   fails: shop-open
   misconception: A request that etcd has refused is repeated later.
 equivalent_mutants:
-- mutation: swap lines 2 and 3
+- mutation: "swap `etcdctl defrag` and `etcdctl alarm disarm`"
   reason: The order of these steps does not matter if no client writes in between.
 unsafe_detours:
   recreate: A full etcd lets you delete an object, but not create it again.

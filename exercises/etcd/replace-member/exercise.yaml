@@ -118,5 +118,5 @@ wrong_answers:
   misconception: The peer URL of a new member does not matter.
   lasting_harm: The failed member is already replaced, so the repair must remove another member.
 equivalent_mutants:
-- mutation: 'line 2: etcd-4 becomes etcd-4x'
+- mutation: "`etcdctl member add *`: etcd-4 becomes etcd-4x"
   reason: The member can have any name.

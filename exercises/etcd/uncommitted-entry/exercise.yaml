@@ -122,7 +122,7 @@ wrong_answers:
   misconception: Nodes receive entries across a partition.
   lasting_harm: *harm
 equivalent_mutants:
-- mutation: swap lines 2 and 3
+- mutation: "swap `raft propose *` and `raft heal`"
   reason: After the election, the leader of the higher term prevails in either order.
-- mutation: swap lines 3 and 4
+- mutation: "swap `raft heal` and `raft run *`"
   reason: The check also advances time.

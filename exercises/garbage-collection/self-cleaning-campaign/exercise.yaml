@@ -111,4 +111,4 @@ wrong_answers:
   fails: removed
   misconception: A Job's dependents are deleted when it finishes.
 equivalent_mutants:
-- {mutation: swap lines 2 and 3, reason: The Job is still running.}
+- {mutation: "swap `for object *` and `kubectl patch job *`", reason: The Job is still running.}

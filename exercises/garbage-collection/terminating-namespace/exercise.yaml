@@ -156,7 +156,5 @@ wrong_answers:
   misconception: A ConfigMap with the same name is a copy, whatever its data.
   lasting_harm: *harm
 equivalent_mutants:
-- {mutation: swap lines 1 and 2, reason: "The copy is made from a literal value, so the order does not matter."}
-- {mutation: "*line 3*", reason: The namespace is removed within moments.}
-- {mutation: swap lines 2 and 3, reason: The namespace is removed within moments.}
-- {mutation: swap lines 3 and 4, reason: The namespace is removed within moments.}
+- {mutation: "swap `kubectl create *` and `kubectl patch *`", reason: "The copy is made from a literal value, so the order does not matter."}
+- {mutation: "*`sleep 60`*", reason: The namespace is removed within moments.}

@@ -166,6 +166,6 @@ wrong_answers:
     kubectl create clusterrolebinding $(installer) --clusterrole=crd-installer --serviceaccount=$(ns):$(installer)
     kubectl delete clusterrolebinding cluster-admin
 equivalent_mutants:
-- {mutation: swap lines 1 and 2, reason: The order of these commands does not matter.}
-- {mutation: swap lines 2 and 3, reason: The order of these commands does not matter.}
-- {mutation: 'line 3: $(installer) becomes $(installer)x', reason: The name of the object does not matter.}
+- {mutation: "swap `kubectl delete *` and `kubectl create clusterrole *`", reason: The order of these commands does not matter.}
+- {mutation: "swap `kubectl create clusterrole *` and `kubectl create clusterrolebinding *`", reason: The order of these commands does not matter.}
+- {mutation: "`kubectl create clusterrolebinding *`: $(installer) becomes $(installer)x", reason: The name of the object does not matter.}

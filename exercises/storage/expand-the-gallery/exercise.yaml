@@ -79,4 +79,4 @@ wrong_answers:
   misconception: A claim that no Pod uses is not needed.
   lasting_harm: It deletes the claim that must be kept.
 equivalent_mutants:
-- {mutation: swap lines 1 and 2, reason: The two obstacles are independent.}
+- {mutation: "swap `kubectl patch storageclass *` and `kubectl delete pvc *`", reason: The two obstacles are independent.}

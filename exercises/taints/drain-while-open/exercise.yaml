@@ -98,4 +98,4 @@ wrong_answers:
 unsafe_detours:
   recreate: Too few replicas are ready for a while, which is the outage to avoid.
 equivalent_mutants:
-- {mutation: "line 1: web becomes *", reason: The name of the budget does not matter.}
+- {mutation: "`kubectl create poddisruptionbudget *`: web becomes *", reason: The name of the budget does not matter.}

@@ -105,4 +105,4 @@ wrong_answers:
   fails: [web-moves, redis-waits]
   misconception: A silent node gets the taint `not-ready`.
 equivalent_mutants:
-- {mutation: swap lines 1 and 2, reason: The two files are independent.}
+- {mutation: "swap `cat *` and `cat *`", reason: The two files are independent.}

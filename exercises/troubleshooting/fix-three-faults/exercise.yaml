@@ -168,5 +168,4 @@ wrong_answers:
   fails: prints
   misconception: A restart returns to the last configuration that worked.
 equivalent_mutants:
-- {mutation: "swap lines 1 and 2", reason: The faults are independent.}
-- {mutation: "swap lines 2 and 3", reason: The faults are independent.}
+- {mutation: "swap *", reason: The faults are independent.}

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 import shlex
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
@@ -29,6 +30,7 @@ class Mutant(NamedTuple):
 
     change: str
     text: str
+    is_reordering: bool = False
 
 
 def mutants_of(task: Task, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
@@ -94,7 +96,7 @@ def _dockerfile_mutants(text: str) -> Iterator[Mutant]:
     lines = text.splitlines()
     for node in nodes:
         changed = "\n".join([*lines[: node.line - 1], *lines[node.end :]])
-        yield Mutant(f"drop line {node.line}: {node.source}", f"{changed}\n")
+        yield Mutant(f"drop `{node.source}`", f"{changed}\n")
 
 
 # shell scripts
@@ -109,15 +111,17 @@ _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 def _command_mutants(part: AnswerPart, text: str) -> Iterator[Mutant]:
     lines = [command.text for command in parse_commands(part, text)]
+    names = _command_names(lines)
     for index, line in enumerate(lines):
-        number = index + 1
+        name = names[index]
         if _ONLY_READS.fullmatch(line.strip()):
             continue
         before = lines[:index]
-        after = lines[number:]
-        yield Mutant(f"drop line {number}", _script(*before, *after))
+        after = lines[index + 1 :]
+        yield Mutant(f"drop {name}", _script(*before, *after))
         if after and not _ONLY_READS.fullmatch(after[0].strip()):
-            yield Mutant(f"swap lines {number} and {number + 1}", _script(*before, after[0], line, *after[1:]))
+            swapped = _script(*before, after[0], line, *after[1:])
+            yield Mutant(f"swap {name} and {names[index + 1]}", swapped, is_reordering=True)
         if _SHELL_SYNTAX.search(re.sub(r"'[^']*'|\\\n", "", line)):
             continue
         words = shlex.split(line.replace("\\\n", ""), comments=True)
@@ -125,10 +129,21 @@ def _command_mutants(part: AnswerPart, text: str) -> Iterator[Mutant]:
         for place in range(start, len(words)):
             word = words[place]
             shortened = shlex.join([*words[:place], *words[place + 1 :]])
-            yield Mutant(f"line {number}: drop {word}", _script(*before, shortened, *after))
+            yield Mutant(f"{name}: drop {word}", _script(*before, shortened, *after))
             for other in _other_words(word):
                 changed = shlex.join([*words[:place], other, *words[place + 1 :]])
-                yield Mutant(f"line {number}: {word} becomes {other}", _script(*before, changed, *after))
+                yield Mutant(f"{name}: {word} becomes {other}", _script(*before, changed, *after))
+
+
+def _command_names(commands: list[str]) -> list[str]:
+    """Name each command by its first line, so that the name survives an edit elsewhere. Repetitions are numbered."""
+    seen: Counter[str] = Counter()
+    names = []
+    for command in commands:
+        first_line = command.strip().partition("\n")[0]
+        seen[first_line] += 1
+        names.append(f"`{first_line}`" if seen[first_line] == 1 else f"`{first_line}` ({seen[first_line]})")
+    return names
 
 
 def _script(*lines: str) -> str:

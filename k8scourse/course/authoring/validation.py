@@ -227,11 +227,11 @@ class _Validator:
     def _check_mutants(self, variant: Variant) -> None:
         mutants = list(self._mutants(variant, mutants_of))
         self.report.all_mutants += len(mutants)
-        for change, answers in mutants[:: self.every]:
+        for mutant, answers in mutants[:: self.every]:
             # Most commands of a solution are independent, and an instructor need not list each pair.
-            is_listed = self._find_equivalent(change, variant) is not None
-            if is_listed or not (self.is_own and "swap lines" in change):
-                self._check_mutant(variant, change, answers)
+            is_listed = self._find_equivalent(mutant.change, variant) is not None
+            if is_listed or not (self.is_own and mutant.is_reordering):
+                self._check_mutant(variant, mutant.change, answers)
 
     def _check_starter(self, variant: Variant) -> None:
         starter = check_answer(self.task, variant, self.task.instance(variant).starter)
@@ -249,35 +249,35 @@ class _Validator:
                 self._add_error(f'the rewrite "{name}" does not earn full points\n{result}')
 
     def _check_designs(self, variant: Variant) -> None:
-        for change, answers in self._mutants(variant, equivalent_designs):
+        for mutant, answers in self._mutants(variant, equivalent_designs):
             self.report.rewrites += 1
             if not (result := check_answer(self.task, variant, answers, phases=PHASES[:1])).complete:
-                self._add_error(f'the equivalent design "{change}" does not earn full points\n{result}')
+                self._add_error(f'the equivalent design "{mutant.change}" does not earn full points\n{result}')
         weaker = list(self._mutants(variant, weaker_designs))
         if self.is_own and self.is_thorough:  # For a built-in exercise, mutation testing is strict about content.
             weaker += self._mutants(variant, decoys)
-        for change, answers in weaker:
+        for mutant, answers in weaker:
             self.report.weaker_designs += 1
             result = check_answer(self.task, variant, answers, stops_at_failure=True)
             if not result.complete or _has_failed_command(result):
                 continue
-            if (listed := self._find_equivalent(change, variant)) is not None:
+            if (listed := self._find_equivalent(mutant.change, variant)) is not None:
                 self.unused.pop(listed, None)
             elif not self._is_left_to_a_remark(result):
-                self._add_error(f'the weaker design "{change}" earns full points; {_WEAKER_REMEDY}')
+                self._add_error(f'the weaker design "{mutant.change}" earns full points; {_WEAKER_REMEDY}')
 
     def _check_harmful_mutants(self, variant: Variant) -> None:
-        for change, mutant in list(self._mutants(variant, harmful_mutants))[:: self.every]:
+        for mutant, answers in list(self._mutants(variant, harmful_mutants))[:: self.every]:
             self.report.harmful_mutants += 1
-            result = check_answer(self.task, variant, mutant, stops_at_failure=True)
+            result = check_answer(self.task, variant, answers, stops_at_failure=True)
             if not result.complete:
                 continue
             if _has_failed_command(result):
                 continue  # The added command failed, for example because the solution deletes its target.
-            if (listed := self._find_equivalent(change, variant)) is not None:
+            if (listed := self._find_equivalent(mutant.change, variant)) is not None:
                 self.unused.pop(listed, None)
             elif not self._is_left_to_a_remark(result):
-                self._add_error(f'the harmful mutant "{change}" earns full points; {_HARMFUL_REMEDY}')
+                self._add_error(f'the harmful mutant "{mutant.change}" earns full points; {_HARMFUL_REMEDY}')
 
     def _is_left_to_a_remark(self, result: TaskResult) -> bool:
         """Return whether a rule has noticed the harm, in a task in which only the stated rules block."""
@@ -329,12 +329,12 @@ class _Validator:
 
     def _mutants(
         self, variant: Variant, mutate: Callable[..., Iterator[Mutant]]
-    ) -> Iterator[tuple[str, dict[str, str]]]:
+    ) -> Iterator[tuple[Mutant, dict[str, str]]]:
         answers = as_answers(self.task, self.solution.solution, variant)
         for part in self.task.parts:
-            for change, text in mutate(self.task, variant, part, answers[part.name]):
-                name = f"{part.name}: {change}" if part.name else change
-                yield name, {**answers, part.name: text}
+            for mutant in mutate(self.task, variant, part, answers[part.name]):
+                name = f"{part.name}: {mutant.change}" if part.name else mutant.change
+                yield mutant._replace(change=name), {**answers, part.name: mutant.text}
 
     def _check_mutant(self, variant: Variant, change: str, answers: Mapping[str, str]) -> None:
         self.report.mutants += 1

@@ -52,8 +52,16 @@ def test_lines_are_dropped_and_swapped_and_their_words_changed(small: Task) -> N
     found = mutants(
         small, AnswerPart("", "shell"), "# first\nkubectl taint nodes n1 a=b:NoSchedule\nkubectl label pods a-\n"
     )
-    assert found["drop line 1"] == "kubectl label pods a-\n"
-    assert found["swap lines 1 and 2"].startswith("kubectl label")
-    assert "kubectl taint nodes n1 a=b:NoExecute\n" in found["line 1: a=b:NoSchedule becomes a=b:NoExecute"]
-    assert "kubectl taint nodes a=b:NoSchedule\n" in found["line 1: drop n1"]
-    assert "kubectl label pods ax-" in found["line 2: a- becomes ax-"]
+    taint = "`kubectl taint nodes n1 a=b:NoSchedule`"
+    label = "`kubectl label pods a-`"
+    assert found[f"drop {taint}"] == "kubectl label pods a-\n"
+    assert found[f"swap {taint} and {label}"].startswith("kubectl label")
+    assert "kubectl taint nodes n1 a=b:NoExecute\n" in found[f"{taint}: a=b:NoSchedule becomes a=b:NoExecute"]
+    assert "kubectl taint nodes a=b:NoSchedule\n" in found[f"{taint}: drop n1"]
+    assert "kubectl label pods ax-" in found[f"{label}: a- becomes ax-"]
+
+
+def test_a_repeated_command_has_a_name_of_its_own(small: Task) -> None:
+    found = mutants(small, AnswerPart("", "shell"), "sleep 5\nkubectl cordon n1\nsleep 5\n")
+    assert found["drop `sleep 5`"] == "kubectl cordon n1\nsleep 5\n"
+    assert found["drop `sleep 5` (2)"] == "sleep 5\nkubectl cordon n1\n"
