@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from k8scourse.course.checking.answer_cluster import Moment
 from k8scourse.course.checking.finale.incident import Incident
 from k8scourse.course.checking.finale.play import Figure, Incidents, Play
-from k8scourse.course.checking.finale.report import play_of, reference_files, stated_incidents
+from k8scourse.course.checking.finale_report import play_of, reference_files, stated_incidents
 from k8scourse.course.checking.starting_state import deployed_state
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import Variant

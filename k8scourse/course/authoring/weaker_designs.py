@@ -14,6 +14,7 @@ from typing import Any
 from k8scourse.course.authoring.mutants import Mutant
 from k8scourse.course.authoring.rewrites import manifest_text
 from k8scourse.course.checking.objects import (
+    PROBES,
     WORKLOADS,
     is_object,
     manifest_objects,
@@ -22,7 +23,6 @@ from k8scourse.course.checking.objects import (
     pod_spec_path,
     stored_objects,
 )
-from k8scourse.course.checking.rules.diff import PROBES
 from k8scourse.course.checking.starting_state import starting_state
 from k8scourse.course.tasks.model import AnswerPart, Task
 from k8scourse.course.tasks.variants import Variant

@@ -9,8 +9,7 @@ from itertools import pairwise
 from urllib.parse import urljoin, urlsplit
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.objects import pod_spec
-from k8scourse.course.checking.rules.diff import PROBES
+from k8scourse.course.checking.objects import PROBES, pod_spec
 from k8scourse.kube.machinery.cron import Schedule
 from k8scourse.kube.machinery.duration import DAY, SECOND
 from k8scourse.kube.machinery.fieldpath import get_path

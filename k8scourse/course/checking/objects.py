@@ -13,6 +13,7 @@ from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 
+PROBES = ("readinessProbe", "livenessProbe", "startupProbe")
 WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 """The kinds that keep Pods running, and that `is_ready` accepts."""
 RBAC_KINDS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")

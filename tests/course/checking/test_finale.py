@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from k8scourse.course.checking.finale.report import figures, play_all, play_of, reference_files
+from k8scourse.course.checking.finale_report import figures, play_all, play_of, reference_files
 from k8scourse.course.checking.starting_state import deployed_state
 from k8scourse.course.loader import find_task
 from k8scourse.kube.machinery.fieldpath import set_path

@@ -6,8 +6,7 @@ import json
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from k8scourse.course.checking.objects import RBAC_KINDS, object_title, pod_spec, pod_spec_path
-from k8scourse.course.checking.rules.diff import PROBES
+from k8scourse.course.checking.objects import PROBES, RBAC_KINDS, object_title, pod_spec, pod_spec_path
 from k8scourse.course.checking.rules.evidence import Comparison
 from k8scourse.course.checking.rules.table import RULES
 from k8scourse.course.exam.differences import differences, shown

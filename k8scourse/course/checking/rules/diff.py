@@ -7,10 +7,9 @@ from collections.abc import Iterator, Mapping
 from itertools import product
 from typing import Any, NamedTuple
 
+from k8scourse.course.checking.objects import PROBES
 from k8scourse.kube.machinery.fieldpath import Path, format_path, get_path, set_path
 from k8scourse.scenario.comparisons import is_same_value
-
-PROBES = ("readinessProbe", "livenessProbe", "startupProbe")
 
 _BOOKKEEPING = re.compile(
     r"""status | metadata\.(?!labels|annotations|finalizers|ownerReferences).*
