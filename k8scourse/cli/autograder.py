@@ -18,11 +18,13 @@ from pathlib import Path
 from typing import Any
 
 import k8scourse
+from k8scourse.course.content import content_dir
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.assigned import with_record, write_record
 from k8scourse.grading.classroom.course import Assignment, Course
+from k8scourse.grading.classroom.lesson_tasks import PROJECT
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner, read_roster, read_secret
 from k8scourse.grading.execution.batch import entries_of
@@ -107,6 +109,7 @@ def write_autograder(folder: Path, course: Course, assignment: Assignment) -> Pa
         settings = {
             "assignment": assignment.name,
             "penalties": {task.id: task.assigned_penalty for task in assignment.exercises},
+            "incidents": {task.id: task.source_id for task in assignment.exercises if task.policy.is_from_pool},
             "regrade": sorted(assignment.policy.regrade),
             "omitted": sorted({*assignment.dropped, *(question.id for question in assignment.questions)}),
             "dropped_faults": sorted(assignment.dropped_faults),
@@ -136,9 +139,7 @@ def _populate(folder: Path, exercises: Sequence[Task], roster: Path | None, secr
     # Copy the selected exercises next to the package, as in a source checkout.
     for exercise in exercises:
         write_record(exercise, folder, (), None)
-        # A milestone needs the rest of its project.
-        source = exercise.folder if exercise.policy.has_notebook else exercise.folder.parent
-        name = exercise.id if exercise.policy.has_notebook else source.name
+        source, name = _needed_folder(exercise)
         shutil.copytree(source, folder / PACKAGE / "exercises" / name, ignore=unneeded, dirs_exist_ok=True)
     shutil.rmtree(folder / PACKAGE / "k8scourse" / "course" / "data", ignore_errors=True)
     for source, name in ((roster, ROSTER), (secret, SECRET)):
@@ -149,6 +150,15 @@ def _populate(folder: Path, exercises: Sequence[Task], roster: Path | None, secr
     for name, text in SCRIPTS.items():
         (folder / name).write_text(text, "utf-8", newline="\n")  # bash rejects Windows line endings.
         (folder / name).chmod(0o755)
+
+
+def _needed_folder(task: Task) -> tuple[Path, str]:
+    """Return the folder from which a task is loaded, and its path under `exercises`."""
+    if task.policy.is_from_pool:
+        return content_dir("exercises") / PROJECT, PROJECT
+    if task.policy.has_notebook:
+        return task.folder, task.id
+    return task.folder.parent, task.folder.parent.name  # A milestone needs the rest of its project.
 
 
 def _requirements() -> list[str]:
@@ -164,10 +174,13 @@ def grade_submission(home: Path) -> dict[str, Any]:
     source = home / "source"
     settings = json.loads((source / SETTINGS).read_text("utf-8"))
     secret = read_secret(source / SECRET) if (source / SECRET).is_file() else None
-    penalties = settings["penalties"].items()
+    exercises = []
+    for name, penalty in settings["penalties"].items():
+        task = find_task(settings["incidents"].get(name, name))
+        exercises.append(with_record(task if task.id == name else replace(task, id=name), source).with_penalty(penalty))
     assignment = Assignment(
         name=settings["assignment"],
-        exercises=tuple(with_record(find_task(name), source).with_penalty(penalty) for name, penalty in penalties),
+        exercises=tuple(exercises),
         submissions=home / "submission",
         policy=GradingPolicy(regrade=frozenset(settings["regrade"])),
         dropped=frozenset(settings["omitted"]),

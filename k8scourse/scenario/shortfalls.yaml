@@ -51,6 +51,7 @@ page_unanswered: visitors get no response
 page_lacks_text: visitors get a page without `{text}`
 no_request_answered: no request of a visitor is answered
 requests_failed: "{failed} of the visitors' requests failed"
+promise_broken: "{text}"
 orders_waiting: "the queue still has {waiting:count order}"
 orders_unprinted: "{printed} of {ordered:count order} were printed"
 workers_cost: up to {workers:count worker} ran, for {minutes} minutes in all

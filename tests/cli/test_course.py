@@ -62,7 +62,7 @@ def solution(learner: str) -> str:
 
 def test_the_example_is_valid(capsys) -> None:
     assert main(["course", "check", "--variants", "1"]) == 0
-    assert "2 tasks: 2 passed" in capsys.readouterr().out
+    assert "1 task: 1 passed" in capsys.readouterr().out
 
 
 def test_a_lesson_task_can_be_copied_but_not_a_milestone(course) -> None:
@@ -233,6 +233,25 @@ def test_the_autograder_runs_hidden_goals_and_hides_their_results(course, monkey
     results = grade_submission(home)
     assert results["score"] == 10
     assert {test["visibility"] for test in results["tests"]} == {"after_published"}
+
+
+def test_the_autograder_has_what_incidents_need(course) -> None:
+    edit("course.yaml", "count: 3, chapters: 1-6", "count: 1, chapters: 1")
+    assert main(["course", "assign", "midterm"]) == 0
+    assert main(["course", "autograder", "midterm"]) == 0
+    loaded = load_course(Path())
+    [incident] = loaded.assignments["midterm"].exercises
+    assert isinstance(incident, Exam)
+    [fault] = incident.faults(variant_for(incident, "ada", loaded.secret))
+    home = course / "home"
+    shutil.move("autograders/midterm", home / "source")
+    notebook = handed_out("ada", home / "submission", "midterm") / f"{incident.id}.ipynb"
+    content = json.loads(notebook.read_text("utf-8"))
+    content["cells"][-2]["source"] = f"%%answer {incident.id} repair\n{fault.fix}"
+    notebook.write_text(json.dumps(content), "utf-8")
+    (home / "submission_metadata.json").write_text(json.dumps({"users": [{"email": "ada@example.org"}]}))
+    assert (home / "source/lib/exercises/project/project.yaml").is_file()
+    assert grade_submission(home)["score"] == 8  # She has not answered the questions.
 
 
 def break_a_rule(target: Path) -> None:

@@ -178,7 +178,7 @@ def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, CheckedWor
             notes = map(violation_note, _violations(session.variant, runner, evaluation))
             known[work] = CheckedWork(runner, replace(evaluation, notes=(*evaluation.notes, *notes)))
         checked.append(known[work])
-        if known[work].evaluation.is_solved:
+        if known[work].evaluation.is_solved_without(session.instance.follow_ups):
             break
     best = best_work(checked)
     if snapshot is None:
@@ -303,11 +303,12 @@ def _unsimulated_static_pods(before: Cluster, after: Cluster) -> list[str]:
 def _violations(variant: Variant, runner: GoalRunner, evaluation: Evaluation) -> list[Violation]:
     checkpoint = runner.work.checkpoint
     is_penalized = not all(violation.is_harmless for violation in checkpoint.violations)
-    is_finished = evaluation.is_solved or (runner.task.policy.has_independent_goals and evaluation.earned > 0)
+    is_solved = evaluation.is_solved_without(runner.instance.follow_ups)
+    is_finished = is_solved or (runner.task.policy.has_independent_goals and evaluation.earned > 0)
     if is_penalized or not is_finished or runner.task.has_only_questions:
         return checkpoint.violations
     evidence = replace(checkpoint.evidence, after=runner.final_state.cluster)
-    violations = outcome_violations(evidence, checkpoint.rules, is_solved=evaluation.is_solved)
+    violations = outcome_violations(evidence, checkpoint.rules, is_solved=is_solved)
     reported = list(checkpoint.violations)
     for found in without_excused(violations, evidence, _reference_keys(runner.task, variant)):
         violation = weighed(found, evidence, checkpoint.rules)

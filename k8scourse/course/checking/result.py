@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import zip_longest
 from typing import Any, Literal, Protocol
 
+from k8scourse.course.tasks.model import Goal
 from k8scourse.course.tasks.restrictions import DEFAULT_PENALTY
 from k8scourse.course.wording.listings import Listing, edit_listing, without_margin, without_trailing_context
 
@@ -224,7 +225,12 @@ class Evaluation:
     @property
     def is_solved(self) -> bool:
         """Whether every goal is met."""
-        return all(goal.verdict == "passed" for goal in self.goals)
+        return self.is_solved_without(())
+
+    def is_solved_without(self, questions: Iterable[Goal]) -> bool:
+        """Return whether every goal is met, apart from some questions."""
+        ignored = {question.id for question in questions}
+        return all(goal.verdict == "passed" or goal.id in ignored for goal in self.goals)
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,7 +18,7 @@ from k8scourse import __version__
 from k8scourse.course.checking.answer_log import actions_for, parse_answer
 from k8scourse.course.checking.checker import CheckedWork, Steps, best_work, check_session, finish, log_of, observations
 from k8scourse.course.checking.goal_runner import GoalRunner, Work
-from k8scourse.course.checking.result import TaskResult
+from k8scourse.course.checking.result import Evaluation, TaskResult
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner import on_call
 from k8scourse.course.learner.answer_text import all_answers, answers_digest, file_answers
@@ -317,11 +317,10 @@ class Attempt(Recording):
     @property
     def is_repaired(self) -> bool:
         """Whether the latest result lacks nothing, or only the answers to an incident's questions."""
-        if self.result is None:
-            return False
-        asked = {goal.id for goal in self.instance.follow_ups}
-        is_met = all(goal.verdict == "passed" or goal.id in asked for goal in self.result.goals)
-        return self.result.complete or (bool(asked) and is_met and not self.result.has_violation)
+        result, questions = self.result, self.instance.follow_ups
+        if result is None or not questions:
+            return result is not None and result.complete
+        return Evaluation(result.goals).is_solved_without(questions) and not result.has_violation
 
     @property
     def is_result_current(self) -> bool:

@@ -49,7 +49,10 @@ def debriefs_of(incident: Incident, seed: str) -> list[FaultDebrief]:
         page = pages[fault.lesson]
         sentences = (" ".join(filter(None, word(reason)[:2])) for reason in reasons)
         recorded = list(dict.fromkeys(filter(None, sentences))) or [fault.why]
-        chain = [fault.story, *recorded, shared("symptoms")[fault.symptom]["effect"]]
+        symptom = shared("symptoms")[fault.symptom]
+        if reasons and "test" in symptom:  # Its Pods have other names than those in the learner's cluster.
+            recorded[0] = f"In the test **{symptom['test']}**: {recorded[0]}"
+        chain = [fault.story, *recorded, symptom["effect"]]
         commands = [(step["run"], step["means"]) for step in fault.evidence]
         debriefs.append(FaultDebrief(chain, commands, page.title, f"notebooks/{page.file}"))
     return debriefs

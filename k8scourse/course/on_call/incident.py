@@ -206,7 +206,7 @@ class _Writer:
             test = self._test(fault)
             report = self._report(fault)
             test["goal"] = f"{report['from']} writes: “{report['text']}”\n\n**Goal:** {test['goal']}"
-            test["expect"] = [*test["expect"], *fault.gone]
+            test["expect"] = [*test["expect"], *fault.promises]
             goals.append({**test, "id": _symptom_id(number), "points": _EXAM_POINTS})
         return goals
 
@@ -228,7 +228,7 @@ class _Writer:
 
     def _lasting(self, after: Sequence[str]) -> Data:
         goal = substitute_variables(shared("lasting"), self.shop.names)
-        gone = [expectation for fault in self.faults for expectation in fault.gone]
+        gone = [expectation for fault in self.faults for expectation in fault.promises]
         # A symptom's test may be the same, and the learner need not watch it twice.
         if any(self._symptom(fault).get("test") == goal["test"] for fault in self.faults):
             del goal["test"]
@@ -240,8 +240,9 @@ class _Writer:
         chance = self._random(fault)
         others = [other for other in self.pool.values() if other not in self.faults and other.place != fault.place]
         chance.shuffle(others)
-        # A place that could not cause this symptom would be no real choice.
-        others.sort(key=lambda other: other.symptom != fault.symptom)
+        # The learner knows what they have touched, so the real choice is among similar objects and symptoms.
+        kind = fault.place.split()[0]
+        others.sort(key=lambda other: (not other.place.startswith(kind)) + (other.symptom != fault.symptom))
         places = list(dict.fromkeys(other.place for other in others))[: _PLACES - 1]
         which = f" behind report {number}" if len(self.faults) > 1 else ""
         where = self._question(f"Where was the fault{which}?", fault.place, places, chance)

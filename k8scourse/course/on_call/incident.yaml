@@ -26,6 +26,7 @@ task:
     allow:
     - {rule: containers}
     - {rule: names}
+    - {rule: data, name: settings}
     - {kind: ConfigMap}
     - {kind: CronJob}
     - {kind: Deployment}
@@ -66,7 +67,7 @@ after:
   1:
   - run: 40s
   - kubectl: exec -n studio photographer -- curl -fsS -m 3 -X POST http://albums.shop/samples
-  - run: 3m
+  - run: 62m  # The events of the first start expire after an hour, and would mislead.
 
 # Two orders arrive after the fault, and the symptoms get time to appear.
 aftermath:
@@ -95,7 +96,7 @@ symptoms:
     test: Order a print
     do:
     - &order {shell: "curl -sS -m 3 -d picture=alps http://shop.example/orders || true"}
-    - check: [{output: {contains: Thank you}}]
+    - check: [{promise: {that: [{output: {contains: Thank you}}], otherwise: "the shop does not accept the order"}}]
     - show: A customer orders **a print**.
     - run: 90s
     expect: [{printed: 1}, {waiting: 0}]
@@ -115,7 +116,7 @@ symptoms:
       shell: |
         password=$(kubectl get secret passwords -n shop -o jsonpath='{.data.staff}' | base64 -d)
         curl -sS -m 3 -u "staff:$password" http://shop.example/staff || true
-    expect: [{output: {contains: "Orders: "}}]
+    expect: [&logged-in {promise: {that: [{output: {contains: 'Orders: '}}], otherwise: "the staff do not get the list of orders"}}]
     method: Your terminal is in the office. Try the login with `curl -i -u staff:PASSWORD`, and read the status code. Who sent it, the Ingress controller or `web`?
     reports:
     - {from: Theo, text: "I can't get to the list of orders. I'm in the office, and I copied the password from the Secret."}
@@ -124,7 +125,11 @@ symptoms:
     title: The strangers
     effect: Anybody could try passwords on the staff page.
     goal: Only the office, `192.0.2.0/24`, can reach the staff page.
-    expect: [&office {admits: {only: 192.0.2.0/24, url: "http://shop.example/staff"}}]
+    expect:
+    - &office
+      promise:
+        that: [{admits: {only: 192.0.2.0/24, url: "http://shop.example/staff"}}]
+        otherwise: an address outside the office can reach the staff page, or one inside cannot
     method: Ask as a stranger would, with `kubectl exec -n default visitor -- curl -i http://shop.example/staff`. What should have refused that request?
     reports:
     - {from: Theo, text: "Somebody has been guessing staff passwords all night, and nobody was in the office."}
@@ -132,7 +137,11 @@ symptoms:
     title: The intruder
     effect: Any Pod in the cluster could replace a picture.
     goal: Only `web` and the namespace `studio` can connect to `albums`.
-    expect: [&albums-closed {connections: {namespace: shop, to: {app: albums}, only_from: [{app: web}, {app: canary}], namespaces: [studio]}}]
+    expect:
+    - &albums-closed
+      promise:
+        that: [{connections: {namespace: shop, to: {app: albums}, only_from: [{app: web}, {app: canary}], namespaces: [studio]}}]
+        otherwise: Pods that have no business there can connect to `albums`
     method: Try it as the stranger did, with `kubectl exec -n default visitor -- curl -m 3 http://albums.shop/pictures`. What lets that request in?
     reports:
     - {from: The photographer, text: "One of my pictures was replaced by an advertisement last night. I have put it back, but who can do that?"}
@@ -144,7 +153,7 @@ symptoms:
     do:
     - shell: kubectl exec -n studio photographer -- curl -sS -m 3 -X PUT -d '<svg/>' http://albums.shop/pictures/zebra.svg || true
     - show: The photographer uploads **zebra**.
-    - check: [{output: {contains: Stored}}]
+    - check: [{promise: {that: [{output: {contains: Stored}}], otherwise: "the upload fails"}}]
     expect: [{page: {contains: zebra}}]
     method: Upload as the photographer does, with `kubectl exec -n studio photographer -- curl -m 3 -X POST http://albums.shop/samples`. Does `albums` get the request?
     reports:
@@ -156,10 +165,10 @@ symptoms:
     test: Release the next version
     do:
     - shell: kubectl set env -n shop deployment/web RELEASE=next $(pipeline) || true
-    - check: [{output: {contains: env updated}}]
+    - check: [{promise: {that: [{output: {contains: env updated}}], otherwise: "the pipeline cannot start the release"}}]
     - show: The pipeline starts **a release** of `web`.
     - shell: kubectl rollout status -n shop deployment/web --timeout=2m $(pipeline) || true
-    expect: [{output: {contains: successfully rolled out}}]
+    expect: [{promise: {that: [{output: {contains: successfully rolled out}}], otherwise: "the rollout does not finish"}}]
     method: Start a release as the pipeline does, with `kubectl rollout restart deployment/web $(pipeline)`. Follow it from the Deployment to its ReplicaSet and its Pods.
     reports:
     - {from: Mira, text: "My release of web from this morning hasn't reached the visitors, and the pipeline is red. The shop itself looks fine."}
@@ -179,6 +188,7 @@ symptoms:
     method: Running Pods can outlive what they needed to start. Delete one Pod of each workload, and watch its replacement.
     reports:
     - {from: Theo, text: "The nodes get their updates tonight, so every Pod will be replaced. I rehearsed that on a copy of the cluster, and the shop didn't fully come back."}
+    - {from: Mira, text: "The shop is fine right now, but it failed our monthly drill, in which we replace its Pods on a copy. Please find out why before it happens for real."}
   sale:
     title: The sale
     effect: Orders piled up during the sale.
@@ -202,7 +212,7 @@ symptoms:
     do:
     - shell: kubectl create job trial -n shop --from=cronjob/smoke-test && kubectl wait -n shop job/trial --for=condition=Complete || true
     - show: The **smoke test** is due.
-    expect: [{output: {contains: condition met}}]
+    expect: [{promise: {that: [{output: {contains: condition met}}], otherwise: "the smoke test does not succeed"}}]
     method: Start a run with `kubectl create job try --from=cronjob/smoke-test`. Does it get a Job, a Pod and an answer?
     reports:
     - {from: Mira, text: "The smoke test has stopped reporting success, but the gallery looks fine to me. I'd like to be able to trust it."}
@@ -214,22 +224,30 @@ lasting:
   do: *replace
   then: [*login]
   expect:
-    1: [{output: {contains: "Orders: "}}, {gallery: 6}, {printed: 1}, {waiting: 0}]
+    1: [*logged-in, {gallery: 6}, {printed: 1}, {waiting: 0}]
     2: [*office]
     3:
-    - field: {kind: Node, name: gpu-1, path: spec.taints, includes: {key: dedicated, effect: NoSchedule}}
-    - names: {kind: Pod, namespace: shop, selector: app=worker, field_selector: "status.phase=Running,spec.nodeName!=gpu-1", equals: []}
+    - promise:
+        that:
+        - field: {kind: Node, name: gpu-1, path: spec.taints, includes: {key: dedicated, effect: NoSchedule}}
+        - names: {kind: Pod, namespace: shop, selector: app=worker, field_selector: "status.phase=Running,spec.nodeName!=gpu-1", equals: []}
+        otherwise: "`gpu-1` is no longer reserved for printing, or `worker` runs elsewhere"
     5:
     - *albums-closed
-    - connections: {namespace: shop, to: {app: redis}, only_from: [{app: web}, {app: worker}, {app: canary}], namespaces: [keda]}
+    - promise:
+        that: [{connections: {namespace: shop, to: {app: redis}, only_from: [{app: web}, {app: worker}, {app: canary}], namespaces: [keda]}}]
+        otherwise: Pods that have no business there can connect to Redis
     6:
-    - permissions:
-        permitted:
-        - subject: service account shop/deployer
-          namespaces: [shop]
-          rules:
-          - {apiGroups: [apps], resources: [deployments, deployments/scale, deployments/status], verbs: [get, list, watch, patch, update]}
-          - {apiGroups: [apps], resources: [replicasets], verbs: [get, list, watch]}
+    - promise:
+        that:
+        - permissions:
+            permitted:
+            - subject: service account shop/deployer
+              namespaces: [shop]
+              rules:
+              - {apiGroups: [apps], resources: [deployments, deployments/scale, deployments/status], verbs: [get, list, watch, patch, update]}
+              - {apiGroups: [apps], resources: [replicasets], verbs: [get, list, watch]}
+        otherwise: somebody has gained permissions that a release does not need
     10: [{intruder: {namespace: shop, selector: app=web, finds_no: [shell, root, writable image]}}]
 
 wrong answer:

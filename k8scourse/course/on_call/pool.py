@@ -40,6 +40,7 @@ class ShopFault:
         repair: The script that removes it.
         reason: The code of a reason that it must produce, unless no component notices it.
         gone: Expectations that fail if only the symptom is gone.
+        refusal: What the learner is told then, as a clause.
         masks: Scripts that hide the symptom, and must be refused.
     """
 
@@ -56,7 +57,13 @@ class ShopFault:
     repair: str
     reason: str = ""
     gone: Sequence[Data] = ()
+    refusal: str = ""
     masks: Sequence[str] = field(default=(), repr=False)
+
+    @property
+    def promises(self) -> list[Data]:
+        """The expectations `gone`, with the words for their failure."""
+        return [{"promise": {"that": list(self.gone), "otherwise": self.refusal}}] if self.gone else []
 
     @property
     def topic(self) -> Topic:

@@ -17,6 +17,7 @@ from k8scourse.course.learner.review_schedule import record_incident, topic_key
 from k8scourse.course.loader import find_task, reference_shop
 from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.on_call.pool import all_faults, topics
+from k8scourse.session.journal import Journal, setting
 from k8scourse.widgets import TaskWorkbench
 
 pytestmark = pytest.mark.slow
@@ -143,6 +144,27 @@ def test_the_cause_is_asked_after_the_repair_and_a_wrong_answer_is_a_miss(tmp_pa
     assert solved["solved"] and solved["debrief"]["own_commands"]
     entry = attempt.progress.read()[topic_key("concepts")]
     assert not entry.get("solved") and entry["passes"] == 0
+
+
+@pytest.mark.parametrize(
+    ("fault", "script", "complaint"),
+    [
+        ("renamed-key", "kubectl get configmap settings -o yaml | sed s/heading:/title:/ | kubectl replace -f -", ""),
+        ("stray-pod", "kubectl label pod preview app-; kubectl delete pod experiment", ""),
+        ("staff-password-rotated", FAULTS["staff-password-rotated"].masks[0], "The old password"),
+    ],
+)
+def test_another_repair_is_accepted_and_a_workaround_is_told_why_not(
+    tmp_path: Path, fault: str, script: str, complaint: str
+) -> None:
+    journal = Journal(Progress(tmp_path).folder / f"{INCIDENT}.jsonl")
+    for record in (setting("draw", [[1], [fault], "crashing-experiment", {}]), ["line", "kubectl version"]):
+        journal.append(record)
+    attempt = Attempt.open(INCIDENT, tmp_path)
+    attempt.run(script)
+    result = attempt.check(diagnoses=True)
+    assert attempt.is_repaired != bool(complaint)
+    assert complaint[1:] in str(result.goals[1].diagnosis)
 
 
 def test_an_incident_without_help_counts_as_diagnosed(tmp_path: Path) -> None:

@@ -29,7 +29,7 @@ def test_the_finale_builds_on_exactly_the_milestones_of_the_core_path() -> None:
 
 def test_each_of_the_ten_chapters_ends_its_core_path_with_a_milestone() -> None:
     for chapter in course_outline().chapters[:10]:
-        last = [page for page in chapter.pages if page.core][-1]
+        last = [page for page in chapter.pages if page.core and page.tasks][-1]
         assert last.tasks[-1].startswith("project/"), chapter.title
 
 

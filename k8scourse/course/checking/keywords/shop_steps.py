@@ -15,7 +15,7 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.shell.tree import File, walk
 from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, VOLUMES
 from k8scourse.scenario.context import ScenarioContext
-from k8scourse.scenario.keywords import UnmetExpectation, action, expectation
+from k8scourse.scenario.keywords import EXPECTATIONS, UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
 from k8scourse.scenario.shortfalls import shortfall
 from k8scourse.views.live.shop import count_orders
@@ -45,6 +45,16 @@ def order_prints(context: ScenarioContext, count: int) -> ActionResponse:
             return ActionResponse(ok=False, stderr="the shop does not accept orders", exit_code=1, reason=trace.why)
     cluster.control.settle()
     return ActionResponse(ok=True, exit_code=0)
+
+
+@expectation("promise")
+def promise(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
+    """Check the expectations under `that`, and report a failure in the words of the shop, which `otherwise` has."""
+    for nested in argument["that"]:
+        [(word, inner)] = nested.items()
+        if (unmet := EXPECTATIONS[word].evaluate(context, inner)) is not None:
+            return UnmetExpectation(shortfall("promise_broken", text=argument["otherwise"]), reason=unmet.reason)
+    return None
 
 
 @expectation("gallery")

@@ -44,7 +44,7 @@ stray-pod:
   reason: server_error
   evidence:
   - {run: kubectl get pods -l app=web, shows: preview, means: One Pod has the label of `web` without belonging to its Deployment.}
-  - {run: kubectl logs preview, shows: autumn, means: That Pod gets some of the requests and fails them.}
+  - {run: kubectl describe pod preview, shows: "photo-shop:2.1", means: "It runs the broken version, and gets its share of the requests."}
   repair: kubectl delete pod preview
 
 service-in-another-namespace:
@@ -84,6 +84,7 @@ redis-password-rotated:
   repair: |
     kubectl rollout restart deployment/web
     kubectl rollout restart deployment/worker
+  refusal: the leaked password is in use again
   gone: [{field: {kind: Secret, namespace: shop, name: passwords, path: data.redis, not_equals: bm90LWZvci1naXQ=}}]
   masks:
   - |
@@ -107,6 +108,7 @@ staff-password-rotated:
   - {run: "curl -si -u staff:new-season http://shop.example/staff", shows: "401", means: "The request reaches `web`, which rejects the password."}
   - {run: kubectl describe secret passwords, shows: old staff password, means: The password has changed since the Pods of `web` started.}
   repair: kubectl rollout restart deployment/web
+  refusal: the old password, which is known outside, is in use again
   gone: [{field: {kind: Secret, namespace: shop, name: passwords, path: data.staff, not_equals: c2VzYW1l}}]
   masks: ["kubectl patch secret passwords -p '{\"stringData\":{\"staff\":\"sesame\"}}'"]
 

@@ -12,6 +12,7 @@ scratch-volume:
   - {run: kubectl describe pvc pictures, shows: "Used By:       <none>", means: "The claim is bound, but no Pod uses it."}
   - {run: kubectl describe deployment albums, shows: EmptyDir, means: "`albums` has a temporary directory in its place."}
   repair: kubectl rollout undo deployment/albums
+  refusal: "`albums` does not keep the pictures in its claim"
   gone: [&uses-the-claim {field: {kind: Deployment, namespace: shop, name: albums, path: "spec.template.spec.volumes[0].persistentVolumeClaim.claimName", equals: pictures}}]
   masks: ["kubectl exec -n studio photographer -- curl -s -X POST http://albums.shop/samples"]
 

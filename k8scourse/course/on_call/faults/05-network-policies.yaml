@@ -67,6 +67,7 @@ egress-without-dns:
   - {run: kubectl describe networkpolicy web-egress, lacks: "53", shows: egress, means: A new policy isolates `web` and has no rule for DNS.}
   repair: |
     kubectl patch networkpolicy web-egress --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"ports":[{"port":53,"protocol":"UDP"},{"port":53,"protocol":"TCP"}]}}]'
+  refusal: "`web` can connect to the internet again"
   gone:
   - connections:
       permitted:
@@ -100,6 +101,7 @@ port-of-the-service:
   - {run: kubectl get networkpolicies -A, shows: only-uploads, means: The photographer's own namespace has a policy too.}
   - {run: kubectl describe networkpolicy only-uploads -n studio, shows: 80/TCP, means: "It allows the port of the Service, and not that of the Pod."}
   repair: kubectl patch networkpolicy only-uploads -n studio --type=json -p '[{"op":"replace","path":"/spec/egress/0/ports/0/port","value":8080}]'
+  refusal: the studio can connect to the internet again
   gone:
   - connections:
       permitted:

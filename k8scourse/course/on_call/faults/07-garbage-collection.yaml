@@ -18,6 +18,7 @@ finished-pods-in-the-quota:
   - {run: "kubectl rollout restart deployment/web; kubectl events --types=Warning", shows: exceeded quota, means: The quota refuses the new Pod.}
   - {run: kubectl get pods, shows: Completed, means: Pods that finished long ago use it up.}
   repair: kubectl delete jobs export-week-11 export-week-12 export-week-13 export-week-14 export-week-15 export-week-16
+  refusal: the administrators' quota is gone or changed, or what has filled it is still there
   gone: [&quota-kept {kept: {kind: ResourceQuota, namespace: shop, selector: owner=administrators}}, {absent: {kind: Job, namespace: shop, name: export-week-11}}]
   masks: [kubectl delete quota objects]
 
@@ -40,6 +41,7 @@ jobs-in-the-quota:
   - {run: kubectl create job try --from=cronjob/smoke-test, shows: exceeded quota, means: The quota refuses a new Job.}
   - {run: kubectl get jobs, shows: check-4, means: Four finished Jobs use it up.}
   repair: kubectl delete jobs check-1 check-2 check-3 check-4
+  refusal: the administrators' quota is gone or changed, or what has filled it is still there
   gone: [*quota-kept, {absent: {kind: Job, namespace: shop, name: check-1}}]
   masks: [kubectl delete quota objects]
 
@@ -96,5 +98,6 @@ stuck-in-deletion:
   - {run: kubectl delete jobs --all --wait=false; kubectl get jobs, shows: "report-1 ", means: "Two finished Jobs fill the quota, and stay when they are deleted."}
   - {run: kubectl get job report-1 -o yaml, shows: reports.example/archive, means: They wait for a tool that no longer runs.}
   repair: for job in report-1 report-2; do kubectl patch job $job -p '{"metadata":{"finalizers":null}}'; done
+  refusal: the administrators' quota is gone or changed, or what has filled it is still there
   gone: [*quota-kept, {absent: {kind: Job, namespace: shop, name: report-1}}, {absent: {kind: Job, namespace: shop, name: report-2}}]
   masks: [kubectl delete quota objects]

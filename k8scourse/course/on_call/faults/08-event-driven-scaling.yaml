@@ -13,6 +13,7 @@ paused-at-zero:
   - &no-workers {run: kubectl get deployment worker, shows: 0/0, means: "Orders wait, and nothing has asked for a worker."}
   - {run: kubectl describe scaledobject $(scaled_object), shows: paused-replicas, means: The ScaledObject is paused.}
   repair: kubectl annotate scaledobject $(scaled_object) autoscaling.keda.sh/paused-replicas-
+  refusal: nothing scales the workers any more
   gone: [&scaled-object-kept {exists: {kind: ScaledObject, namespace: shop, name: $(scaled_object)}}]
   masks:
   - |
@@ -34,6 +35,7 @@ another-list:
   - *no-workers
   - {run: kubectl describe scaledobject $(scaled_object), shows: print-orders, means: "The trigger is healthy and not active. It watches another list than `orders`."}
   repair: kubectl apply -f shop/
+  refusal: the number of workers still does not follow the orders
   gone: [{field: {kind: ScaledObject, namespace: shop, name: $(scaled_object), path: "spec.triggers[0].metadata.listName", equals: orders}}]
   masks: ["kubectl patch scaledobject $(scaled_object) --type=merge -p '{\"spec\":{\"minReplicaCount\":1}}'"]
 
@@ -51,6 +53,7 @@ operator-stopped:
   - *no-workers
   - {run: kubectl get deployments -n keda, shows: 0/0, means: KEDA's operator has no Pod.}
   repair: kubectl scale deployment keda-operator -n keda --replicas=1
+  refusal: the number of workers still does not follow the orders
   gone: [{field: {kind: Deployment, namespace: keda, name: keda-operator, path: status.readyReplicas, greater_than: 0}}]
   masks: [kubectl scale deployment worker --replicas=1]
 
@@ -90,5 +93,6 @@ no-room-for-workers:
   - {run: kubectl describe quota, shows: pods, means: The namespace has room for only one more Pod.}
   - {run: kubectl get deployments, shows: load-test, means: An old load test takes most of it.}
   repair: kubectl delete deployment load-test
+  refusal: the administrators' quota is gone or changed
   gone: [{kept: {kind: ResourceQuota, namespace: shop, selector: owner=administrators}}]
   masks: [kubectl delete quota running]

@@ -84,5 +84,6 @@ rehearsal-data:
     sed -i 's|path: /var/lib/etcd-rehearsal|path: /var/lib/etcd|' /tmp/etcd.yaml
     mv /tmp/*.yaml /etc/kubernetes/manifests/
     sleep 60
+  refusal: the shop runs, but everything that was stored after the snapshot is still missing
   gone: [{exists: {kind: ConfigMap, namespace: shop, name: price-list}}]
   masks: [kubectl apply -f shop/]

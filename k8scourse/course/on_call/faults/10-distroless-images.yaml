@@ -87,5 +87,6 @@ restricted-namespace:
   - {run: kubectl events --types=Warning, shows: violates PodSecurity, means: "The Job cannot create its Pod, and the message lists what the Pod lacks."}
   repair: |
     kubectl patch cronjob smoke-test --type=json -p '[{"op":"add","path":"/spec/jobTemplate/spec/template/spec/containers/0/securityContext","value":{"runAsNonRoot":true,"runAsUser":100,"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"seccompProfile":{"type":"RuntimeDefault"}}}]'
+  refusal: the namespace no longer enforces the restricted standard
   gone: [{field: {kind: Namespace, name: shop, path: "metadata.labels['pod-security.kubernetes.io/enforce']", equals: restricted}}]
   masks: [kubectl label namespace shop pod-security.kubernetes.io/enforce-]
