@@ -183,6 +183,7 @@ class _Writer:
     def _setup(self) -> list[Data]:
         scripts = [shared("distractions")[self.distraction]["inject"]] if self.distraction else []
         scripts += [fault.inject for fault in self.faults]
+        scripts += [symptom["trace"] for symptom in map(self._symptom, self.faults) if "trace" in symptom]
         injections = [{"shell": f"set -e\n{script}"} for script in scripts]
         return [*self.shop.setup, *injections, *shared("aftermath")["do"]]
 

@@ -78,6 +78,7 @@ aftermath:
   - start_visitors: http://shop.example
   - run: 10s
 
+# A `trace` is what the reporter has tried, so that the cluster agrees with the report.
 symptoms:
   gallery:
     title: The gallery
@@ -162,6 +163,7 @@ symptoms:
     title: The release
     effect: The release did not reach the visitors.
     goal: The next release of `web` reaches all its Pods within two minutes.
+    trace: kubectl rollout restart deployment/web $(pipeline) || true
     test: Release the next version
     do:
     - shell: kubectl set env -n shop deployment/web RELEASE=next $(pipeline) || true
@@ -169,10 +171,10 @@ symptoms:
     - show: The pipeline starts **a release** of `web`.
     - shell: kubectl rollout status -n shop deployment/web --timeout=2m $(pipeline) || true
     expect: [{promise: {that: [{output: {contains: successfully rolled out}}], otherwise: "the rollout does not finish"}}]
-    method: Start a release as the pipeline does, with `kubectl rollout restart deployment/web $(pipeline)`. Follow it from the Deployment to its ReplicaSet and its Pods.
+    method: The pipeline ends with `kubectl rollout restart deployment/web $(pipeline)`. Follow that release from the Deployment to its ReplicaSet and its Pods.
     reports:
-    - {from: Mira, text: "My release of web from this morning hasn't reached the visitors, and the pipeline is red. The shop itself looks fine."}
-    - {from: Mira, text: "I've tried twice to release a small change to web, and it doesn't go through. We need it before the weekend."}
+    - {from: Mira, text: "My latest release of web hasn't reached the visitors, and the pipeline is red. The shop itself looks fine."}
+    - {from: Mira, text: "I've tried to release a small change to web, and it doesn't go through. We need it before the weekend."}
   replacement:
     title: The rehearsal
     effect: The shop worked only until its Pods were replaced.
@@ -263,4 +265,4 @@ distractions:
     story: The Service `thumbnails` has no endpoints, but nothing uses it.
   missing-image:
     inject: kubectl create deployment newsletter -n default --image=photo-shop:9.9
-    story: The Deployment `newsletter` cannot pull its image, but the shop does not depend on it.
+    story: The Deployment `newsletter` in `default` cannot pull its image, but the shop does not depend on it.

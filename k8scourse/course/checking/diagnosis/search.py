@@ -47,6 +47,9 @@ _MAX_WORDS = 35
 
 def diagnose(case: Case) -> Steps[Diagnosis]:
     """Return why a goal is not met. This pauses before each trial, and changes nothing."""
+    if case.answer.task.policy.is_from_pool:
+        # Finding the cause is the task, and a command that fails is how the learner reproduces the symptom.
+        return Diagnosis(observation(case) or UNKNOWN)
     try:
         return (yield from _diagnose(case, Trials(case)))
     except Exception as error:  # noqa: BLE001 (An answer can contain anything, and its score must not depend on this.)

@@ -10,7 +10,7 @@ forgotten-maintenance:
   - The Deployment controller pauses every rollout while a node is in maintenance.
   reason: unschedulable
   evidence:
-  - {run: "kubectl rollout restart deployment/web; kubectl events --types=Warning", shows: untolerated taint, means: The new Pod tolerates none of the nodes.}
+  - {run: kubectl events --types=Warning, shows: untolerated taint, means: The new Pod tolerates none of the nodes.}
   - {run: kubectl describe nodes | grep Taints, shows: maintenance, means: Three nodes still have last week's taint.}
   repair: kubectl taint nodes n1 n2 n3 maintenance-
   refusal: a node still has the taint, so every other new Pod will have the same problem
@@ -86,7 +86,7 @@ selector-without-toleration:
   evidence:
   - {run: kubectl events --types=Warning, shows: node affinity/selector, means: "The new Pod does not match the ordinary nodes, and does not tolerate the others."}
   - {run: kubectl describe deployment web, shows: accelerator=gpu, means: "`web` asks for the node that is reserved for printing."}
-  repair: kubectl rollout undo deployment/web
+  repair: kubectl rollout undo deployment/web --to-revision=1
   refusal: "`web` runs on the node that is reserved for printing"
   gone: [{names: {kind: Pod, namespace: shop, selector: app=web, field_selector: spec.nodeName=gpu-1, equals: []}}]
   masks: ["kubectl patch deployment web -p '{\"spec\":{\"template\":{\"spec\":{\"tolerations\":[{\"key\":\"dedicated\",\"operator\":\"Exists\"}]}}}}'"]

@@ -15,7 +15,7 @@ finished-pods-in-the-quota:
   - The garbage collector was busy with the Jobs, and had not yet removed the old ReplicaSet.
   reason: pod_refused
   evidence:
-  - {run: "kubectl rollout restart deployment/web; kubectl events --types=Warning", shows: exceeded quota, means: The quota refuses the new Pod.}
+  - {run: kubectl events --types=Warning, shows: exceeded quota, means: The quota refuses the new Pod.}
   - {run: kubectl get pods, shows: Completed, means: Pods that finished long ago use it up.}
   repair: kubectl delete jobs export-week-11 export-week-12 export-week-13 export-week-14 export-week-15 export-week-16
   refusal: the administrators' quota is gone or changed, or what has filled it is still there
@@ -72,32 +72,3 @@ orphaned-replicaset:
   - {run: kubectl get pods -l app=web, shows: trial, means: A Pod that is not from the Deployment `web` gets some of the requests.}
   - {run: "kubectl get deployments,replicasets", shows: replicaset.apps/trial, means: "A ReplicaSet keeps it running, and has no Deployment."}
   repair: kubectl delete replicasets -l track=trial
-
-stuck-in-deletion:
-  symptom: smoke-test
-  lesson: garbage-collection/finished-jobs
-  story: A reporting tool put its finalizer on two Jobs. Theo uninstalled the tool, and then deleted the Jobs.
-  inject: |
-    for run in 1 2; do
-      kubectl create job report-$run --image=busybox:1.37 -- true
-      kubectl patch job report-$run -p '{"metadata":{"finalizers":["reports.example/archive"],"annotations":{"shop.example/note":"The reporting tool has been uninstalled."}}}'
-    done
-    kubectl create quota objects --hard=count/jobs.batch=2
-    kubectl label quota objects owner=administrators
-    kubectl annotate quota objects shop.example/note='Set by the cluster administrators. Do not change it.'
-    sleep 20
-    kubectl delete jobs report-1 report-2 --wait=false
-    sleep 480
-  place: "The Jobs `report-…`: `metadata.finalizers`"
-  why: An object stays until its finalizers are removed, and no controller was left to do that, so the Jobs still filled the quota.
-  wrong:
-  - The Jobs were waiting for their time to live, which starts again with each deletion.
-  - A quota counts the objects that were ever created, and not those that exist.
-  reason: finalizers_remain
-  evidence:
-  - {run: kubectl delete jobs --all --wait=false; kubectl get jobs, shows: "report-1 ", means: "Two finished Jobs fill the quota, and stay when they are deleted."}
-  - {run: kubectl get job report-1 -o yaml, shows: reports.example/archive, means: They wait for a tool that no longer runs.}
-  repair: for job in report-1 report-2; do kubectl patch job $job -p '{"metadata":{"finalizers":null}}'; done
-  refusal: the administrators' quota is gone or changed, or what has filled it is still there
-  gone: [*quota-kept, {absent: {kind: Job, namespace: shop, name: report-1}}, {absent: {kind: Job, namespace: shop, name: report-2}}]
-  masks: [kubectl delete quota objects]

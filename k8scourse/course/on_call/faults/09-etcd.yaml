@@ -11,7 +11,7 @@ scheduler-left-out:
   - The restore removed the scheduler's Deployment from etcd.
   - Without the file, the scheduler used its defaults, which refuse every node.
   evidence:
-  - {run: "kubectl rollout restart deployment/web; kubectl get pods", shows: Pending, means: "A new Pod is created and stays Pending, without any event."}
+  - {run: kubectl get pods, shows: Pending, means: "A new Pod is created and stays Pending, without any event."}
   - {run: kubectl get pods -n kube-system, lacks: kube-scheduler, means: The scheduler is not running.}
   - {run: ls /etc/kubernetes/manifests /root/manifests, shows: kube-scheduler.yaml, means: Its manifest is still where the restore parked it.}
   repair: mv /root/manifests/kube-scheduler.yaml /etc/kubernetes/manifests/

@@ -27,7 +27,7 @@ probe-with-curl:
   evidence:
   - {run: kubectl events --types=Warning, shows: executable file not found, means: The probe of the new Pod cannot find its program.}
   - {run: kubectl describe deployment web, shows: curl, means: "It needs `curl`, which the image does not have."}
-  repair: kubectl rollout undo deployment/web
+  repair: kubectl rollout undo deployment/web --to-revision=1
 
 root-again:
   symptom: release
@@ -43,7 +43,7 @@ root-again:
   evidence:
   - {run: kubectl get pods, shows: CreateContainerConfigError, means: The kubelet does not start the new container.}
   - {run: kubectl events --types=Warning, shows: non-root, means: Its user contradicts `runAsNonRoot`.}
-  repair: kubectl rollout undo deployment/web
+  repair: kubectl rollout undo deployment/web --to-revision=1
   masks: ["kubectl patch deployment web --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/securityContext/runAsNonRoot\",\"value\":false}]'"]
 
 libraries-out-of-reach:
