@@ -58,6 +58,8 @@ class Exam(Task, ABC):
         titles = {goal.id: goal.title for goal in self.instance(variant).goals}
         paragraphs = []
         for fault in self.faults(variant):
+            if not fault.fix:
+                continue  # Nothing is wrong with its goal.
             heading = f"**{titles[fault.goal]}** (`{self.fault_name(fault)}`)"
             paragraphs += [heading, fault.cause, f"````sh\n{fault.fix}\n````"]
         return "\n\n".join(paragraphs)

@@ -140,7 +140,8 @@ def test_undoing_the_operator_does_not_solve_a_task_with_a_wrong_stated_value(ex
     variant = broken.variant("1")
     repair = substitute_variables(patch("service/$(loans)", "/spec/selector/app", "$(loans)"), variant.values)
     assert [goal.id for goal in check_answer(broken, variant, {"": repair}).goals if goal.verdict != "passed"] == [goal]
-    assert check_answer(broken, variant, {"": broken.faults(variant)[0].fix}).complete
+    fixes = {fault.goal: fault.fix for fault in broken.faults(variant)}
+    assert check_answer(broken, variant, {"": fixes[goal]}).complete
 
 
 @pytest.mark.parametrize(
