@@ -10,6 +10,8 @@ unexport PYTHONDONTWRITEBYTECODE
 export PATH := $(CURDIR)/build/clients/bin:$(PATH)
 NOTEBOOKS := $(sort $(wildcard notebooks/*.ipynb notebooks/*/*.ipynb))
 NBVAL := -n auto --dist loadscope --nbval --nbval-current-env
+# No function here has a cyclomatic complexity above 20. The simulator is exempt, because it follows upstream's branches.
+PLAIN_PACKAGES := $(addprefix k8scourse/,analysis course grading views widgets)
 BENCHMARKS := lessons opening attempts diagnosis startup nbgrader simulator picture finale incident images grading reconciliation spreading editor autoscaling
 
 .PHONY: help lab dev test test-slow test-long check lessons lite site-test lite-check first-task newest-jupyterlab binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
@@ -65,6 +67,8 @@ lint: dev
 	@$(BIN)/ruff check --quiet .
 	@$(BIN)/ruff format --quiet --check .
 	@$(BIN)/lint-imports >/dev/null || $(BIN)/lint-imports
+	@found=$$($(BIN)/radon cc --min D --show-complexity $(PLAIN_PACKAGES)) && [ -z "$$found" ] || \
+		{ echo "$$found"; echo "These functions have a complexity above 20. Give their steps names of their own."; exit 1; }
 	@$(BIN)/python tools/lint_js.py
 
 types: dev
