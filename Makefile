@@ -83,8 +83,7 @@ format: dev
 figures: dev
 	@node js/figures.mjs notebooks/figures/*.dot docs/images/*.dot
 
-pictures:
-	@$(START) --install test,docs
+pictures: dev
 	@$(BIN)/python tools/readme_pictures.py
 	@$(BIN)/python tools/widget_gallery.py
 	@$(BIN)/python tools/lesson_stills.py

@@ -22,6 +22,7 @@ from IPython.core.interactiveshell import InteractiveShell
 from IPython.utils.capture import capture_output
 from lab_in_browser import running_browser
 from playwright.sync_api import Page
+from stored_images import store_image
 
 import k8scourse
 from k8scourse.course import Attempt
@@ -86,7 +87,7 @@ def update(path: Path, shell: Any, page: Page) -> None:
     page.evaluate(_DRAW, {"story": [], "test": {}, "present": present, "preview": {}})
     page_path = path.relative_to(ROOT / "notebooks")
     name = f"{page_path.parts[0][:2]}-{path.stem.partition('-')[2]}.png"
-    page.locator(".k8s-live").screenshot(path=STILLS / name)
+    store_image(STILLS / name, page.locator(".k8s-live").screenshot())
     link = f"{'../' * len(page_path.parent.parts)}figures/stills/{name}"
     cells[index]["source"] = _STILL.sub(rf"![\g<caption>]({link})", cells[index]["source"])
     store(path, serialize_notebook(notebook, str(path)))

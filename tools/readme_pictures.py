@@ -2,7 +2,7 @@
 
     python tools/readme_pictures.py
 
-It needs the extras `test` and `docs`.
+It needs the extra `test`.
 """
 
 from __future__ import annotations
@@ -15,12 +15,20 @@ from pathlib import Path
 from lab_in_browser import ROOT, TOKEN, running_browser, running_course
 from PIL import Image
 from playwright.sync_api import Page, expect
+from stored_images import store_image
 from workbench_in_browser import WorkbenchPage
 
 IMAGES = ROOT / "docs" / "images"
 RELEASE_LESSON = "notebooks/01-core-concepts/13-rolling-updates.ipynb"
 SCALING_LESSON = "notebooks/08-event-driven-scaling/02-keda.ipynb"
 SETUP = "sleep 15; clear\n"
+
+
+def encode(image: Image.Image, file_format: str, **options: object) -> bytes:
+    """Return the content of an image file, as small as Pillow can make it."""
+    content = io.BytesIO()
+    image.save(content, file_format, optimize=True, **options)
+    return content.getvalue()
 
 
 class Recorder:
@@ -47,7 +55,7 @@ class Recorder:
         sheet = Image.frombytes("RGB", (width, 3 * height), b"".join(frame.tobytes() for frame in samples))
         palette = sheet.quantize(255, Image.Quantize.MAXCOVERAGE, kmeans=1000)
         first, *rest = (frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in self.frames)
-        first.save(path, save_all=True, append_images=rest, duration=self.milliseconds, loop=0, optimize=True)
+        store_image(path, encode(first, "GIF", save_all=True, append_images=rest, duration=self.milliseconds, loop=0))
 
 
 def wait_for_playback(page: Page) -> None:
@@ -101,7 +109,7 @@ def scale_on_a_queue(page: Page, path: Path) -> None:
     expect(picture).to_have_attribute("data-playing", "false")
     picture.get_by_role("listitem").filter(has_text="from 4 to 6").click()
     page.wait_for_timeout(1500)  # The text below the cell is still fading in.
-    page.screenshot(path=path)
+    store_image(path, page.screenshot())
 
 
 def main() -> None:
@@ -120,7 +128,7 @@ def main() -> None:
             page.goto(f"{lab.url}/lab/tree/{RELEASE_LESSON}?token={TOKEN}")
             recorder = Recorder(page)
             release(recorder)
-            recorder.frames[-1].save(IMAGES / f"workbench-{theme.lower()}.png", optimize=True)
+            store_image(IMAGES / f"workbench-{theme.lower()}.png", encode(recorder.frames[-1], "PNG"))
             recorder.save(IMAGES / f"workbench-{theme.lower()}.gif")
             page.goto(f"{lab.url}/lab/tree/{SCALING_LESSON}?token={TOKEN}")
             scale_on_a_queue(page, IMAGES / f"scaling-{theme.lower()}.png")

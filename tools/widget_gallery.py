@@ -13,6 +13,7 @@ from pathlib import Path
 
 from lab_in_browser import ROOT, notebook_of, running_browser, running_lab, set_theme
 from playwright.sync_api import Locator, Page
+from stored_images import store_image
 
 from k8scourse import widgets
 
@@ -91,7 +92,7 @@ def main() -> None:
                     page.set_viewport_size({"width": width, "height": 1600})
                     image = rendered(page).screenshot(path=review and review / f"{theme}-{width}-{name}.png")
                     if (theme, width) == ("Light", PAGE_WIDTH):
-                        (ROOT / "docs" / "images" / "widgets" / f"{name}.png").write_bytes(image)
+                        store_image(ROOT / "docs" / "images" / "widgets" / f"{name}.png", image)
     sections = [INTRODUCTION]
     for name in WIDGETS:
         summary = (inspect.getdoc(getattr(widgets, name)) or "").partition("\n\n")[0]
