@@ -125,6 +125,7 @@ def _candidates(
         count = 2 if solved >= _SOLVED_BEFORE_TWO_FAULTS and chance.random() < 1 / 3 else 1
         if count == 1 and solved >= _SOLVED_BEFORE_DISTRACTIONS and chance.random() < 2 / 3:
             distraction = chance.choice(list(shared("distractions")))
+    faults = [fault for fault in faults if count == 1 or not fault.is_alone]
     for index in range(len(faults)):
         chosen = _with_companions([*faults[index:], *faults[:index]], count)
         yield Draw(list(chapters), [fault.id for fault in chosen], distraction, dict(files))

@@ -107,7 +107,7 @@ symptoms:
     reports:
     - {from: Theo, text: "The printer hasn't made a sound all morning. That can't be right, on a Saturday."}
     - {from: A customer, text: "I have been trying to get a print of the Alps from you since breakfast. It's for a birthday."}
-    - {from: Mira, text: "Visitors are looking at the gallery as always, but we haven't shipped a single print today."}
+    - {from: Mira, text: "We haven't shipped a single print today. Has everybody lost interest at once?"}
   staff:
     title: The staff page
     effect: The staff could not see the orders.
@@ -158,7 +158,7 @@ symptoms:
     expect: [{page: {contains: zebra}}]
     method: Upload as the photographer does, with `kubectl exec -n studio photographer -- curl -m 3 -X POST http://albums.shop/samples`. Does `albums` get the request?
     reports:
-    - {from: The photographer, text: "I have a new series ready, and I can't get it into the shop. The old pictures are all there."}
+    - {from: The photographer, text: "I have a new series ready, and I can't get it into the shop."}
   release:
     title: The release
     effect: The release did not reach the visitors.
@@ -173,7 +173,7 @@ symptoms:
     expect: [{promise: {that: [{output: {contains: successfully rolled out}}], otherwise: "the rollout does not finish"}}]
     method: The pipeline ends with `kubectl rollout restart deployment/web $(pipeline)`. Follow that release from the Deployment to its ReplicaSet and its Pods.
     reports:
-    - {from: Mira, text: "My latest release of web hasn't reached the visitors, and the pipeline is red. The shop itself looks fine."}
+    - {from: Mira, text: "My latest release of web hasn't reached the visitors, and the pipeline is red."}
     - {from: Mira, text: "I've tried to release a small change to web, and it doesn't go through. We need it before the weekend."}
   replacement:
     title: The rehearsal
@@ -190,7 +190,7 @@ symptoms:
     method: Running Pods can outlive what they needed to start. Delete one Pod of each workload, and watch its replacement.
     reports:
     - {from: Theo, text: "The nodes get their updates tonight, so every Pod will be replaced. I rehearsed that on a copy of the cluster, and the shop didn't fully come back."}
-    - {from: Mira, text: "The shop is fine right now, but it failed our monthly drill, in which we replace its Pods on a copy. Please find out why before it happens for real."}
+    - {from: Mira, text: "The shop has failed our monthly drill, in which we replace its Pods on a copy. Please find out why before it happens for real."}
   sale:
     title: The sale
     effect: Orders piled up during the sale.
@@ -205,7 +205,7 @@ symptoms:
       Fill the queue with `for i in $(seq 40); do curl -s -d picture=alps http://shop.example/orders; done`. How many workers are asked
       for, and how many run?
     reports:
-    - {from: Theo, text: "Single orders are fine, but in yesterday's sale people waited far too long for their prints. The next sale is tomorrow."}
+    - {from: Theo, text: "In yesterday's sale, people waited far too long for their prints. The next sale is tomorrow."}
   smoke-test:
     title: The smoke test
     effect: The smoke test no longer ran.
@@ -217,7 +217,7 @@ symptoms:
     expect: [{promise: {that: [{output: {contains: condition met}}], otherwise: "the smoke test does not succeed"}}]
     method: Start a run with `kubectl create job try --from=cronjob/smoke-test`. Does it get a Job, a Pod and an answer?
     reports:
-    - {from: Mira, text: "The smoke test has stopped reporting success, but the gallery looks fine to me. I'd like to be able to trust it."}
+    - {from: Mira, text: "The smoke test has stopped reporting success. Please make sure that we can rely on it again."}
 
 lasting:
   goal: The fault itself is gone, the rest of the shop works, and no protection has been removed.

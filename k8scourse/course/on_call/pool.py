@@ -42,6 +42,7 @@ class ShopFault:
         gone: Expectations that fail if only the symptom is gone.
         refusal: What the learner is told then, as a clause.
         masks: Scripts that hide the symptom, and must be refused.
+        is_alone: Whether its repair would also undo another fault, so that it never comes with one.
     """
 
     id: str
@@ -59,6 +60,7 @@ class ShopFault:
     gone: Sequence[Data] = ()
     refusal: str = ""
     masks: Sequence[str] = field(default=(), repr=False)
+    is_alone: bool = False
 
     @property
     def promises(self) -> list[Data]:

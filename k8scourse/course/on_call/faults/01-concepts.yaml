@@ -35,7 +35,13 @@ stray-pod:
   symptom: gallery
   lesson: concepts/labels-and-selectors
   story: Mira tried out the broken version 2.1 in a Pod of its own, and gave it the shop's label.
-  inject: kubectl run preview --image=photo-shop:2.1 --labels=app=web
+  inject: |
+    kubectl create -f - <<'EOF'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: preview, labels: {app: web}}
+    spec: {containers: [{name: photo-shop, image: "photo-shop:2.1", ports: [{name: http, containerPort: 8080}]}]}
+    EOF
   place: "Pod `preview`: its labels"
   why: A Service sends requests to every ready Pod with its labels, whoever created that Pod.
   wrong:

@@ -58,7 +58,7 @@ orphaned-replicaset:
       selector: {matchLabels: {track: trial}}
       template:
         metadata: {labels: {app: web, track: trial}}
-        spec: {containers: [{name: photo-shop, image: "photo-shop:2.1"}]}
+        spec: {containers: [{name: photo-shop, image: "photo-shop:2.1", ports: [{name: http, containerPort: 8080}]}]}
     EOF
     kubectl label replicasets -l track=trial app-
     kubectl delete deployment trial --cascade=orphan

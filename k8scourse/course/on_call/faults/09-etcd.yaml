@@ -51,6 +51,7 @@ etcd-stopped:
     sleep 60
 
 rehearsal-data:
+  is_alone: true
   symptom: gallery
   lesson: etcd/backup-and-restore
   story: Theo rehearsed a restore with a snapshot from a maintenance break, and left etcd on the restored directory.
