@@ -1,4 +1,4 @@
-"""Predictions and the review page of the real course, in JupyterLab."""
+"""Predictions and the page On call of the real course, in JupyterLab."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def test_a_missed_prediction_comes_back_and_a_right_answer_postpones_it(page: Pa
         ((key, entry),) = json.loads(files[0].read_text()).items()
         files[0].write_text(json.dumps({key: {**entry, "due": "2020-01-01"}}))
         page.get_by_role("button", name="Course", exact=True).click()
-        row = page.get_by_role("navigation", name="Course").get_by_role("button", name="Review and practice exam")
+        row = page.get_by_role("navigation", name="Course").get_by_role("button", name="On call")
         expect(row).to_contain_text("1 due")
         row.click()
         expect(notebook.get_by_role("link", name="Your first application")).to_be_visible()
