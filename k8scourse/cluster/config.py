@@ -82,7 +82,7 @@ class VisitorsConfig:
     source: str = ""
     """A Pod, "outside", or "" for a client in the cluster's network."""
     rate: int = 2
-    """Requests per second. With 0, there are only those at which somebody looks."""
+    """Requests per second."""
     is_watched: bool = True
     """Whether a picture may play their past requests. Counting alone needs fewer traces."""
     is_counted: bool = True

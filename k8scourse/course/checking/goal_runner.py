@@ -26,7 +26,6 @@ from k8scourse.course.checking.starting_state import (
 from k8scourse.course.checking.task_session import Checkpoint, TaskSession
 from k8scourse.course.checking.undecided import OwnAssumptions, is_about_settings
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, AnswerPart, Goal, Task, TaskInstance
-from k8scourse.course.tasks.shop_stage import visitors_of
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.kubelet.queries import AssumedPart
 from k8scourse.kube.machinery.objects import Object
@@ -190,8 +189,8 @@ class GoalRunner:
         view = backend.cluster.view
         if view.visitors is None:
             backend.cluster.control.set_visitors(view.config.visitors)
-        elif not view.visitors.config.rate:
-            backend.cluster.control.set_visitors(visitors_of(view.visitors.config.url))
+        elif not view.visitors.config.is_counted:
+            backend.cluster.control.set_visitors(replace(view.visitors.config, is_counted=True))
         failures = self._run_goal_actions(backend, goal.do, goal.expect)
         end = backend.cluster
         if not moments or moments[-1].cluster.now < end.now:
@@ -251,7 +250,7 @@ class GoalRunner:
         backend.learners_keys = frozenset(edit.key for edit in checkpoint.evidence.edits if edit.is_created)
         if self.task.policy.is_from_pool and (visitors := backend.cluster.view.visitors):
             # No goal of an incident counts requests, and tracing them would take most of the time.
-            backend.cluster.control.set_visitors(replace(visitors.config, rate=0))
+            backend.cluster.control.set_visitors(replace(visitors.config, is_counted=False))
         for obj in self.ignored:
             backend.delete_now(obj)
         backend.settle()

@@ -5,7 +5,7 @@ finished-pods-in-the-quota:
   inject: |
     for week in 11 12 13 14 15 16; do kubectl create job export-week-$week --image=busybox:1.37 -- true; done
     sleep 20
-    kubectl create quota objects --hard=count/pods=$(kubectl get pods --no-headers | wc -l)
+    kubectl create quota objects --hard=count/pods=$(kubectl get pods --no-headers | grep -vc smoke-test)
     kubectl label quota objects owner=administrators
     kubectl annotate quota objects shop.example/note='Set by the cluster administrators. Do not change it.'
   place: "The Jobs `export-week-…`: no `ttlSecondsAfterFinished`"

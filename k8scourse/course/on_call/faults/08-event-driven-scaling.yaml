@@ -81,7 +81,7 @@ no-room-for-workers:
     kubectl create deployment load-test --image=busybox:1.37 --replicas=8 -- sleep infinity
     kubectl annotate deployment load-test shop.example/note='Last week. The results are saved.'
     sleep 30
-    kubectl create quota running --hard=pods=$(kubectl get pods | wc -l)
+    kubectl create quota running --hard=pods=$(kubectl get pods | grep -c -e Running -e STATUS)
     kubectl label quota running owner=administrators
     kubectl annotate quota running shop.example/note='Set by the cluster administrators. Do not change it.'
   place: "Deployment `load-test`: its replicas, which fill the quota"
