@@ -32,31 +32,27 @@ nav:
   - Taking the course: for-learners.md
   - The shell: shell.md
   - The photo shop: photo-shop.md
-  - Kustomize and Helm: packaging.md
   - Real Kubernetes clients: your-own-kubectl.md
-  - What is simulated: fidelity.md
+  - Python cookbook: cookbook.md
+  - Widget gallery: widgets.md
 - Instructors:
   - Teaching a class: for-instructors.md
   - Teaching notes: teaching-notes.md
+  - LMS integration: learning-systems.md
+  - Hosting: hosting.md
+- Authors:
   - Your first exercise: first-exercise.md
   - Task reference: tasks.md
   - Private exams: private-exams.md
-  - LMS integration: learning-systems.md
-  - Hosting: hosting.md
-  - Security: security.md
-- Using the simulator:
-  - Cookbook: cookbook.md
-  - Widget gallery: widgets.md
-  - Storage: storage.md
-  - Network policies: network-policies.md
-  - RBAC: access.md
-  - Images: building-images.md
-  - Containers: containers.md
-- Contributors:
+  - Writing lessons: lessons.md
+  - Scenario reference: scenarios.md
+- Maintainers:
   - Architecture: architecture.md
-  - Cells and the workbench: workbench.md
   - Performance: performance.md
+  - Security: security.md
 - Reference:
-  - Python API: api.md
+  - What is simulated: fidelity.md
+  - Containers and images: containers.md
+  - Kustomize and Helm: packaging.md
   - Commands: commands.md
-  - Scenarios: scenarios.md
+  - Python API: api.md

@@ -13,7 +13,6 @@ import yaml
 from k8scourse.cli import grade, review
 from k8scourse.cli.main import main
 from k8scourse.course.learner.archive import hand_in
-from k8scourse.course.learner.work_folder import OUTLINE_FILE
 from tests.grading.conftest import HereWorkers
 from tests.grading.downloads import Course, open_attempt, opened
 
@@ -41,13 +40,7 @@ def add_written_question(example: str) -> None:
 
 
 def run(command: str) -> None:
-    words = shlex.split(command)
-    if words[0] == "work":  # A learner runs these in their own folder.
-        Path("../terminal").mkdir(exist_ok=True)
-        Path("../terminal", OUTLINE_FILE).touch()
-        words = [word.replace("homework.", "handouts/homework/homework.") for word in words]
-        words += ["--folder", "../terminal"]
-    assert main(words) == 0, command
+    assert main(shlex.split(command)) == 0, command
     if command == "course assign homework":
         submit_homework()
 

@@ -18,7 +18,7 @@ GUIDES = (
     "for-instructors",
     "private-exams",
     "learning-systems",
-    "workbench",
+    "for-learners",
     "first-exercise",
     "architecture",
 )

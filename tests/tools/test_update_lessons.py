@@ -4,7 +4,6 @@ import json
 import re
 import shutil
 import subprocess
-import textwrap
 from pathlib import Path
 
 import pytest
@@ -94,9 +93,9 @@ def test_text_below_the_navigation_is_kept_and_moved_above_it(root: Path) -> Non
 
 @pytest.mark.slow
 def test_the_example_task_for_contributors_is_found_and_valid(root: Path) -> None:
-    (example,) = re.findall(r"```yaml\n( *title:.*?)```", (ROOT / "CONTRIBUTING.md").read_text("utf-8"), re.S)
+    (example,) = re.findall(r"```yaml\n(title:.*?)```", (ROOT / "docs" / "tasks.md").read_text("utf-8"), re.S)
     file = root / "exercises/taints/tasks/example.yaml"
-    file.write_text(textwrap.dedent(example), encoding="utf-8")
+    file.write_text(example.replace("type: exercise", "type: practice"), encoding="utf-8")
     assert Changes(root).tasks() == {"taints/example": file}
     assert main(["task", "check", str(file)]) == 0
 
