@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import random
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from itertools import islice
@@ -26,6 +27,8 @@ _TRIES_ON_OWN_SHOP = 4
 _SOLVED_BEFORE_DISTRACTIONS = 3
 _SOLVED_BEFORE_TWO_FAULTS = 6
 _EXAM_FAULTS = 3
+_REPEAT_WEIGHT = 0.1
+"""How much each earlier incident with the same symptom weighs against a fault, beside a chance from 0 to 1."""
 
 
 class Draw(NamedTuple):
@@ -134,13 +137,23 @@ def _candidates(
 def _by_need(
     faults: Sequence[ShopFault], entries: Mapping[str, Entry], chance: random.Random, today: date | None
 ) -> list[ShopFault]:
-    """Order faults by their topics, with the due ones first, and within a topic put the unseen ones first."""
-    ranks = {}
+    """Order faults so that due topics come first, and then faults and symptoms that the learner has seen least."""
+    seen = [fault for fault in faults if fault_key(fault.id) in entries]
+    symptoms = Counter(fault.symptom for fault in seen)
+    luck = {}
     for topic in sorted({fault.topic.name for fault in faults}):
-        entry = entries.get(topic_key(topic), {})
         # A new topic is likelier, but not certain: that would tell the learner to look in the latest chapter.
-        ranks[topic] = not is_due(entry, today), chance.random() * (1 if entry else 0.6)
-    return sorted(faults, key=lambda fault: (ranks[fault.topic.name], fault_key(fault.id) in entries))
+        luck[topic] = chance.random() * (1 if topic_key(topic) in entries else 0.6)
+
+    def rank(fault: ShopFault) -> tuple[bool, bool, float]:
+        entry = entries.get(topic_key(fault.topic.name), {})
+        return (
+            not is_due(entry, today),
+            fault in seen,
+            luck[fault.topic.name] + _REPEAT_WEIGHT * symptoms[fault.symptom],
+        )
+
+    return sorted(faults, key=rank)
 
 
 def _with_companions(faults: Sequence[ShopFault], count: int) -> list[ShopFault]:

@@ -32,11 +32,13 @@ task:
     - {kind: Deployment}
     - {kind: Ingress}
     - {kind: Job}
+    - {kind: Namespace, fields: [metadata.labels]}
     - {kind: NetworkPolicy}
     - {kind: Node}
     - {kind: PersistentVolume, fields: [spec.claimRef]}
     - {kind: Pod}
     - {kind: ReplicaSet}
+    - {kind: ResourceQuota}
     - {kind: Role}
     - {kind: RoleBinding}
     - {kind: ScaledObject}
@@ -100,7 +102,7 @@ symptoms:
     - check: [{promise: {that: [{output: {contains: Thank you}}], otherwise: "the shop does not accept the order"}}]
     - show: A customer orders **a print**.
     - run: 90s
-    expect: [{printed: 1}, {waiting: 0}]
+    expect: [{waiting: 0}, {printed: 1}]
     method: >-
       An order goes from `web` to Redis, and from there to `worker`. Place one with `curl -d picture=alps http://shop.example/orders`,
       and find out how far it gets.
@@ -186,7 +188,7 @@ symptoms:
     - run: 75s
     - *order
     - run: 75s
-    expect: [{gallery: 6}, {printed: 1}, {waiting: 0}]
+    expect: [{gallery: 6}, {waiting: 0}, {printed: 1}]
     method: Running Pods can outlive what they needed to start. Delete one Pod of each workload, and watch its replacement.
     reports:
     - {from: Theo, text: "The nodes get their updates tonight, so every Pod will be replaced. I rehearsed that on a copy of the cluster, and the shop didn't fully come back."}
@@ -226,7 +228,7 @@ lasting:
   do: *replace
   then: [*login]
   expect:
-    1: [*logged-in, {gallery: 6}, {printed: 1}, {waiting: 0}]
+    1: [*logged-in, {gallery: 6}, {waiting: 0}, {printed: 1}]
     2: [*office]
     3:
     - promise:
@@ -253,13 +255,13 @@ lasting:
     10: [{intruder: {namespace: shop, selector: app=web, finds_no: [shell, root, writable image]}}]
 
 wrong answer:
-  where: The fault was not there. What did your repair change?
-  why: That is not how it works. Think of what the commands showed you.
+  where: The fault was not there. Think of what the commands showed you.
+  why: That is not how it works.
 
 distractions:
   crashing-experiment:
     inject: kubectl run experiment -n shop --image=busybox:1.37 --labels=owner=mira -- sh -c 'echo cannot open model.bin; exit 1'
-    story: The crashing Pod `experiment` is Mira's, and has nothing to do with the shop.
+    story: The crashing Pod `experiment` is Mira's, and was not the cause.
   unused-service:
     inject: kubectl create service clusterip thumbnails -n shop --tcp=80:8080
     story: The Service `thumbnails` has no endpoints, but nothing uses it.

@@ -87,6 +87,6 @@ selector-without-toleration:
   - {run: kubectl events --types=Warning, shows: node affinity/selector, means: "The new Pod does not match the ordinary nodes, and does not tolerate the others."}
   - {run: kubectl describe deployment web, shows: accelerator=gpu, means: "`web` asks for the node that is reserved for printing."}
   repair: kubectl rollout undo deployment/web --to-revision=1
-  refusal: "`web` runs on the node that is reserved for printing"
-  gone: [{names: {kind: Pod, namespace: shop, selector: app=web, field_selector: spec.nodeName=gpu-1, equals: []}}]
-  masks: ["kubectl patch deployment web -p '{\"spec\":{\"template\":{\"spec\":{\"tolerations\":[{\"key\":\"dedicated\",\"operator\":\"Exists\"}]}}}}'"]
+  refusal: "`web` is still tied to nodes that it has no need for"
+  gone: [{field: {kind: Deployment, namespace: shop, name: web, path: spec.template.spec.nodeSelector.accelerator, absent: true}}]
+  masks: [kubectl label nodes n1 n2 n3 accelerator=gpu, "kubectl patch deployment web -p '{\"spec\":{\"template\":{\"spec\":{\"tolerations\":[{\"key\":\"dedicated\",\"operator\":\"Exists\"}]}}}}'"]

@@ -28,6 +28,9 @@ subject-in-another-namespace:
   - *forbidden
   - {run: kubectl describe rolebinding $(binding), shows: default, means: The binding is for a ServiceAccount in another namespace.}
   repair: kubectl apply -f shop/
+  refusal: whoever creates a ServiceAccount of the same name in another namespace can still change the shop
+  gone: [{can_i: {user: "system:serviceaccount:default:deployer", verb: patch, api_group: apps, resource: deployments, namespace: shop, allowed: false}}]
+  masks: ["kubectl create rolebinding second --role=$(role) --serviceaccount=shop:deployer"]
 
 renamed-role:
   symptom: release
@@ -56,7 +59,7 @@ deleted-account:
     kubectl rollout status deployment/web
     kubectl delete serviceaccount storefront
   place: "ServiceAccount `storefront`: it was missing"
-  why: The API server refuses to create a Pod whose ServiceAccount does not exist. Running Pods are not affected.
+  why: The API server refuses to create a Pod whose ServiceAccount does not exist. The Pods that already ran kept running.
   wrong:
   - New Pods started without a token, and the shop crashes without one.
   - Without the ServiceAccount, the ReplicaSet lacked the permission to create Pods.

@@ -18,7 +18,7 @@ finished-pods-in-the-quota:
   - {run: kubectl events --types=Warning, shows: exceeded quota, means: The quota refuses the new Pod.}
   - {run: kubectl get pods, shows: Completed, means: Pods that finished long ago use it up.}
   repair: kubectl delete jobs export-week-11 export-week-12 export-week-13 export-week-14 export-week-15 export-week-16
-  refusal: the administrators' quota is gone or changed, or what has filled it is still there
+  refusal: the administrators' quota is gone, or what has filled it is still there
   gone: [&quota-kept {kept: {kind: ResourceQuota, namespace: shop, selector: owner=administrators}}, {absent: {kind: Job, namespace: shop, name: export-week-11}}]
   masks: [kubectl delete quota objects]
 
@@ -38,10 +38,10 @@ jobs-in-the-quota:
   - A CronJob waits until all other Jobs in its namespace have been deleted.
   - The history limit of the CronJob was reached, and it creates no Job beyond that limit.
   evidence:
-  - {run: kubectl create job try --from=cronjob/smoke-test, shows: exceeded quota, means: The quota refuses a new Job.}
+  - {run: kubectl events --types=Warning, shows: exceeded quota, means: The quota refuses the Job that the CronJob tries to create.}
   - {run: kubectl get jobs, shows: check-4, means: Four finished Jobs use it up.}
   repair: kubectl delete jobs check-1 check-2 check-3 check-4
-  refusal: the administrators' quota is gone or changed, or what has filled it is still there
+  refusal: the administrators' quota is gone, or what has filled it is still there
   gone: [*quota-kept, {absent: {kind: Job, namespace: shop, name: check-1}}]
   masks: [kubectl delete quota objects]
 

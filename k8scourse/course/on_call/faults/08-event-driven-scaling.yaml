@@ -93,6 +93,6 @@ no-room-for-workers:
   - {run: kubectl describe quota, shows: pods, means: The namespace has room for only one more Pod.}
   - {run: kubectl get deployments, shows: load-test, means: An old load test takes most of it.}
   repair: kubectl delete deployment load-test
-  refusal: the administrators' quota is gone or changed
-  gone: [{kept: {kind: ResourceQuota, namespace: shop, selector: owner=administrators}}]
+  refusal: the administrators' quota is gone, or what has filled it is still there
+  gone: [{kept: {kind: ResourceQuota, namespace: shop, selector: owner=administrators}}, {count: {kind: Pod, namespace: shop, selector: app=load-test, equals: 0}}]
   masks: [kubectl delete quota running]

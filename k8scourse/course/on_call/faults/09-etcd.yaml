@@ -33,23 +33,6 @@ controllers-left-out:
   - {run: ls /etc/kubernetes/manifests /root/manifests, shows: kube-controller-manager.yaml, means: Its manifest is still where the restore parked it.}
   repair: mv /root/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/
 
-etcd-stopped:
-  symptom: release
-  lesson: etcd/what-etcd-stores
-  story: Theo stopped etcd to copy its data directory, and went to lunch.
-  inject: mv /etc/kubernetes/manifests/etcd.yaml /root/
-  place: "The control plane's node: `etcd.yaml` was not in `/etc/kubernetes/manifests`"
-  why: The API server keeps nothing itself, so it can answer no request without etcd. Running containers need neither.
-  wrong:
-  - The API server still answered from its cache, and only refused to write.
-  - The images of new releases are stored in etcd, so the nodes could not pull them.
-  evidence:
-  - {run: kubectl get pods, lacks: Running, means: "Even reading fails, although visitors are served. The control plane is down."}
-  - {run: ls /etc/kubernetes/manifests /root, shows: etcd.yaml, means: The manifest of etcd is not where the kubelet looks.}
-  repair: |
-    mv /root/etcd.yaml /etc/kubernetes/manifests/
-    sleep 60
-
 rehearsal-data:
   is_alone: true
   symptom: gallery
