@@ -90,7 +90,7 @@ def _role_of(obj: Object) -> str:
             app = get_path(obj, "spec.podSelector.matchLabels.app")
             return f"{app}_policy" if app in ("albums", "redis") else ""
         case kind:
-            return {"ScaledObject": "scaled_object", "Role": "role", "RoleBinding": "binding"}.get(kind, "")
+            return {"Role": "role", "RoleBinding": "binding"}.get(kind, "")
 
 
 def _writing(path: str, text: str) -> str:

@@ -15,7 +15,7 @@ from k8scourse.course.on_call.shop import Shop
 Objects = dict[str, Any]
 """The objects of a shop, by Kind/name."""
 
-_FREE_NAMES = ("Ingress", "NetworkPolicy", "Role", "RoleBinding", "ScaledObject")
+_FREE_NAMES = ("Ingress", "NetworkPolicy", "Role", "RoleBinding")
 _WORKLOADS = ("web", "albums", "worker", "redis")
 
 

@@ -2,8 +2,8 @@ paused-at-zero:
   symptom: orders
   lesson: event-driven-scaling/keda
   story: Theo paused the workers while he changed the printer's ink, and did not resume them.
-  inject: kubectl annotate scaledobject $(scaled_object) autoscaling.keda.sh/paused-replicas=0
-  place: "ScaledObject `$(scaled_object)`: the annotation `paused-replicas`"
+  inject: kubectl annotate scaledobject worker autoscaling.keda.sh/paused-replicas=0
+  place: "ScaledObject `worker`: the annotation `paused-replicas`"
   why: While the annotation exists, KEDA holds the Deployment at that number and does not look at the queue.
   wrong:
   - The annotation is the number of orders that KEDA waits for before it starts a worker.
@@ -11,21 +11,21 @@ paused-at-zero:
   reason: scaling_paused
   evidence:
   - &no-workers {run: kubectl get deployment worker, shows: 0/0, means: "Orders wait, and nothing has asked for a worker."}
-  - {run: kubectl describe scaledobject $(scaled_object), shows: paused-replicas, means: The ScaledObject is paused.}
-  repair: kubectl annotate scaledobject $(scaled_object) autoscaling.keda.sh/paused-replicas-
+  - {run: kubectl describe scaledobject worker, shows: paused-replicas, means: The ScaledObject is paused.}
+  repair: kubectl annotate scaledobject worker autoscaling.keda.sh/paused-replicas-
   refusal: nothing scales the workers any more
-  gone: [&scaled-object-kept {exists: {kind: ScaledObject, namespace: shop, name: $(scaled_object)}}]
+  gone: [&scaled-object-kept {exists: {kind: ScaledObject, namespace: shop, name: worker}}]
   masks:
   - |
-    kubectl delete scaledobject $(scaled_object)
+    kubectl delete scaledobject worker
     kubectl scale deployment worker --replicas=1
 
 another-list:
   symptom: orders
   lesson: event-driven-scaling/keda
   story: Mira changed the trigger for a version of the shop that has not been released.
-  inject: kubectl patch scaledobject $(scaled_object) --type=json -p '[{"op":"replace","path":"/spec/triggers/0/metadata/listName","value":"print-orders"}]'
-  place: "ScaledObject `$(scaled_object)`: `listName`"
+  inject: kubectl patch scaledobject worker --type=json -p '[{"op":"replace","path":"/spec/triggers/0/metadata/listName","value":"print-orders"}]'
+  place: "ScaledObject `worker`: `listName`"
   why: To Redis, a list that does not exist is empty. KEDA read a length of zero without an error, and started no worker.
   wrong:
   - KEDA failed to read the list, and scales to zero after every error.
@@ -33,11 +33,11 @@ another-list:
   reason: idle_at_zero
   evidence:
   - *no-workers
-  - {run: kubectl describe scaledobject $(scaled_object), shows: print-orders, means: "The trigger is healthy and not active. It watches another list than `orders`."}
+  - {run: kubectl describe scaledobject worker, shows: print-orders, means: "The trigger is healthy and not active. It watches another list than `orders`."}
   repair: kubectl apply -f shop/
   refusal: the number of workers still does not follow the orders
-  gone: [{field: {kind: ScaledObject, namespace: shop, name: $(scaled_object), path: "spec.triggers[0].metadata.listName", equals: orders}}]
-  masks: ["kubectl patch scaledobject $(scaled_object) --type=merge -p '{\"spec\":{\"minReplicaCount\":1}}'"]
+  gone: [{field: {kind: ScaledObject, namespace: shop, name: worker, path: "spec.triggers[0].metadata.listName", equals: orders}}]
+  masks: ["kubectl patch scaledobject worker --type=merge -p '{\"spec\":{\"minReplicaCount\":1}}'"]
 
 operator-stopped:
   symptom: orders
@@ -61,15 +61,15 @@ one-worker-at-most:
   symptom: sale
   lesson: event-driven-scaling/keda
   story: Theo lowered the limit on workers to save money in a quiet month.
-  inject: kubectl patch scaledobject $(scaled_object) --type=merge -p '{"spec":{"maxReplicaCount":1}}'
-  place: "ScaledObject `$(scaled_object)`: `maxReplicaCount`"
+  inject: kubectl patch scaledobject worker --type=merge -p '{"spec":{"maxReplicaCount":1}}'
+  place: "ScaledObject `worker`: `maxReplicaCount`"
   why: KEDA gives the limit to its HPA, which never asks for more replicas, however long the queue is.
   wrong:
   - The limit is the number of workers that may start in one polling interval.
   - With a limit of one, KEDA takes only one order at a time from the queue.
   evidence:
   - {run: kubectl get hpa, shows: MAXPODS, means: The HPA may not go beyond one Pod.}
-  - {run: kubectl get scaledobject $(scaled_object) -o yaml, shows: "maxReplicaCount: 1", means: That limit comes from the ScaledObject.}
+  - {run: kubectl get scaledobject worker -o yaml, shows: "maxReplicaCount: 1", means: That limit comes from the ScaledObject.}
   repair: kubectl apply -f shop/
 
 no-room-for-workers:
