@@ -68,7 +68,7 @@ def test_solutions_are_unreadable_in_a_checkout_and_in_a_wheel() -> None:
             run_sandboxed(path.read_bytes)
 
 
-@pytest.mark.parametrize("pattern", ["course/exam/topics/*.yaml", "grading/classroom/template/**/exercise.yaml"])
+@pytest.mark.parametrize("pattern", ["course/on_call/faults/*.yaml", "grading/classroom/template/**/exercise.yaml"])
 def test_the_fault_catalog_and_the_example_solution_are_unreadable(pattern: str) -> None:
     with pytest.raises(PermissionError):
         run_sandboxed(next(PACKAGE.glob(pattern)).read_bytes)
