@@ -30,9 +30,7 @@ def main() -> int:
     measurements = []
     for chapter in (1, 5, 10):
         seconds = opening_seconds(f"on-call/chapter-{chapter}")
-        measurements.append(
-            Measurement(f"an incident after chapter {chapter}", seconds, 1, "the finale", finale, limit=3)
-        )
+        measurements.append(Measurement(f"an incident after chapter {chapter}", seconds, 3, "the finale", finale))
     return report(measurements)
 
 

@@ -14,7 +14,7 @@ milestones:
 task:
   title: On call
   minutes: 5
-  objectives: [Find a fault from its symptom, repair it, and name its cause.]
+  objectives: ["Find a fault from its symptom, repair it, and name its cause."]
   task: >-
     Somebody has reported a problem. Find the fault, repair it, and name its cause.
     The files in `shop/` are what was last deployed, but Mira and Theo can change the cluster too.
@@ -154,10 +154,12 @@ symptoms:
     goal: The Pod `photographer` in the namespace `studio` can upload pictures, and visitors see them.
     test: Upload a picture
     do:
-    - shell: kubectl exec -n studio photographer -- curl -sS -m 3 -X PUT -d '<svg/>' http://albums.shop/pictures/zebra.svg || true
-    - show: The photographer uploads **zebra**.
+    - shell: |  # The gallery is in alphabetical order, so this one comes first.
+        kubectl exec -n studio photographer -- curl -sS -m 3 -X PUT http://albums.shop/pictures/acacia.svg -d '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 40 30">
+        <path d="M0 0h40v30H0z" fill="#f6b352"/><path d="M0 25h40v5H0zM19 25V13H8q12-10 24 0H21v12z" fill="#4a2c17"/></svg>' || true
+    - show: The photographer uploads a picture of **an acacia**.
     - check: [{promise: {that: [{output: {contains: Stored}}], otherwise: "the upload fails"}}]
-    expect: [{page: {contains: zebra}}]
+    expect: [{page: {contains: acacia}}]
     method: Upload as the photographer does, with `kubectl exec -n studio photographer -- curl -m 3 -X POST http://albums.shop/samples`. Does `albums` get the request?
     reports:
     - {from: The photographer, text: "I have a new series ready, and I can't get it into the shop."}

@@ -396,7 +396,7 @@ def _instance(task: Task, seed: str) -> TaskInstance:
         goals=goals,
         files=raw.get("files", {}),
         image_tag=raw.get("image_tag", ""),
-        reports=tuple(raw.get("reports", ())),
+        reports=tuple({key: str(report[key]) for key in ("from", "text")} for report in raw.get("reports", ())),
         opening=tuple(raw.get("opening", ())),
         starter=starter if isinstance(starter, dict) else {task.parts[0].name: starter},
     )

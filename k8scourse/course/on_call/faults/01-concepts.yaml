@@ -6,6 +6,7 @@ selector-with-version:
   place: "Service `web`: `spec.selector`"
   why: A Pod must have every label of the selector, and none had `version=v2`, so the Service had no endpoints.
   wrong:
+  - Changing a selector gives the Service a new address, and the Ingress controller kept sending the visitors to the old one.
   - The selector makes the Service wait until a rollout of version 2 is complete.
   - A selector with two labels sends half of the requests to each, and one half had nowhere to go.
   reason: selects_no_pod
@@ -23,6 +24,7 @@ target-port:
   place: "Service `albums`: `targetPort`"
   why: The Service forwarded connections to a port on which the container does not listen.
   wrong:
+  - A port below 1024 needs root, so the kubelet refused to start the container of `albums` once the Service asked for it.
   - The readiness probe uses the Service's target port, so the Pod was never ready.
   - Two Services cannot use port 80 in the same namespace, and `web` had it first.
   reason: port_closed
@@ -45,6 +47,7 @@ stray-pod:
   place: "Pod `preview`: its labels"
   why: A Service sends requests to every ready Pod with its labels, whoever created that Pod.
   wrong:
+  - A Service prefers the newest of its Pods, so the broken version replaced the working ones as soon as it was ready.
   - The Deployment counted the extra Pod as a replica, and stopped one of its own.
   - Two versions of an image cannot run in one namespace at the same time.
   reason: server_error
@@ -63,6 +66,7 @@ service-in-another-namespace:
   place: "Service `redis`: its namespace"
   why: A short name such as `redis` is looked up in the Pod's own namespace, where that Service no longer existed.
   wrong:
+  - The name was still found, because DNS searches all namespaces, but the new Service had not been given the password of Redis.
   - The new Service has another IP address, and running Pods never learn of that.
   - Namespaces are separate networks, so the connection to the new Service was blocked.
   evidence:
@@ -126,6 +130,7 @@ renamed-key:
   place: "ConfigMap `settings`: the key `title`"
   why: The kubelet does not start a container whose variable refers to a missing key. Running containers already have the value.
   wrong:
+  - Renaming a key restarts every Pod that uses the ConfigMap, and the new Pods then waited for the old ones to release it first.
   - A missing key gives an empty variable, and the shop crashes without a title.
   - The scheduler finds no node for a Pod whose ConfigMap has changed.
   reason: container_not_created
@@ -142,6 +147,7 @@ leftover-address:
   place: "Deployment `worker`: the variable `REDIS_ADDRESS`"
   why: "`redis.test` means the Service `redis` in the namespace `test`. There is none, so DNS could not resolve the name."
   wrong:
+  - The variable overrode the Service `redis` for the whole namespace, so `web` could no longer add its orders to the queue either.
   - Pods cannot connect to a Service in another namespace.
   - An address with a dot is looked up on the internet, and never in the cluster.
   evidence:
@@ -173,6 +179,7 @@ whole-cpus:
   place: "Deployment `web`: the CPU request"
   why: The scheduler reserves what a Pod requests, and no node has 200 CPUs, so the new Pod stayed Pending.
   wrong:
+  - A request above the limit of a node is lowered to fit, so the new Pod took a whole node and pushed the old Pods out.
   - The new container used more CPU than the node has, and the kernel killed it.
   - The kubelet throttled the new container so much that its probe timed out.
   reason: unschedulable
@@ -190,6 +197,7 @@ no-rule-for-the-staff:
   place: "Ingress `$(staff_ingress)`: it was missing"
   why: The prefix `/` of the remaining Ingress also matches `/staff`, and that Ingress has no allowlist.
   wrong:
+  - An allowlist is stored in the Service that the Ingress names, and deleting the Ingress removed it from the Service `web`.
   - A path without an Ingress is sent straight to the Pods, past the controller.
   - The controller applies an allowlist only if a host has at least two Ingresses.
   evidence:
@@ -235,6 +243,7 @@ reserved-cpus:
   place: "Pod `training` in `default`: its CPU request"
   why: The scheduler counts what Pods request and not what they use, so only one worker fitted on the node.
   wrong:
+  - The Pod had the same toleration as `worker`, and a node admits only one workload at a time for each of its taints.
   - The Pod used all the CPU, so the kubelet throttled the workers.
   - The HPA asks for no more replicas than the nodes have room for.
   evidence:

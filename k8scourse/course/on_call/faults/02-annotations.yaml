@@ -6,6 +6,7 @@ allowlist-on-the-gallery:
   place: "Ingress `$(shop_ingress)`: the annotation `allowlist-source-range`"
   why: The Ingress controller reads the annotation, and refuses every other address on all paths of that Ingress.
   wrong:
+  - Two Ingresses with the same host may not have the same annotation, so the controller rejected the second one as a conflict.
   - The API server turns the annotation into a firewall rule for the Pods of `web`.
   - The annotation changed the labels of the Ingress, so it no longer selected the Service.
   evidence:
@@ -38,6 +39,7 @@ misspelled-allowlist:
   place: "Ingress `$(staff_ingress)`: the key of an annotation"
   why: The API server stores any key, and the controller ignores a key that it does not know, without an error.
   wrong:
+  - The controller read the annotation, but an allowlist that is set again applies only to connections from outside the cluster.
   - The plural form expects a list, so the controller rejected the value and logged an error.
   - An annotation that is added with kubectl takes effect only after the controller restarts.
   evidence:
@@ -53,6 +55,7 @@ wrong-office:
   place: "Ingress `$(staff_ingress)`: the value of `allowlist-source-range`"
   why: An annotation has one value. The new one replaced the office's range, so the controller refused the office.
   wrong:
+  - The controller keeps the first allowlist that it has seen, and refuses everybody while the annotation differs from that one.
   - "`/32` is not a valid range, so the controller refused everybody to be safe."
   - The new range was added to the old one, and a request must be in both.
   evidence:

@@ -6,6 +6,7 @@ forgotten-maintenance:
   place: "Nodes `n1`, `n2` and `n3`: `spec.taints`"
   why: "`NoSchedule` keeps new Pods off a node and leaves the running ones alone, so only the next Pod found no place."
   wrong:
+  - A taint marks its node as NotReady, so the Service removed the Pods there, and the rollout waited for them to be available again.
   - The taints evicted each new Pod a few seconds after it had started.
   - The Deployment controller pauses every rollout while a node is in maintenance.
   reason: unschedulable
@@ -28,6 +29,7 @@ evicted-from-the-printer:
   place: "Node `gpu-1`: a second taint"
   why: A Pod must tolerate every taint of a node. `worker` tolerates only one, and may not run anywhere else.
   wrong:
+  - "`worker` tolerated the new taint for five minutes by default, and a Pod that has been evicted may never return to the same node."
   - The second taint replaced the first, so the toleration of `worker` no longer applied.
   - "`NoExecute` lets Pods onto the node, but does not let their containers start."
   reason: unschedulable
@@ -45,6 +47,7 @@ taint-with-another-value:
   place: "Node `gpu-1`: the value of its taint"
   why: The toleration names the old value, so it no longer matched. That matters only when a Pod is scheduled.
   wrong:
+  - A taint and a label of the same node must have the same value, and the scheduler skips a node on which they are different.
   - The node selector of `worker` looks for the taint's value, and found no node.
   - A changed taint evicts all Pods of the node after five minutes.
   reason: unschedulable
@@ -64,6 +67,7 @@ node-without-its-label:
   place: "Node `gpu-1`: its labels"
   why: A toleration only permits a node. The Pod also selects its node by a label, which no node had.
   wrong:
+  - The toleration of `worker` is matched against the labels of the node, so without the label, it no longer tolerated anything.
   - A taint works only together with a label, so the node refused every Pod.
   - Without the label, the Service could not find the Pod on that node.
   reason: unschedulable

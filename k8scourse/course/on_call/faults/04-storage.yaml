@@ -6,6 +6,7 @@ scratch-volume:
   place: "Deployment `albums`: the source of its volume"
   why: An `emptyDir` starts empty in every Pod. The pictures were still in the claim, which no Pod mounted.
   wrong:
+  - The new Pod copied the pictures into its `emptyDir`, but that directory is emptied whenever its readiness probe runs.
   - Kubernetes erases a claim's volume when no Pod uses it.
   - An `emptyDir` is read-only, so `albums` could not list its pictures.
   evidence:
@@ -52,6 +53,7 @@ released-volume:
   place: "The PersistentVolume with the pictures: `spec.claimRef`"
   why: A released volume remembers the UID of its old claim, so a new claim with the same name could not bind to it.
   wrong:
+  - The old Pod still had the volume attached to its node, and a claim cannot bind to a volume before that has been detached.
   - A released volume has been erased, and the provisioner was still formatting it.
   - A claim can bind only to a volume that is newer than the claim.
   reason: named_volume_unfit
@@ -68,6 +70,7 @@ read-only-mount:
   place: "Deployment `albums`: `readOnly` in its mount"
   why: A read-only mount refuses writes, whatever the access mode of the claim allows.
   wrong:
+  - A read-only mount is a copy of the volume from the time when the Pod started, so uploads were stored and could not be seen.
   - The setting changed the claim's access mode to `ReadOnlyMany`.
   - A read-only container cannot accept connections that carry data.
   evidence:
@@ -84,6 +87,7 @@ missing-claim:
   place: "The Pod template of Redis: `claimName`"
   why: The scheduler does not place a Pod whose claim does not exist, and naming a claim does not create it.
   wrong:
+  - A Pod may change its claim only for one of the same size, so the API server rejected the Pod that named the larger claim.
   - The new claim was created from the default class, and its empty volume made Redis crash.
   - The old disk was still attached to another node, so the new one could not be mounted.
   reason: claim_missing

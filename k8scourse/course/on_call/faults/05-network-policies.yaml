@@ -12,6 +12,7 @@ debugging-policy:
   place: "NetworkPolicy `metrics`: a rule without `from`"
   why: Policies add up. A rule without peers admits everybody, and no stricter policy can take that back.
   wrong:
+  - When policies disagree about a Pod, the one whose selector is the least specific wins, and the others are then ignored.
   - The newest policy replaces the older ones for the Pods that it selects.
   - An empty `podSelector` switches off isolation in the whole namespace.
   evidence:
@@ -35,6 +36,7 @@ two-peers:
   place: "NetworkPolicy `backup`: its list of peers"
   why: Each entry of `from` admits by itself, and an empty `namespaceSelector` matches every Pod in the cluster.
   wrong:
+  - The two entries of `from` must both match. No Pod did, and a rule that matches no Pod at all is skipped together with its policy.
   - A rule whose `podSelector` matches no Pod admits everybody.
   - Two policies that select the same Pod cancel each other out.
   evidence:
@@ -59,6 +61,7 @@ egress-without-dns:
   place: "NetworkPolicy `web-egress`: its `egress` rules"
   why: The cluster's DNS server is in another namespace, so `web` could no longer look up the name `albums`.
   wrong:
+  - A Pod that is isolated for egress is also isolated for ingress, so the Ingress controller could no longer connect to `web`.
   - The policy dropped the responses from `web` to the visitors, because they leave the namespace.
   - A `podSelector` allows the addresses of Pods, and never a connection through a Service.
   reason: policy_drops_dns
@@ -118,6 +121,7 @@ deleted-policy:
   place: "NetworkPolicy `$(redis_policy)`: it was missing"
   why: The default-deny policy still isolated Redis, and the only policy that allowed anything was gone.
   wrong:
+  - The network plugin blocks a Pod from the moment that its policy is deleted until the Pod restarts and is given the new rules.
   - A Pod that no policy selects accepts no connections.
   - Deleting a policy also deletes the endpoints of the Pods that it selected.
   evidence:

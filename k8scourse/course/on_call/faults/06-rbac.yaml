@@ -6,6 +6,7 @@ read-only-role:
   place: "Role `$(role)`: its verbs"
   why: A release changes a Deployment, which needs the verb `patch`. What no rule allows is forbidden.
   wrong:
+  - Changing a Role invalidates all bindings that refer to it, so the pipeline had no permissions until it was bound again.
   - A release creates Pods, and the pipeline was not allowed to create any.
   - The Role had a rule that denies writing, which wins over the rules that allow it.
   evidence:
@@ -42,6 +43,7 @@ renamed-role:
   place: "RoleBinding `$(binding)`: the Role that it names"
   why: A binding refers to its Role by name. It stays when that Role is deleted, and then grants nothing.
   wrong:
+  - The binding remembered the UID of its Role, so it would not have worked with any new Role, not even one with the old name.
   - The garbage collector deleted the binding together with its Role.
   - The pipeline's token lists its Roles, and had to be issued again.
   evidence:

@@ -11,6 +11,7 @@ finished-pods-in-the-quota:
   place: "The Jobs `export-week-…`: no `ttlSecondsAfterFinished`"
   why: Finished Jobs keep their Pods, and the quota counts those too, so there was no room for the rollout's extra Pod.
   wrong:
+  - A Job that has finished keeps its place in the queue of the scheduler, so the new Pod had to wait until all six Jobs had expired.
   - The finished Pods still held their CPU requests, so no node had room.
   - The garbage collector was busy with the Jobs, and had not yet removed the old ReplicaSet.
   reason: pod_refused
@@ -35,6 +36,7 @@ jobs-in-the-quota:
   place: "The Jobs `check-…`: no `ttlSecondsAfterFinished`"
   why: Nothing deletes a finished Job that has no time to live and no CronJob, so the quota for Jobs stayed full.
   wrong:
+  - A quota counts all objects that were created since it was applied, also the deleted ones, so every run of the test used it up further.
   - A CronJob waits until all other Jobs in its namespace have been deleted.
   - The history limit of the CronJob was reached, and it creates no Job beyond that limit.
   evidence:

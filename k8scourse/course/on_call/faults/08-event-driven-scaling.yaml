@@ -6,6 +6,7 @@ paused-at-zero:
   place: "ScaledObject `worker`: the annotation `paused-replicas`"
   why: While the annotation exists, KEDA holds the Deployment at that number and does not look at the queue.
   wrong:
+  - The annotation lowered `maxReplicaCount` to zero, so KEDA saw the orders, and its HPA was not allowed to start a worker for them.
   - The annotation is the number of orders that KEDA waits for before it starts a worker.
   - The annotation paused the rollout of the Deployment, so it created no Pods.
   reason: scaling_paused
@@ -28,6 +29,7 @@ another-list:
   place: "ScaledObject `worker`: `listName`"
   why: To Redis, a list that does not exist is empty. KEDA read a length of zero without an error, and started no worker.
   wrong:
+  - KEDA creates the list that its trigger names, and Redis then delivered the orders to that new list, where no worker was looking.
   - KEDA failed to read the list, and scales to zero after every error.
   - KEDA passes the name to the workers, which then waited at the wrong list.
   reason: idle_at_zero
@@ -47,6 +49,7 @@ operator-stopped:
   place: "Deployment `keda-operator`: `spec.replicas`"
   why: An HPA does not scale up from zero. Only KEDA's operator starts the first worker, and it was not running.
   wrong:
+  - The HPA saw the waiting orders and asked for a worker, but only the operator may create the Pods of a Deployment that KEDA scales.
   - The operator passes the orders from Redis to the workers.
   - Without its operator, a ScaledObject is deleted by the garbage collector.
   evidence:
@@ -87,6 +90,7 @@ no-room-for-workers:
   place: "Deployment `load-test`: its replicas, which fill the quota"
   why: An autoscaler only changes the number of replicas. The quota refused the Pods for them, so one worker did all the work.
   wrong:
+  - KEDA shares the replicas of a namespace among its Deployments, and the load test had been given most of them before the sale began.
   - The HPA reads the quota, and lowered its own limit to match.
   - The load test kept the CPU busy, so the HPA saw no reason to add workers.
   evidence:

@@ -8,6 +8,7 @@ scheduler-left-out:
   place: "The control plane's node: `kube-scheduler.yaml` was not in `/etc/kubernetes/manifests`"
   why: A static Pod runs only while its file is in that directory. Without the scheduler, new Pods get no node and no event.
   wrong:
+  - The kubelets fetch their Pods from the scheduler, so the new Pod had been given a node, but its kubelet never heard of that decision.
   - The restore removed the scheduler's Deployment from etcd.
   - Without the file, the scheduler used its defaults, which refuse every node.
   evidence:
@@ -56,6 +57,7 @@ rehearsal-data:
   place: "The control plane's node: the `hostPath` in `etcd.yaml`"
   why: etcd ran on a copy of an earlier state, so the controllers brought the whole cluster back to that state.
   wrong:
+  - Two data directories on one node count as two members, and without a quorum between them, etcd refused to store the Pods of `web`.
   - A restored directory is read-only, so the Deployment could not create its Pods.
   - A snapshot has no Pods, so they must be created again by hand after a restore.
   reason: scaled_to_zero

@@ -6,6 +6,7 @@ shell-wrapper:
   place: "Deployment `worker`: `command`"
   why: The command runs a program from the image, and a distroless image has no `sh`.
   wrong:
+  - "`command` is appended to the entrypoint of the image, so Python was asked to run a script named `sh`, which it could not find."
   - A container that does not run as root may not start a shell.
   - "`echo` could not write, because the root filesystem is read-only."
   reason: start_failed
@@ -22,6 +23,7 @@ probe-with-curl:
   place: "Deployment `web`: `startupProbe`"
   why: An `exec` probe runs inside the container, and the image has no `curl`, so the new Pod never counted as started.
   wrong:
+  - A startup probe runs before the container is started, so nothing was listening on the port yet, and the probe could never succeed.
   - The kubelet runs the probe on the node, where `localhost` is not the Pod.
   - The default-deny policy dropped the probe's connection.
   evidence:
@@ -81,6 +83,7 @@ restricted-namespace:
   place: "CronJob `smoke-test`: its `securityContext`"
   why: The API server checks each new Pod against the namespace's standard, so the Job was created and its Pod was refused.
   wrong:
+  - The label makes the kubelet stop every container that runs as root, so the test was killed before it could send its request to the shop.
   - The restricted standard forbids Jobs, so the CronJob could not create one.
   - The Pod started, but the standard blocks its connections to other Pods.
   evidence:
