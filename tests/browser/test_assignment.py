@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from lab_in_browser import axe_findings, running_course
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Locator, Page, Route, expect
 from site_in_browser import Site
 
 from k8scourse.grading.classroom.scaffold import create_course
@@ -147,6 +147,44 @@ def test_work_survives_a_new_server_and_a_corrected_file(page: Page, course: Cou
         page.keyboard.press("Escape")
         run(page, "scaled", "kubectl get nodes", "ROLES")
         hand_in_and_grade(page, course)
+
+
+def test_a_written_answer_outlives_a_failed_write_and_another_version(
+    page: Page, course: Course, tmp_path: Path
+) -> None:
+    def refuse_writes(route: Route) -> None:
+        if route.request.method == "PUT":
+            route.fulfill(status=500, json={"message": "No space left on device"})
+        else:
+            route.continue_()
+
+    with running_course(tmp_path / "home") as lab:
+        Learner(page, lab, START)
+        dialog = upload(page, "Open assignment", FILE)
+        dialog.get_by_label("Your ID").fill("ada")
+        page.keyboard.press("Enter")
+        page.get_by_role("button", name="Why?").click()
+        expect(dialog.get_by_label("Your answer")).to_be_focused()
+        page.route("**/why.md*", refuse_writes)
+        page.keyboard.type(ANSWER)
+        expect(dialog.get_by_role("status")).to_contain_text("No space left")
+        inspect(dialog, "not-saved")
+        page.keyboard.press("Escape")
+        expect(page.locator(".k8s-bar-saved")).to_have_text("Not saved")
+        menu(page).get_by_role("button", name="Hand in").click()
+        expect(dialog).to_contain_text("No space left")
+
+        address = page.url
+        page.goto("about:blank")
+        page.unroute("**/why.md*")
+        (answer,) = lab.work.glob("assignments/*/why.md")
+        answer.write_text("From another window.", "utf-8")
+        page.goto(address)
+        expect(page.get_by_text("also changed elsewhere")).to_be_visible()
+        expect(page.locator(".k8s-bar-saved")).to_have_text("Saved")
+        assert answer.read_text("utf-8") == ANSWER
+        assert [copy.read_text("utf-8") for copy in answer.parent.glob("why.other-*.md")] == ["From another window."]
+        page.goto("about:blank")
 
 
 @pytest.mark.xdist_group("site")

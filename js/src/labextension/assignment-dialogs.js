@@ -1,4 +1,5 @@
 // The dialogs in which a learner enters their ID, writes an answer and hands in.
+import { pageEdits } from "../edits.js";
 import { dueText } from "./assignment.js";
 import { itemMark, pointsText } from "./assignment-views.js";
 import { button, h, mainButton } from "./elements.js";
@@ -12,6 +13,8 @@ function showModal(title, subtitle, ...content) {
   dialog.showModal();
   return dialog;
 }
+
+const closing = (dialog) => new Promise((resolve) => dialog.addEventListener("close", resolve));
 
 const actions = (...controls) => h("div", { class: "k8s-dialog-actions" }, controls);
 
@@ -52,57 +55,36 @@ export function askForId(fileName, suggestion, open) {
       input.select();
     }
   });
-  return new Promise((resolve) => dialog.addEventListener("close", () => resolve(result)));
+  return closing(dialog).then(() => result);
 }
 
 /**
- * Shows a written question. The answer is saved as the learner types.
+ * Shows a written question, and resolves when it is closed. The answer is saved as the learner types.
  * @param {HTMLElement} question
- * @param {(text: string) => Promise<void>} save
+ * @param {import("./written-answers.js").WrittenAnswers} answers
  */
-export function editAnswer(assignment, item, question, save) {
-  let saved = assignment.answers.get(item.path) ?? "";
-  let saving = Promise.resolve();
-  let hasFailed = false;
-  const editor = h("textarea", { rows: "10", autofocus: "" }, saved);
-  editor.setSelectionRange(saved.length, saved.length);
+export function editAnswer(assignment, item, question, answers) {
+  const text = answers.textOf(item.path);
+  const editor = h(
+    "textarea",
+    { rows: "10", autofocus: "", oninput: () => answers.type(item.path, editor.value) },
+    text,
+  );
+  editor.setSelectionRange(text.length, text.length);
   const status = h("small", { role: "status" }, "Your answer is saved as you type.");
-  const saveLatest = async () => {
-    const text = editor.value;
-    if (text !== saved) await save(text);
-    saved = text;
-    hasFailed = false;
-    if (text === editor.value) status.textContent = "Saved";
+  const showStatus = () => {
+    status.textContent = answers.error || (answers.isSaved(item.path) ? "Saved" : "Saving…");
+    status.toggleAttribute("data-failed", Boolean(answers.error));
   };
-  const reportFailure = () => {
-    hasFailed = true;
-    status.textContent = "Not saved. Copy your text before you close this, and check your connection.";
-  };
-  const flush = async () => {
-    saving = saving.then(saveLatest).catch(reportFailure);
-    await saving;
-    status.toggleAttribute("data-failed", hasFailed);
-  };
-  const close = async (event) => {
-    event.preventDefault();
-    await flush();
-    if (!hasFailed || confirm("Your latest changes are not saved. Discard them?")) dialog.close();
-  };
-  const warn = (event) => editor.value !== saved && event.preventDefault();
   const dialog = showModal(
     item.title,
     `${assignment.name} · ${pointsText(item.points)} · ${dueText(item.due)}`,
     question,
     h("label", {}, "Your answer", editor),
-    actions(status, mainButton("Done", { onclick: close })),
+    actions(status, mainButton("Done", { onclick: () => dialog.close() })),
   );
-  editor.addEventListener("input", () => {
-    if (!hasFailed) status.textContent = "Saving…";
-    void flush();
-  });
-  dialog.addEventListener("cancel", close);
-  addEventListener("beforeunload", warn);
-  dialog.addEventListener("close", () => removeEventListener("beforeunload", warn));
+  pageEdits().addEventListener("change", showStatus);
+  return closing(dialog).then(() => pageEdits().removeEventListener("change", showStatus));
 }
 
 /** Shows what a submission holds, and offers to download it. */

@@ -18,8 +18,6 @@ export function dueText(due) {
 
 /** An assignment that the learner has opened. The kernel has validated its manifest. */
 export class Assignment {
-  /** The written answers by path. @type {Map<string, string>} */
-  answers = new Map();
   #course;
 
   /** @param {import("./course.js").Course} course */
@@ -55,7 +53,7 @@ export class Assignment {
 
   /** An item is done when it has everything that the learner can check. */
   stateOf(item) {
-    if (item.kind === "question") return this.answers.get(item.path)?.trim() ? "done" : "new";
+    if (item.kind === "question") return this.#course.answers.textOf(item.path).trim() ? "done" : "new";
     const entry = this.#course.progress[item.key];
     if (!entry) return "new";
     const visiblePoints = item.points - item.hidden_points;

@@ -3,6 +3,7 @@ import { Signal } from "@lumino/signaling";
 import { Assignment } from "./assignment.js";
 import { Glossary } from "./glossary.js";
 import { recall, remember } from "./memory.js";
+import { WrittenAnswers } from "./written-answers.js";
 
 const OUTLINE = "course.json";
 const PROGRESS = "my-work/progress.json";
@@ -28,6 +29,12 @@ export class Course {
   steps = [];
   /** @type {Assignment[]} */
   assignments = [];
+  answers = new WrittenAnswers({
+    read: async (path) => (await this.#get(path, TEXT_FILE)) ?? "",
+    write: async (path, content) => {
+      await this.#contents.save(path, { ...TEXT_FILE, content });
+    },
+  });
   /** False if the kernels keep their files only in memory. */
   savesTasks = true;
   #takesEverything = false;
@@ -72,22 +79,12 @@ export class Course {
   async #readAssignment(folder) {
     try {
       const assignment = new Assignment(this, folder, await this.#readJson(PathExt.join(folder, "assignment.json")));
-      for (const item of assignment.items) if (item.kind === "question") await this.readAnswer(assignment, item);
+      for (const item of assignment.items) if (item.kind === "question") await this.answers.load(item.path);
       return assignment;
     } catch (error) {
       console.warn(`k8scourse: ${folder} is not an assignment`, error);
       return null;
     }
-  }
-
-  async readAnswer(assignment, { path }) {
-    assignment.answers.set(path, (await this.#get(path, TEXT_FILE)) ?? "");
-  }
-
-  async saveAnswer(assignment, { path }, content) {
-    await this.#contents.save(path, { ...TEXT_FILE, content });
-    assignment.answers.set(path, content);
-    this.changed.emit(undefined);
   }
 
   /** Whether `path` is a learner's own file. The sources in a clone of the repository are not. */

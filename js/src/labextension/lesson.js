@@ -14,15 +14,12 @@ import { Presenter } from "./presenter.js";
 import { protectByDefault, setProtected } from "./protection.js";
 import { SLOW_MS } from "./protocol.js";
 import { Runner } from "./runner.js";
-import { locate } from "./save-status.js";
+import { locate, RESEND_MS } from "./save-status.js";
 import { Saver } from "./saver.js";
 import { isIndependent, isOnly, isSetup, magicLine, sourceOf, taskId, taskOf } from "./sources.js";
 import { watchDownload } from "./static-site.js";
 
 /** @import {NotebookPanel} from "@jupyterlab/notebook" */
-
-/** An edit that is still queued after this time has lost its view, or its write has failed. */
-const RESEND_MS = 3000;
 
 /** An open lesson or exercise. It connects the parts that show it, run it, save it and keep its docks. */
 export class Lesson {

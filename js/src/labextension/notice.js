@@ -104,6 +104,7 @@ export class InterruptionNotice {
     const lesson = this.#navigator.currentLesson;
     if (lesson?.interruption) await lesson.reconnect();
     for (const open of this.#navigator.lessons) void Promise.all([open.sendEdits(), open.save()]);
+    void this.#course.answers.save();
     lesson?.docks.selected?.focus();
   }
 

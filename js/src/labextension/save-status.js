@@ -3,6 +3,9 @@ import { pageEdits } from "../edits.js";
 
 /** @typedef {"saved" | "saving" | "failed"} SaveState */
 
+/** An edit that is still queued after this time has lost its view, or its write has failed. */
+export const RESEND_MS = 3000;
+
 /** Returns the name under which the edits in the workbench for `target`, beside the notebook `path`, are queued. */
 export const ownerOf = (path, target) => [PageConfig.getBaseUrl(), path, target].join("\n");
 
@@ -28,7 +31,7 @@ export function saveStatus(course, lessons) {
   const lessonOf = (edit) => lessons.find(({ path }) => path === edit.notebook);
   const stranded = edits.find((edit) => !lessonOf(edit) && course.pageAt(edit.notebook));
   const isStuck = edits.some((edit) => lessonOf(edit)?.interruption);
-  const error = lessons.map(({ saveError }) => saveError).find(Boolean) ?? "";
+  const error = lessons.map(({ saveError }) => saveError).find(Boolean) ?? course.answers.error;
   const notebooks = lessons.map(({ notebookState }) => notebookState);
   if (error || stranded || isStuck || !course.savesTasks || notebooks.includes("failed")) {
     return { state: "failed", error, stranded };

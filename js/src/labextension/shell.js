@@ -168,11 +168,12 @@ function addItemCommand(commands, course, navigator, rendermime) {
       if (!assignment) return undefined;
       const item = [...assignment.items, ...assignment.reading].find((entry) => entry.id === id);
       if (item.kind !== "question") return navigator.moveOn(item.path, item.kind === "task" ? item.id : undefined);
-      await course.readAnswer(assignment, item); // Another window may have changed it.
+      await course.answers.load(item.path).catch(console.warn); // Another window may have changed it.
       const renderer = rendermime.createRenderer("text/markdown");
       const text = assignment.pages[item.id] ?? "Open the assignment file again to read this question.";
       await renderer.renderModel(rendermime.createModel({ data: { "text/markdown": text }, trusted: false }));
-      editAnswer(assignment, item, renderer.node, (text) => course.saveAnswer(assignment, item, text));
+      await editAnswer(assignment, item, renderer.node, course.answers);
+      course.changed.emit(undefined);
     },
   });
 }

@@ -110,6 +110,7 @@ export class Transfer {
   async handIn(assignment) {
     const requireSaved = () => {
       const isHandedIn = (notebook) => assignment.items.some(({ path }) => path === notebook);
+      if (this.#course.answers.error) throw new Error(this.#course.answers.error);
       const edit = unsavedEdits().find(({ notebook }) => isHandedIn(notebook));
       if (edit) throw new Error(`Your edit of ${edit.path} is not saved yet. Open ${edit.notebook}, and try again.`);
       const lesson = this.#navigator.lessons.find(({ path, saveError }) => saveError && isHandedIn(path));
@@ -192,10 +193,10 @@ export class Transfer {
     });
   }
 
-  /** The kernel reads the disk, where a written answer is missing until its editor has saved it. */
+  /** The kernel reads the disk, so everything that was typed must be there first. */
   async #saveDocuments() {
     const { lessons } = this.#navigator;
-    await Promise.all(lessons.map((lesson) => lesson.sendEdits()));
+    await Promise.all([this.#course.answers.save(), ...lessons.map((lesson) => lesson.sendEdits())]);
     await Promise.all(lessons.map((lesson) => lesson.save()));
     for (const widget of this.#app.shell.widgets("main")) {
       const { context } = /** @type {IDocumentWidget} */ (widget);
