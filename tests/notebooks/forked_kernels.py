@@ -14,8 +14,11 @@ import sys
 import time
 from collections.abc import Mapping, Sequence
 from typing import Any
+from uuid import uuid4
 
+import nbval.kernel
 from ipykernel.kernelapp import IPKernelApp
+from jupyter_client.manager import KernelManager
 from jupyter_client.provisioning import local_provisioner
 
 _PRELOADED = [__name__, "ipykernel.debugger", "k8scourse.widgets.magics", "k8scourse.widgets.task_workbench"]
@@ -53,6 +56,11 @@ class ForkedKernel:
         return self.poll()
 
 
+def _manager_without_ports(**options: Any) -> KernelManager:
+    """Jupyter chooses a kernel's ports before the kernel binds them. So many kernels would take those of other tests."""
+    return KernelManager(transport="ipc", ip=f"@k8scourse-{uuid4()}", **options)
+
+
 def pytest_terminal_summary(terminalreporter: Any) -> None:
     if terminalreporter.stats.get("failed"):
         terminalreporter.write_line("If a lesson's new output is right, run make lessons ALL=1 to store it.")
@@ -61,3 +69,4 @@ def pytest_terminal_summary(terminalreporter: Any) -> None:
 def pytest_configure() -> None:
     if sys.platform == "linux":  # On macOS, system libraries can crash after a fork.
         vars(local_provisioner)["launch_kernel"] = ForkedKernel
+        vars(nbval.kernel)["KernelManager"] = _manager_without_ports
