@@ -57,7 +57,7 @@ class ForkedKernel:
 
 
 def _manager_without_ports(**options: Any) -> KernelManager:
-    """Jupyter chooses a kernel's ports before the kernel binds them. So many kernels would take those of other tests."""
+    """Jupyter chooses a kernel's ports before the kernel binds them. So many would take those of other tests."""
     return KernelManager(transport="ipc", ip=f"@k8scourse-{uuid4()}", **options)
 
 
