@@ -64,17 +64,18 @@ wrong-office:
   repair: kubectl annotate --overwrite ingress $(staff_ingress) nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.0/24
   masks: [kubectl annotate ingress $(staff_ingress) nginx.ingress.kubernetes.io/allowlist-source-range-]
 
-copied-rewrite:
+denylist-too-wide:
   symptom: staff
   lesson: annotations/configuring-tools
-  story: Theo copied an annotation from an example, hoping that it would make the staff page faster.
-  inject: kubectl annotate ingress $(staff_ingress) nginx.ingress.kubernetes.io/rewrite-target=/
-  place: "Ingress `$(staff_ingress)`: the annotation `rewrite-target`"
-  why: The controller replaced the path of each request with `/`, so `web` was asked for the gallery.
+  story: Theo wanted to block one address that he had seen in the log, and typed `/2` instead of `/32`.
+  inject: kubectl annotate ingress $(staff_ingress) nginx.ingress.kubernetes.io/denylist-source-range=203.0.113.9/2
+  place: "Ingress `$(staff_ingress)`: the annotation `denylist-source-range`"
+  why: "`/2` fixes only two bits, so the controller refused a quarter of all addresses, and the office is among them."
   wrong:
-  - The controller removed the password from each request, so `web` treated the staff as visitors.
-  - The API server rewrote the rule of the Ingress, so that it no longer matched `/staff`.
+  - An Ingress may have an allowlist or a denylist but not both, so the controller refused everybody to be safe.
+  - The denylist replaced the allowlist, so the controller no longer knew the addresses of the office.
+  - "`/2` stands for two addresses, and the second one belongs to the office."
   evidence:
-  - {run: "curl -s http://shop.example/staff", shows: Pictures, means: "`/staff` gives the gallery, without asking for a password."}
-  - {run: kubectl describe ingress $(staff_ingress), shows: rewrite-target, means: An annotation changes the path.}
-  repair: kubectl annotate ingress $(staff_ingress) nginx.ingress.kubernetes.io/rewrite-target-
+  - {run: "curl -si http://shop.example/staff", shows: "403", means: The request is refused before `web` can ask for a password.}
+  - {run: kubectl describe ingress $(staff_ingress), shows: 203.0.113.9/2, means: "The allowlist has the office, but so does the range in a denylist."}
+  repair: kubectl annotate --overwrite ingress $(staff_ingress) nginx.ingress.kubernetes.io/denylist-source-range=203.0.113.9/32
