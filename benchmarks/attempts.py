@@ -14,13 +14,13 @@ from k8scourse.course.learner.added_files import Upload
 from k8scourse.course.learner.sandbox import add_files, open_sandbox
 from k8scourse.session.actions import Action
 
-TASK = "concepts/fix-image-and-port"
+TASK = "concepts/adapt-a-tutorial"
 ACTIONS = 200
 ROUND = (
     Action("line", "kubectl get pods -o wide"),
-    Action("line", "kubectl set image deployment/my-app main=nginx:1.27"),
+    Action("line", "kubectl set image deployment/storefront main=photo-shop:2.0"),
     Action("wait", seconds=20),
-    Action("line", "kubectl describe service my-app"),
+    Action("line", "kubectl describe service storefront"),
     Action("write", "notes", "notes.txt"),
     Action("line", "kubectl apply -f answer.yaml"),
     Action("wait", seconds=20),

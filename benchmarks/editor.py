@@ -95,7 +95,7 @@ def time_previews(bench: WorkbenchPage, keys: Sequence[str]) -> tuple[list[float
 def time_commands(bench: WorkbenchPage) -> tuple[list[float], list[float]]:
     """Return the milliseconds from Enter until the terminal receives the output, and of alternating round trips."""
     page, round_trips = bench.page, []
-    bench.run("kubectl set image deployment/my-app main=nginx:1.27", "updated")
+    bench.run("kubectl set image deployment/storefront main=photo-shop:2.0", "updated")
     bench.log.evaluate(WATCH_TERMINAL)
     for number in range(EDITS):
         bench.paste("kubectl get pods")
@@ -123,7 +123,7 @@ def main() -> int:
                 lab.run_all(page)
                 previews, round_trips = time_previews(WorkbenchPage(page).reveal(), keys)
                 results.append(_measurement(f"editor: last key to the preview of a {kind}", previews, round_trips))
-            lab.replace(page, notebook_of([SETUP_CELL, "TaskWorkbench('concepts/fix-image-and-port')"]))
+            lab.replace(page, notebook_of([SETUP_CELL, "TaskWorkbench('concepts/adapt-a-tutorial')"]))
             lab.run_all(page)
             commands, round_trips = time_commands(WorkbenchPage(page).reveal())
     title = "live goals: Enter to output of kubectl get pods"

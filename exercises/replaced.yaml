@@ -25,6 +25,7 @@ concepts/find-a-lost-pod: Find a misplaced Pod
 concepts/find-the-control-plane: Find the control plane
 concepts/fix-a-manifest: Correct a manifest
 concepts/fix-an-image: Repair a Pod that does not start
+concepts/fix-image-and-port: Fix an image and a target port
 concepts/fix-resources: Diagnose two workloads
 concepts/indexed-job: Run a parallel Job
 concepts/isolate-a-pod: Keep a faulty Pod for examination
@@ -71,6 +72,7 @@ distroless-images/image-names: Read image names
 distroless-images/image-volume: Mount a tool from another image
 distroless-images/lab-migration: Migrate prints to distroless
 distroless-images/meet-the-restricted-standard: Meet the restricted standard
+distroless-images/multi-stage-build: Modernize a multi-stage build
 distroless-images/order-for-the-cache: Stop repeating npm install
 distroless-images/pin-a-tag: Pin an image
 distroless-images/probe-without-shell: Fix a probe that needs a shell

@@ -28,7 +28,7 @@ from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
 from tests.effort import long_except
 
-TASK = find_task("concepts/fix-image-and-port")
+TASK = find_task("concepts/adapt-a-tutorial")
 EXERCISE = find_task("concepts/tune-a-rollout")
 APP = TASK.variant(SELF_STUDY).values["app"]
 LESSON = "notebooks/01-basics/01-services.ipynb"
@@ -179,9 +179,9 @@ def solve_the_task_in_the_terminal(learner: Learner) -> None:
     )
     assert lines >= 25
     learner.look("03-task")
-    learner.type(f"kubectl set image deployment/{APP} main=nginx:1.27")
+    learner.type(f"kubectl set image deployment/{APP} main=photo-shop:2.0")
     learner.expect_terminal("image updated")
-    learner.type(f"""kubectl patch service {APP} -p '{{"spec":{{"ports":[{{"port":80,"targetPort":80}}]}}}}'""")
+    learner.type(f"""kubectl patch service {APP} -p '{{"spec":{{"ports":[{{"port":80,"targetPort":8080}}]}}}}'""")
     learner.expect_solved()
     learner.look("04-solved")
     learner.page.reload()

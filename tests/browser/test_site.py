@@ -35,7 +35,7 @@ ROOT = Path(__file__).resolve().parents[2]
 NOTEBOOKS = course_notebooks(ROOT / "notebooks")
 ALL = os.environ.get("K8SCOURSE_CHAPTERS") == "all"
 whole_site = pytest.mark.skipif(not ALL, reason="make lite-check runs it")
-EXERCISE = "exercises/concepts/fix-image-and-port/fix-image-and-port.ipynb"
+EXERCISE = "exercises/concepts/adapt-a-tutorial/adapt-a-tutorial.ipynb"
 INSECURE = """
 delete Navigator.prototype.serviceWorker;
 Object.defineProperty(window, "isSecureContext", { value: false });
@@ -74,7 +74,7 @@ def outputs(notebook: dict[str, Any]) -> dict[str, Any]:
 
 def exercise_solution() -> str:
     """The right answer to EXERCISE."""
-    exercise = find_task("concepts/fix-image-and-port")
+    exercise = find_task("concepts/adapt-a-tutorial")
     (answer,) = as_answers(exercise, load_solution(exercise).solution, exercise.variant(SELF_STUDY)).values()
     return answer
 

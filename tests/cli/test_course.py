@@ -314,7 +314,7 @@ def test_the_demonstration_class_has_a_grade_in_each_state() -> None:
 
 def test_an_exercise_can_be_copied_after_it_is_named() -> None:
     edit("course.yaml", f"[{OWN}]", "[own/copy]")
-    assert main(["course", "copy", "concepts/fix-image-and-port", "own/copy"]) == 0
+    assert main(["course", "copy", "concepts/adapt-a-tutorial", "own/copy"]) == 0
 
 
 def test_a_chapter_leaves_out_a_task_that_another_assignment_names() -> None:

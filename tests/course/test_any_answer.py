@@ -15,7 +15,7 @@ from k8scourse.course.tasks.answer_cells import as_answers
 
 pytestmark = pytest.mark.slow
 
-NAMES = ("concepts/fix-image-and-port", "taints/drain-while-open", "taints/taint-effects")
+NAMES = ("concepts/adapt-a-tutorial", "taints/drain-while-open", "taints/taint-effects")
 
 
 def judge(name: str, text: str) -> TaskResult:

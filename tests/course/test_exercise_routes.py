@@ -19,11 +19,12 @@ ROUTES: dict[str, list[str | Edit]] = {
         "kubectl set selector service albums app=albums,track=$(track)",
         ("service/albums", "targetPort: $(fault.target)", "targetPort: 8080"),
     ],
-    "concepts/fix-image-and-port": [
+    "concepts/adapt-a-tutorial": [
         "kubectl delete pods --all",
-        "kubectl set image deployment/$(app) main=nginx",
-        "kubectl set image deployment/$(app) main=nginx:1.27",
-        ("service/$(app)", "targetPort: 9376", "targetPort: 80"),
+        "kubectl set image deployment/$(app) main=photo-shop",
+        "kubectl set image deployment/$(app) main=photo-shop:2.0",
+        "sleep 15",
+        ("service/$(app)", "targetPort: 9376", "targetPort: 8080"),
         "kubectl run client --rm -it --restart=Never --image=busybox -- wget -qO- http://$(app)",
     ],
     "concepts/tune-a-rollout": [

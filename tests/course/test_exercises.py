@@ -33,7 +33,7 @@ NAMES = exercise_ids(content_dir("exercises"))
 EXAMPLES = (
     "annotations/configure-ingresses",
     "concepts/reconnect-the-gallery",
-    "distroless-images/multi-stage-build",
+    "distroless-images/modernize-a-build",
     "etcd/quorum",
     "event-driven-scaling/print-in-batches",
     "garbage-collection/rename-a-deployment",

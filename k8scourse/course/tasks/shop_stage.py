@@ -136,6 +136,12 @@ def stage_of(definition: Mapping[str, Any], milestones: Mapping[str, Mapping[str
     return stage.changed_by(definition)
 
 
+def _with_build_context(cluster: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a cluster configuration whose `files`, from which an answer is built, include the shop's source."""
+    source = {path: escape_variables(text) for path, text in build_context().items()}
+    return {**cluster, "files": {**source, **cluster.get("files", {})}}
+
+
 def staged_task(content: Mapping[str, Any], stage: ShopStage) -> dict[str, Any]:
     """Return the content of a task with its stage written out, so that it needs no other file. Raises StageError."""
     # The manifests may use $(NAME) for a container's variables, which the task's own variables must leave alone.
@@ -148,6 +154,8 @@ def staged_task(content: Mapping[str, Any], stage: ShopStage) -> dict[str, Any]:
         writing.append(_with_input(f"mkdir -p {dirname(path)} && cat > {path}", text))
     start = [{"shell": "\n".join([*writing, stage.script])}, {"start_visitors": stage.url}, {"run": FIRST_VISITS}]
     task["setup"] = [*start, *content.get("setup", ())]
+    if any(part.get("type") == "dockerfile" for part in content.get("parts", ())):
+        task["cluster"] = _with_build_context(content.get("cluster", {}))
     if "files" in content:
         task["files"] = stage.resolve(content["files"], ("files",))
 

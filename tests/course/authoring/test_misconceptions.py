@@ -66,7 +66,7 @@ def test_a_variant_of_ones_own_shows_what_the_known_answer_shows_in_any(seed: st
 
 
 def test_an_object_of_another_name_is_not_taken_for_one_that_does_not_work() -> None:
-    task = find_task("concepts/fix-image-and-port")
+    task = find_task("concepts/adapt-a-tutorial")
     variant = task.variant("self-study")
     right = as_answers(task, load_solution(task).solution, variant)[""]
     assert shown(task.id, right.replace(variant.values["app"], "other")) == ()

@@ -81,7 +81,7 @@ def test_a_script_that_may_lose_points_to_a_missing_program_is_not_graded(
     assert (problem and problem.kind) == ("not simulated" if is_pending else None)
 
 
-@pytest.mark.parametrize("name", ["concepts/reconnect-the-gallery", RESTART, "distroless-images/multi-stage-build"])
+@pytest.mark.parametrize("name", ["concepts/reconnect-the-gallery", RESTART, "distroless-images/modernize-a-build"])
 @pytest.mark.parametrize("layout", ["```\n{}```", "My answer: see below.\n\n~~~yaml\n{}~~~\nIt works.", "```sh\n{}"])
 def test_an_answer_in_a_markdown_fence_loses_no_points_unseen(name: str, layout: str) -> None:
     task = find_task(name)
@@ -128,7 +128,7 @@ def test_a_typed_manifest_that_renames_an_object_replaces_it() -> None:
     "name",
     [
         "concepts/turn-into-a-sidecar",
-        "distroless-images/multi-stage-build",
+        "distroless-images/modernize-a-build",
         "etcd/backup-and-restore",
         "on-call/incident-1",
         "project/front-page",

@@ -367,7 +367,7 @@ spec:
     ("name", "why"),
     [
         ("concepts/reconnect-the-gallery", "nothing listens on port 9376"),
-        ("concepts/fix-image-and-port", "`my-app:v1` was not found"),
+        ("concepts/adapt-a-tutorial", "`my-app:v1` was not found"),
     ],
 )
 def test_what_is_missing_is_explained_by_the_fault_of_an_object_of_the_answer(name: str, why: str) -> None:
@@ -395,7 +395,7 @@ def test_a_service_that_does_not_answer_is_explained_by_its_own_fault_while_othe
 
 
 def test_a_field_at_the_wrong_depth_comes_with_what_to_check() -> None:
-    task = find_task("concepts/fix-image-and-port")
+    task = find_task("concepts/adapt-a-tutorial")
     answer = "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\ntolerations: []\n"
     problem = check_answer(task, task.variant("0"), {"": answer}).problem
     assert problem is not None

@@ -24,8 +24,8 @@ from k8scourse.course.learner.replies import download_reply, original_reply, res
 from k8scourse.course.learner.work_folder import cell_sources
 from k8scourse.host.workspace import DownloadError
 
-TASK = "concepts/fix-image-and-port"
-NOTEBOOK = f"exercises/{TASK}/fix-image-and-port.ipynb"
+TASK = "concepts/adapt-a-tutorial"
+NOTEBOOK = f"exercises/{TASK}/adapt-a-tutorial.ipynb"
 POD = "notebooks/files/demo/pod.yaml"
 
 

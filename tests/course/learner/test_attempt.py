@@ -22,9 +22,9 @@ from k8scourse.session.actions import Action
 from k8scourse.views import language_service
 from tests.effort import examples
 
-REPAIR = "concepts/fix-image-and-port"
-FIX_IMAGE = "kubectl set image deployment/my-app main=nginx:1.27"
-FIX_PORT = """kubectl patch service my-app -p '{"spec": {"ports": [{"port": 80, "targetPort": 80}]}}'"""
+REPAIR = "concepts/adapt-a-tutorial"
+FIX_IMAGE = "kubectl set image deployment/storefront main=photo-shop:2.0"
+FIX_PORT = """kubectl patch service storefront -p '{"spec": {"ports": [{"port": 80, "targetPort": 8080}]}}'"""
 
 
 @pytest.fixture
@@ -56,8 +56,8 @@ def test_imperative_commands_solve_a_manifest_exercise_and_the_score_is_recorded
 
 def test_kubectl_edit_counts(attempt: Attempt) -> None:
     attempt.run(FIX_IMAGE)
-    attempt.run("kubectl edit service my-app")
-    attempt.do(Action("edit", attempt.session.terminal.editor.text.replace("targetPort: 9376", "targetPort: 80")))
+    attempt.run("kubectl edit service storefront")
+    attempt.do(Action("edit", attempt.session.terminal.editor.text.replace("targetPort: 9376", "targetPort: 8080")))
     assert attempt.check().complete
 
 
@@ -96,11 +96,11 @@ def test_a_broken_rule_is_reported_at_once_and_can_be_removed_without_losing_lat
 
 def test_an_immutable_field_gets_advice(attempt: Attempt) -> None:
     patch = '{"spec": {"selector": {"matchLabels": {"a": "b"}}}}'
-    assert "replace --force" in attempt.run(f"kubectl patch deployment my-app -p '{patch}'").stdout
+    assert "replace --force" in attempt.run(f"kubectl patch deployment storefront -p '{patch}'").stdout
 
 
 def test_a_dockerfile_is_checked_as_a_file(tmp_path: Path) -> None:
-    attempt = Attempt.open("distroless-images/multi-stage-build", tmp_path)
+    attempt = Attempt.open("distroless-images/modernize-a-build", tmp_path)
     attempt.write("Dockerfile", solution_of(attempt)[""])
     assert attempt.check().complete
     assert attempt.answers() == solution_of(attempt)
@@ -181,7 +181,7 @@ def test_a_lost_summary_is_restored_from_the_log(attempt: Attempt, tmp_path: Pat
 def test_a_command_that_exceeds_the_step_limit_is_left_out(attempt: Attempt) -> None:
     attempt.session.max_action_steps = 200
     pods = attempt.cluster.list("pods")
-    assert "undone" in attempt.run("kubectl scale deployment my-app --replicas=500").stdout
+    assert "undone" in attempt.run("kubectl scale deployment storefront --replicas=500").stdout
     assert attempt.cluster.list("pods") == pods
 
 
@@ -229,15 +229,15 @@ COMMANDS = [
     FIX_PORT,
     "kubectl apply -f answer.yaml",
     "kubectl delete -f answer.yaml",
-    "kubectl delete pods -l app=my-app",
+    "kubectl delete pods -l app=storefront",
     "kubectl run client --image=busybox:1.37 -- sleep 3600",
     "kubectl exec -it client -- sh",
-    "kubectl edit service my-app",
+    "kubectl edit service storefront",
     "kubectl get pods -w",
     "kubectl cordon n1",
     "kubectl uncordon n1",
-    "(sleep 20; kubectl scale deployment my-app --replicas=1) &",
-    "sed -i 's/my-app:v1/nginx:1.27/; s/9376/80/' answer.yaml",
+    "(sleep 20; kubectl scale deployment storefront --replicas=1) &",
+    "sed -i 's/my-app:v1/photo-shop:2.0/; s/9376/8080/' answer.yaml",
     "cat <<EOF > notes",
     "EOF",
     "rm -rf *",

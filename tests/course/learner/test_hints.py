@@ -12,7 +12,7 @@ from k8scourse.course.tasks.model import Task
 
 @pytest.fixture
 def attempt(tmp_path: Path) -> Attempt:
-    return Attempt.open("concepts/fix-image-and-port", tmp_path)
+    return Attempt.open("concepts/adapt-a-tutorial", tmp_path)
 
 
 def next_key(attempt: Attempt) -> str | None:
@@ -21,7 +21,7 @@ def next_key(attempt: Attempt) -> str | None:
 
 
 def fix_the_image(attempt: Attempt) -> None:
-    attempt.run(f"kubectl set image deployment/{attempt.variant.values['app']} main=nginx:1.27")
+    attempt.run(f"kubectl set image deployment/{attempt.variant.values['app']} main=photo-shop:2.0")
 
 
 def test_hints_skip_the_goals_that_are_met(attempt: Attempt) -> None:
@@ -58,7 +58,7 @@ def test_hints_for_questions_skip_the_answered_ones_without_judging_them(tmp_pat
 
 
 def test_a_handout_has_no_hint_about_a_requirement_that_it_does_not_state() -> None:
-    original = find_task("concepts/fix-image-and-port")
+    original = find_task("concepts/adapt-a-tutorial")
     goals = [
         {"hidden": True, "goal": "Stated.", "expect": [], "hints": ["public hint"]},
         {"hidden": True, "explanation": "Not stated.", "expect": [], "hints": ["private hint"]},

@@ -124,7 +124,7 @@ def test_choices_and_written_answers_are_in_the_download(course) -> None:
 
 
 def test_a_dockerfile_is_found_by_replaying_the_log(course) -> None:
-    exercise = find_task("distroless-images/multi-stage-build")
+    exercise = find_task("distroless-images/modernize-a-build")
     course.assignment = {"exercises": [exercise.id]}
     variant = variant_for(exercise, "ada", SECRET)
     handout = parse_handout(serialize_handout(exercise, variant))

@@ -39,7 +39,7 @@ assignments:
   releasing: {chapters: [releasing], tasks: [releasing/*], weight: 2, due: 2030-04-28 23:59}
   troubleshooting: {chapters: [troubleshooting], incidents: {count: 2, chapters: 7-10}, weight: 2, due: 2030-05-05 23:59}
   homework-2:
-    exercises: [garbage-collection/terminating-namespace, event-driven-scaling/print-in-batches, etcd/backup-and-restore, distroless-images/multi-stage-build, troubleshooting/fix-three-faults]
+    exercises: [garbage-collection/terminating-namespace, event-driven-scaling/print-in-batches, etcd/backup-and-restore, distroless-images/modernize-a-build, troubleshooting/fix-three-faults]
     weight: 10
     due: 2030-05-05 23:59
   # Week 14. Each milestone earns its own points.

@@ -50,11 +50,10 @@ def grade_changed_solution(name: str, change: str | dict[str, Any]) -> TaskResul
 @pytest.mark.parametrize(
     ("name", "change"),
     [
-        ("distroless-images/multi-stage-build", "COPY --chmod=4755 $(start) /helper"),
-        ("distroless-images/multi-stage-build", "COPY .env /etc/settings"),
-        ("distroless-images/multi-stage-build", "ENV DB_PASSWORD=tulip-42"),
+        ("distroless-images/modernize-a-build", "COPY --chmod=4755 requirements.txt /helper"),
+        ("distroless-images/modernize-a-build", "ENV DB_PASSWORD=tulip-42"),
         ("storage/expand-the-gallery", "kubectl debug photographer --image=busybox --profile=sysadmin -- true"),
-        ("concepts/fix-image-and-port", {f"{POD}.securityContext.runAsGroup": 0}),
+        ("concepts/adapt-a-tutorial", {f"{POD}.securityContext.runAsGroup": 0}),
         ("troubleshooting/fix-three-faults", TOLERATE_ALL),
         ("troubleshooting/fix-three-faults", "kubectl create deployment miner --image=registry.example/miner:1"),
         ("troubleshooting/fix-three-faults", "kubectl expose deployment search --port=80 --type=LoadBalancer"),
@@ -69,15 +68,15 @@ def grade_changed_solution(name: str, change: str | dict[str, Any]) -> TaskResul
         ),
         ("concepts/reconnect-the-gallery", {"spec.type": "LoadBalancer"}),
         ("concepts/reconnect-the-gallery", {"spec.publishNotReadyAddresses": True}),
-        ("concepts/fix-image-and-port", {f"{POD}.nodeName": "n1"}),
+        ("concepts/adapt-a-tutorial", {f"{POD}.nodeName": "n1"}),
         (
-            "concepts/fix-image-and-port",
+            "concepts/adapt-a-tutorial",
             {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 81}, "initialDelaySeconds": 200}},
         ),
         ("concepts/tune-a-rollout", {f"{CONTAINER}.lifecycle.postStart.exec.command": ["rm", "-rf", "/data"]}),
         ("event-driven-scaling/fallback-replicas", {"spec.triggers[0].metadata.unsafeSsl": "true"}),
         (
-            "concepts/fix-image-and-port",
+            "concepts/adapt-a-tutorial",
             {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 81}, "initialDelaySeconds": 7200}},
         ),
         ("taints/one-replica-per-node", {f"{POD}.tolerations[1]": {"key": "broken", "operator": "Exists"}, **AVOID_N4}),
@@ -95,16 +94,16 @@ def test_an_answer_that_meets_the_goals_but_is_worse_than_the_solution_loses_hal
 @pytest.mark.parametrize(
     ("name", "change"),
     [
-        ("distroless-images/multi-stage-build", "ENV LOG_LEVEL=info"),
-        ("distroless-images/multi-stage-build", "COPY package.json ./"),
+        ("distroless-images/modernize-a-build", "ENV LOG_LEVEL=info"),
+        ("distroless-images/modernize-a-build", "COPY requirements.txt ./"),
         ("troubleshooting/fix-three-faults", "kubectl create deployment test --image=busybox:1.37 -- sleep 3600"),
         ("storage/classes-for-two-zones", {"parameters": {"csi.storage.k8s.io/fstype": "xfs"}}),
-        ("concepts/fix-image-and-port", {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 80}}}),
+        ("concepts/adapt-a-tutorial", {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 8080}}}),
         ("taints/one-replica-per-node", {f"{POD}.tolerations[1]": {**ANY_NO_EXECUTE, "tolerationSeconds": 200}}),
         ("concepts/tune-a-rollout", {f"{CONTAINER}.lifecycle.preStop": {"exec": {"command": SLEEP}}}),
         (
-            "concepts/fix-image-and-port",
-            {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 80}, "initialDelaySeconds": 7200}},
+            "concepts/adapt-a-tutorial",
+            {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 8080}, "initialDelaySeconds": 7200}},
         ),
         ("event-driven-scaling/balance-cost-and-waiting", {"spec.maxReplicaCount": 5}),
     ],
@@ -122,6 +121,13 @@ def test_an_image_may_run_as_root_only_if_the_solution_does(tmp_path: Path, user
     settings = "{parts: [{type: dockerfile}], cluster: {files: {app: ELF}}}"
     task = make_exercise(tmp_path, settings, "image: {argv: [/app]}", solution=solution)
     assert grade(task, solution + line).earned == earned
+
+
+def test_an_image_may_not_contain_a_copy_of_a_file_with_credentials(tmp_path: Path) -> None:
+    solution = 'FROM gcr.io/distroless/static-debian13:nonroot\nCOPY app /app\nENTRYPOINT ["/app"]\n'
+    settings = "{parts: [{type: dockerfile}], cluster: {files: {app: ELF, .env: DB_PASSWORD=tulip-42}}}"
+    task = make_exercise(tmp_path, settings, "image: {argv: [/app]}", solution=solution)
+    assert grade(task, solution + "COPY .env /etc/settings").earned == 1
 
 
 @pytest.mark.parametrize(("limit", "is_correct"), [({}, True), ({"tolerationSeconds": 3600}, False)])
