@@ -139,7 +139,9 @@ def test_a_role_without_effect_gets_other_feedback_than_no_role() -> None:
     assert '"v1"' in feedback and '"secret"' in feedback
 
 
-@pytest.mark.parametrize(("right", "wrong"), [("image: photo-shop:2.0", "image:photo-shop"), ("targetPort:", "targetport:")])
+@pytest.mark.parametrize(
+    ("right", "wrong"), [("image: photo-shop:2.0", "image:photo-shop"), ("targetPort:", "targetport:")]
+)
 def test_a_typo_in_one_of_two_objects_is_reported_on_its_line(right: str, wrong: str) -> None:
     task = find_task("concepts/adapt-a-tutorial")
     solution = as_answers(task, load_solution(task).solution, task.variant("1"))[""]
