@@ -74,10 +74,11 @@ def draw(task: Incident, progress: Progress, today: date | None = None) -> tuple
     else:
         chapters = sorted({*finished, task.shop.chapter})
         own_files = needed_files(solved_files(topics()[max(chapters)].milestone, progress))
-    own = islice(_candidates(task, chapters, own_files, entries, today), _TRIES_ON_OWN_SHOP if own_files else 0)
-    for candidates in (own, _candidates(task, chapters, {}, entries, today)):
-        for candidate in candidates:
-            incident = _incident(task, candidate)
+    designs = [(own_files, _TRIES_ON_OWN_SHOP)] if own_files else []
+    for files, tries in (*designs, ({}, None)):
+        design = _Design(chapters, files)
+        for candidate in islice(_candidates(task, design, entries, today), tries):
+            incident = design.incident(task, candidate)
             # The pool's tests try the other timings of the autoscalers.
             if not any(fault_errors(incident, incident.variant(SELF_STUDY), PHASES[:1])):
                 return candidate, incident
@@ -96,30 +97,31 @@ def resume(task: Incident, saved: Any) -> tuple[Draw, Incident] | None:
     milestone = find_task(topics()[max(chapters)].milestone)
     earlier = Draw(chapters, faults, distraction, needed_files(project_files(milestone, valid_files(files))))
     try:
-        return earlier, _incident(task, earlier)
+        return earlier, _Design(chapters, earlier.files).incident(task, earlier)
     except (LookupError, TypeError):
         return None
 
 
-def _shop(chapters: Sequence[int], files: Mapping[str, str]) -> Shop:
-    reference = reference_shop(max(chapters))
-    return Shop(reference.chapter, files, reference.project) if files else reference
+class _Design:
+    """The shop that has these *files*, or else the reference shop, and the faults of *chapters* that apply to it."""
+
+    def __init__(self, chapters: Sequence[int], files: Mapping[str, str]) -> None:
+        reference = reference_shop(max(chapters))
+        self.chapters = chapters
+        self.files = files
+        self.shop = Shop(reference.chapter, files, reference.project) if files else reference
+        self.pool = faults_for(self.shop.names, chapters)
+
+    def incident(self, task: Incident, choice: Draw) -> Incident:
+        return create_incident(task.id, task.type, self.shop, self.pool, [" ".join(choice.faults)], choice.distraction)
 
 
-def _incident(task: Incident, choice: Draw) -> Incident:
-    shop = _shop(choice.chapters, choice.files)
-    pool = faults_for(shop.names, choice.chapters)
-    return create_incident(task.id, task.type, shop, pool, [" ".join(choice.faults)], choice.distraction)
-
-
-def _candidates(
-    task: Incident, chapters: Sequence[int], files: Mapping[str, str], entries: Mapping[str, Entry], today: date | None
-) -> Iterator[Draw]:
+def _candidates(task: Incident, design: _Design, entries: Mapping[str, Entry], today: date | None) -> Iterator[Draw]:
     """Yield a draw for each fault, the most useful for the learner first."""
     solved = sum(is_incident_id(key) and entry.get("solved", False) for key, entry in entries.items())
     # An exam's number stands for its faults. Otherwise, learners with the same progress need not get the same fault.
-    chance = random.Random(task.id if task.policy.is_timed else ascii([task.id, solved, sorted(files.items())]))
-    faults = list(faults_for(_shop(chapters, files).names, chapters).values())
+    chance = random.Random(task.id if task.policy.is_timed else ascii([task.id, solved, sorted(design.files.items())]))
+    faults = list(design.pool.values())
     chance.shuffle(faults)
     count = _EXAM_FAULTS
     distraction = ""
@@ -131,7 +133,7 @@ def _candidates(
     faults = [fault for fault in faults if count == 1 or not fault.is_alone]
     for index in range(len(faults)):
         chosen = _with_companions([*faults[index:], *faults[:index]], count)
-        yield Draw(list(chapters), [fault.id for fault in chosen], distraction, dict(files))
+        yield Draw(list(design.chapters), [fault.id for fault in chosen], distraction, dict(design.files))
 
 
 def _by_need(
