@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 from k8scourse.course.checking.checker import Steps
 from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.learner.attempt import Attempt
+from k8scourse.course.learner.attempt import EXAM_SETTINGS, Attempt
 from k8scourse.course.learner.goals import GoalView, goals_of, problems_of
 from k8scourse.course.learner.walkthrough import INTRODUCTION
 from k8scourse.course.on_call.incident import Incident
@@ -345,7 +345,7 @@ class TaskWorkbench(BaseWorkbench):
         self._has_feedback = False
         self.attempt.result = None
         self._story.forget_failed()
-        for name in ("started", "finished", "flags") if self._is_timed else ():
+        for name in EXAM_SETTINGS if self._is_timed else ():
             self.attempt.remember(name, None)
 
     def _hint(self, _message: Message) -> None:

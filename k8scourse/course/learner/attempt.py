@@ -48,11 +48,16 @@ from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
 from k8scourse.host.filenames import is_portable
 from k8scourse.session.actions import Action, is_log
-from k8scourse.session.journal import Journal, has_work
+from k8scourse.session.journal import START_OVER, Journal, has_work, setting
 from k8scourse.session.recording import Recording
 
 if TYPE_CHECKING:
     from k8scourse.session.session import Session
+
+EXAM_SETTINGS = ("started", "finished", "flags")
+"""The settings of one sitting of an exam."""
+_HELP_SETTINGS = ("revealed", "solution", "missed")
+_EARLIER_INCIDENT_IS_KEPT = "Your score stays, and Undo brings back your earlier commands and edits."
 
 
 class Attempt(Recording):
@@ -93,8 +98,9 @@ class Attempt(Recording):
         path = self.progress.folder / attempt_path(self.key)
         journal = Journal(path.with_name(f"{path.name}.jsonl"))
         self.draw: on_call.Draw | None = None
+        draw_notices: list[str] = []
         if isinstance(task, Incident) and task.policy.is_drawn:
-            self.draw, task = self._drawn(task, journal)
+            self.draw, task, draw_notices = self._drawn(task, journal)
             variant = task.variant(SELF_STUDY)
         self.task = task
         self.variant = variant
@@ -105,13 +111,13 @@ class Attempt(Recording):
         self._evaluations: dict[Work, CheckedWork] = {}
         self._saved_files: object = None
         self._files_path = path.with_name(f"{path.name}{FILES_SUFFIX}")
-        self._starting_files, notices = self._carry_files(journal)
+        self._starting_files, file_notices = self._carry_files(journal)
         super().__init__(self._new_session, journal)
         if self._starting_files is not None:
             self.remember("files", self._starting_files)
         if self.draw is not None:
             self.remember("draw", list(self.draw))
-        self.notices.extend(notices)
+        self.notices.extend([*draw_notices, *file_notices])
         self._compare_with_recorded()
         self._report(opened=datetime.now(UTC).isoformat(timespec="seconds"))
 
@@ -335,11 +341,19 @@ class Attempt(Recording):
     def _new_session(self, log: list[Action]) -> Session:
         return TaskSession(self.task, self.variant, log, self._starting_files)
 
-    def _drawn(self, task: Incident, journal: Journal) -> tuple[on_call.Draw, Incident]:
-        """Return an incident with its shop and its faults. The first action fixes them."""
-        is_begun = has_work(journal.actions) or journal.earlier or journal.settings.get("started")
-        resumed = on_call.resume(task, journal.settings.get("draw")) if is_begun else None
-        return resumed or on_call.draw(task, self.progress)
+    def _drawn(self, task: Incident, journal: Journal) -> tuple[on_call.Draw, Incident, list[str]]:
+        """Return an incident with its shop and its faults, and notices about them. The first action fixes them."""
+        if not (has_work(journal.actions) or journal.earlier or journal.settings.get("started")):
+            return *on_call.draw(task, self.progress), []
+        try:
+            return *on_call.resume(task, journal.settings.get("draw")), []
+        except on_call.LostDrawError as error:
+            replacement = on_call.draw(task, self.progress)
+            # The commands, the help and the timer were about another fault.
+            journal.append(START_OVER)
+            for name in (*_HELP_SETTINGS, *EXAM_SETTINGS):
+                journal.append(setting(name, None))
+            return *replacement, [f"{error} This is a new one. {_EARLIER_INCIDENT_IS_KEPT}"]
 
     def _carry_files(self, journal: Journal) -> tuple[dict[str, str] | None, list[str]]:
         """Return the starting files of a milestone, and notices about them. The first action fixes them."""
@@ -399,7 +413,7 @@ class Attempt(Recording):
 
     def _schedule_review(self) -> None:
         if isinstance(self.task, Incident) and self.instance.follow_ups:
-            had_help = any(self.journal.settings.get(name) for name in ("revealed", "solution", "missed"))
+            had_help = any(self.journal.settings.get(name) for name in _HELP_SETTINGS)
             with suppress(OSError):  # As in `_report`.
                 record_incident(self.progress, self.task.shop_faults(self.variant), had_help=had_help)
 

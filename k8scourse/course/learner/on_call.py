@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from k8scourse.course.checking.fault_verifier import fault_errors
 from k8scourse.course.checking.phases import PHASES
-from k8scourse.course.checking.starting_state import BrokenTaskError
+from k8scourse.course.checking.starting_state import BrokenTaskError, starting_state
 from k8scourse.course.learner.progress import Entry, Progress
 from k8scourse.course.learner.project_files import project_files, solved_files, valid_files
 from k8scourse.course.learner.review_schedule import fault_key, is_due, topic_key
@@ -21,6 +21,7 @@ from k8scourse.course.on_call.pool import ShopFault, faults_for, shared, topics
 from k8scourse.course.on_call.shop import Shop, needed_files
 from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.errors import K8sCourseError
 
 _TRIES_ON_OWN_SHOP = 4
 """After this many faults have failed verification, the learner's design is taken to be unfit for incidents."""
@@ -45,6 +46,10 @@ class Draw(NamedTuple):
     faults: Sequence[str]
     distraction: str
     files: Mapping[str, str]
+
+
+class LostDrawError(K8sCourseError):
+    """A saved incident cannot be set up again. The message tells the learner why."""
 
 
 def finished_chapters(entries: Mapping[str, Entry]) -> list[int]:
@@ -85,21 +90,33 @@ def draw(task: Incident, progress: Progress, today: date | None = None) -> tuple
     raise BrokenTaskError(f"{task.id}: no fault of the pool works on the reference shop")
 
 
-def resume(task: Incident, saved: Any) -> tuple[Draw, Incident] | None:
-    """Return a *saved* draw, which may be hostile, or None if it is damaged or an update has removed its fault."""
+def resume(task: Incident, saved: Any) -> tuple[Draw, Incident]:
+    """Return a *saved* draw, which may be hostile, with its incident.
+
+    Raises:
+        LostDrawError: If the draw is damaged, or no longer works in this version of the course.
+    """
+    earlier = _valid_draw(saved)
+    design = _Design(earlier.chapters, earlier.files)
+    is_offered = not earlier.distraction or earlier.distraction in shared("distractions")
+    if not (is_offered and design.pool.keys() >= set(earlier.faults)):
+        raise LostDrawError("An update of the course has removed the fault of your incident.")
+    incident = design.incident(task, earlier)
+    try:
+        starting_state(incident, incident.instance(incident.variant(SELF_STUDY)))
+    except BrokenTaskError as error:
+        raise LostDrawError("The shop that was saved with your incident no longer starts.") from error
+    return earlier, incident
+
+
+def _valid_draw(saved: Any) -> Draw:
     match saved:
         case [[*chapters], [*faults], str(distraction), dict(files)] if chapters and 0 < len(faults) <= _EXAM_FAULTS:
-            pass
-        case _:
-            return None
-    if not all(type(chapter) is int and chapter in topics() for chapter in chapters):
-        return None
-    milestone = find_task(topics()[max(chapters)].milestone)
-    earlier = Draw(chapters, faults, distraction, needed_files(project_files(milestone, valid_files(files))))
-    try:
-        return earlier, _Design(chapters, earlier.files).incident(task, earlier)
-    except (LookupError, TypeError):
-        return None
+            are_chapters = all(type(chapter) is int and chapter in topics() for chapter in chapters)
+            if are_chapters and all(isinstance(fault, str) for fault in faults):
+                milestone = find_task(topics()[max(chapters)].milestone)
+                return Draw(chapters, faults, distraction, needed_files(project_files(milestone, valid_files(files))))
+    raise LostDrawError("The saved description of your incident is damaged.")
 
 
 class _Design:

@@ -103,10 +103,28 @@ def test_the_first_command_fixes_the_incident(tmp_path: Path) -> None:
         [[99], ["target-port"], "", {}],
         [[1], [["x"]], "", {}],
         [[1], ["target-port"], "x", {}],
+        [[1], ["target-port"], "", {"shop/web.yaml": "kind: ["}],
     ],
 )
 def test_a_damaged_draw_is_not_resumed(saved: object) -> None:
-    assert on_call.resume(undrawn(), saved) is None
+    with pytest.raises(on_call.LostDrawError):
+        on_call.resume(undrawn(), saved)
+
+
+def test_an_incident_whose_fault_is_gone_starts_anew_and_keeps_the_earlier_work(tmp_path: Path) -> None:
+    journal = Journal(Progress(tmp_path).folder / f"{INCIDENT}.jsonl")
+    journal.append(setting("draw", [[1], ["no-such-fault"], "", {}]))
+    journal.append(setting("solution", True))
+    journal.append(["write", "notes.txt", "mine"])
+    journal.append(["line", "kubectl delete service web"])
+    attempt = Attempt.open(INCIDENT, tmp_path)
+    assert len(attempt.notices) == 1
+    assert attempt.run("kubectl get service web").ok
+    assert not attempt.offers_solution
+    reopened = Attempt.open(INCIDENT, tmp_path)
+    assert (reopened.draw, reopened.notices) == (attempt.draw, [])
+    assert reopened.undo()
+    assert reopened.session.files.texts()["notes.txt"] == "mine"
 
 
 def test_a_due_topic_comes_first_and_only_finished_chapters_are_drawn(tmp_path: Path) -> None:
