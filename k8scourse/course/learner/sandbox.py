@@ -8,6 +8,7 @@ import shlex
 from collections.abc import Iterable
 from pathlib import Path
 
+from k8scourse import __version__
 from k8scourse.api import Cluster
 from k8scourse.course.learner.added_files import AddFilesError, Selection, Upload, select_files
 from k8scourse.course.learner.practice_cluster import PRACTICE_CLUSTER, practice_terminal
@@ -16,7 +17,7 @@ from k8scourse.host.workspace import MemoryWorkspace
 from k8scourse.host.workspace.base import FileInfo
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.session.actions import Action, ActionError, check_limits
-from k8scourse.session.journal import Journal
+from k8scourse.session.journal import Journal, has_work
 from k8scourse.session.recording import Recording
 from k8scourse.session.session import Session, Step, note
 
@@ -25,6 +26,11 @@ LOG_FILE = "sandbox.jsonl"
 _MISSING_PATH = re.compile(r'error: the path ".*" does not exist|unable to prepare context')
 """What kubectl and Docker print for a file or folder that is not there."""
 _OWN_FILES = "The Sandbox has its own files. To bring in yours, select Add files, or drop a folder or a ZIP file here."
+_OPENED_VERSION = "opened version"
+_UPDATED = (
+    "The course was updated since you worked here, so your actions were repeated on a new cluster. "
+    "Pods can have other names now, so a command that names one may have failed. The terminal shows the results."
+)
 _STARTUP_TIME = "15s"
 """The time in which DNS and the addons become ready."""
 _MANIFEST_FILE = "app.yaml"
@@ -60,7 +66,11 @@ def open_sandbox(folder: Path | None = None) -> Recording:
     Raises:
         OSError: If the saved work cannot be read.
     """
-    return Recording(_new_session, Journal(Progress(folder).folder / LOG_FILE))
+    sandbox = Recording(_new_session, Journal(Progress(folder).folder / LOG_FILE))
+    if has_work(sandbox.journal.actions) and sandbox.journal.settings.get(_OPENED_VERSION) != __version__:
+        sandbox.notices.insert(0, _UPDATED)
+    sandbox.remember(_OPENED_VERSION, __version__)
+    return sandbox
 
 
 def add_files(sandbox: Recording, uploads: Iterable[Upload]) -> Selection:
