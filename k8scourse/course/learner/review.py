@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import random
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
@@ -87,9 +87,11 @@ class Review:
 
 def todays_review(progress: Progress, today: date | None = None) -> Review:
     """Return what the page offers to a learner."""
+    numbers = finished_chapters(progress.read())
+    with suppress(OSError):
+        _retire_removed_items(progress, numbers, today)
     due = _due_predictions(progress, today)
     entries = progress.read()
-    numbers = finished_chapters(entries)
     finished = [chapter for chapter in course_outline().chapters if chapter.number in numbers]
     incident = _next_id(f"{FOLDER}/incident", entries, lambda entry: entry.get("solved", False))
     return Review(
@@ -110,18 +112,30 @@ def _next_id(prefix: str, entries: Mapping[str, Entry], is_done: Callable[[Entry
     return f"{prefix}-{unopened}" if is_done(entries.get(last, {})) else last
 
 
+def _retire_removed_items(progress: Progress, finished: Sequence[int], today: date | None) -> None:
+    """End the schedule of what an update has removed, which the menu would count as due forever. Raises OSError.
+
+    Releases up to 0.3.0 scheduled tasks. If a task's chapter is *finished*, its topic returns in its place.
+    """
+    entries = progress.read()
+    chapters = {topic_key(topic.name): number for number, topic in topics().items()}
+    changes: dict[str, Entry] = {}
+    for key, entry in due_items(progress, today).items():
+        if key in chapters or key in course_predictions():
+            continue
+        changes[key] = {"due": date.max.isoformat()}
+        topic = topic_key(key.partition("/")[0])
+        if chapters.get(topic) in finished and topic not in entries:
+            changes.setdefault(topic, {"due": entry["due"]})
+    progress.merge(changes)
+
+
 def _due_predictions(progress: Progress, today: date | None) -> list[tuple[Prediction, str]]:
     """Return the due predictions with their dates, alternating between chapters."""
     by_chapter: dict[str, list[tuple[Prediction, str]]] = {}
-    known_topics = {topic_key(topic.name) for topic in topics().values()}
-    removed = []
     for key, entry in due_items(progress, today).items():
         if (prediction := course_predictions().get(key)) is not None:
             by_chapter.setdefault(prediction.page.chapter, []).append((prediction, entry["due"]))
-        elif key not in known_topics:
-            removed.append(key)
-    with suppress(OSError):  # The menu would count what an update has removed as due forever.
-        progress.merge({key: {"due": date.max.isoformat()} for key in removed})
     return [item for row in zip_longest(*by_chapter.values()) for item in row if item]
 
 
