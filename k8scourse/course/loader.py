@@ -35,6 +35,7 @@ from k8scourse.scenario.model import ScenarioFile, show_path
 EXERCISE_FILE = "exercise.yaml"
 LESSON_FOLDER = "tasks"
 STARTS_FOLDER = "lessons"
+_REPLACED_FILE = "replaced.yaml"
 _START_KEYS = ("stage", "about", "changes", "prepare", "url", "cluster", "addons", "panels", "hides_causes")
 _TOPICS_REMOVED = (
     "is no longer supported, because incidents have replaced the built-in exam; delete this exercise, and write "
@@ -85,6 +86,12 @@ def milestone_ids(chapter: str) -> list[str]:
     return [f"{chapter}/{slug}" for slug in shared["milestones"]]
 
 
+def replaced_tasks(root: FilePath | None = None) -> dict[str, str]:
+    """Return the title of each task that an earlier release had, by its ID."""
+    path = (root or content_dir("exercises")) / _REPLACED_FILE
+    return dict(_read(path)[1].value) if path.is_file() else {}
+
+
 def select_exercises(names: Sequence[str] | None, known: Sequence[str]) -> list[str]:
     """Return the *known* IDs that chapter or chapter/slug names select (default: all). Raises TaskNotFoundError."""
     found: set[str] = set()
@@ -108,6 +115,8 @@ def find_task(name: str, root: FilePath | None = None) -> Task:
         return load_task(top / chapter / LESSON_FOLDER / f"{slug}.yaml")
     known = exercise_ids(root)
     if name not in known:
+        if name in replaced_tasks(root):
+            raise TaskNotFoundError(f'an update of the course has replaced the task "{name}"; choose another one')
         known += task_ids(root)
         raise TaskNotFoundError(f'there is no task "{name}"; {suggest(name, known)}')
     return load_task(top / name)

@@ -19,16 +19,13 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-import yaml
-
 from k8scourse.course.content import FILES_FOLDER, ContentNotFoundError, content_dir
 from k8scourse.course.glossary import definitions
-from k8scourse.course.loader import find_task
+from k8scourse.course.loader import find_task, replaced_tasks
 from k8scourse.course.on_call.incident import is_incident_id
 from k8scourse.errors import K8sCourseError
 
 START_PAGE = "00-start.ipynb"
-_REPLACED_FILE = "replaced.yaml"
 
 _TASK = re.compile(r"^%task +(\S+)", re.M)
 _HEADING = re.compile(r"^# +(.+)$", re.M)
@@ -247,11 +244,10 @@ def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, A
         }
         for chapter in outline.chapters
     ]
-    replaced = (exercises or content_dir("exercises")) / _REPLACED_FILE
     return {
         "start": page_data(outline.start) if outline.start else None,
         "chapters": chapters,
         "reference": [page_data(page) for page in outline.reference],
         "glossary": dict(outline.glossary),
-        "replaced": yaml.safe_load(replaced.read_text("utf-8")) if replaced.is_file() else {},
+        "replaced": replaced_tasks(exercises),
     }

@@ -37,7 +37,8 @@ export function menuEntry(commands, assignment, currentPath) {
     const ownDeadline = item.due && item.due !== assignment.due && h("small", {}, dueText(item.due));
     const title = h("span", { class: "k8s-course-title" }, item.title, ownDeadline);
     const attributes = { class: "k8s-course-row", "aria-current": isCurrent && "page" };
-    const detail = h("small", {}, item.path ? note : "update the course");
+    const whyMissing = item.isReplaced ? "replaced; ask your instructor" : "update the course";
+    const detail = h("small", {}, item.path ? note : whyMissing);
     return h("li", {}, itemButton(commands, assignment, item, attributes, itemMark(state), title, detail));
   };
   const rows = assignment.reading.map((item) => row(item, "page", "reading"));

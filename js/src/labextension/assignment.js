@@ -42,7 +42,8 @@ export class Assignment {
       question: PathExt.join(this.folder, `${PathExt.basename(item.id)}.md`),
     };
     const path = item.kind in paths ? paths[item.kind] : PathExt.join(this.folder, `${item.id}.ipynb`);
-    return { ...item, key, path, tasks: item.kind === "exercise" ? [{ id: key, title: item.title }] : [] };
+    const isReplaced = Object.hasOwn(outline.replaced ?? {}, item.id);
+    return { ...item, key, path, isReplaced, tasks: item.kind === "exercise" ? [{ id: key, title: item.title }] : [] };
   }
 
   /** The earliest deadline, or "". An extension can give a single task a later one. */

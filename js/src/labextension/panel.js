@@ -185,8 +185,8 @@ export class CoursePanel extends Widget {
     return this.#folded(
       "replaced",
       `An update has replaced ${tasks.length} of your tasks`,
-      h("p", {}, "These tasks are no longer in the course. Your work on them no longer counts, but is kept."),
-      h("p", {}, `${titles}.`),
+      h("p", {}, `These tasks are no longer in the course, and no longer count: ${titles}.`),
+      h("p", {}, "Your commands and files stay in the folder my-work, which Download my work includes."),
     );
   }
 

@@ -21,7 +21,7 @@ from k8scourse.course.learner.progress import FOLDER as ATTEMPTS_FOLDER
 from k8scourse.course.learner.progress import Entry, progress_key
 from k8scourse.course.learner.restored_notebooks import with_inert_notes
 from k8scourse.course.learner.work_folder import cell_sources, plain_notebook, serialize_notebook
-from k8scourse.course.loader import find_task
+from k8scourse.course.loader import find_task, replaced_tasks
 from k8scourse.course.tasks.assignment_file import (
     FOLDER,
     MANIFEST,
@@ -244,6 +244,8 @@ def _replayed(item: Item, log: bytes, look: Callable[[Attempt], T]) -> T | None:
 
 def item_status(assignment: LearnerAssignment, item: Item, claim: Claim, read: Reader) -> ItemStatus:
     """Return what to tell the learner about a task or a question. The points are those of their own checks."""
+    if item.kind == "task" and item.id in replaced_tasks():
+        return _replaced_status(item, claim)
     if not claim.is_started:
         return ItemStatus(item.title, "empty", "No answer")
     if item.kind == "question":
@@ -263,6 +265,14 @@ def item_status(assignment: LearnerAssignment, item: Item, claim: Claim, read: R
     if claim.best > earned:
         detail += f"; you had {claim.best} before, and Undo leads back"
     return ItemStatus(item.title, "done" if earned >= visible_points else "started", detail)
+
+
+def _replaced_status(item: Item, claim: Claim) -> ItemStatus:
+    advice = "An update has replaced this task, so tell your instructor"
+    if not claim.is_started:
+        return ItemStatus(item.title, "empty", f"No answer. {advice}")
+    detail = f"{claim.best} of {pluralize(item.points, 'point')}. {advice}"
+    return ItemStatus(item.title, "done" if claim.best >= item.points else "started", detail)
 
 
 def _has_unchecked_answer(notebook: bytes, item: Item, journal: Journal) -> bool:
