@@ -21,11 +21,13 @@ from playwright.sync_api import Locator, Page, expect
 
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner import lab as lab_module
+from k8scourse.course.learner.archive import restore_work
 from k8scourse.course.learner.work_folder import cell_sources
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
+from tests.earlier_work import download_of
 from tests.effort import long_except
 
 TASK = find_task("concepts/adapt-a-tutorial")
@@ -550,6 +552,23 @@ def test_a_returning_learner_gets_the_corrected_lesson(page: Page, tmp_path: Pat
         expect(learner.run_cell("kubectl create deployment web")).to_contain_text("web created")
         (kept,) = lesson.parent.glob("*-yours-*")
         assert "my own note" in kept.read_text(encoding="utf-8")
+
+
+def test_a_returning_learner_gets_the_present_text_of_an_exercise_that_they_have_solved(
+    page: Page, tmp_path: Path
+) -> None:
+    name = "exercises/concepts/three-way-merge/three-way-merge.ipynb"
+    old_text = "A colleague then runs"
+    with running_course(tmp_path) as lab:
+        restore_work(download_of("0.3.0"), lab.work)
+        assert old_text in (lab.work / name).read_text(encoding="utf-8")
+        page.goto(f"{lab.url}/lab/tree/{name}?token={TOKEN}")
+        notebook = page.locator(".jp-NotebookPanel:visible")
+        expect(notebook.get_by_role("heading", level=1)).to_be_visible()
+        expect(notebook).not_to_contain_text(old_text)
+        expect(page.locator(".k8s-wb-success")).to_be_visible()
+        expect(notebook.locator(".jp-CodeCell", has_text="%%answer")).to_contain_text("older")
+        assert list((lab.work / name).parent.glob("*-yours-*"))
 
 
 @pytest.mark.usefixtures("short_course")

@@ -145,27 +145,27 @@ export class Transfer {
       defaultButton: 0,
     });
     if (!button.accept) return;
-    const name = PathExt.relative(PathExt.join(this.#course.root, "notebooks"), lesson.path);
+    const name = PathExt.relative(this.#course.root, lesson.path);
     const request = () => this.#request("original", () => ({ name }));
     const reply = await announce("Resetting the lesson…", "The lesson was not reset", request);
     if (reply) await lesson.reset(reply.cells);
   }
 
-  /** Replaces a lesson that the course has corrected since it was copied. A copy with edits is kept beside it. */
+  /** Replaces a lesson or exercise that has been corrected since it was copied. A copy with edits is kept beside it. */
   async #update(lesson) {
     const { panel } = lesson;
-    const name = PathExt.relative(PathExt.join(this.#course.root, "notebooks"), lesson.path);
-    const version = this.#course.outline.versions?.[`notebooks/${name}`];
+    const name = PathExt.relative(this.#course.root, lesson.path);
+    const version = this.#course.outline.versions?.[name];
     if (!version || version === panel.context.model.getMetadata(VERSION_KEY)) return;
     const request = () => this.#request("update", () => ({ name }));
     const text = () => panel.context.model.sharedModel.cells.map(({ source }) => source).join("\n");
     const before = text();
-    const reply = await announce("Updating the lesson…", "The lesson was not updated", request, panel);
+    const reply = await announce("Updating the page…", "The page was not updated", request, panel);
     if (!reply || panel.isDisposed) return;
     if (text() !== before) return this.#update(lesson); // The kept copy lacks what was typed in the meantime.
     panel.context.model.setMetadata(VERSION_KEY, version);
     const notes = [
-      "This lesson was updated.",
+      "This page was updated.",
       reply.kept && `Your earlier copy is ${reply.kept}.`,
       !this.#course.replacedTasks.length && "Your tasks are kept.",
     ];

@@ -51,6 +51,7 @@ from k8scourse.course.learner.work_folder import (
     PREFERENCES_FILE,
     CourseCopies,
     cell_sources,
+    copied_version,
     plain_notebook,
 )
 from k8scourse.course.tasks.assignment_file import FOLDER as ASSIGNMENTS_FOLDER
@@ -523,7 +524,8 @@ class _Merge:
         if local is None:
             self.writes[name] = as_text(other)
             if cell_sources(self.writes[name]) != cell_sources(other):
-                self.notes.append(f"{name} is not a notebook of the course. {_AS_TEXT}")
+                origin = "is a copy from another version" if copied_version(other) else "is not a notebook"
+                self.notes.append(f"{name} {origin} of the course. {_AS_TEXT}")
             return
         safe = with_inert_notes(other, local)
         if any(_includes(local, version) for version in (other, safe, as_text(other))):
@@ -532,6 +534,8 @@ class _Merge:
             self._keep_as_text(name, other, "you changed it here too")
         elif has_same_code(other, local):
             self.writes[name] = safe
+        elif copied_version(other) not in ("", copied_version(local)):
+            self._keep_as_text(name, other, "it is from another version of the course")
         else:
             self._keep_as_text(name, other, "it has other code")
 

@@ -74,24 +74,36 @@ def open_in_hub(folder: Path = Path(FOLDER)) -> int:
 
 
 def sync_work_folder(folder: Path) -> list[str]:
-    """Update the course files in *folder* and return a message for each file skipped because the learner changed it."""
+    """Update the course files in *folder* and return a message for each file left as the learner changed it."""
     lines: list[str] = []
     for part, pattern in COPY_PATTERNS.items():
         source = content_dir(part)
-        for name in copy_course(source, folder / part, pattern).kept:
+        result = copy_course(source, folder / part, pattern)
+        for name in result.withdrawn:
+            lines.append(f"{folder / part / name} has your changes, so it stays; the course has moved or removed it")
+        for name in result.kept:
             lines.append(
                 f"{folder / part / name} was not updated because you changed it; the latest version is {source / name}"
             )
     exercises = content_dir("exercises")
     outline = outline_data(read_outline(content_dir("notebooks"), exercises), exercises)
     # With these, the extension finds the copies that are out of date: edited ones, and those that a browser keeps.
-    notebooks = content_dir("notebooks")
-    outline["versions"] = {
-        path.relative_to(notebooks.parent).as_posix(): fingerprint(path.read_bytes())
-        for path in course_notebooks(notebooks)
-    }
+    outline["versions"] = {name: fingerprint(path.read_bytes()) for name, path in original_notebooks().items()}
     (folder / OUTLINE_FILE).write_text(json.dumps(outline, indent=1) + "\n", encoding="utf-8")
     return lines
+
+
+def original_notebooks() -> dict[str, Path]:
+    """Return the course's lessons and exercise notebooks, by their paths in a working folder."""
+    originals = {
+        "notebooks": course_notebooks(content_dir("notebooks")),
+        "exercises": sorted(content_dir("exercises").glob("*/*/*.ipynb")),
+    }
+    return {
+        f"{part}/{path.relative_to(content_dir(part)).as_posix()}": path
+        for part, paths in originals.items()
+        for path in paths
+    }
 
 
 def lab_command(folder: Path, options: Sequence[str] = ()) -> list[str]:

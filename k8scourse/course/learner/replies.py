@@ -22,10 +22,9 @@ from k8scourse.course.learner.archive import (
     pack_work,
     restore_work,
 )
-from k8scourse.course.learner.lab import COPY_PATTERNS
+from k8scourse.course.learner.lab import COPY_PATTERNS, original_notebooks
 from k8scourse.course.learner.progress import working_folder
 from k8scourse.course.learner.work_folder import content_without_outputs, copy_course, keep_edited_copy
-from k8scourse.course.outline import course_notebooks
 from k8scourse.course.tasks.assignment_file import AssignmentError
 
 
@@ -90,17 +89,17 @@ def hand_in_reply(name: str) -> dict[str, Any]:
 
 
 def original_reply(name: str) -> dict[str, Any]:
-    """Return the cells of the course's notebook *name* as a learner first gets them."""
-    notebooks = content_dir("notebooks")
-    if notebooks / name not in course_notebooks(notebooks):
-        return {"error": f"The installed course has no lesson {name}."}
-    return {"cells": json.loads(content_without_outputs(notebooks / name))["cells"]}
+    """Return the cells that a learner first gets at the path *name* of their working folder."""
+    original = original_notebooks().get(name)
+    if original is None:
+        return {"error": f"The installed course has no notebook {name}."}
+    return {"cells": json.loads(content_without_outputs(original))["cells"]}
 
 
 def update_reply(name: str) -> dict[str, Any]:
-    """Return the cells of a corrected lesson, and the name under which the learner's edits to the old one are kept."""
+    """Return the cells of a corrected notebook, and the name under which the learner's edits are kept."""
     reply = original_reply(name)
-    return reply if "error" in reply else {**reply, "kept": keep_edited_copy(working_folder() / "notebooks" / name)}
+    return reply if "error" in reply else {**reply, "kept": keep_edited_copy(working_folder() / name)}
 
 
 REPLIES: Mapping[str, Callable[..., dict[str, Any]]] = {

@@ -6,6 +6,7 @@ import hashlib
 import json
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -42,6 +43,8 @@ class CopyResult:
     updated: tuple[str, ...]
     kept: tuple[str, ...]
     """Files that have a newer version but were skipped because the learner modified them."""
+    withdrawn: tuple[str, ...]
+    """Files that the course has just moved or removed, and that stay because the learner modified them."""
 
 
 def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult:
@@ -80,15 +83,21 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult
         with atomic_write_binary(copy, durable=False) as staged:
             staged.write(content)
         record[name] = version
-    for copy in target.glob(pattern):
+    withdrawn: list[str] = []
+    for copy in sorted(target.glob(pattern)):
         name = copy.relative_to(target).as_posix()
-        is_withdrawn = name in record and copy.is_file() and not (source / name).exists()
-        if is_withdrawn and _matches(copy.read_bytes(), record.pop(name).split()):
+        if name not in record or not copy.is_file() or (source / name).exists():
+            continue
+        if _matches(copy.read_bytes(), record.pop(name).split()):
             copy.unlink()
+            with suppress(OSError):  # Only an empty folder is removed, such as that of an exercise.
+                copy.parent.rmdir()
+        else:
+            withdrawn.append(name)
     target.mkdir(parents=True, exist_ok=True)
     with atomic_write(target / HASH_RECORD_FILE) as file:
         file.write(json.dumps(record, indent=1, sort_keys=True) + "\n")
-    return CopyResult(tuple(added), tuple(updated), tuple(kept))
+    return CopyResult(tuple(added), tuple(updated), tuple(kept), tuple(withdrawn))
 
 
 class CourseCopies:
@@ -144,11 +153,19 @@ def content_without_outputs(path: Path) -> bytes:
     return serialize_notebook(notebook).encode()
 
 
+def copied_version(notebook: bytes) -> str:
+    """Return the fingerprint of the course's notebook with which a learner's copy began, or "" for any other file."""
+    try:
+        return str(json.loads(notebook)["metadata"][VERSION_KEY])
+    except (ValueError, LookupError, TypeError):
+        return ""
+
+
 def keep_edited_copy(path: Path) -> str:
-    """Save a lesson under another name if the learner has edited it, and return that name or "". Raises OSError."""
+    """Save a notebook under another name if the learner has edited it, and return that name or "". Raises OSError."""
     content = path.read_bytes()
     version = fingerprint(content)
-    if json.loads(content)["metadata"].get(VERSION_KEY) == version:
+    if copied_version(content) == version:
         return ""
     copy = path.with_stem(f"{path.stem}-yours-{version[:6]}")
     copy.write_bytes(content)

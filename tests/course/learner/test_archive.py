@@ -224,8 +224,8 @@ def test_a_damaged_archive_is_restored_or_refused(
 
 def test_a_lesson_is_reset_to_the_learners_first_copy_and_no_other_file_is_read(pristine: Path) -> None:
     first_copy = json.loads((pristine / "notebooks/00-start.ipynb").read_text(encoding="utf-8"))
-    assert original_reply("00-start.ipynb") == {"cells": first_copy["cells"]}
-    assert original_reply(f"../{NOTEBOOK}").keys() == {"error"}
+    assert original_reply("notebooks/00-start.ipynb") == {"cells": first_copy["cells"]}
+    assert original_reply(f"notebooks/../{NOTEBOOK}").keys() == {"error"}
 
 
 def stored_by_browser(folder: Path, pristine: Path) -> dict[str, str]:

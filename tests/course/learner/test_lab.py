@@ -101,3 +101,18 @@ def test_the_lab_says_which_files_keep_the_learners_changes(course: Path, tmp_pa
         f"{work}/notebooks/00-start.ipynb was not updated because you changed it; "
         f"the latest version is {course}/notebooks/00-start.ipynb"
     ]
+
+
+@pytest.mark.parametrize("is_edited", [False, True])
+def test_a_removed_exercise_stays_only_if_it_was_edited_and_is_named_once(
+    course: Path, tmp_path: Path, is_edited: bool
+) -> None:
+    work = tmp_path / "work"
+    name = "exercises/taints/gpu/gpu.ipynb"
+    sync_work_folder(work)
+    if is_edited:
+        (work / name).write_text('{"metadata": {"mine": true}}', encoding="utf-8")
+    (course / name).unlink()
+    assert (str(work / name) in "".join(sync_work_folder(work))) is is_edited
+    assert (work / name).parent.exists() is is_edited
+    assert sync_work_folder(work) == []
