@@ -1,42 +1,79 @@
-"""Work from version 0.2.0 is kept, and can be continued.
+"""Work from earlier releases is kept, and can be continued.
 
-That version wrote `work-0.2.0.zip` for Download my work. Its learner edited a lesson, solved or began five tasks,
-solved the milestones `front-page`, `print-orders`, `https` and `backup`, and began `gpu-node`. They gave `web`
-a comment and a third replica.
+Each release wrote `work-RELEASE.zip` for Download my work. Both learners edited lessons, solved or began some tasks,
+and gave `web` a comment and a third replica.
+
+The learner of 0.2.0 solved the milestones `front-page`, `print-orders`, `https` and `backup`, and began `gpu-node`.
+The learner of 0.3.0 solved `print-orders`, `staff-page` and `gpu-node`, and began `volumes`. They also needed hints in
+the chapters 1 and 3, missed six predictions, used the Sandbox, and began an assignment.
 """
 
 from __future__ import annotations
 
+import base64
+from datetime import date
 from itertools import islice
 from pathlib import Path
 
 import pytest
 
 from k8scourse.course import Attempt
-from k8scourse.course.learner.archive import restore_work
+from k8scourse.course.learner.archive import hand_in, restore_work
+from k8scourse.course.learner.predictions import course_predictions
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.project_files import carried_files, read_files, updated_files
-from k8scourse.course.loader import find_task, task_ids
-from k8scourse.course.outline import course_outline, outline_data
+from k8scourse.course.learner.replies import restore_reply
+from k8scourse.course.learner.review import todays_review
+from k8scourse.course.learner.review_schedule import due_items, topic_key
+from k8scourse.course.learner.sandbox import open_sandbox
+from k8scourse.course.loader import TaskNotFoundError, exercise_ids, find_task, replaced_tasks, task_ids
+from tests.earlier_work import download_of
+from tests.grading.downloads import open_attempt
 
-ARCHIVE = Path(__file__).with_name("work-0.2.0.zip")
 COMMENT = "# Ada's front page\n"
+LATER = date(9000, 1, 1)
+
+both_releases = pytest.mark.parametrize("release", ["0.2.0", "0.3.0"])
+from_0_3_0 = pytest.mark.parametrize("release", ["0.3.0"])
 
 
 @pytest.fixture
-def work(tmp_path: Path) -> Path:
-    restore_work(ARCHIVE.read_bytes(), tmp_path)
+def release() -> str:
+    return "0.2.0"
+
+
+@pytest.fixture
+def work(tmp_path: Path, release: str) -> Path:
+    restore_work(download_of(release), tmp_path)
     return tmp_path
 
 
+@both_releases
 def test_each_task_is_still_in_the_course_or_is_listed_as_replaced(work: Path) -> None:
-    gone = Progress(work).read().keys() - set(task_ids())
-    assert "concepts/fix-an-image" in gone
-    assert gone <= outline_data(course_outline())["replaced"].keys()
-    assert "My own note" in (work / "notebooks/02-annotations/03-deployments.ipynb").read_text("utf-8")
+    tasks = {key.partition(" ")[0] for key in Progress(work).read() if not key.startswith("prediction/")}
+    gone = tasks - {*task_ids(), *exercise_ids()}
+    assert gone
+    assert gone <= replaced_tasks().keys()
+    with pytest.raises(TaskNotFoundError, match="replaced"):
+        Attempt.open(min(gone), work)
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("release", "name", "text"),
+    [
+        ("0.2.0", "02-annotations/03-deployments.ipynb", "My own note"),
+        ("0.3.0", "02-annotations/03-configuring-tools.restored.ipynb", "my own command"),
+    ],
+)
+def test_an_edited_lesson_comes_back_on_the_static_site_and_is_named(release: str, name: str, text: str) -> None:
+    reply = restore_reply(base64.b64encode(download_of(release)).decode(), stored={})
+    assert text in base64.b64decode(reply["files"][f"notebooks/{name}"]).decode()
+    assert any(Path(name).name in note for note in reply["notes"])
+
+
+@pytest.mark.slow
+@both_releases
 def test_a_task_that_is_still_in_the_course_continues_where_it_was_left(work: Path) -> None:
     assert Attempt.open("concepts/first-pod", work).check().complete
     assert Attempt.open("concepts/fix-a-crash", work).session.files.texts()["mine.yaml"] == "# half done\n"
@@ -81,3 +118,48 @@ def test_a_milestone_that_has_moved_does_not_replace_the_files_of_those_that_fol
     files, _ = carried_files(find_task("project/gateway"), Progress(work))
     assert "shop/archive.yaml" in files
     assert "shop-tls" in files["shop/routes.yaml"]
+
+
+@pytest.mark.slow
+@from_0_3_0
+def test_the_own_shop_gets_the_new_allowlist_in_an_incident_and_in_an_unfinished_milestone(work: Path) -> None:
+    draw = Attempt.open("on-call/chapter-3", work).draw
+    assert draw is not None
+    assert draw.files["shop/web.yaml"].startswith(COMMENT)
+    attempt = Attempt.open("project/volumes", work)
+    files = attempt.session.files.texts()
+    assert files["shop/storage.yaml"].startswith("# TODO")
+    assert files["shop/web.yaml"].startswith(COMMENT)
+    assert "192.0.2.0/24" in files["shop/routes.yaml"]
+    assert "staff page" in attempt.notices[1]
+    attempt.apply_solution()
+    assert attempt.check().complete
+
+
+@pytest.mark.slow
+@from_0_3_0
+def test_the_sandbox_keeps_its_files_and_objects_and_says_once_that_it_was_replayed(work: Path) -> None:
+    sandbox = open_sandbox(work)
+    assert sandbox.session.files.texts()["notes.txt"] == "my text"
+    assert sandbox.cluster.get("configmap", "mine")
+    assert len(sandbox.notices) == 1
+    assert open_sandbox(work).notices == []
+
+
+@from_0_3_0
+def test_a_task_that_was_due_for_review_returns_as_its_topic(work: Path) -> None:
+    progress = Progress(work)
+    assert todays_review(progress, LATER).predictions
+    others = due_items(progress, LATER).keys() - course_predictions().keys()
+    assert others == {topic_key("concepts"), topic_key("taints")}
+
+
+@pytest.mark.slow
+@from_0_3_0
+def test_an_open_assignment_can_be_continued_and_handed_in(work: Path) -> None:
+    attempt = open_attempt(work, "taints/pending-replica")
+    assert attempt.session.files.texts()["mine.yaml"] == "# half done\n"
+    assert attempt.run("kubectl get pods").ok
+    items = hand_in(work, "homework").items
+    assert [item.state for item in items] == ["done", "done", "started", "empty", "started", "done"]
+    assert [item.title for item in items if "replaced" in item.detail] == [item.title for item in items[1:4]]
