@@ -60,7 +60,7 @@ rules:
   allow: [{kind: Ingress}]
 wait: 10s
 goals:
-- goal: The kiosks get the gallery at `/$(prefix)/`, can send an order to `/$(prefix)/orders`, and find their thanks at `/$(prefix)/thanks`.
+- goal: The kiosks get the gallery at `/$(prefix)/`, can send an order to `/$(prefix)/orders`, and get the thank-you page at `/$(prefix)/thanks`.
   feedback: "`rewrite-target` replaces the whole path. `kubectl logs deployment/web` shows the paths that arrive."
   do:
   - show: "**The kiosks** ask for the gallery."

@@ -8,7 +8,7 @@ task: >-
   that need it. The tests edit the lines `title` and `redis-address` in your YAML files, and then run the script.
 stage: prints
 cluster: {nodes: 1}
-panels: [Metadata, Cluster]
+panels: [Cluster, Metadata]
 changes:
   settings.yaml: |
     apiVersion: v1
@@ -45,6 +45,7 @@ opening: [bash release.sh]
 rules:
   allow:
   - {kind: ConfigMap}
+  - {rule: data, name: settings}  # A key may move to a second ConfigMap.
   - {kind: Deployment, name: web, fields: [metadata.annotations, spec.template]}
   - {kind: Deployment, name: worker, fields: [metadata.annotations, spec.template]}
 wait: 0s
