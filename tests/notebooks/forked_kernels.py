@@ -21,7 +21,13 @@ from ipykernel.kernelapp import IPKernelApp
 from jupyter_client.manager import KernelManager
 from jupyter_client.provisioning import local_provisioner
 
-_PRELOADED = [__name__, "ipykernel.debugger", "k8scourse.widgets.magics", "k8scourse.widgets.task_workbench"]
+_PRELOADED = [
+    __name__,
+    "ipykernel.debugger",
+    "k8scourse.widgets.magics",
+    "k8scourse.widgets.task_workbench",
+    "tests.notebooks.warm_up",
+]
 
 
 def _run_kernel(arguments: list[str], cwd: str | None, env: Mapping[str, str]) -> None:
