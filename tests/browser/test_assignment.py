@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -180,10 +181,16 @@ def test_a_written_answer_outlives_a_failed_write_and_another_version(
         (answer,) = lab.work.glob("assignments/*/why.md")
         answer.write_text("From another window.", "utf-8")
         page.goto(address)
-        expect(page.get_by_text("also changed elsewhere")).to_be_visible()
-        expect(page.locator(".k8s-bar-saved")).to_have_text("Saved")
-        assert answer.read_text("utf-8") == ANSWER
-        assert [copy.read_text("utf-8") for copy in answer.parent.glob("why.other-*.md")] == ["From another window."]
+        menu(page).get_by_role("button", name="Why?").click()
+        editor = dialog.get_by_label("Your answer")
+        expect(editor).to_have_value(re.compile(rf"^{ANSWER}\n.*\nFrom another window\.$", re.S))
+
+        answer.write_text("From a third window.", "utf-8")
+        page.keyboard.type(" And I type on.", delay=30)
+        expect(editor).to_have_value(re.compile(r"window\. And I type on\.\n.*\nFrom a third window\.$", re.S))
+        expect(dialog.get_by_role("status")).to_have_text("Saved")
+        inspect(dialog, "conflict")
+        assert answer.read_text("utf-8") == editor.input_value()
         page.goto("about:blank")
 
 

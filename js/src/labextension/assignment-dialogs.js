@@ -58,6 +58,14 @@ export function askForId(fileName, suggestion, open) {
   return closing(dialog).then(() => result);
 }
 
+/** Replaces the content of a text area if it differs, without moving the cursor. */
+function showText(editor, text) {
+  if (editor.value === text) return;
+  const { selectionStart, selectionEnd } = editor;
+  editor.value = text;
+  editor.setSelectionRange(selectionStart, selectionEnd);
+}
+
 /**
  * Shows a written question, and resolves when it is closed. The answer is saved as the learner types.
  * @param {HTMLElement} question
@@ -72,7 +80,8 @@ export function editAnswer(assignment, item, question, answers) {
   );
   editor.setSelectionRange(text.length, text.length);
   const status = h("small", { role: "status" }, "Your answer is saved as you type.");
-  const showStatus = () => {
+  const follow = () => {
+    if (!answers.isSaved(item.path)) showText(editor, answers.textOf(item.path));
     status.textContent = answers.error || (answers.isSaved(item.path) ? "Saved" : "Saving…");
     status.toggleAttribute("data-failed", Boolean(answers.error));
   };
@@ -83,8 +92,9 @@ export function editAnswer(assignment, item, question, answers) {
     h("label", {}, "Your answer", editor),
     actions(status, mainButton("Done", { onclick: () => dialog.close() })),
   );
-  pageEdits().addEventListener("change", showStatus);
-  return closing(dialog).then(() => pageEdits().removeEventListener("change", showStatus));
+  if (!answers.isSaved(item.path)) follow();
+  pageEdits().addEventListener("change", follow);
+  return closing(dialog).then(() => pageEdits().removeEventListener("change", follow));
 }
 
 /** Shows what a submission holds, and offers to download it. */

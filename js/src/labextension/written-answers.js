@@ -1,7 +1,8 @@
-import { Notification } from "@jupyterlab/apputils";
 import { PathExt } from "@jupyterlab/coreutils";
 import { pageEdits } from "../edits.js";
 import { ownerOf, RESEND_MS } from "./save-status.js";
+
+const OTHER_VERSION = "\n\n--- Another window has saved the following version. Delete what you do not need. ---\n\n";
 
 const fileOf = (path) => /** @type {const} */ ([ownerOf(path, ""), PathExt.basename(path)]);
 
@@ -16,6 +17,7 @@ export class WrittenAnswers {
   /** @param {{read: (path: string) => Promise<string>, write: (path: string, text: string) => Promise<void>}} files */
   constructor(files) {
     this.#files = files;
+    addEventListener("storage", () => this.#saveLater()); // Another tab may be closed before it has saved its edit.
   }
 
   /** Why an answer is not on disk, or "". */
@@ -49,6 +51,11 @@ export class WrittenAnswers {
     return this.#inTurn(() => Promise.all([...this.#saved.keys()].map((path) => this.#flush(path))));
   }
 
+  #saveLater() {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.save(), RESEND_MS);
+  }
+
   /** Requests to a server can overtake each other. */
   #inTurn(action) {
     this.#last = this.#last.then(action, action);
@@ -59,22 +66,20 @@ export class WrittenAnswers {
     return pageEdits().flush(ownerOf(path, ""), (edit) => this.#write(path, edit));
   }
 
-  /** Writes an edit. A text that it was not typed on top of is kept in a second file. */
-  async #write(path, { text, bases, time }) {
+  /** Writes an edit. A text that the learner has not seen is added to the answer, where they cannot overlook it. */
+  async #write(path, { text, bases }) {
     try {
       const present = await this.#files.read(path);
-      if (present && present !== text && !bases.includes(present)) {
-        const copy = path.replace(/\.md$/, `.other-${time}.md`);
-        await this.#files.write(copy, present);
-        const message = `This answer was also changed elsewhere. That version is now ${copy}, which is not handed in.`;
-        Notification.warning(message, { autoClose: false });
+      if (!bases.includes(present) && !text.includes(present)) {
+        this.type(path, this.textOf(path) + OTHER_VERSION + present);
+        await this.#flush(path);
+        return null;
       }
       await this.#files.write(path, text);
       this.#saved.set(path, text);
       return { error: "" };
     } catch (error) {
-      clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.save(), RESEND_MS);
+      this.#saveLater();
       return { error: `Your answer cannot be written: ${error.message || error.name}` };
     }
   }
