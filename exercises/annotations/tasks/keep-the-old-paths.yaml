@@ -10,7 +10,7 @@ stage: prints
 addons: [ingress-nginx]
 url: http://shop.example/$(prefix)/
 cluster: {nodes: 1}
-panels: [Cluster+annotations, Metadata]
+panels: [Cluster, Metadata]
 changes:
   web.yaml: {"replicas: 2": "replicas: 1"}
   worker.yaml: {"replicas: 1": "replicas: 0"}
@@ -75,14 +75,11 @@ goals:
   hints: ["Write a third Ingress, whose path captures what follows `/$(prefix)/`, and whose `rewrite-target` puts it after a slash."]
 - goal: Strangers cannot reach the login of the staff page through the kiosks' paths, such as `/$(prefix)/staff`.
   after: [1]
-  feedback: The controller chooses an Ingress by the path that was requested, and then applies the annotations of that Ingress only.
-  test: Send a stranger
-  do:
-  - start_visitors: http://shop.example/$(prefix)/staff
-  - run: 5s
-  - show: "**Strangers** open `/$(prefix)/staff`. The status 401 means that they may try a password."
+  feedback: >-
+    The status 401 means that a stranger may try a password. The controller chooses an Ingress by the path that was requested, and then
+    applies the annotations of that Ingress only.
   expect:
-  - page: {status: [403, 404]}
+  - traffic: {url: "http://shop.example/$(prefix)/staff", status: 401, percent: 0}
   - traffic: {url: "http://shop.example/$(prefix)staff", status: 401, percent: 0}
   hints:
   - Either rewrite only the three pages that the kiosks need, or give `/$(prefix)/staff` an Ingress with the allowlist.

@@ -12,7 +12,7 @@ task: |
   them to `$(app)`. Finish his work.
 
   The shop's image is `photo-shop`, and its releases have the tags `1.0`, `2.0` and `2.1`. Nobody remembers whether all of them work, or
-  which port they listen on, but the shop writes both to its log.
+  which port they listen on. The shop logs its port when it starts, but only a request shows whether it works.
 starter: |
   apiVersion: apps/v1
   kind: Deployment
