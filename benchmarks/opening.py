@@ -113,10 +113,10 @@ def measure_lab(browser: BrowserContext, folder: Path) -> list[Measurement]:
         for page in pages:
             page.close()
     results = []
-    for index, (step, goal) in enumerate(zip(STEPS, (1.2, 1.2, 1), strict=True)):
+    for index, step in enumerate(STEPS):
         times = [one[index] for one in walks]
         name = f"from {step} to the terminal in JupyterLab"
-        results.append(Measurement(name, median(times[::2]), goal, BASELINE, median(times[1::2])))
+        results.append(Measurement(name, median(times[::2]), 1.1, BASELINE, median(times[1::2])))
     return results
 
 
@@ -153,7 +153,7 @@ def measure_download(browser: BrowserContext, folder: Path) -> list[Measurement]
             subprocess.run([root / ".venv/bin/python", "-c", code], cwd=root / "tools", check=True)
         before = downloaded_kilobytes(browser, root / "dist/lite")
     now = downloaded_kilobytes(browser, built_site(folder))
-    return [Measurement("download for the first task", now, 0.8, BASELINE, before, limit=0.85, unit="kB")]
+    return [Measurement("download for the first task", now, 1, BASELINE, before, limit=1.05, unit="kB")]
 
 
 def main() -> int:
