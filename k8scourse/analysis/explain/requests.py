@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from http import HTTPStatus
 from typing import TYPE_CHECKING
@@ -17,6 +18,7 @@ from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, subject_of
 from k8scourse.kube.networking.addresses import address_of, key_of
+from k8scourse.kube.networking.ingress_nginx import pattern_matches
 from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.kube.networking.service_routing import targets_of, usable
@@ -27,6 +29,7 @@ if TYPE_CHECKING:
 
 _MAX_ATTEMPTS = 12
 _MAX_CLIENTS = 20
+_REGEX_SYNTAX = re.compile(r"\.?[*+?]|[(\[{|$\\]")
 _DEPEND_ON_CLIENT = (Code.POLICY_DROPS, Code.POLICY_DROPS_DNS, Code.NAME_NOT_RESOLVED, Code.REQUEST_STOPPED)
 
 
@@ -133,14 +136,30 @@ def ingress_findings(cluster: BaseCluster, ingress: Object) -> Iterator[Finding]
     urls = ["http://example.com/"] if spec.get("defaultBackend") else []
     for rule in spec.get("rules") or ():
         host = rule.get("host") or "example.com"
-        for path in (rule.get("http") or {}).get("paths") or ():
-            urls.append(
-                f"{'https' if host in secured else 'http'}://{host.replace('*', 'www')}{path.get('path') or '/'}"
-            )
+        origin = f"{'https' if host in secured else 'http'}://{host.replace('*', 'www')}"
+        for entry in (rule.get("http") or {}).get("paths") or ():
+            if path := _path_to_request(entry.get("path") or "/"):
+                urls.append(f"{origin}{path}")
+            elif service := _backend_of(cluster, ingress, entry):
+                yield from service_findings(cluster, service)
     for url in urls:
         yield from _from_outside(
             cluster, url, [cluster.view.trace(url, OUTSIDE, turn) for turn in range(_MAX_ATTEMPTS)]
         )
+
+
+def _path_to_request(rule_path: str) -> str:
+    """Return a path that a rule is meant for, or "" if none is known. Nobody requests a regular expression itself."""
+    syntax = _REGEX_SYNTAX.search(rule_path)
+    if syntax is None:
+        return rule_path
+    start = rule_path[: syntax.start()]
+    return start if pattern_matches(rule_path, start) else ""
+
+
+def _backend_of(cluster: BaseCluster, ingress: Object, entry: Object) -> Object | None:
+    name = (entry["backend"].get("service") or {}).get("name", "")
+    return cluster.view.informers.get("services", name, ingress["metadata"]["namespace"])
 
 
 def route_findings(cluster: BaseCluster, route: Object) -> Iterator[Finding]:

@@ -45,7 +45,7 @@ def find_backend(ingresses: Iterable[Object], host: str, path: str, settings: Ma
         # Like upstream, sort by descending length, then in reverse alphabetical order.
         ordered = sorted(group, key=lambda rule: rule.path, reverse=True)
         ordered.sort(key=lambda rule: len(rule.path), reverse=True)
-        found = next((rule for rule in ordered if _pattern_matches(rule.path, path)), None)
+        found = next((rule for rule in ordered if pattern_matches(rule.path, path)), None)
     else:
         fitting = [rule for rule in group if _rule_matches(rule, path)]
         found = min(fitting, key=Rule.precedence, default=None)
@@ -64,7 +64,7 @@ def _uses_regex(rule: Rule, settings: Mapping[Key, Settings]) -> bool:
     return requested.regex or requested.rewrite not in ("", rule.path)
 
 
-def _pattern_matches(pattern: str, path: str) -> bool:
+def pattern_matches(pattern: str, path: str) -> bool:
     """Match a path against a regular expression. An invalid one never matches, because nginx does not load it."""
     try:
         return re.match(pattern, path, re.IGNORECASE) is not None

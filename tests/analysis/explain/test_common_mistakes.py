@@ -273,6 +273,21 @@ def test_ingress(cluster: Cluster, options: str, code: int, result: str) -> None
     check(cluster, "ingress/web", result)
 
 
+@pytest.mark.parametrize("pattern", ["/old/(.*)", "/old(?:/|$)(.*)", "/old/(a|b)?$", "/old/(.+)"])
+def test_a_regular_expression_is_not_requested_as_a_path(cluster: Cluster, pattern: str) -> None:
+    add_pod(cluster, {})
+    cluster.kubectl("expose pod p --port=80")
+    backend = {"service": {"name": "p", "port": {"number": 80}}}
+    paths = [{"path": pattern, "pathType": "ImplementationSpecific", "backend": backend}]
+    metadata = {"name": "web", "annotations": {f"{NGINX}rewrite-target": "/$1"}}
+    spec = {"rules": [{"host": "a.example.com", "http": {"paths": paths}}]}
+    cluster.apply({"apiVersion": "networking.k8s.io/v1", "kind": "Ingress", "metadata": metadata, "spec": spec})
+    check(cluster, "ingress/web", "passed")
+
+    cluster.kubectl("delete pod p")
+    check(cluster, "ingress/web", "error")
+
+
 def test_two_ingresses_with_the_same_path(cluster: Cluster) -> None:
     add_pod(cluster, {})
     cluster.kubectl("expose pod p --port=80")
