@@ -78,6 +78,11 @@ goals:
   feedback: >-
     The status 401 means that a stranger may try a password. The controller chooses an Ingress by the path that was requested, and then
     applies the annotations of that Ingress only.
+  causes:
+  - when: [{traffic: {url: "http://shop.example/$(prefix)/staff", status: 401}}]
+    text: >-
+      That is the login of the staff page. The controller applies only the annotations of the Ingress that matches the requested path,
+      so the allowlist of `/staff` does not cover `/$(prefix)/staff`.
   expect:
   - traffic: {url: "http://shop.example/$(prefix)/staff", status: 401, percent: 0}
   - traffic: {url: "http://shop.example/$(prefix)staff", status: 401, percent: 0}
