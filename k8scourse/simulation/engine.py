@@ -161,6 +161,7 @@ class Engine:
         """Defer all calls of *components*, and resume the components that were stopped before."""
         if components != self._stopped:
             self._stopped = components
+            self.journal.ignore(components)
             self._requeue_held()
 
     def _requeue_held(self) -> None:
