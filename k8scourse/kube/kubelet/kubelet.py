@@ -520,7 +520,8 @@ class Kubelet(Component):
                 if state is not None and state.state == RUNNING and state.responses:
                     self.starter.handle_network_change(pod, container, runtime, state)
             self.notes.collect(pod, runtime)
-            self._update_reasons(pod, runtime)
+            if key not in self._queued:  # A sync gives its reasons after the status that they explain.
+                self._update_reasons(pod, runtime)
 
     def _update_reasons(self, pod: Object, runtime: PodRuntime) -> None:
         """State why a pod is as it is, after a change that its status does not show."""
