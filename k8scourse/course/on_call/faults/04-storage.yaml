@@ -94,4 +94,7 @@ missing-claim:
   evidence:
   - {run: kubectl get pods, shows: Pending, means: Redis is not running.}
   - {run: kubectl describe pods -l app=redis, shows: not found, means: Its Pod names a claim that does not exist.}
-  repair: kubectl apply -f shop/
+  repair: |
+    kubectl apply -f shop/
+    # A StatefulSet does not replace a Pod that has never become ready.
+    kubectl delete pods -l app=redis --field-selector=status.phase=Pending
