@@ -8,6 +8,7 @@ import shutil
 import sqlite3
 import subprocess
 import sys
+from dataclasses import replace
 from html.parser import HTMLParser
 from pathlib import Path
 
@@ -310,7 +311,13 @@ def test_the_order_of_work_changes_no_grade(graded, tmp_path) -> None:
         pass
     found = {record.learner: record for record in journal.read([entry.learner.id for entry in backwards])}
     journal.close()
-    assert found == {name: record for name, record in graded.records.items() if name != "broken-huge"}
+    # The IDs of uploads come from the gradebook, which only the command has.
+    expected = {
+        name: replace(record, grades=tuple(replace(grade, upload="") for grade in record.grades))
+        for name, record in graded.records.items()
+        if name != "broken-huge"
+    }
+    assert found == expected
 
 
 @pytest.mark.long
