@@ -34,8 +34,8 @@ from k8scourse.course.outline import course_notebooks
 
 ROOT = Path(__file__).resolve().parent.parent
 DIFFERENCES = ROOT / "tests" / "notebooks" / "transfer_differences.yaml"
-SIMULATED_ONLY = re.compile(r"(?m)(^|[|(;] *|do |timeout \d+ )\s*(curl|docker|etcd|etcdctl|etcdutl|helm|raft) ")
-"""The real versions of these programs cannot reach the simulated addresses, members and chart repository."""
+SIMULATED_ONLY = re.compile(r"(?m)(^|[|(;] *|do |timeout \d+ )\s*(curl|docker|etcd|etcdctl|etcdutl|helm|power-off|raft) ")
+"""The real versions of these programs do not exist, or cannot reach the simulated addresses, members and charts."""
 
 _AGE = re.compile(r"\b(\d+[ywdhms])+\b|<invalid>|\d{4}-\d\d-\d\dT[\d:]+Z|\(x\d+ over")
 _SOURCE_LOCATION = re.compile(r"(?m)^  at \S+:\d+:\d+.*")
@@ -132,7 +132,7 @@ def compare_shells(notebook: Path) -> Iterator[str]:
                 continue
             if SIMULATED_ONLY.search(body):
                 clusters[1].shell(body)
-                yield "not compared (curl, docker, etcd, etcdctl, helm, raft)"
+                yield "not compared (simulated program)"
                 continue
             results = normalize(f"{output.stdout}\n{output.stderr}"), normalize(shell.run(body))
             for cluster in clusters:

@@ -20,6 +20,7 @@ text:
   07-garbage-collection:
     kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
   10-distroless-images:
+    kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
     kubectl debug $pod -it: Without a terminal, a real kubectl warns, and it cannot attach to a command that has already ended.
   12-troubleshooting:
     kubectl config get-contexts: The kubeconfig of a served cluster names its context k8scourse.
