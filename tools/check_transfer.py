@@ -34,7 +34,9 @@ from k8scourse.course.outline import course_notebooks
 
 ROOT = Path(__file__).resolve().parent.parent
 DIFFERENCES = ROOT / "tests" / "notebooks" / "transfer_differences.yaml"
-SIMULATED_ONLY = re.compile(r"(?m)(^|[|(;] *|do |timeout \d+ )\s*(curl|docker|etcd|etcdctl|etcdutl|helm|power-off|raft) ")
+SIMULATED_ONLY = re.compile(
+    r"(?m)(^|[|(;] *|do |timeout \d+ )\s*(curl|docker|etcd|etcdctl|etcdutl|helm|power-off|raft) "
+)
 """The real versions of these programs do not exist, or cannot reach the simulated addresses, members and charts."""
 
 _AGE = re.compile(r"\b(\d+[ywdhms])+\b|<invalid>|\d{4}-\d\d-\d\dT[\d:]+Z|\(x\d+ over")
