@@ -54,7 +54,7 @@ export function listing([kind, title, lines]) {
   const body = element("div", {}, ...lines.map(line));
   figure.append(body);
   if (kind !== "command") {
-    // Wrapping would break up columns and indentation, so these scroll sideways.
+    // Wrapping would break up the columns of an output, so it scrolls sideways. A long edit scrolls down.
     body.tabIndex = 0;
     requestAnimationFrame(() => scrollToDecisiveText(body));
   }
