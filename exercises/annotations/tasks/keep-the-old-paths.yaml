@@ -62,6 +62,11 @@ wait: 10s
 goals:
 - goal: The kiosks get the gallery at `/$(prefix)/`, can send an order to `/$(prefix)/orders`, and get the thank-you page at `/$(prefix)/thanks`.
   feedback: "`rewrite-target` replaces the whole path. `kubectl logs deployment/web` shows the paths that arrive."
+  causes:
+  - when:
+    - field: {kind: Ingress, name: kiosks, path: "metadata.annotations['nginx.ingress.kubernetes.io/rewrite-target']", equals: /}
+    - count: {kind: Ingress, equals: 3}
+    text: "The target `/` replaces the whole path, so `web` is asked for `/` in place of `/orders` and `/thanks`."
   do:
   - show: "**The kiosks** ask for the gallery."
   - shell: |
@@ -81,8 +86,8 @@ goals:
   causes:
   - when: [{traffic: {url: "http://shop.example/$(prefix)/staff", status: 401}}]
     text: >-
-      That is the login of the staff page. The controller applies only the annotations of the Ingress that matches the requested path,
-      so the allowlist of `/staff` does not cover `/$(prefix)/staff`.
+      `/$(prefix)/staff` asks strangers for a password. The allowlist of `/staff` does not cover it, because the controller applies only
+      the annotations of the Ingress that matches the requested path.
   expect:
   - traffic: {url: "http://shop.example/$(prefix)/staff", status: 401, percent: 0}
   - traffic: {url: "http://shop.example/$(prefix)staff", status: 401, percent: 0}
