@@ -23,7 +23,7 @@ from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride, is_withdrawn
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 
-FAILED_GOAL = "a goal that Check also failed"
+FAILED_GOAL = "a goal that the learner saw fail"
 HIDDEN_GOAL = "a hidden goal"
 RULE = "a broken rule"
 LATE = "lateness"

@@ -41,7 +41,7 @@ def describe_run(step: Argument, found: CommandOutput, expected: Argument, known
         # A script may end by saying in its author's words what it has found.
         script, line = str(step.get("shell", "")), found.stdout.rpartition("\n")[2]
         is_worded = "echo" in script and any(word.isalpha() and word in script for word in line.split())
-        return f"the result is {plain(line)}" if is_worded else ""
+        return f"the result is: {plain(line)}" if is_worded else ""
     printed = _first_lines(found).replace("`", "'")
     difference = contrast(found.stdout, expected, known)
     url = re.search(r"https?://[^\s'\"]+", command)

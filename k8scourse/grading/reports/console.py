@@ -110,7 +110,7 @@ def _exercise_table(statistics: Sequence[ExerciseStatistics]) -> Table:
     table.add_column("Exercise", overflow="fold")
     for name in ("Mean", "Answered", "Missing", "Pending", "Late"):
         table.add_column(name, justify="right")
-    table.add_column("Most common mistake", max_width=44, no_wrap=True)
+    table.add_column("Most common misconception", max_width=44, no_wrap=True)
     for item in statistics:
         numbers = map(str, (item.answered, item.missing, item.pending, item.late))
         common = "".join(f"{found.count} x {found.text}" for found in item.misconceptions[:1])
