@@ -54,10 +54,10 @@ wait: 0s
 goals:
 - id: updated
   points: 3
-  goal: After 50 seconds, $(size.replicas) Pods with version 2.0 are ready.
+  goal: After 30 seconds, $(size.replicas) Pods with version 2.0 are ready.
   field: spec.strategy
   feedback: A rollout proceeds in waves, and each wave waits until its Pods are ready. The strategy sets the size of a wave.
-  do: [{run: 50s}]
+  do: [{run: 30s}]
   expect:
   - count:
       kind: Pod
@@ -65,7 +65,7 @@ goals:
       where: {"spec.containers[0].image": "photo-shop:2.0", "status.containerStatuses[0].ready": true}
       equals: $(size.replicas)
   hints:
-  - Each wave takes ten seconds to start, and then waits for the next probe. There is time for two or three waves.
+  - Each wave takes ten seconds to start, and then waits for the next probe. There is time for two waves.
   - Raise `maxSurge` as far as the other goals allow, and let the probe run every few seconds.
 - id: no-errors
   points: 4
@@ -103,7 +103,7 @@ goals:
   - condition: {kind: Deployment, name: web, type: Progressing, status: "False"}
   hints: ["The probe must send an HTTP request. Set `progressDeadlineSeconds` in the Deployment's `spec` to 120 or less."]
 takeaway: >-
-  The new design was online in under a minute, and you paid for that with a few additional Pods. The deadline repairs nothing by itself: it
+  The new design was online in half a minute, and you paid for that with a few additional Pods. The deadline repairs nothing by itself: it
   makes `kubectl rollout status` fail, so that a pipeline can roll back.
 solution: |
   apiVersion: apps/v1
@@ -149,6 +149,9 @@ wrong_answers:
 - replace: ["      maxUnavailable: 0\n", ""]
   fails: no-errors
   misconception: By default, a rolling update keeps all replicas available.
+- replace: ["      maxSurge: $(size.surge)\n", ""]
+  fails: updated
+  misconception: The default surge replaces all Pods at once.
 - replace: ["maxSurge: $(size.surge)", "maxSurge: 100%"]
   fails: surge
   misconception: A larger surge costs nothing.
@@ -160,4 +163,5 @@ equivalent_mutants:
 - {mutation: "* spec.template.spec.containers[0].readinessProbe.periodSeconds*", reason: The default period also meets the deadline.}
 - {mutation: "drop spec.template.spec.containers[0].readinessProbe.httpGet.path", reason: The front page also shows whether the shop works.}
 - {mutation: set spec.progressDeadlineSeconds to 91, reason: It is still within two minutes.}
-- {mutation: "set spec.template.spec.containers[0].lifecycle.preStop.sleep.seconds to 6", reason: A longer pause does no harm.}
+- mutation: "* spec.template.spec.containers[0].lifecycle*"
+  reason: The Pods that stop in this release still have the hook. Only a later release that succeeds would miss it.
