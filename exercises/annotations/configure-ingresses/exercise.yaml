@@ -132,3 +132,4 @@ wrong_answers:
   misconception: Adding a letter does not change a value for the tool that reads it.
 equivalent_mutants:
 - {mutation: "swap `sed *` and `sed *`", reason: The two edits are independent.}
+- {mutation: "`sed *`: -i becomes -ix", reason: "sed also keeps a backup file, which is not applied."}

@@ -91,3 +91,5 @@ wrong_answers:
 - replace: ["USER 10001:10001\n", ""]
   fails: released
   misconception: Containers do not run as root unless they ask for it.
+equivalent_mutants:
+- {mutation: "swap `docker build *` and `kubectl set image *`", reason: The kubelet repeats a pull that has failed.}
