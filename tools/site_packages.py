@@ -54,7 +54,7 @@ _INSTALLER_METADATA = ("RECORD", "INSTALLER", "REQUESTED", "direct_url.json")
 _DATE = (2020, 1, 1, 0, 0, 0)
 """A fixed timestamp for wheel entries, which makes builds reproducible."""
 _COMPRESS = """
-const params = { [zlib.constants.ZSTD_c_compressionLevel]: 10 };
+const params = { [zlib.constants.ZSTD_c_compressionLevel]: 16 };
 process.stdin.pipe(zlib.createZstdCompress({ params })).pipe(process.stdout);
 """
 
