@@ -47,6 +47,8 @@ goals:
   feedback: A policy limits the change within its `periodSeconds`. With several policies, the HPA follows the one that allows the most.
   test: Fill the queue
   do:
+  # The test sets the queue's length itself, so it would not notice that KEDA cannot read it.
+  - check: [{condition: {kind: ScaledObject, name: worker, type: Ready}}]
   - &long {metric: {kind: ScaledObject, name: worker, trigger: 0, value: 500}}
   - run: 4m
   - show: The queue has been long for **four minutes**.
@@ -120,3 +122,4 @@ wrong_answers:
 equivalent_mutants:
 - {mutation: "set spec.advanced.*.periodSeconds to *1", reason: One more second is within the tolerance.}
 - {mutation: "set spec.advanced.*.stabilizationWindowSeconds to 1", reason: One more second is within the tolerance.}
+- {mutation: "drop spec.triggers[0].metadata.listLength", reason: "With the default of 5, a long queue also asks for all workers."}
