@@ -331,3 +331,6 @@ walkthrough:
 - verify: The replicas are spread. Check runs the four events.
   run: kubectl get pods -o wide
   shows: ["web-*Running", "albums-*Running"]
+equivalent_mutants:
+- {mutation: '*no limit on `ports`', reason: "The goal is only that `web` cannot reach the internet, and each rule still names its Pods."}
+- {mutation: '*a `livenessProbe` that is always true', reason: No incident makes a program hang.}
