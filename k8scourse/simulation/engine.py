@@ -75,7 +75,6 @@ class Engine:
         "_held",
         "_queue",
         "_sequence",
-        "_stopped",
         "components",
         "journal",
         "max_steps",
@@ -114,7 +113,6 @@ class Engine:
         self._cancelled: set[int] = set()
         self._allowed: frozenset[str] | None = None
         self._held: list[QueueEntry] = []
-        self._stopped: frozenset[str] = frozenset()
 
     def call_at(self, time: int, component: str, method: str, *arguments: Any) -> int:
         """Queue `components[component].method(*arguments)` for *time* (ns) and return a handle for `cancel`.
@@ -159,9 +157,8 @@ class Engine:
 
     def set_stopped(self, components: frozenset[str]) -> None:
         """Defer all calls of *components*, and resume the components that were stopped before."""
-        if components != self._stopped:
-            self._stopped = components
-            self.journal.ignore(components)
+        if components != self.journal.stopped:
+            self.journal.stopped = components
             self._requeue_held()
 
     def _requeue_held(self) -> None:
@@ -201,12 +198,12 @@ class Engine:
         # Drop canceled entries as they reach the top, along with their handles so that the set stays small.
         while self._queue and self._queue[0][1] in self._cancelled:
             self._cancelled.discard(heappop(self._queue)[1])
-        if self._allowed is not None or self._stopped:
+        if self._allowed is not None or self.journal.stopped:
             self._defer_suspended()
         return self._queue[0][0] if self._queue else None
 
     def _is_suspended(self, component: str) -> bool:
-        return component in self._stopped or (self._allowed is not None and component not in self._allowed)
+        return component in self.journal.stopped or (self._allowed is not None and component not in self._allowed)
 
     def _defer_suspended(self) -> None:
         """Defer the calls of suspended components at the front of the queue."""
@@ -276,7 +273,6 @@ class Engine:
         clone._sequence = self._sequence
         clone._cancelled = self._cancelled.copy()
         clone._allowed = self._allowed
-        clone._stopped = self._stopped
         clone._held = self._held.copy()
         # Components fork themselves (kube/client/component.py), because their clients and informers belong to one
         # cluster.

@@ -77,12 +77,13 @@ class DecisionJournal:
     of optional fields.
     """
 
-    __slots__ = ("_ignored", "_log", "_open", "_readings")
+    __slots__ = ("_log", "_open", "_readings", "stopped")
 
     def __init__(self, *, limit: int = 200_000) -> None:
         self._log: SharedLog[Decision] = SharedLog(limit=limit)
         self._open: dict[Subject, tuple[Decision, ...]] = {}
-        self._ignored: frozenset[str] = frozenset()
+        self.stopped: frozenset[str] = frozenset()
+        """The components that do not run. They cannot keep their open reasons up to date, so these are left out."""
         self._readings: dict[tuple[Subject, str, str], int] = {}
 
     def record_read(self, subject: Subject, field: str, reader: str, time: int) -> None:
@@ -130,15 +131,11 @@ class DecisionJournal:
         for decision in self._open.pop(subject, ()):
             self._log.append(Decision(time, revision, decision.component, decision.reason, Occasion.CLOSED))
 
-    def ignore(self, components: frozenset[str]) -> None:
-        """Leave out the open reasons of exactly these *components*, which cannot keep them up to date for now."""
-        self._ignored = components
-
     def open_reasons(self, subject: Subject, time: int, *, component: str | None = None) -> list[Reason]:
         """Return why *subject* is as it is. *time* is the present."""
         reasons = []
         for decision in self._open.get(subject, ()):
-            is_current = decision.component not in self._ignored and time <= (decision.reason.until or time)
+            is_current = decision.component not in self.stopped and time <= (decision.reason.until or time)
             if is_current and component in (None, decision.component):
                 reasons.append(decision.reason)
         return reasons
@@ -178,7 +175,7 @@ class DecisionJournal:
         clone = DecisionJournal()
         clone._log = self._log.fork()
         clone._open = self._open.copy()
-        clone._ignored = self._ignored
+        clone.stopped = self.stopped
         clone._readings = self._readings.copy()
         return clone
 

@@ -51,13 +51,13 @@ def test_a_component_replaces_only_its_own_open_reasons():
     assert [entry.occasion.name for entry in journal] == ["OPENED", "OPENED", "CHANGED", "CLOSED"]
 
 
-def test_the_open_reasons_of_an_ignored_component_return_with_it():
+def test_the_open_reasons_of_a_stopped_component_return_with_it():
     journal = DecisionJournal()
     reason = Reason("A", POD, {})
     journal.set_open(POD, "kube-scheduler", [reason], 0, 1)
-    journal.ignore(frozenset({"kube-scheduler"}))
+    journal.stopped = frozenset({"kube-scheduler"})
     twin = journal.fork()
-    journal.ignore(frozenset())
+    journal.stopped = frozenset()
     assert twin.all_open(0) == []
     assert journal.all_open(0) == [reason]
 
