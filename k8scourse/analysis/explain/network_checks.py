@@ -51,9 +51,14 @@ def pods_behind(cluster: BaseCluster, obj: Object) -> list[Object]:
 
 def _backend_services(cluster: BaseCluster, ingress: Object) -> Iterator[Object]:
     for _, backend in _backends(ingress["spec"]):
-        name = (backend.get("service") or {}).get("name", "")
-        if service := cluster.view.informers.get("services", name, ingress["metadata"]["namespace"]):
+        if service := backend_service(cluster, ingress, backend):
             yield service
+
+
+def backend_service(cluster: BaseCluster, ingress: Object, backend: Object) -> Object | None:
+    """Return the Service that one of an Ingress's backends names, if it exists."""
+    name = (backend.get("service") or {}).get("name", "")
+    return cluster.view.informers.get("services", name, ingress["metadata"]["namespace"])
 
 
 def similar_labels(cluster: BaseCluster, service: Object) -> Iterator[str]:

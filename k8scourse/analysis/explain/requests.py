@@ -8,6 +8,7 @@ from http import HTTPStatus
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis import traffic
+from k8scourse.analysis.explain.network_checks import backend_service
 from k8scourse.analysis.pod_names import workload_name
 from k8scourse.analysis.reasons.links import Finding, distinct, follow
 from k8scourse.analysis.reasons.words import Severity, enumeration
@@ -140,7 +141,7 @@ def ingress_findings(cluster: BaseCluster, ingress: Object) -> Iterator[Finding]
         for entry in (rule.get("http") or {}).get("paths") or ():
             if path := _path_to_request(entry.get("path") or "/"):
                 urls.append(f"{origin}{path}")
-            elif service := _backend_of(cluster, ingress, entry):
+            elif service := backend_service(cluster, ingress, entry["backend"]):
                 yield from service_findings(cluster, service)
     for url in urls:
         yield from _from_outside(
@@ -155,11 +156,6 @@ def _path_to_request(rule_path: str) -> str:
         return rule_path
     start = rule_path[: syntax.start()]
     return start if pattern_matches(rule_path, start) else ""
-
-
-def _backend_of(cluster: BaseCluster, ingress: Object, entry: Object) -> Object | None:
-    name = (entry["backend"].get("service") or {}).get("name", "")
-    return cluster.view.informers.get("services", name, ingress["metadata"]["namespace"])
 
 
 def route_findings(cluster: BaseCluster, route: Object) -> Iterator[Finding]:
