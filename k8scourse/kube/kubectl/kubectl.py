@@ -19,6 +19,7 @@ from k8scourse.kube.kubectl.errors import (
     AggregateError,
     KubectlError,
     NotSimulatedError,
+    PodFailedError,
     PreformattedError,
     SilentExitError,
     UsageError,
@@ -390,7 +391,7 @@ def _impersonate(session: Session) -> None:
 
 
 def _as_failure(error: Exception) -> CommandFailure:
-    failure = CommandFailure(message_of(error))
+    failure = CommandFailure(message_of(error), is_from_pod=isinstance(error, PodFailedError))
     if not isinstance(error, ApiError):
         return failure
     name = (error.status.get("details") or {}).get("name", "")

@@ -148,7 +148,7 @@ def test_a_label_of_the_test_is_not_shown() -> None:
     assert "interruption" not in " ".join([str(diagnosis), *diagnosis.details])
 
 
-@pytest.mark.parametrize("flags", ["--rm -i", "-it"])
+@pytest.mark.parametrize("flags", ["--rm -i", "-it", "-qi"])
 def test_a_failed_request_from_a_test_pod_is_not_blamed(tmp_path: Path, flags: str) -> None:
     attempt = Attempt.open("concepts/adapt-a-tutorial", tmp_path)
     service = attempt.variant.values["app"]
