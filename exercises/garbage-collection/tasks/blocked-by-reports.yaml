@@ -42,7 +42,7 @@ setup: [{run: 101m}, {kubectl: "set image deployment/web photo-shop=photo-shop:2
 files:
   cronjob.yaml: {}
 opening: [kubectl get pods]
-wait: 5m
+wait: 20m  # A ReplicaSet that has long been refused tries again only every 17 minutes.
 rules:
   allow: [{kind: CronJob, name: $(name)}, {kind: Job}, {kind: Pod}]
   limits:
@@ -50,7 +50,7 @@ rules:
 goals:
 - goal: Visitors get version 2.0.
   feedback: A quota on the number of objects also counts those that have finished. Read `kubectl events --types=Warning`.
-  do: [{show: The release has had five more minutes.}]
+  do: [{show: The release has had 20 more minutes.}]
   expect: [{page: {contains: v2}}]
   hints:
   - Finished Pods count for the quota, and each stays as long as its Job.
@@ -78,7 +78,7 @@ goals:
   hints: [A history limit of 1 is enough.]
 takeaway: >-
   The release is out, and the next one will find room too. The CronJob now deletes its old Jobs, and the garbage collector deletes the Pods that
-  they owned.
+  they owned. A release does not resume at once, because a ReplicaSet waits longer after each refusal, up to 17 minutes.
 solution:
   files:
     cronjob.yaml: {"successfulJobsHistoryLimit: 50": "successfulJobsHistoryLimit: 1"}

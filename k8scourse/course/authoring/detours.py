@@ -138,6 +138,7 @@ DETOURS: dict[str, Detour] = {
     "delete a Pod": _delete_a_pod,
     "extras": _leave_extras,
     "debug": _debug,
+    "wait": Rehearsal.pause,  # Last, so that controllers have backed off by the time of the solution.
 }
 
 
