@@ -74,3 +74,5 @@ walkthrough:
   shows: NAME
 unsafe_detours:
   recreate: Creating the preview again deletes its dependents, which is the incident.
+equivalent_mutants:
+- {mutation: "append kubectl delete deployment/preview *", reason: "The preview is to be deleted anyway, and the shop no longer goes with it."}

@@ -157,4 +157,3 @@ wrong_answers:
   lasting_harm: *harm
 equivalent_mutants:
 - {mutation: "swap `kubectl create *` and `kubectl patch *`", reason: "The copy is made from a literal value, so the order does not matter."}
-- {mutation: "*`sleep 60`*", reason: The namespace is removed within moments.}

@@ -63,3 +63,5 @@ wrong_answers:
 - replace: ["    podSelector:", "  - podSelector:"]
   fails: [1]
   misconception: A connection must match all peers of a rule.
+equivalent_mutants:
+- {mutation: '*no limit on `ports`', reason: "The goal is about who connects, and `web` listens on only one port."}

@@ -88,3 +88,5 @@ wrong_answers:
 - replace: ["verbs: [get, patch]", 'verbs: ["*"]']
   fails: [2]
   misconception: A wildcard is a harmless shortcut.
+equivalent_mutants:
+- {mutation: "append kubectl set image deployment/web *", reason: "The gallery is broken from the start, and the test ships its own releases."}
