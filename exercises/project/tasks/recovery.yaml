@@ -11,10 +11,15 @@ files:
   recovery/restore.sh: ""
 panels: [Shop, Control plane, Cluster]
 goals:
-- goal: After a backup and the accident, `restore.sh` brings back the gallery.
+- goal: After a backup and the accident, `restore.sh` brings back the gallery, and the whole control plane runs.
   feedback: >-
     A restore needs a backup that has succeeded, and a restored directory counts only if etcd uses it. Rehearse with `sh recovery/backup.sh`,
     the accident and `sh recovery/restore.sh`.
+  causes:
+  - when: [{absent: {kind: Pod, namespace: kube-system, name: kube-scheduler-control-plane}}]
+    text: The scheduler does not run. At the end, all four manifests must be in `/etc/kubernetes/manifests`.
+  - when: [{absent: {kind: Pod, namespace: kube-system, name: kube-controller-manager-control-plane}}]
+    text: The controller manager does not run. At the end, all four manifests must be in `/etc/kubernetes/manifests`.
   test: Cause the accident
   do:
   - start_visitors: http://web.shop
@@ -24,7 +29,10 @@ goals:
   - show: The **accident** deletes the Deployments, Services and Secrets.
   - shell: &restore cd /; sh recovery/restore.sh || true; sleep 120
   - show: "`restore.sh` has run."
-  expect: [{gallery: 6}]
+  expect:
+  - gallery: 6
+  - condition: {kind: Pod, namespace: kube-system, name: kube-scheduler-control-plane, type: Ready}
+  - condition: {kind: Pod, namespace: kube-system, name: kube-controller-manager-control-plane, type: Ready}
   hints:
   - For a snapshot, `backup.sh` needs `etcdctl snapshot save` with the three certificate flags, and `restore.sh` the lesson's four steps.
   - The control plane needs time to stop, so keep the `sleep 30` after you have moved its manifests.
@@ -105,3 +113,8 @@ wrong_answers:
 - replace: ["mv /var/lib/etcd /var/lib/etcd-$(date +%s)\nmv /var/lib/etcd-restored /var/lib/etcd\n", ""]
   fails: [1]
   misconception: etcd uses a restored directory by itself.
+- replace: ["mv /root/manifests/*.yaml /etc", "mv /root/manifests/etcd.yaml /root/manifests/kube-apiserver.yaml /etc"]
+  fails: [1]
+  misconception: The cluster is back as soon as kubectl works.
+equivalent_mutants:
+- {mutation: "append mv /etc/kubernetes/manifests/*", reason: "Check runs the scripts in a new cluster. A script that leaves a manifest out is among the wrong answers."}
