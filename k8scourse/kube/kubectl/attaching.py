@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.kubectl import streaming
-from k8scourse.kube.kubectl.errors import KubectlError, PodFailedError
+from k8scourse.kube.kubectl.errors import KubectlError
 from k8scourse.kube.kubectl.session import SECOND, Session
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
@@ -79,7 +79,7 @@ def _attach(session: Session, pod: Object, container: str) -> Events:
 def wait_for_exit(session: Session, pod: Object, *, restarts: bool) -> None:
     """Advance time until the pod finishes or, if *restarts* is true, until it succeeds.
 
-    Raises KubectlError on timeout, or PodFailedError with the container's exit code if the pod fails.
+    Raises KubectlError on timeout, or with the container's exit code if the pod fails.
     """
     # With restarts a failure may still be followed by a success.
     ends = _COMPLETED[:1] if restarts else _COMPLETED
@@ -92,9 +92,9 @@ def wait_for_exit(session: Session, pod: Object, *, restarts: bool) -> None:
     ended = (statuses[0].get("state") or {}).get("terminated") or {}
     # A pod can fail without a container error, for example when it is evicted.
     if not ended.get("exitCode"):
-        raise PodFailedError(f"pod {name} failed with unknown exit code")
+        raise KubectlError(f"pod {name} failed with unknown exit code")
     text = f"pod {name} terminated ({ended.get('reason', '')})\n{ended.get('message', '')}"
-    raise PodFailedError(text, exit_code=ended["exitCode"], bare=True)
+    raise KubectlError(text, exit_code=ended["exitCode"], bare=True)
 
 
 def wait_for_pod(session: Session, pod: Object, condition: Callable[[Object], bool]) -> Object:

@@ -52,10 +52,6 @@ class FlagError(KubectlError):
         super().__init__(f"{message}\nSee '{command} --help' for usage.")
 
 
-class PodFailedError(KubectlError):
-    """kubectl has done its work, and the program in the Pod to which it was attached has failed."""
-
-
 class NotSimulatedError(KubectlError):
     """A kubectl feature is not simulated."""
 

@@ -19,7 +19,6 @@ from k8scourse.kube.kubectl.errors import (
     AggregateError,
     KubectlError,
     NotSimulatedError,
-    PodFailedError,
     PreformattedError,
     SilentExitError,
     UsageError,
@@ -391,7 +390,7 @@ def _impersonate(session: Session) -> None:
 
 
 def _as_failure(error: Exception) -> CommandFailure:
-    failure = CommandFailure(message_of(error), is_from_pod=isinstance(error, PodFailedError))
+    failure = CommandFailure(message_of(error))
     if not isinstance(error, ApiError):
         return failure
     name = (error.status.get("details") or {}).get("name", "")

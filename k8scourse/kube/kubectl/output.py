@@ -37,8 +37,6 @@ class CommandFailure(NamedTuple):
     """The name of the rejected object, if the API server reported it."""
     fields: tuple[str, ...] = ()
     """The paths of the invalid fields."""
-    is_from_pod: bool = False
-    """Whether the program in an attached Pod has failed, and not kubectl itself."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -45,6 +45,8 @@ _MAX_ERROR_LENGTH = 350
 _NOISE = re.compile(
     r"^.*unable to start container process: |failed to compute cache key: .*? ref \w+: |\s+at \S+:\d+:\d+$"
 )
+_ATTACHING_FLAG = re.compile(r"-[qt]*i[qt]*|--stdin|--attach")
+"""With this, `kubectl run` fails if the program in its Pod does."""
 _SCHEMA_ERRORS = (None, HTTPStatus.BAD_REQUEST, HTTPStatus.UNPROCESSABLE_ENTITY, HTTPStatus.INTERNAL_SERVER_ERROR)
 
 
@@ -292,9 +294,9 @@ def _is_given_up(case: Case, command: CommandRecord, later: Sequence[CommandReco
 
 def _is_experiment(case: Case, command: CommandRecord) -> bool:
     """Return whether a command tries the learner's work, as another user, from a Pod, or in the words of the task."""
-    is_impersonated = any(flag_and_value(word)[0] == "--as" for word in split_words(command.text))
-    is_from_pod = any(failure.is_from_pod for failure in command.result.failures)
-    return is_impersonated or is_from_pod or command.text in (*case.stated_words, *case.runner.instance.opening)
+    flags = {flag_and_value(word)[0] for word in split_words(command.text)}
+    is_attached = command_name(command.text) == "kubectl run" and any(map(_ATTACHING_FLAG.fullmatch, flags))
+    return "--as" in flags or is_attached or command.text in (*case.stated_words, *case.runner.instance.opening)
 
 
 def _is_about_the_task(case: Case, command: CommandRecord) -> bool:

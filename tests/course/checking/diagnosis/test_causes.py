@@ -148,14 +148,14 @@ def test_a_label_of_the_test_is_not_shown() -> None:
     assert "interruption" not in " ".join([str(diagnosis), *diagnosis.details])
 
 
-@pytest.mark.parametrize("flags", ["--rm -i", "-it", "-qi"])
+@pytest.mark.parametrize("flags", ["--rm -i --restart=Never", "-it --restart=Never", "--rm -qi"])
 def test_a_failed_request_from_a_test_pod_is_not_blamed(tmp_path: Path, flags: str) -> None:
     attempt = Attempt.open("concepts/adapt-a-tutorial", tmp_path)
     service = attempt.variant.values["app"]
     attempt.run("sed -i s/my-app:v1/photo-shop:2.0/ answer.yaml\nkubectl apply -f answer.yaml\nsleep 30")
     before = diagnosis_of(attempt.check(diagnoses=True))
 
-    attempt.run(f"kubectl run t {flags} --restart=Never --image=busybox -- wget -qO- http://{service}")
+    attempt.run(f"kubectl run t {flags} --image=busybox -- wget -qO- http://{service}")
 
     assert "9376" in str(before)
     assert diagnosis_of(attempt.check(diagnoses=True)).line == before.line > 0
