@@ -13,13 +13,8 @@ panels: [Shop, Control plane, Cluster]
 goals:
 - goal: After a backup and the accident, `restore.sh` brings back the gallery, and the whole control plane runs.
   feedback: >-
-    A restore needs a backup that has succeeded, and a restored directory counts only if etcd uses it. Rehearse with `sh recovery/backup.sh`,
-    the accident and `sh recovery/restore.sh`.
-  causes:
-  - when: [{absent: {kind: Pod, namespace: kube-system, name: kube-scheduler-control-plane}}]
-    text: The scheduler does not run. At the end, all four manifests must be in `/etc/kubernetes/manifests`.
-  - when: [{absent: {kind: Pod, namespace: kube-system, name: kube-controller-manager-control-plane}}]
-    text: The controller manager does not run. At the end, all four manifests must be in `/etc/kubernetes/manifests`.
+    A restore needs a backup that has succeeded, a restored directory counts only if etcd uses it, and all four manifests must be back.
+    Rehearse with `sh recovery/backup.sh`, the accident and `sh recovery/restore.sh`.
   test: Cause the accident
   do:
   - start_visitors: http://web.shop
@@ -30,9 +25,9 @@ goals:
   - shell: &restore cd /; sh recovery/restore.sh || true; sleep 120
   - show: "`restore.sh` has run."
   expect:
-  - gallery: 6
   - condition: {kind: Pod, namespace: kube-system, name: kube-scheduler-control-plane, type: Ready}
   - condition: {kind: Pod, namespace: kube-system, name: kube-controller-manager-control-plane, type: Ready}
+  - gallery: 6
   hints:
   - For a snapshot, `backup.sh` needs `etcdctl snapshot save` with the three certificate flags, and `restore.sh` the lesson's four steps.
   - The control plane needs time to stop, so keep the `sleep 30` after you have moved its manifests.
@@ -77,7 +72,6 @@ solution:
         --key=/etc/kubernetes/pki/etcd/server.key
     recovery/restore.sh: |
       set -e  # Stop at the first error, before any data is replaced.
-      rm -rf /var/lib/etcd-restored
       etcdutl snapshot restore /var/backups/etcd.db --data-dir=/var/lib/etcd-restored \
         --bump-revision=1000000000 --mark-compacted
 
@@ -116,5 +110,8 @@ wrong_answers:
 - replace: ["mv /root/manifests/*.yaml /etc", "mv /root/manifests/etcd.yaml /root/manifests/kube-apiserver.yaml /etc"]
   fails: [1]
   misconception: The cluster is back as soon as kubectl works.
+- replace: ["mv /root/manifests/*.yaml /etc", "mv /root/manifests/etcd.yaml /etc"]
+  fails: [1]
+  misconception: Only etcd has to start again after a restore.
 equivalent_mutants:
 - {mutation: "append mv /etc/kubernetes/manifests/*", reason: "Check runs the scripts in a new cluster. A script that leaves a manifest out is among the wrong answers."}
