@@ -68,7 +68,7 @@ goals:
   - Each wave takes ten seconds to start, and then waits for the next probe. There is time for two waves.
   - Raise `maxSurge` as far as the other goals allow, and let the probe run every few seconds.
 - id: no-errors
-  points: 4
+  points: 3
   goal: No visitor's request fails, and at least $(size.replicas) Pods are ready at every moment.
   after: [updated]
   feedback: Without a readiness probe, a Pod is ready as soon as its container runs. By default, 25% of the replicas may be unavailable.
@@ -87,6 +87,15 @@ goals:
   do: [{run: 2s}]
   expect: [{field: {kind: Deployment, name: web, path: status.replicas, one_of: $(size.totals)}}]
   hints: ["Set `maxSurge: $(size.surge)`."]
+- id: no-false-alarm
+  points: 1
+  goal: "`kubectl rollout status` reports this release as a success."
+  field: spec.progressDeadlineSeconds
+  after: [no-errors]
+  feedback: A rollout counts as failed if it makes no progress within its deadline, even if its Pods are only starting.
+  do: [{kubectl: {command: rollout status deployment/web, may_fail: true}}]
+  expect: [{output: {contains: successfully rolled out}}]
+  hints: [The deadline must be longer than a new Pod needs to become ready.]
 - id: broken-release
   points: 3
   goal: If the next release is the broken `photo-shop:2.1`, no visitor notices, and the Deployment reports the failure within two minutes.
@@ -158,6 +167,9 @@ wrong_answers:
 - replace: ["  progressDeadlineSeconds: 90\n", ""]
   fails: broken-release
   misconception: A Deployment reports a stalled rollout at once.
+- replace: ["progressDeadlineSeconds: 90", "progressDeadlineSeconds: 5"]
+  fails: no-false-alarm
+  misconception: A shorter deadline is always better.
 equivalent_mutants:
 - {mutation: "set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}
 - {mutation: "* spec.template.spec.containers[0].readinessProbe.periodSeconds*", reason: The default period also meets the deadline.}
