@@ -55,7 +55,7 @@ def _backend_services(cluster: BaseCluster, ingress: Object) -> Iterator[Object]
             yield service
 
 
-def backend_service(cluster: BaseCluster, ingress: Object, backend: Object) -> Object | None:
+def backend_service(cluster: BaseCluster, ingress: Object, backend: Mapping[str, Any]) -> Object | None:
     """Return the Service that one of an Ingress's backends names, if it exists."""
     name = (backend.get("service") or {}).get("name", "")
     return cluster.view.informers.get("services", name, ingress["metadata"]["namespace"])
