@@ -7,11 +7,13 @@ import json
 import os
 import runpy
 import secrets
+import socket
 import sys
 import threading
 import time
 from collections.abc import Sequence
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner.work_folder import OUTLINE_FILE, copy_course, fingerprint
@@ -156,12 +158,22 @@ def _print_address(page: str, token: str) -> None:
 
 
 def find_server_url(folder: Path, token: str) -> str:
-    """Return the URL of the server that uses *token* according to the runtime files in *folder*, or ""."""
+    """Return the URL of the listening server that uses *token* according to the runtime files in *folder*, or ""."""
     for path in folder.glob("jpserver-*.json"):
         try:
             server = json.loads(path.read_text("utf-8"))
         except (OSError, ValueError):  # it is being written or removed
             continue
-        if server.get("token") == token:
+        # Jupyter writes the file before it opens the port.
+        if server.get("token") == token and _is_listening(server["url"]):
             return server["url"]
     return ""
+
+
+def _is_listening(url: str) -> bool:
+    address = urlsplit(url)
+    try:
+        socket.create_connection((address.hostname, address.port or 0), timeout=1).close()
+    except OSError:
+        return False
+    return True

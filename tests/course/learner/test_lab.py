@@ -30,12 +30,17 @@ def test_jupyterlab_does_not_ask_about_its_news(monkeypatch: pytest.MonkeyPatch)
     assert defaults["@jupyterlab/apputils-extension:notification"] == {"checkForUpdates": False, "fetchNews": "false"}
 
 
-def test_the_address_is_that_of_the_server_with_the_token(tmp_path: Path) -> None:
+def test_the_address_is_that_of_the_server_with_the_token_once_it_listens(tmp_path: Path) -> None:
     (tmp_path / "jpserver-1.json").write_text('{"url": "http://localhost:8888/", "token": "other"}', encoding="utf-8")
     (tmp_path / "jpserver-2.json").write_text('{"url": "http://loc', encoding="utf-8")
     assert find_server_url(tmp_path, "mine") == ""
-    (tmp_path / "jpserver-2.json").write_text('{"url": "http://localhost:8889/", "token": "mine"}', encoding="utf-8")
-    assert find_server_url(tmp_path, "mine") == "http://localhost:8889/"
+    with socket.socket() as server:
+        server.bind(("127.0.0.1", 0))
+        url = f"http://127.0.0.1:{server.getsockname()[1]}/"
+        (tmp_path / "jpserver-2.json").write_text(f'{{"url": "{url}", "token": "mine"}}', encoding="utf-8")
+        assert find_server_url(tmp_path, "mine") == ""
+        server.listen()
+        assert find_server_url(tmp_path, "mine") == url
 
 
 @pytest.mark.skipif(not hasattr(os, "geteuid"), reason="there are user ids on Unix only")
