@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from http import HTTPStatus
+from itertools import takewhile
 from typing import NamedTuple
 
 from k8scourse.analysis.manifests.dry_run import refusal_of
@@ -294,7 +295,8 @@ def _is_given_up(case: Case, command: CommandRecord, later: Sequence[CommandReco
 
 def _is_experiment(case: Case, command: CommandRecord) -> bool:
     """Return whether a command tries the learner's work, as another user, from a Pod, or in the words of the task."""
-    flags = {flag_and_value(word)[0] for word in split_words(command.text)}
+    own_words = takewhile(lambda word: word != "--", split_words(command.text))  # The rest is for the Pod's program.
+    flags = {flag_and_value(word)[0] for word in own_words}
     is_attached = command_name(command.text) == "kubectl run" and any(map(_ATTACHING_FLAG.fullmatch, flags))
     return "--as" in flags or is_attached or command.text in (*case.stated_words, *case.runner.instance.opening)
 

@@ -148,6 +148,15 @@ def test_a_label_of_the_test_is_not_shown() -> None:
     assert "interruption" not in " ".join([str(diagnosis), *diagnosis.details])
 
 
+def test_a_flag_of_the_program_in_a_pod_does_not_excuse_a_failed_command(tmp_path: Path) -> None:
+    attempt = Attempt.open("concepts/adapt-a-tutorial", tmp_path)
+    attempt.run("sed -i s/my-app:v1/photo-shop:2.0/ answer.yaml\nkubectl apply -f answer.yaml\nsleep 30")
+
+    attempt.run(f"kubectl run {attempt.variant.values['app']} --imge=photo-shop:2.0 -- curl -i")
+
+    assert "--imge" in str(diagnosis_of(attempt.check(diagnoses=True)))
+
+
 @pytest.mark.parametrize("flags", ["--rm -i --restart=Never", "-it --restart=Never", "--rm -qi"])
 def test_a_failed_request_from_a_test_pod_is_not_blamed(tmp_path: Path, flags: str) -> None:
     attempt = Attempt.open("concepts/adapt-a-tutorial", tmp_path)
