@@ -10,6 +10,7 @@ from k8scourse.scenario.findings import CommandOutput
 from k8scourse.scenario.response import ActionResponse
 
 _MAX_LINES = 4
+_ERROR_PREFIX = "error: "
 _OUTPUT_PHRASES = {
     "stdout": "prints",
     "stdout_contains": "prints",
@@ -52,7 +53,7 @@ def describe_run(step: Argument, found: CommandOutput, expected: Argument, known
         heading = re.search(r"<title>(.*?)</title>", found.stdout)
         printed = (heading[1] if heading else printed.partition("\n")[0]).replace("`", "'")
     elif found.exit_code and found.stderr and printed:
-        return f"the error is `{printed}`"
+        return f"the error is `{printed.removeprefix(_ERROR_PREFIX)}`"
     else:
         return f"the result is `{printed}`{difference}" if printed and difference else ""
     if found.exit_code:
@@ -95,7 +96,7 @@ def describe_output(found: CommandOutput) -> str:
     if not printed:
         return "a failure without any output" if found.exit_code else "no output"
     # A script can succeed although a command in it has failed.
-    return f"the {'error' if found.exit_code else 'output'} is: {printed}"
+    return f"the error is: {printed.removeprefix(_ERROR_PREFIX)}" if found.exit_code else f"the output is: {printed}"
 
 
 def describe_response(found: ActionResponse) -> str:
