@@ -8,7 +8,7 @@ variables:
   key: [storage, fastlane, edge]
 task: |
   The shop should survive the loss of any node, so an anti-affinity rule in the manifest lets no two Pods of `web` share one. Two replicas
-  run, and the third has been `Pending` since yesterday, although Mira added a toleration for it.
+  run, and the third stays `Pending`, although Mira added a toleration for it.
 
   You may use `n3`, but `n4` is waiting for a new disk. The provider manages the nodes, so change only the manifest.
 stage: address
