@@ -14,6 +14,8 @@ let lastId = 0;
 export class Dock extends Panel {
   /** The arguments of `%workbench`: a task, "sandbox", or "" for the lesson's cluster. */
   target = "";
+  /** The task that the learner last opened on purpose, and not by reading past its card. @type {string | undefined} */
+  startedTarget;
   /** Emitted when the learner selects the dock's tab. */
   chosen = new Signal(this);
   /** Emitted when the workbench has started, stalled or gone, or has shown or hidden its editor. */
@@ -89,7 +91,8 @@ export class Dock extends Panel {
 
   /** Whether the learner has begun the task and has not solved it. */
   get hasUnfinishedWork() {
-    return this.isReady && this.#workbench.hasWork() && !this.#workbench.isFinished();
+    const hasBegun = this.target === this.startedTarget || Boolean(this.#workbench?.hasWork());
+    return hasBegun && !this.#workbench?.isFinished();
   }
 
   get hasFocus() {

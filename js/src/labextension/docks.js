@@ -115,6 +115,8 @@ export class Docks {
     if (!isTaskTarget(target)) return;
     this.reader.hold();
     this.openTask(target);
+    const dock = /** @type {Dock} */ (this.task);
+    dock.startedTarget = dock.target;
     this.#revealsGoals = true;
     this.#host.showDocks();
     this.focus(text);

@@ -101,6 +101,11 @@ export class ShellTerminal {
     return this.#busy;
   }
 
+  /** Whether the learner has entered a command here, now or on an earlier visit. */
+  get hasHistory() {
+    return this.line.history.length > 0;
+  }
+
   get isTyping() {
     return Boolean(this.line.text) && Date.now() - this.#lastKeyTime < TYPING_MS;
   }

@@ -152,7 +152,7 @@ class Workbench {
     this.#emit("ready", {
       goals: this.goals,
       hasEditor: this.#showsEditor,
-      hasWork: () => Boolean(this.#state.undo || this.#state.task?.exam?.started),
+      hasWork: () => Boolean(this.terminal.hasHistory || this.#state.undo || this.#state.task?.exam?.started),
       isFinished: () => Boolean(this.#state.task?.solved || this.#state.task?.exam?.finished),
       focus: () => (has_terminal ? this.terminal.xterm : this.task.body).focus(),
       type: (text) => this.terminal.type(text),
