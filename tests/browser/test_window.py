@@ -54,6 +54,52 @@ def test_the_start_page_opens_on_the_running_shop(page: Page, course: Lab) -> No
     expect(page.get_by_role("list", name="Goals")).to_be_in_viewport()
 
 
+def scroll_to(page: Page, card: Locator) -> None:
+    page.mouse.move(300, 200)
+    page.mouse.wheel(0, card.evaluate("node => node.getBoundingClientRect().top") - 80)
+    expect(card).to_be_in_viewport()
+
+
+def test_a_task_that_was_begun_stays_open_when_the_reader_reaches_the_next(page: Page, tmp_path: Path) -> None:
+    page.set_viewport_size({"width": 1366, "height": 768})
+    first_card, second_card = (page.locator(".k8s-task-card").nth(index) for index in (0, 1))
+    owner = page.locator(".k8s-dock:visible .k8s-wb-owner")
+    offer = page.locator(".k8s-dock:visible").get_by_role("button", name="Go to the task")
+    with running_course(tmp_path) as lab:
+        open_page(page, lab, LESSON)
+        first_card.get_by_role("button", name="Start").click()
+        expect(owner).to_contain_text("Task")
+        title = owner.text_content() or ""
+        scroll_to(page, second_card)
+        expect(offer).to_be_visible()
+        expect(owner).to_have_text(title)
+
+        # After a reload, only this command shows that the task was begun, and Undo has nothing to take back.
+        scroll_to(page, first_card)
+        run_command(page, "kubectl get nodes", "Ready")
+        page.reload()
+        expect(terminal(page)).to_contain_text("Ready")
+        scroll_to(page, second_card)
+        expect(offer).to_be_visible()
+        expect(owner).to_have_text(title)
+        offer.click()
+        expect(owner).not_to_have_text(title)
+
+
+@pytest.mark.parametrize("name", ["own.ipynb", "own.yaml"])
+def test_the_bar_does_not_say_saved_while_a_file_of_the_learner_has_changes(page: Page, course: Lab, name: str) -> None:
+    course.write_notebook("own.ipynb", [""])
+    (course.work / "own.yaml").touch()
+    open_page(page, course, name)
+    status = page.get_by_role("region", name="Course bar").get_by_role("status")
+    page.locator(".jp-Document .cm-content:visible").click()
+    page.keyboard.type("mine")
+    expect(status).to_have_text(f"Unsaved: {name}")
+    page.keyboard.press("ControlOrMeta+s")
+    expect(status).to_have_text("Saved")
+    assert "mine" in (course.work / name).read_text(encoding="utf-8")
+
+
 def test_the_first_task_is_solved_on_a_phone_and_the_window_then_grows(page: Page, course: Lab) -> None:
     page.set_viewport_size({"width": 390, "height": 768})
     open_page(page, course, "notebooks/00-start.ipynb")

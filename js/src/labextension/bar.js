@@ -40,8 +40,9 @@ export class CourseBar extends Widget {
   }
 
   #drawSaved() {
-    const { state } = this.#navigator.saveStatus;
-    if (this.#saved.textContent !== SAVE_LABELS[state]) this.#saved.textContent = SAVE_LABELS[state];
+    const { state, file } = this.#navigator.saveStatus;
+    const label = state === "unsaved" ? `Unsaved: ${file}` : SAVE_LABELS[state];
+    if (this.#saved.textContent !== label) this.#saved.textContent = label;
     this.#saved.toggleAttribute("data-failed", state === "failed");
   }
 

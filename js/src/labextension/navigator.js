@@ -13,6 +13,7 @@ import { isLesson, taskId } from "./sources.js";
 import { SpareKernel } from "./spare-kernel.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
+/** @import {IDocumentWidget} from "@jupyterlab/docregistry" */
 /** @import {INotebookTracker, NotebookPanel} from "@jupyterlab/notebook" */
 /** @import {Course} from "./course.js" */
 /** @import {DockLayout} from "./layout.js" */
@@ -73,7 +74,8 @@ export class Navigator {
     this.#notebooks.widgetAdded.connect((_, panel) => void this.#adoptWhenReady(panel));
     this.#notebooks.currentChanged.connect(() => this.#followCurrent());
     this.#layout.changed.connect(() => this.#showDocks());
-    pageEdits().addEventListener("change", () => this.saveChanged.emit(undefined));
+    this.#app.shell.currentChanged.connect(this.#followDocuments, this);
+    pageEdits().addEventListener("change", () => this.#reportSave());
     addEventListener("pagehide", () => {
       for (const lesson of this.lessons) lesson.rememberPlace();
     });
@@ -82,6 +84,7 @@ export class Navigator {
       const isLink = id === "rendermime:handle-local-link" && args.path?.endsWith(".ipynb");
       if (isLink && this.#lessons.has(this.#app.shell.currentWidget)) void this.open(args.path);
     });
+    this.#followDocuments();
     this.#followCurrent();
   }
 
@@ -90,7 +93,30 @@ export class Navigator {
   }
 
   get saveStatus() {
-    return saveStatus(this.#course, this.lessons);
+    return saveStatus(this.#course, this.lessons, this.unsavedDocuments);
+  }
+
+  /** The contexts of the learner's own notebooks and files that have unsaved changes. JupyterLab saves these. */
+  get unsavedDocuments() {
+    const isLesson = (context) => this.lessons.some(({ panel }) => panel.context === context);
+    return this.#documents.map(({ context }) => context).filter((context) => context.model.dirty && !isLesson(context));
+  }
+
+  get #documents() {
+    const widgets = /** @type {IDocumentWidget[]} */ ([...this.#app.shell.widgets("main")]);
+    return widgets.filter(({ context, isDisposed }) => context && !isDisposed);
+  }
+
+  /** A signal ignores a slot that is already connected. */
+  #followDocuments() {
+    for (const widget of this.#documents) {
+      widget.context.model.stateChanged.connect(this.#reportSave, this);
+      widget.disposed.connect(this.#reportSave, this);
+    }
+  }
+
+  #reportSave() {
+    this.saveChanged.emit(undefined);
   }
 
   /** The lesson whose notebook or dock is the current tab. */
@@ -128,7 +154,7 @@ export class Navigator {
     if (!this.#isOurs(panel)) return undefined;
     const lesson = new Lesson(panel, this.#course, {
       showDocks: () => this.#showDocks(),
-      saveChanged: () => this.saveChanged.emit(undefined),
+      saveChanged: () => this.#reportSave(),
       reveal: (widget) => this.reveal(widget),
       revealTask: (task) => this.open(lesson.path, { task }),
       ending: (step) => {

@@ -11,11 +11,6 @@ const NOTICES = {
   slow: { text: "The simulator has not responded yet. Reconnect restarts it if it is stuck.", button: "Reconnect" },
   download: { text: "Python could not be downloaded. Check that you are online.", button: "Try again" },
 };
-const SAVE_NOTES = {
-  saved: "Your work is saved.",
-  saving: "Your latest changes are not saved yet.",
-  failed: "Your latest changes are not saved yet.",
-};
 
 /** Leaves a lost connection to the notice while a lesson is open. JupyterLab's dialog would be a second one. */
 export const connectionLostPlugin = {
@@ -116,7 +111,8 @@ export class InterruptionNotice {
     const cause = lesson && this.#isOffline ? "offline" : lesson?.interruption;
     if (cause) {
       const { text, button } = NOTICES[cause];
-      return { text: `${text} ${SAVE_NOTES[state]}`, button, press: () => this.#reconnect() };
+      const note = state === "saved" ? "Your work is saved." : "Your latest changes are not saved yet.";
+      return { text: `${text} ${note}`, button, press: () => this.#reconnect() };
     }
     if (error) return { text: `Not saved. ${error}`, button: "Try again", press: () => this.#reconnect() };
     if (!stranded) return undefined;

@@ -1,7 +1,7 @@
-import { PageConfig } from "@jupyterlab/coreutils";
+import { PageConfig, PathExt } from "@jupyterlab/coreutils";
 import { pageEdits } from "../edits.js";
 
-/** @typedef {"saved" | "saving" | "failed"} SaveState */
+/** @typedef {"saved" | "saving" | "unsaved" | "failed"} SaveState "unsaved" waits for the learner to save. */
 
 /** An edit that is still queued after this time has lost its view, or its write has failed. */
 export const RESEND_MS = 3000;
@@ -22,10 +22,11 @@ export function locate(edits) {
  * Derives whether everything is saved. The bar and every notice that mentions saving read this.
  * @param {import("./course.js").Course} course
  * @param {import("./lesson.js").Lesson[]} lessons
- * @returns {{state: SaveState, error: string, stranded?: {path: string, notebook: string}}} `stranded` is an edit that
- *   waits for a lesson that is not open.
+ * @param {{path: string}[]} unsavedDocuments The other open documents that have unsaved changes.
+ * @returns {{state: SaveState, error: string, stranded?: {path: string, notebook: string}, file?: string}} `stranded`
+ *   is an edit that waits for a lesson that is not open. `file` is the name of a document that is "unsaved".
  */
-export function saveStatus(course, lessons) {
+export function saveStatus(course, lessons, unsavedDocuments) {
   const queue = pageEdits();
   const edits = locate([...queue.pending, ...queue.abandoned]);
   const lessonOf = (edit) => lessons.find(({ path }) => path === edit.notebook);
@@ -36,6 +37,7 @@ export function saveStatus(course, lessons) {
   if (error || stranded || isStuck || !course.savesTasks || notebooks.includes("failed")) {
     return { state: "failed", error, stranded };
   }
+  if (unsavedDocuments.length > 0) return { state: "unsaved", error, file: PathExt.basename(unsavedDocuments[0].path) };
   const isSaving = queue.pending.length > 0 || edits.some(lessonOf) || notebooks.includes("saving");
   return { state: isSaving ? "saving" : "saved", error };
 }

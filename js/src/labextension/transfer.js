@@ -10,7 +10,6 @@ import { locate } from "./save-status.js";
 import { isStaticSite } from "./static-site.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
-/** @import {IDocumentWidget} from "@jupyterlab/docregistry" */
 /** @import {Course} from "./course.js" */
 /** @import {Navigator} from "./navigator.js" */
 
@@ -198,11 +197,7 @@ export class Transfer {
     const { lessons } = this.#navigator;
     await Promise.all([this.#course.answers.save(), ...lessons.map((lesson) => lesson.sendEdits())]);
     await Promise.all(lessons.map((lesson) => lesson.save()));
-    for (const widget of this.#app.shell.widgets("main")) {
-      const { context } = /** @type {IDocumentWidget} */ (widget);
-      const isLesson = lessons.some(({ panel }) => panel.context === context);
-      if (!isLesson && context?.model.dirty && context.contentsModel?.writable) await context.save();
-    }
+    for (const context of this.#navigator.unsavedDocuments) if (context.contentsModel?.writable) await context.save();
   }
 
   /** A kernel finds the working folder from its own directory, so it must have been started in there. */
