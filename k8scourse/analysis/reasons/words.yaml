@@ -238,7 +238,7 @@ probe_failed: &probed
   severity: error
 probe_too_early:
   <<: *probed
-  cause: ["The `{probe}` failed, because the program had not opened its port yet.", *hints]
+  cause: The `{probe}` failed, because the program had not opened its port yet.
   severity: waiting
 killed_by_probe:
   symptom: "{The_kubelet} stopped the container `{container}` of {subject}."
@@ -492,7 +492,7 @@ ttl_expired: {cause: "The Job has finished, and `ttlSecondsAfterFinished: {secon
 
 run_due: {cause: Its schedule was due.}
 run_replaced: {cause: "The next run is due, and the `concurrencyPolicy` is `Replace`."}
-job_history_limit: {cause: "`{field}` keeps only {limit:count Job}."}
+job_history_limit: {cause: "`{field}` allows {limit:count finished Job}."}
 run_postponed:
   symptom: The **CronJob controller** postponed a run of {subject}.
   cause: The Job **{job}** is still running, and the `concurrencyPolicy` is `Forbid`.

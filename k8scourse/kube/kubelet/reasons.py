@@ -165,9 +165,10 @@ def probe_reason(tools: Dependencies, target: Target, probe: str, output: str, c
     error = start_error_text(output.strip().removesuffix(": unknown"))
     if earlier is not None and (earlier.facts["probe"], earlier.facts["error"]) == (probe, error) and not cause:
         return earlier
-    starts_later = tools.now - state.started_at < state.listens_after < FOREVER
-    code = Code.PROBE_TOO_EARLY if starts_later else Code.PROBE_FAILED
     hints = error_hints(tools.processes, target, output)
+    starts_later = tools.now - state.started_at < state.listens_after < FOREVER
+    # A hint names a mistake, such as the wrong port, that waiting does not repair.
+    code = Code.PROBE_TOO_EARLY if starts_later and not hints else Code.PROBE_FAILED
     facts = {"container": container["name"], "probe": probe, "error": error, "hints": hints}
     return reason_for(pod, code, cause, **facts)
 

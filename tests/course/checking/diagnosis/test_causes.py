@@ -148,6 +148,18 @@ def test_a_label_of_the_test_is_not_shown() -> None:
     assert "interruption" not in " ".join([str(diagnosis), *diagnosis.details])
 
 
+def test_a_probe_of_the_wrong_port_is_not_blamed_on_a_slow_start(tmp_path: Path) -> None:
+    attempt = Attempt.open("concepts/tune-a-rollout", tmp_path)
+    manifest = attempt.session.files.texts()["answer.yaml"]
+    probe = "photo-shop:2.0\n          readinessProbe: {httpGet: {path: /readyz, port: 80}, periodSeconds: 1}"
+    attempt.write("answer.yaml", manifest.replace("photo-shop:1.0", probe))
+    attempt.run("kubectl apply -f answer.yaml")
+
+    diagnosis = str(diagnosis_of(attempt.check(diagnoses=True)))
+
+    assert "8080" in diagnosis and "yet" not in diagnosis
+
+
 def test_a_flag_of_the_program_in_a_pod_does_not_excuse_a_failed_command(tmp_path: Path) -> None:
     attempt = Attempt.open("concepts/adapt-a-tutorial", tmp_path)
     attempt.run("sed -i s/my-app:v1/photo-shop:2.0/ answer.yaml\nkubectl apply -f answer.yaml\nsleep 30")
