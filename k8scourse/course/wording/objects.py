@@ -75,7 +75,8 @@ def describe_count(found: ObjectCount, argument: Argument, *, is_alone: bool) ->
         return _describe_endpoints([*found.matching, *found.others])
     number = len(found.names)
     kind = argument.get("kind", "object")
-    short = f"there is 1 {kind}" if number == 1 else f"there are {number or 'no'} {_plural(kind)}"
+    noun = f"matching {kind}" if found.others or "selector" in argument else kind
+    short = f"there is 1 {noun}" if number == 1 else f"there are {number or 'no'} {_plural(noun)}"
     sentence = (count({**argument, "equals": number}) if is_alone else "") or short
     are_generated = is_alone and all("generateName" in obj["metadata"] for obj in found.matching)
     sentence += f": {listed([plain(name) for name in found.names])}" if number and not are_generated else ""

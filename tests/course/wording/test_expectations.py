@@ -107,7 +107,7 @@ def test_an_observation_without_its_expectation_names_the_object() -> None:
 def test_a_count_that_is_too_low_says_why_an_object_was_not_counted() -> None:
     running = wanted("count: {kind: Pod, where: {status.phase: Running}, equals: 2}")
     sentence = describe_actual(ObjectCount((pod("a", "Running"),), (pod("b", "Pending"),)), running)
-    assert "1 Pod: `a`" in sentence and "`b`, the phase is `Pending`" in sentence
+    assert "1 matching Pod: `a`" in sentence and "`b`, the phase is `Pending`" in sentence
 
 
 @pytest.mark.parametrize(
