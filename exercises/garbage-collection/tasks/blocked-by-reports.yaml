@@ -73,7 +73,8 @@ goals:
   do:
   - run: 1h
   - shell: |
-      for n in 1 2 3 4 5; do kubectl logs -l app=$(name) | grep -q v2 || echo a missing log; sleep 240; done
+      for n in 1 2 3 4 5; do kubectl logs -l app=$(name) | grep -q v2 || lost=yes; sleep 240; done
+      [ -z "$lost" ] || echo the latest log is missing
   expect: [{output: {not_contains: missing}}, {schedule: {kind: CronJob, name: $(name), at_least_every: 20m}}]
   hints: [A history limit of 1 is enough.]
 takeaway: >-
