@@ -14,8 +14,6 @@ let lastId = 0;
 export class Dock extends Panel {
   /** The arguments of `%workbench`: a task, "sandbox", or "" for the lesson's cluster. */
   target = "";
-  /** The task that the learner last opened on purpose, and not by reading past its card. @type {string | undefined} */
-  startedTarget;
   /** Emitted when the learner selects the dock's tab. */
   chosen = new Signal(this);
   /** Emitted when the workbench has started, stalled or gone, or has shown or hidden its editor. */
@@ -89,10 +87,13 @@ export class Dock extends Panel {
     return this.#workbench?.goals ?? null;
   }
 
-  /** Whether the learner has begun the task and has not solved it. */
-  get hasUnfinishedWork() {
-    const hasBegun = this.target === this.startedTarget || Boolean(this.#workbench?.hasWork());
-    return hasBegun && !this.#workbench?.isFinished();
+  /** Whether the learner has entered a command or changed anything. */
+  get hasWork() {
+    return this.isReady && this.#workbench.hasWork();
+  }
+
+  get isFinished() {
+    return this.isReady && this.#workbench.isFinished();
   }
 
   get hasFocus() {

@@ -2,7 +2,7 @@ import { terminalIcon } from "@jupyterlab/ui-components";
 import { Dock } from "./dock.js";
 import { taskIcon } from "./elements.js";
 import { GoalPlacement } from "./goals.js";
-import { remember } from "./memory.js";
+import { recall, remember } from "./memory.js";
 import { Reader } from "./reader.js";
 import { ownerOf } from "./save-status.js";
 import { isTaskTarget, taskId } from "./sources.js";
@@ -65,7 +65,7 @@ export class Docks {
 
   /** The way back to the open task, if the learner has begun it and has not solved it. */
   get unfinishedTask() {
-    if (!this.task?.hasUnfinishedWork) return undefined;
+    if (!this.task || !this.#isUnderway(this.task)) return undefined;
     const { target } = this.task;
     return {
       path: this.#page.path,
@@ -115,8 +115,7 @@ export class Docks {
     if (!isTaskTarget(target)) return;
     this.reader.hold();
     this.openTask(target);
-    const dock = /** @type {Dock} */ (this.task);
-    dock.startedTarget = dock.target;
+    remember(`started ${this.#page.path}`, this.task?.target);
     this.#revealsGoals = true;
     this.#host.showDocks();
     this.focus(text);
@@ -152,6 +151,12 @@ export class Docks {
     if (isBehind && !this.selected.isTyping) this.openCluster();
   }
 
+  /** Whether a dock has an unsolved task that the learner has begun. Reading past its card does not begin it. */
+  #isUnderway(dock) {
+    const hasBegun = dock.hasWork || dock.target === recall(`started ${this.#page.path}`);
+    return dock === this.task && hasBegun && !dock.isFinished;
+  }
+
   #titleOf(target) {
     return this.#course.stepAt(this.#page.path)?.tasks.find(({ id }) => id === taskId(target))?.title;
   }
@@ -163,7 +168,7 @@ export class Docks {
     const tasks = this.reader.tasksInView.filter((target) => !this.#course.isSolved({ id: target }));
     this.#declined = this.#declined.filter((target) => tasks.includes(target));
     const [target] = tasks;
-    const isOccupied = dock.isTyping || (dock === this.task && dock.hasUnfinishedWork) || this.reader.hasCellToRun;
+    const isOccupied = dock.isTyping || this.#isUnderway(dock) || this.reader.hasCellToRun;
     if (!target || tasks.includes(dock.target)) {
       dock.offer(null);
     } else if (hasMoved && !isOccupied && !this.#declined.includes(target)) {
