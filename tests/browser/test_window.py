@@ -60,7 +60,7 @@ def scroll_to(page: Page, card: Locator) -> None:
     expect(card).to_be_in_viewport()
 
 
-def test_a_task_that_was_begun_stays_open_when_the_reader_reaches_the_next(page: Page, tmp_path: Path) -> None:
+def test_a_task_that_was_started_stays_open_when_the_reader_reaches_the_next(page: Page, tmp_path: Path) -> None:
     page.set_viewport_size({"width": 1366, "height": 768})
     first_card, second_card = (page.locator(".k8s-task-card").nth(index) for index in (0, 1))
     owner = page.locator(".k8s-dock:visible .k8s-wb-owner")
@@ -70,20 +70,46 @@ def test_a_task_that_was_begun_stays_open_when_the_reader_reaches_the_next(page:
         first_card.get_by_role("button", name="Start").click()
         expect(owner).to_contain_text("Task")
         title = owner.text_content() or ""
-        scroll_to(page, second_card)
-        expect(offer).to_be_visible()
-        expect(owner).to_have_text(title)
-
-        # After a reload, only this command shows that the task was begun, and Undo has nothing to take back.
-        scroll_to(page, first_card)
-        run_command(page, "kubectl get nodes", "Ready")
         page.reload()
-        expect(terminal(page)).to_contain_text("Ready")
+        expect(owner).to_have_text(title)
         scroll_to(page, second_card)
         expect(offer).to_be_visible()
         expect(owner).to_have_text(title)
         offer.click()
         expect(owner).not_to_have_text(title)
+
+
+def test_a_command_that_only_reads_begins_a_task(page: Page, tmp_path: Path) -> None:
+    page.set_viewport_size({"width": 1366, "height": 768})
+    first_card, second_card = (page.locator(".k8s-task-card").nth(index) for index in (0, 1))
+    owner = page.locator(".k8s-dock:visible .k8s-wb-owner")
+    with running_course(tmp_path) as lab:
+        open_page(page, lab, LESSON)
+        expect(terminal(page)).to_contain_text("$")
+        scroll_to(page, first_card)
+        expect(owner).to_contain_text("Task")
+        title = owner.text_content() or ""
+        run_command(page, "kubectl get namespaces", "kube-system")
+        scroll_to(page, second_card)
+        expect(page.get_by_role("button", name="Go to the task")).to_be_visible()
+        expect(owner).to_have_text(title)
+
+
+def test_course_view_puts_away_a_file_that_was_open_beside_the_lesson(page: Page, tmp_path: Path) -> None:
+    page.set_viewport_size({"width": 1366, "height": 768})
+    bar = page.get_by_role("region", name="Course bar")
+    with running_course(tmp_path) as lab:
+        open_page(page, lab, LESSON)
+        bar.get_by_role("button", name="Full JupyterLab").click()
+        run_command(page, "echo 'in the' dock", "in the dock")
+        page.evaluate("void jupyterapp.commands.execute('fileeditor:create-new')")
+        page.locator(".jp-FileEditor .cm-content").click()
+        page.keyboard.type("mine")
+        bar.get_by_role("button", name="Course view").click()
+        expect(bar.get_by_role("button", name="Full JupyterLab")).to_be_visible()
+        expect(terminal(page)).to_contain_text("in the dock")
+        expect(page.locator(".jp-FileEditor")).to_be_hidden()
+        expect(bar.get_by_role("status")).to_contain_text("untitled.txt")
 
 
 @pytest.mark.parametrize("name", ["own.ipynb", "own.yaml"])

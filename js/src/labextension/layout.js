@@ -75,6 +75,13 @@ export class DockLayout {
     if (widget.parent && !widget.isVisible) widget.parent.selectWidget(widget);
   }
 
+  /** Moves `widgets` behind `page`, so that they take no room from it and its docks. */
+  putBehind(page, widgets) {
+    const others = widgets.filter((widget) => widget !== page && !this.#shown.includes(widget));
+    for (const widget of others) this.#shell.add(widget, "main", { ref: page.id, mode: "tab-after", activate: false });
+    if (others.length > 0) this.#resize();
+  }
+
   #remove(docks) {
     for (const dock of docks) if (!dock.isDisposed) dock.parent = null;
   }

@@ -64,7 +64,8 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
     guardSessions(app, course);
     linkToAddresses();
   }
-  const navigator = new Navigator(app, notebooks, course, new DockLayout(shell));
+  const layout = new DockLayout(shell);
+  const navigator = new Navigator(app, notebooks, course, layout);
   cellExecutor.lessonOf = (cell) => {
     // A cell that is not drawn has no parent, and must still wait for its turn.
     const panel = notebooks.find(({ content }) => content.widgets.includes(cell));
@@ -79,7 +80,7 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
   if (course.outline) {
     const transfer = new Transfer(app, course, navigator);
     addCommands(app, course, navigator, transfer);
-    addCourseBar(app, shell, course, navigator);
+    addCourseBar(app, shell, course, navigator, layout);
     const panel = new CoursePanel(course, navigator, app.commands);
     Widget.attach(panel, document.body);
     app.commands.addCommand(COMMANDS.assignment, {
@@ -106,19 +107,31 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
  * @param {ILabShell} shell
  * @param {Course} course
  * @param {Navigator} navigator
+ * @param {DockLayout} layout
  */
-function addCourseBar({ commands }, shell, course, navigator) {
+function addCourseBar({ commands }, shell, course, navigator, layout) {
   // The launcher appears for a moment while the first notebook loads.
   const belongsToCourse = (widget) =>
     Boolean(course.pageAt(widget.context?.path ?? navigator.lessonAt(widget.node)?.path)) ||
     widget.id.startsWith("launcher-");
   const view = new CourseView(shell, belongsToCourse);
+  // Without tabs, the learner could not close a file that is open beside the lesson.
+  const hideOtherDocuments = () => {
+    const page = navigator.activeLesson?.panel ?? shell.currentWidget;
+    const others = [...shell.widgets("main")].filter((widget) => !belongsToCourse(widget));
+    if (view.isOn && page) layout.putBehind(page, others);
+  };
+  view.changed.connect(hideOtherDocuments);
+  hideOtherDocuments();
   commands.addCommand(COMMANDS.view, {
     label: () => (view.isOn ? "Full JupyterLab" : "Course view"),
     execute: async () => {
       const wasOn = view.isOn;
       view.toggle();
-      if (!wasOn && !view.isOn) await navigator.resume(); // Another document was in front.
+      if (wasOn || view.isOn) return;
+      // Another document is in front.
+      const lesson = navigator.lessons.findLast(({ path }) => course.pageAt(path));
+      await (lesson ? navigator.open(lesson.path) : navigator.resume());
     },
   });
   const bar = new CourseBar(course, navigator, commands);
