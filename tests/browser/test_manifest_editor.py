@@ -103,6 +103,17 @@ def test_the_picture_previews_each_edit_and_can_show_the_present(editor: Editor)
     expect(editor.preview.locator(".k8s-lp-nodes .k8s-lp-node")).to_contain_text("gpu-pod")
 
 
+def test_the_key_for_saving_also_saves_the_notebook(lab: Lab, page: Page) -> None:
+    lab.write_notebook("saved.ipynb", [MAKE, SHOW])
+    lab.open(page, "saved.ipynb")
+    lab.run_all(page)
+    editor = Editor(page)
+    editor.content.click()
+    editor.press("ControlOrMeta+s")
+    expect(page.locator(".lm-TabBar-tab.jp-mod-dirty")).to_have_count(0, timeout=30_000)  # Autosave would come later.
+    assert "<ManifestEditor gpu-pod.yaml" in (lab.work / "saved.ipynb").read_text(encoding="utf-8")
+
+
 def test_no_line_is_clipped(editor: Editor) -> None:
     editor.content.press("Control+End")
     editor.page.keyboard.insert_text(f"    args: [{'--a-long-flag-that-does-not-fit, ' * 3}{'x' * 200}]")

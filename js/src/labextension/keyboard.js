@@ -16,6 +16,16 @@ export function preventLateFocus(notebook) {
 }
 
 /**
+ * Lets Ctrl+S in a cell's editor widget save the notebook too. Widgets keep all keys from JupyterLab.
+ * @param {import("@lumino/commands").CommandRegistry} commands
+ */
+export function forwardSave(commands) {
+  document.addEventListener("k8scourse:save", ({ target }) => {
+    if (target instanceof Element && target.closest(".jp-Notebook")) void commands.execute("docmanager:save");
+  });
+}
+
+/**
  * Sends text that is typed outside any field to the terminal. In a notebook, each letter would be a shortcut.
  * @param {import("./navigator.js").Navigator} navigator
  */

@@ -51,13 +51,17 @@ export class FileEditor {
   #lastEditTime = 0;
   #edits = pageEdits();
 
-  /** @param {Record<string, any>} options `run(command)` uses the terminal, and `reveal()` brings the editor into view. */
-  constructor({ connection, run, reveal, storage, owner }) {
+  /**
+   * @param {Record<string, any>} options `run(command)` uses the terminal, and `reveal()` brings the editor into view.
+   *   `onSave()` is called when the learner presses Ctrl+S in a file.
+   */
+  constructor({ connection, run, reveal, onSave, storage, owner }) {
     this.owner = owner;
     this.#edits.adopt(owner);
     this.connection = connection;
     this.run = run;
     this.reveal = reveal;
+    this.onSave = onSave;
     this.storage = storage;
     this.tabBar = element("div", { className: "k8s-wb-tabs" });
     const onchange = () => this.#select(this.#tabs.get(this.picker.value));
@@ -207,6 +211,7 @@ export class FileEditor {
     const save = () => {
       if (tab === this.#modal) this.#submit();
       else this.flush();
+      this.onSave();
       return true;
     };
     const view = new EditorView({

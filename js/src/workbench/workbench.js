@@ -79,6 +79,7 @@ class Workbench {
       owner,
       run: (command) => this.terminal.run(command),
       reveal: () => this.editor.dom.scrollIntoView({ block: "nearest" }),
+      onSave: () => this.#emit("save"),
     });
     this.previewSwitch = new PreviewSwitch(send);
     this.editor.primary.before(this.previewSwitch.dom);
