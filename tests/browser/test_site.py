@@ -443,7 +443,9 @@ def test_the_sandbox_is_restored_while_its_clock_runs(site: Site, page: Page, tm
     page.locator(".k8s-dock .xterm-screen").click()
     page.keyboard.type("kubectl create configmap here\n")
     expect(terminal).to_contain_text("configmap/here created")
-    restore(page, file)
+    # A second kernel would start slowly, and would not wait for a tick that the first is still writing.
+    page.evaluate("void (jupyterapp.serviceManager.sessions.startNew = () => Promise.reject(Error('a second kernel')))")
+    assert "left out" not in restore(page, file)
     expect(terminal).to_contain_text("configmap/elsewhere created")
     expect(page.get_by_text("Restoring your work")).to_be_hidden()
 

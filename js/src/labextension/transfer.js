@@ -203,7 +203,7 @@ export class Transfer {
   /** A kernel finds the working folder from its own directory, so it must have been started in there. */
   async #withKernel(action) {
     const { currentLesson, lessons } = this.#navigator;
-    const running = [currentLesson, ...lessons].find((lesson) => lesson?.protocol && this.#course.stepAt(lesson.path));
+    const running = [currentLesson, ...lessons].find((lesson) => lesson?.protocol && this.#course.pageAt(lesson.path));
     if (running) return action(running.protocol);
     const { sessions, kernelspecs } = this.#app.serviceManager;
     await kernelspecs.ready;
