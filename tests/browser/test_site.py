@@ -47,6 +47,10 @@ FILL_STORAGE = """() => {
     IDBObjectStore.prototype.put = () => { throw new DOMException("The storage is full.", "QuotaExceededError"); };
     window.freeStorage = () => void (IDBObjectStore.prototype.put = put);
 }"""
+# A notification closes when the animation of its hidden progress bar ends.
+EXPIRE_NOTIFICATIONS = """() => document.getAnimations()
+    .filter(({ animationName }) => animationName === "Toastify__trackProgress")
+    .forEach((timer) => timer.finish())"""
 SOLUTIONS = """
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.loader import exercise_ids, find_task, load_solution
@@ -210,8 +214,13 @@ def test_a_returning_learner_keeps_an_earlier_copy_and_is_told_what_became_of_it
     page.evaluate(SAVE, [path, {"type": "notebook", "format": "json", "content": copy}])
     page.goto(address + path)
     expect(page.get_by_text("my_own_note")).to_be_visible()
-    expect(page.get_by_role("alert").get_by_text("An update has replaced 1 of your tasks")).to_be_visible()
-    page.get_by_role("alert").get_by_role("button", name="Open:").click()
+    news = page.get_by_role("alert").get_by_text("An update has replaced 1 of your tasks")
+    way_on = page.get_by_role("alert").get_by_role("button", name="Open:")
+    expect(news).to_be_visible()
+    expect(way_on).to_be_visible()
+    page.evaluate(EXPIRE_NOTIFICATIONS)  # The learner looks through the copy first.
+    expect(news).to_be_hidden()
+    way_on.click()
     expect(page).to_have_url(f"{address}notebooks/03-taints-and-tolerations/04-project.ipynb")
 
 

@@ -179,7 +179,7 @@ export class Transfer {
     const step = course.steps.find(hasWork) ?? course.renumbered(lesson.path) ?? course.nextStep(lesson.path);
     const actions = step ? [{ label: `Open: ${step.title}`, callback: () => this.#navigator.moveOn(step.path) }] : [];
     const message = `${PathExt.basename(lesson.path)} is a copy that is not part of the present course.`;
-    const notification = Notification.info(message, { actions, autoClose: 30000 });
+    const notification = Notification.info(message, { actions, autoClose: false });
     lesson.panel.disposed.connect(() => Notification.dismiss(notification));
   }
 
