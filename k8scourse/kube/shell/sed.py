@@ -15,7 +15,9 @@ from k8scourse.kube.shell.words import UnsupportedScriptError, unescape
 
 _ADDRESS = r"(\+?\d+|\$|/(?:\\.|[^/\\])++/)"
 _HEAD = re.compile(rf"[;\s]*+(?:{_ADDRESS}(?:, *{_ADDRESS})?)? *+(!?) *+([sdpqnaic={{}}])")
-_SUBSTITUTION = re.compile(r"(.)((?:\\.|(?!\1).)++)\1((?:\\.|(?!\1).)*+)\1([gipI0-9]*)(?![a-z])", re.DOTALL)
+# Before Python 3.11.5, a possessive repetition keeps what its last alternative read before it failed (gh-106052).
+# The alternative (?!) fails without reading anything. An atomic group would need memory for each character.
+_SUBSTITUTION = re.compile(r"(.)((?:\\.|(?!\1).|(?!))++)\1((?:\\.|(?!\1).|(?!))*+)\1([gipI0-9]*)(?![a-z])", re.DOTALL)
 _TEXT = re.compile(r" *(?:\\\n?)?((?:\\\n|.)*)")
 
 
