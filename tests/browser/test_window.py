@@ -119,10 +119,14 @@ def test_the_bar_does_not_say_saved_while_a_file_of_the_learner_has_changes(page
     open_page(page, course, name)
     status = page.get_by_role("region", name="Course bar").get_by_role("status")
     page.locator(".jp-Document .cm-content:visible").click()
+    if name == "own.ipynb":  # A kernel changes the notebook once it has started.
+        page.wait_for_function("jupyterapp.shell.currentWidget.model.getMetadata('language_info')?.version")
+        page.evaluate("jupyterapp.shell.currentWidget.context.save()")
+    expect(status).to_have_text("Saved")
     page.keyboard.type("mine")
     expect(status).to_have_text(f"Unsaved: {name}")
     page.keyboard.press("ControlOrMeta+s")
-    expect(status).to_have_text("Saved")
+    expect(status).to_have_text("Saved", timeout=60_000)  # JupyterLab's autosave would follow after two minutes.
     assert "mine" in (course.work / name).read_text(encoding="utf-8")
 
 
