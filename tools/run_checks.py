@@ -31,6 +31,8 @@ _PYTEST = (_PYTHON, "-m", "pytest", "-q")
 # Browsers and kernels often wait. Work that never waits gets a lower priority, and fills their gaps.
 _NICE = ("nice", "-n", "5")
 _PYTHON_TESTS = (*_NICE, *_PYTEST, "-n", "auto", "--dist", "worksteal", "--ignore=tests/browser")
+_HEAVY_TESTS = ("tests/course/test_exercises.py", "tests/cli", "tests/grading", "tests/packaging")
+"""Where a slow test can need a core for a minute, or starts workers of its own."""
 _NBVAL = (*_PYTEST, "-n", "auto", "--dist", "loadscope", "--nbval", "--nbval-current-env")
 
 
@@ -81,21 +83,27 @@ def fast_stages(folder: Path) -> list[list[Check]]:
 
 def slow_stages() -> list[list[Check]]:
     """Return the checks of `make test-slow`: all that are neither in `make test` nor marked `long`."""
+    slow = ("-m", "slow and not long")
+    others = [f"--ignore={path}" for path in ("tests/browser", *_HEAVY_TESTS)]
     return [
         [
-            Check("types", (*_NICE, *_MAKE, "types")),
             Check("browser-tests", (*_PYTEST, "-vv", "tests/browser", "-m", "not journey and not long")),
+            Check("types", (*_NICE, *_MAKE, "types")),
+            Check("slow-tests", (*_NICE, *_PYTEST, *slow, *others)),
         ],
-        # Beside the browser, these would get a third of a core each, and their timeout would measure that.
-        [Check("slow-tests", (*_PYTHON_TESTS, "-m", "slow and not long"))],
+        # Beside the browser, these would get only part of a core, and their timeout would measure that.
+        [Check("heavy-tests", (*_PYTHON_TESTS, *slow, *_HEAVY_TESTS))],
     ]
 
 
-def run_stages(stages: Sequence[Sequence[Check]], folder: Path) -> int:
-    """Run all stages in order, even after a failure, with their logs in *folder*. Return the exit code."""
+def run_stages(stages: Sequence[Sequence[Check]], folder: Path, at_once: int | None = None) -> int:
+    """Run all stages in order, even after a failure, with their logs in *folder*. Return the exit code.
+
+    The checks of a stage run side by side. With *at_once*, only so many do, and the others follow in order.
+    """
     results: list[Result] = []
     for checks in stages:
-        results += _run_side_by_side(checks, folder)
+        results += _run_side_by_side(checks, folder, at_once or len(checks))
     total: Counter[str] = Counter()
     print(f"\nSummary (the logs are in {folder})")
     for result in results:
@@ -105,18 +113,22 @@ def run_stages(stages: Sequence[Sequence[Check]], folder: Path) -> int:
     return 1 if total["failed"] else 0
 
 
-def _run_side_by_side(checks: Sequence[Check], folder: Path) -> list[Result]:
-    with ThreadPoolExecutor(len(checks)) as pool:
+def _run_side_by_side(checks: Sequence[Check], folder: Path, at_once: int) -> list[Result]:
+    pool = ThreadPoolExecutor(at_once)
+    try:
         running = {pool.submit(_run, check, folder): check for check in checks}
         futures = list(running)
         while running:
-            print("Running", ", ".join(_progress(check, folder) for check in running.values()), flush=True)
+            started = list(running.values())[:at_once]
+            print("Running", ", ".join(_progress(check, folder) for check in started), flush=True)
             finished, _ = wait(running, PROGRESS_SECONDS, FIRST_COMPLETED)
             for future in finished:
                 del running[future]
                 result = future.result()
                 if result.counts["failed"]:
                     print(f"\n{result.name} failed:\n{result.output}", flush=True)
+    finally:
+        pool.shutdown(cancel_futures=True)  # After Ctrl-C, the waiting checks must not start.
     return [future.result() for future in futures]
 
 
@@ -172,7 +184,10 @@ def main() -> int:
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
     try:
-        return run_stages(fast_stages(folder) if tier == "fast" else slow_stages(), folder)
+        if tier == "fast":
+            return run_stages(fast_stages(folder), folder)
+        # The browser leaves idle time for one other process.
+        return run_stages(slow_stages(), folder, at_once=2)
     except KeyboardInterrupt:
         print(f"\nInterrupted. The logs are in {folder}.")
         return 130

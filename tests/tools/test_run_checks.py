@@ -46,3 +46,15 @@ def test_the_output_of_a_failed_command_is_shown(tmp_path: Path, capsys: pytest.
     failing = Check("failing", (sys.executable, "-c", "raise SystemExit('unused import')"))
     assert run_stages([[failing, PASSING]], tmp_path) == 1
     assert "unused import" in capsys.readouterr().out
+
+
+def test_a_waiting_check_takes_the_first_free_place(tmp_path: Path) -> None:
+    """The first check ends only after the last has run, and the last passes only after the second has ended."""
+    second, last = tmp_path / "second", tmp_path / "last"
+    scripts = {
+        "first": f"while not os.path.exists({str(last)!r}): time.sleep(0.01)",
+        "second": f"time.sleep(0.3); os.mkdir({str(second)!r})",
+        "last": f"is_early = not os.path.exists({str(second)!r}); os.mkdir({str(last)!r}); assert not is_early",
+    }
+    checks = [Check(name, (sys.executable, "-c", f"import os, time\n{script}")) for name, script in scripts.items()]
+    assert run_stages([checks], tmp_path, at_once=2) == 0
