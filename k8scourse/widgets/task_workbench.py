@@ -11,7 +11,7 @@ from dataclasses import asdict
 from typing import TYPE_CHECKING
 
 from k8scourse.course.checking.checker import Steps
-from k8scourse.course.checking.result import TaskResult
+from k8scourse.course.checking.result import Diagnosis, TaskResult
 from k8scourse.course.learner.attempt import EXAM_SETTINGS, Attempt
 from k8scourse.course.learner.goals import GoalView, goals_of, problems_of
 from k8scourse.course.learner.walkthrough import INTRODUCTION
@@ -19,6 +19,7 @@ from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
 from k8scourse.course.tasks.model import TaskInstance
 from k8scourse.course.tasks.project import EARLIER
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals, read_arrivals
 from k8scourse.kube.machinery.duration import MINUTE, parse_duration
 from k8scourse.scenario.keywords import NotSimulatedError
@@ -85,6 +86,7 @@ class TaskWorkbench(BaseWorkbench):
         self._check_seconds = 0.0
         self._next_idle_check = 0.0
         self._problems: list[Message] = []
+        self._fix: Diagnosis | None = None
         self._solution: Message | None = None
         self._answer: Message | None = None
         self._answer_signature: object = None
@@ -141,6 +143,7 @@ class TaskWorkbench(BaseWorkbench):
             "check": self._start_finale if self._finale else self._check,
             "test": self._test,
             "hint": self._hint,
+            "fix": self._reveal_fix,
             "solution": self._reveal_solution,
         }
 
@@ -369,6 +372,13 @@ class TaskWorkbench(BaseWorkbench):
 
     def _hint(self, _message: Message) -> None:
         self.attempt.next_hint()
+        if self._has_feedback and self._is_live:
+            # After time has passed, a hint needs a new check, which would otherwise lack its diagnosis.
+            self.attempt.check(diagnoses=True)
+        self._show_result()
+
+    def _reveal_fix(self, _message: Message) -> None:
+        self._fix = self.attempt.reveal_fix()
         self._show_result()
 
     def _reveal_solution(self, _message: Message) -> None:
@@ -429,7 +439,7 @@ class TaskWorkbench(BaseWorkbench):
     def _goals(self, result: TaskResult | None, *, has_feedback: bool, is_searching: bool) -> list[Message]:
         """Return the goals with their feedback, their tests and their options."""
         instance = self.attempt.instance
-        goals = [_goal_message(goal) for goal in goals_of(instance, result, has_feedback=has_feedback)]
+        goals = [_goal_message(goal, self._fix) for goal in goals_of(instance, result, has_feedback=has_feedback)]
         for goal, check in zip(goals, instance.goals, strict=False):
             if is_searching and goal["verdict"] == "failed" and (observed := self._observations.get(goal["id"])):
                 goal["feedback"] = (*goal["feedback"], observed)
@@ -462,6 +472,7 @@ class TaskWorkbench(BaseWorkbench):
             "id": attempt.key,
             "title": task.title,
             "text": instance.text,
+            "has_own_text": attempt.variant.seed != SELF_STUDY and not task.policy.has_notebook,
             "rules": instance.text.removeprefix(task.definition(attempt.variant)["task"].strip()).strip(),
             "goals": self._goals(result, has_feedback=has_feedback, is_searching=is_searching),
             "subject": self._subject(),
@@ -476,6 +487,8 @@ class TaskWorkbench(BaseWorkbench):
             "warnings": self._warnings(),
             "hints": self._hints(),
             "has_hint": bool(attempt.hints.left),
+            "can_show_fix": attempt.offers_fix,
+            "retake": attempt.retake,
             "can_show_solution": attempt.offers_solution,
             "solution": self._solution,
         }
@@ -543,9 +556,11 @@ def _interim_card(goals: list[Message]) -> Message:
     return {"goals": marked, "status": "The new goals pass. Checking the earlier ones…"}
 
 
-def _goal_message(goal: GoalView) -> Message:
+def _goal_message(goal: GoalView, revealed: Diagnosis | None) -> Message:
     message = goal._asdict()
     if (diagnosis := goal.diagnosis) is not None:
+        if revealed is not None and revealed.remedy == diagnosis.fix:
+            diagnosis = diagnosis.with_fix()
         message["diagnosis"] = {
             "cause": diagnosis.cause,
             "place": diagnosis.place,
@@ -554,6 +569,7 @@ def _goal_message(goal: GoalView) -> Message:
             "quoted": "" if diagnosis.starts_with_diff else diagnosis.quoted,
             # The text of a whole file stays in the kernel.
             "remedy": [step.listing or str(step) for step in diagnosis.remedy],
+            "has_fix": bool(diagnosis.fix),
             "details": diagnosis.details,
         }
     return message

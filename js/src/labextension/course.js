@@ -105,6 +105,13 @@ export class Course {
 
   isSolved = (task) => this.progress[task.id]?.solved === true;
 
+  /** Whether a task is solved, but in no variant without help. */
+  isSolvedWithHelp = (task) => {
+    if (!this.isSolved(task) || !this.progress[task.id].helped) return false;
+    const variants = Object.entries(this.progress).filter(([key]) => key.startsWith(`${task.id} `));
+    return !variants.some(([, entry]) => entry?.solved && !entry.helped);
+  };
+
   isStarted = (task) => Boolean(this.progress[task.id]);
 
   isDone = (step) => step.tasks.length > 0 && step.tasks.every(this.isSolved);

@@ -253,7 +253,8 @@ export class CoursePanel extends Widget {
   #row(step, title, tasks, task = undefined) {
     const isDone = tasks.length > 0 && tasks.every(this.#course.isSolved);
     const state = isDone ? "done" : tasks.some(this.#course.isStarted) ? "started" : "new";
-    const note = step.note || (step.minutes ? `${step.minutes} min` : "");
+    const pageNote = task ? "" : step.note || (step.minutes ? `${step.minutes} min` : "");
+    const note = isDone && !step.note && tasks.some(this.#course.isSolvedWithHelp) ? "with help" : pageNote;
     return h(
       "button",
       {
@@ -266,7 +267,7 @@ export class CoursePanel extends Widget {
       h("span", { class: "k8s-course-mark", "data-state": tasks.length ? state : "page" }),
       h("span", { class: "k8s-course-title" }, title),
       tasks.length > 0 && hidden(`, ${STATES[state]}`),
-      !task && note && h("small", {}, note),
+      note && h("small", {}, note),
     );
   }
 }

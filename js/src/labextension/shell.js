@@ -252,6 +252,7 @@ function listen(course, navigator) {
     progress: () => course.refresh(),
     lesson: (_, { detail }) => navigator.open(course.steps.find(({ path }) => path.endsWith(detail.path)).path),
     next: (lesson, { detail }) => navigator.next(lesson, detail.task),
+    retake: (lesson, { detail }) => lesson.docks.startTask(detail.task),
   };
   for (const [name, handle] of Object.entries(handlers)) {
     document.addEventListener(`k8scourse:${name}`, (event) => {

@@ -103,9 +103,10 @@ export class TaskPane {
   }
 
   #helpButtons() {
-    const { solved, has_hint, can_show_solution } = this.#task;
+    const { solved, has_hint, can_show_solution, retake } = this.#task;
     const buttons = [];
     if (has_hint && !solved) buttons.push(button("Hint", () => this.#hint()));
+    if (retake && solved) buttons.push(button("Try it again", () => this.#retake(retake)));
     if (can_show_solution) {
       const toggle = button("Solution", () => this.#toggleSolution());
       toggle.setAttribute("aria-expanded", String(this.#showsSolution));
@@ -124,7 +125,8 @@ export class TaskPane {
     const text = this.#prose(task.text);
     if (!task.goals) return [text];
     const parts = [];
-    if (!this.isDocked) parts.push(text);
+    text.classList.toggle("k8s-wb-own-text", task.has_own_text);
+    if (!this.isDocked || task.has_own_text) parts.push(text);
     parts.push(...(task.reports ?? []).map(reportView));
     parts.push(...task.problems.map((problem) => this.#problem(problem)));
     const goals = task.goals.map((goal) => this.#goal(goal));
@@ -183,7 +185,7 @@ export class TaskPane {
     return element("div", { className: "k8s-wb-warning", role: "status" }, text, apply);
   }
 
-  #diagnosis({ cause, place, file, line, quoted, remedy, details }) {
+  #diagnosis({ cause, place, file, line, quoted, remedy, has_fix, details }) {
     const paragraph = (text) => element("p", {}, this.#inline(text));
     const node = element("div", { className: "k8s-wb-feedback k8s-wb-diagnosis" }, paragraph(cause));
     if (place) {
@@ -201,6 +203,11 @@ export class TaskPane {
       if (startsCommands) node.append(paragraph(index ? "Then run:" : "Run:"));
       // The link above the first diff already names its file.
       node.append(listing([kind, index === 0 && line && !quoted ? "" : title, lines]));
+    }
+    if (has_fix && this.#task.can_show_fix) {
+      const control = button("Show the fix", () => this.#showFix());
+      control.dataset.key = "fix";
+      node.append(element("p", {}, control));
     }
     if (details.length) {
       node.append(element("details", {}, element("summary", {}, "What was tested"), ...details.map(paragraph)));
@@ -255,6 +262,17 @@ export class TaskPane {
     await this.send("hint");
     this.walkthrough.isOpen = false;
     this.#drawAndScroll(".k8s-wb-latest");
+  }
+
+  async #showFix() {
+    await this.send("fix");
+    this.#drawAndScroll(".k8s-wb-diagnosis");
+    this.body.focus({ preventScroll: true }); // The button is gone.
+  }
+
+  #retake(task) {
+    if (this.emit("retake", { task })) return;
+    this.body.prepend(element("p", { role: "status" }, this.#inline(`Run \`%task ${task}\` in a new cell.`)));
   }
 
   async #toggleSolution() {

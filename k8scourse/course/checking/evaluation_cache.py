@@ -47,7 +47,8 @@ def _decode_goal(data: Any) -> GoalResult:
 def _decode_diagnosis(data: Any) -> Diagnosis:
     fields = _with_tuples(data)
     remedy = tuple(RemedyStep(**step) for step in fields.pop("remedy"))
-    return Diagnosis(**fields, remedy=remedy)
+    fix = tuple(RemedyStep(**step) for step in fields.pop("fix"))
+    return Diagnosis(**fields, remedy=remedy, fix=fix)
 
 
 def _with_tuples(data: Any) -> dict[str, Any]:

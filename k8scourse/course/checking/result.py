@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import zip_longest
 from typing import Any, Literal, Protocol
 
@@ -107,7 +107,8 @@ class Diagnosis:
 
     Attributes:
         cause: What was observed, and the reason for it.
-        remedy: The steps that have helped on a fork.
+        remedy: The steps that are shown at once: the edit for a slip, or an Undo that the learner cannot avoid.
+        fix: All steps that have repaired the mistake on a fork, if the learner has to ask for them.
         evidence: What the test did, and the whole chain of reasons. It is shown on request.
         file: The file that has the mistake.
         line: The 1-based line in that file.
@@ -119,6 +120,7 @@ class Diagnosis:
 
     cause: str
     remedy: tuple[RemedyStep, ...] = ()
+    fix: tuple[RemedyStep, ...] = ()
     evidence: tuple[str, ...] = ()
     file: str = ""
     line: int | None = None
@@ -126,6 +128,10 @@ class Diagnosis:
     command: str = ""
     source: str = ""
     field: str = ""
+
+    def with_fix(self) -> Diagnosis:
+        """Return what a learner sees after asking for the fix."""
+        return replace(self, remedy=self.fix or self.remedy, fix=())
 
     @property
     def place(self) -> str:

@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
 from functools import partial
+from itertools import count
 from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -18,7 +19,7 @@ from k8scourse import __version__
 from k8scourse.course.checking.answer_log import actions_for, parse_answer
 from k8scourse.course.checking.checker import CheckedWork, Steps, best_work, check_session, finish, log_of, observations
 from k8scourse.course.checking.goal_runner import GoalRunner, Work
-from k8scourse.course.checking.result import Evaluation, TaskResult
+from k8scourse.course.checking.result import Diagnosis, Evaluation, TaskResult
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner import on_call
 from k8scourse.course.learner.answer_text import all_answers, answers_digest, file_answers
@@ -56,7 +57,7 @@ if TYPE_CHECKING:
 
 EXAM_SETTINGS = ("started", "finished", "flags")
 """The settings of one sitting of an exam."""
-_HELP_SETTINGS = ("revealed", "solution", "missed")
+_HELP_SETTINGS = ("helped", "revealed", "solution", "missed")
 _EARLIER_INCIDENT_IS_KEPT = "Your score stays, and Undo brings back your earlier commands and edits."
 
 
@@ -218,7 +219,31 @@ class Attempt(Recording):
         value = self.journal.settings.get(name)
         return value if isinstance(value, kind) else kind()
 
-    # Hints and the solution
+    # Help
+
+    @property
+    def had_help(self) -> bool:
+        """Whether a hint, a fix, the solution or the explanation of a hidden fault came before the first success."""
+        helped = self.journal.settings.get("helped")
+        # Release 0.4.0 recorded only the hints.
+        return helped if isinstance(helped, bool) else bool(self.setting("revealed", list))
+
+    def record_help(self) -> None:
+        """Note that the learner has got help, unless they have solved the task. Undo does not take this back."""
+        self.remember("helped", self.had_help or not self.setting("solved", bool))
+        self._report()
+
+    @property
+    def retake(self) -> str:
+        """The key of a fresh variant of a lesson's task that was solved with help, or ""."""
+        policy = self.task.policy
+        if policy.has_notebook or policy.continues_project or policy.is_drawn or isinstance(self.task, Handout):
+            return ""
+        if not (self.had_help and self.setting("solved", bool)):
+            return ""
+        entries = self.progress.read()
+        keys = (progress_key(self.task.id, str(number)) for number in count(2))
+        return next(key for key in keys if not entries.get(key, {}).get("solved"))
 
     @property
     def hints(self) -> Hints:
@@ -234,18 +259,40 @@ class Attempt(Recording):
         self._check_for_help()
         if not (left := self.hints.left):
             return None
+        self.record_help()
         self.remember("revealed", [*self.setting("revealed", list), left[0].key])
-        self._report()
         return left[0]
 
     @property
-    def offers_solution(self) -> bool:
+    def _is_past_hints(self) -> bool:
         """Whether the learner has solved the task, or is stuck: a goal is still open after its last hint."""
-        if self.task.solution is None or self.task.policy.is_timed:
-            return False
         shown, left = self.hints
         is_stuck = not left or any(hint.is_last for hint in shown)
         return is_stuck or self.setting("solved", bool) or self.setting("solution", bool)
+
+    @property
+    def offers_fix(self) -> bool:
+        """Whether the learner may ask for a fix. Where the task is to find something out, the hints come first."""
+        policy = self.task.policy
+        return policy.shows_edits and (not policy.hides_faults or self._is_past_hints)
+
+    def reveal_fix(self) -> Diagnosis | None:
+        """Check the present work, and reveal the tested steps for the mistake that Check names.
+
+        Returns:
+            The diagnosis with those steps as its remedy, or None if it has none or `offers_fix` is false.
+        """
+        diagnosis = next((goal.diagnosis for goal in self.check(diagnoses=True).goals if goal.diagnosis), None)
+        if not (self.offers_fix and diagnosis and (diagnosis.fix or diagnosis.remedy)):
+            return None
+        if diagnosis.fix:
+            self.record_help()
+        return diagnosis.with_fix()
+
+    @property
+    def offers_solution(self) -> bool:
+        """Whether the learner may ask for the solution, which comes after the last hint of a goal."""
+        return self.task.solution is not None and not self.task.policy.is_timed and self._is_past_hints
 
     def reveal_solution(self) -> Sequence[WalkthroughStep]:
         """Replay the solution on a copy of the starting state.
@@ -258,6 +305,7 @@ class Attempt(Recording):
         if not self.offers_solution:
             return []
         self.remember("solution", True)
+        self.record_help()
         return walkthrough_of(self.task, self.variant.seed)
 
     def _check_for_help(self) -> None:
@@ -415,14 +463,13 @@ class Attempt(Recording):
 
     def _schedule_review(self) -> None:
         if isinstance(self.task, Incident) and self.instance.follow_ups:
-            had_help = any(self.journal.settings.get(name) for name in _HELP_SETTINGS)
+            had_help = self.had_help or self.setting("missed", bool)  # The reply to a wrong cause rules it out.
             with suppress(OSError):  # As in `_report`.
                 record_incident(self.progress, self.task.shop_faults(self.variant), had_help=had_help)
 
     def _report(self, **more: object) -> None:
         """Copy the scores from the log, which is the original, to the summary."""
-        hints = len(self.setting("revealed", list))
-        entry = {"best": self.setting("best", int), "solved": self.setting("solved", bool), "hints": hints}
+        entry = {"best": self.setting("best", int), "solved": self.setting("solved", bool), "helped": self.had_help}
         with suppress(OSError):  # The log is in the same folder, and a failure to save it is reported.
             self.progress.merge({self.key: {**entry, "points": self.task.points, **more}})
 

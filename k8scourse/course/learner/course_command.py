@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
     from k8scourse.api import Cluster
-    from k8scourse.course.checking.result import TaskResult
+    from k8scourse.course.checking.result import Diagnosis, TaskResult
     from k8scourse.course.checking.task_session import TaskSession
     from k8scourse.course.learner.hints import Hint, Hints
     from k8scourse.course.learner.progress import Progress
@@ -27,6 +27,7 @@ if TYPE_CHECKING:
 USAGE = f"""Usage:
   course check [--details]               Check the goals of this task. --details adds what was tested
   course hint                            Show a hint for the first goal that is not met
+  course fix                             Show the edit for the mistake that the check names
   course solution [STEP]                 Show a step of the solution, after the hints
 {EXPLAIN_USAGE}
 In a milestone of the project, and in "Ship it":
@@ -56,7 +57,11 @@ class OpenTask(Protocol):
     def hints(self) -> Hints: ...
     @property
     def offers_solution(self) -> bool: ...
+    @property
+    def offers_fix(self) -> bool: ...
+    def record_help(self) -> None: ...
     def next_hint(self) -> Hint | None: ...
+    def reveal_fix(self) -> Diagnosis | None: ...
     def reveal_solution(self) -> Sequence[WalkthroughStep]: ...
     def write(self, path: str, text: str) -> None: ...
 
@@ -69,7 +74,7 @@ def run_course_command(attempt: OpenTask, words: list[str]) -> str:
         return _report(attempt)
     if attempt.task.policy.continues_project and words in (["import"], ["import", "--reference"]):
         return _import(attempt, is_reference=len(words) > 1)
-    if words[:1] not in (["check"], ["hint"], ["solution"], ["explain"]):
+    if words[:1] not in (["check"], ["hint"], ["fix"], ["solution"], ["explain"]):
         return USAGE
     if attempt.task.policy.is_timed:
         return f"`course {words[0]}` is not available in an exam."
@@ -79,7 +84,14 @@ def run_course_command(attempt: OpenTask, words: list[str]) -> str:
         return _solution(attempt, words[1:])
     if words[0] == "hint":
         return _hint(attempt)
-    return explain_command(attempt.cluster, words[1:]) or USAGE
+    return _fix(attempt) if words[0] == "fix" else _explain(attempt, words[1:])
+
+
+def _explain(attempt: OpenTask, words: list[str]) -> str:
+    explanation = explain_command(attempt.cluster, words)
+    if explanation and attempt.task.policy.hides_faults:
+        attempt.record_help()
+    return explanation or USAGE
 
 
 def _check(attempt: OpenTask, *, shows_details: bool) -> str:
@@ -93,6 +105,8 @@ def _check(attempt: OpenTask, *, shows_details: bool) -> str:
         lines += [f"      {line}" for line in str(goal.diagnosis or "").splitlines()]
         if goal.diagnosis and shows_details:
             lines += [f"      {line}" for line in goal.diagnosis.details]
+        if goal.diagnosis and goal.diagnosis.fix and attempt.offers_fix:
+            lines.append("      `course fix` shows the fix.")
     for violation in attempt.session.violations:
         lines.append(f"Warning: {violation.sentence} {remedy_for_rule(attempt.session, violation.step)}")
     lines += [
@@ -115,6 +129,18 @@ def _hint(attempt: OpenTask) -> str:
     if attempt.offers_solution:
         lines.append("`course solution` shows the solution step by step.")
     return "\n".join(lines)
+
+
+def _fix(attempt: OpenTask) -> str:
+    if not attempt.task.policy.shows_edits:
+        return "This task does not show fixes. `course check` says what is wrong."
+    if diagnosis := attempt.reveal_fix():
+        return str(diagnosis)
+    if attempt.result is not None and attempt.result.complete:
+        return "The task is solved."
+    if not attempt.offers_fix:
+        return "This task is about finding something out, so the fix comes after the hints. Try `course hint` first."
+    return "The check has found no single edit that helps here. Try `course hint`."
 
 
 def _solution(attempt: OpenTask, words: list[str]) -> str:

@@ -24,7 +24,7 @@ _FIELDS: Mapping[str, type] = {
     "points": int,
     "solved": bool,
     "answered": bool,
-    "hints": int,
+    "helped": bool,
     "opened": str,
     "due": str,
     "passes": int,
@@ -56,7 +56,7 @@ def progress_key(task: str, variant: str = SELF_STUDY) -> str:
 
 
 class Progress:
-    """For each task: the `best` score, its `points`, whether it is `solved`, the `hints` used and when it was `opened`.
+    """For each task: the `best` score, its `points`, when it was `opened`, and the flags `solved` and `helped`.
 
     What is to be reviewed also has the date on which it is `due`, and its number of `passes`. No value ever decreases,
     so a solved task stays solved when the course is updated. Only a topic's schedule does, as its `reviews` increase.
