@@ -34,6 +34,7 @@ from k8scourse.kube.client.heartbeats import Heartbeats
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.client.measurements import Measurements, MetricKey, read_metric
 from k8scourse.kube.client.watches import Watches
+from k8scourse.kube.control_plane_state import ControlPlaneState
 from k8scourse.kube.etcd.service import Etcd
 from k8scourse.kube.etcd.store import Store
 from k8scourse.kube.etcd_backend import ClusterEtcd
@@ -52,6 +53,7 @@ from k8scourse.kube.storage.disks import Disks
 from k8scourse.simulation.engine import Engine
 from k8scourse.simulation.journal import DecisionJournal, Reason
 from k8scourse.simulation.locking import YieldingLock, synchronized
+from k8scourse.simulation.state_log import StateLog
 
 if TYPE_CHECKING:
     from k8scourse.cluster.config import VisitorsConfig
@@ -372,6 +374,16 @@ class ControlPlane:
     def api_problem(self) -> str:
         """Why no API server is running, or an empty string."""
         return self.etcd_backend.api_problem
+
+    @property
+    def control_plane_state(self) -> ControlPlaneState:
+        """Which parts of the control plane run."""
+        return self.etcd_backend.state
+
+    @property
+    def control_plane_states(self) -> StateLog[ControlPlaneState]:
+        """Which parts of the control plane ran at earlier moments."""
+        return self.etcd_backend.states
 
     @property
     def etcd_obstacle(self) -> Reason | None:

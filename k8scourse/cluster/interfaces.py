@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.client.component import Component
     from k8scourse.kube.client.informers import Informers
     from k8scourse.kube.client.watches import Watch
+    from k8scourse.kube.control_plane_state import ControlPlaneState
     from k8scourse.kube.etcd.raft.group import Group
     from k8scourse.kube.etcd.raft.invariants import CheckedGroup
     from k8scourse.kube.etcd.store import Store
@@ -35,6 +36,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.scheduler.replay import Scheduling
     from k8scourse.simulation.journal import DecisionJournal, Reason
     from k8scourse.simulation.locking import YieldingLock
+    from k8scourse.simulation.state_log import StateLog
 
 ComponentT = TypeVar("ComponentT", bound="Component")
 
@@ -105,6 +107,16 @@ class ClusterView(Protocol):
     @property
     def api_problem(self) -> str:
         """Why no API server is running, or an empty string."""
+        ...
+
+    @property
+    def control_plane_state(self) -> ControlPlaneState:
+        """Which parts of the control plane run."""
+        ...
+
+    @property
+    def control_plane_states(self) -> StateLog[ControlPlaneState]:
+        """Which parts of the control plane ran at earlier moments."""
         ...
 
     @property

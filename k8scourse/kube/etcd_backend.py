@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Protocol
 from k8scourse.kube.apiserver.encryption import Encryption, encrypt, read_rules
 from k8scourse.kube.apiserver.event_ttl import EVENTS
 from k8scourse.kube.apiserver.storage import Storage, key_prefix
+from k8scourse.kube.control_plane_state import ControlPlaneState, MemberRole, MemberState, NodeInventory
 from k8scourse.kube.etcd import errors, space
 from k8scourse.kube.etcd.errors import EtcdError
 from k8scourse.kube.etcd.members import id_of, initial_member
@@ -27,6 +28,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.simulation.engine import Engine
 from k8scourse.simulation.journal import Reason
+from k8scourse.simulation.state_log import StateLog
 
 if TYPE_CHECKING:
     from k8scourse.host.workspace import Workspace
@@ -49,6 +51,10 @@ class ControlPlaneHosts(Protocol):
 
     def run(self, words: Sequence[str], stdin: str, host: str, disk: Workspace, locate: Callable[[str], str]) -> Output:
         """Run an etcdctl or etcdutl command line on *host*. *locate* maps its paths to paths in *disk*."""
+        ...
+
+    def inventory(self) -> NodeInventory:
+        """Return what the first machine runs and stores."""
         ...
 
     def file_versions(self) -> object:
@@ -74,6 +80,7 @@ class ClusterEtcd:
         """Data directories by path or, with the kubeadm addon, by the key in their files."""
         self.api_problem = ""
         """Why no API server is running, if the static Pods are stopped or misconfigured."""
+        self.states = StateLog(ControlPlaneState(members=self._members()))
         self._guard: EtcdctlGuard | None = None
         self._tool_runs = 0
         etcd.encode = self.encode
@@ -100,6 +107,32 @@ class ClusterEtcd:
         """
         return self._tool_runs, self.hosts and self.hosts.file_versions()
 
+    @property
+    def state(self) -> ControlPlaneState:
+        """What runs now."""
+        inventory = self.hosts.inventory() if self.hosts else None
+        return ControlPlaneState(self.api_problem, self.etcd.is_available, self._members(), inventory)
+
+    def record_state(self) -> None:
+        """Add what runs now to `states`."""
+        self.states.record(self._engine.moment, self.state)
+
+    def _members(self) -> tuple[MemberState, ...]:
+        members = self.etcd.members.items() if len(self.etcd.members) > 1 else ()
+        return tuple(MemberState(number, self._role(number), not member.is_learner) for number, member in members)
+
+    def _role(self, number: int) -> MemberRole:
+        etcd = self.etcd
+        if not etcd.is_running(number):
+            return "down"
+        if etcd.members[number].is_learner:
+            return "learner"
+        if not etcd.is_available:
+            return "running"
+        if number == etcd.leader:
+            return "leader"
+        return "follower" if etcd.group.can_communicate(etcd.leader, number) else "cut off"
+
     def _suspend_components(self) -> None:
         """Suspend everything that needs the API."""
         independent = {Etcd.name, self.name}
@@ -113,9 +146,10 @@ class ClusterEtcd:
         self._storage.log = self if can_fail else None
 
     def copy_state(self, other: ClusterEtcd) -> None:
-        """Copy the data directories and the API problem of *other*."""
+        """Copy the data directories, the API problem and the earlier states of *other*."""
         self.data_dirs = other.data_dirs.copy()
         self.api_problem = other.api_problem
+        self.states = other.states.fork()
         self._attach_log()
 
     def set_api_problem(self, reason: str) -> None:
@@ -142,7 +176,10 @@ class ClusterEtcd:
     def run_tool(self, tool: str, words: Sequence[str], run: Callable[[], Output]) -> Output:
         """Call *run* for the command line *words*, unless a guard refuses it. etcdutl changes only files."""
         self._tool_runs += 1
-        return self._guard(words, run) if self._guard and tool == "etcdctl" else run()
+        output = self._guard(words, run) if self._guard and tool == "etcdctl" else run()
+        if "snapshot" in words or "member" in words:
+            self.record_state()
+        return output
 
     # Restoring
 
@@ -161,6 +198,7 @@ class ClusterEtcd:
             )
         member = replace(initial_member(1, found.cluster_id), id=found.member_id)
         self.load(replace(found, members=(member,)))
+        self.record_state()
 
     def load(self, data: DataDir) -> None:
         """Start the etcd cluster in *data* and notify informers of every object that differs."""
@@ -281,6 +319,7 @@ class ClusterEtcd:
     def _on_election(self, ticks: int) -> None:
         """Suspend the components during an election that took *ticks*, or until the quorum returns."""
         self._storage.log = self
+        self.record_state()
         if self.hosts is not None:
             self.hosts.schedule_sync()
         if not self.etcd.is_available:

@@ -16,6 +16,7 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.simulation.journal import Decision, DecisionJournal, Occasion, Reason, Subject
 from k8scourse.simulation.names import NameGenerator
 from k8scourse.simulation.services import Services
+from k8scourse.simulation.state_log import Moment
 
 SECOND: Final = 1_000_000_000
 """All times and durations are whole nanoseconds, so that adding them never rounds."""
@@ -179,6 +180,11 @@ class Engine:
             yield
         finally:
             self.reason = before
+
+    @property
+    def moment(self) -> Moment:
+        """The present place in the history."""
+        return Moment(self.now, self.revision, self.journal.end)
 
     def note(self, component: str, reason: Reason) -> None:
         """Record the reason for something that changes no object and does not last."""

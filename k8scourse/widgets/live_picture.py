@@ -14,6 +14,7 @@ from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.duration import SECOND, human_duration
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.simulation.state_log import Moment
 from k8scourse.views.drawing.markup import Html, element, fragment
 from k8scourse.views.live.details import details
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
@@ -93,6 +94,7 @@ class LivePicture(CourseWidget):
         self._store = cluster.view.store
         self._revision = before_last_command(cluster) if has_history else cluster.revision
         self._next_decision = 0 if self._revision < cluster.revision else cluster.view.journal.end
+        self._next_state = 0 if has_history else cluster.view.control_plane_states.end
         self._step_count = 0
         self._command_time: int | None = None
         self._trouble: Mapping[str, tuple[str, str]] = {}
@@ -126,6 +128,7 @@ class LivePicture(CourseWidget):
         self._revision = cluster.revision
         self._time = cluster.now
         self._next_decision = cluster.view.journal.end
+        self._next_state = cluster.view.control_plane_states.end
         objects = self._stage.objects_of(cluster)
         story = self._with_observations(story, objects)
         self._scene = self._scene_of(objects, cluster.now)
@@ -133,10 +136,10 @@ class LivePicture(CourseWidget):
         if restores:
             story.append(self._numbered(present, News(restores[0].symptom, cause=restores[0].cause)))
         story += self._news_from_visitors(present)
-        self._heading_html = self._heading(cluster)
+        self._heading_html = present["heading"]
         with self.hold_sync():
             self.story = story[-MAX_STORY_LENGTH:]
-            self.present = {**present, "heading": self._heading_html, "invitation": self._stage.invitation}
+            self.present = {**present, "invitation": self._stage.invitation}
             self.html = self.static_html()
 
     def note_printed(self, outputs: Sequence[str]) -> None:
@@ -244,13 +247,21 @@ class LivePicture(CourseWidget):
         """Return the story with the steps that the history has gained. A command begins a new one."""
         cluster = self.cluster
         told = [step["cause"] for step in self.story]
-        steps = steps_since(cluster, self._revision, self._stage, first_decision=self._next_decision, told=told)
+        steps = steps_since(
+            cluster,
+            self._revision,
+            self._stage,
+            first_decision=self._next_decision,
+            first_state=self._next_state,
+            told=told,
+        )
         is_new = not self.story or any(step.is_command for step in steps)
         story = self._new_story() if is_new else list(self.story)
         recoveries = [(steps[0].time - 1, news) for news in self._stage.observe_first(cluster)] if steps else []
         for time, news in (*recoveries, *self._stage.moments(cluster, self._time)):
             objects = objects_at(cluster, self._stage, self._revision, time)
-            steps.append(Step(news.caption, list(news.keys), time, objects, False, news.cause, True))
+            end = Moment(time, cluster.revision, cluster.view.journal.end)
+            steps.append(Step(news.caption, list(news.keys), end, objects, False, news.cause, True))
         return story + self._frames(sorted(steps, key=lambda step: step.time), marks)
 
     def _with_observations(self, story: list[Message], objects: Objects) -> list[Message]:
@@ -267,7 +278,8 @@ class LivePicture(CourseWidget):
 
     def _present_frame(self, scene: Scene, objects: Objects) -> Message:
         now = self.cluster.now
-        return self._frame(scene, self._traffic(objects, now, is_result=True), now, self._marks)
+        frame = self._frame(scene, self._traffic(objects, now, is_result=True), now, self._marks)
+        return frame | {"heading": self._heading(self.cluster.view.api_problem)}
 
     def _test_steps(self, test: PlayedTest, place: str, marks: Marks) -> list[Message]:
         """Return the frames of a test. Its goal has no mark until the last of them."""
@@ -293,12 +305,16 @@ class LivePicture(CourseWidget):
             step["refuted"] = [test.goal.id] if step["verdict"] == "failed" else []
             step["awaited"] = [] if is_last else [test.goal.id]
             step["since"] = test.started // SECOND
-            steps.append(step | {"banner": banner, "heading": self._heading(cluster), "is_main": True})
+            steps.append(step | {"banner": banner, "heading": self._heading(cluster.view.api_problem), "is_main": True})
         return steps
 
     def _frames(self, steps: list[Step], marks: Marks) -> list[Message]:
         """Return the frames on the way to the present, which has *marks*."""
-        scenes = [self._scene_of(step.objects, step.time) for step in steps]
+        scenes = []
+        for step in steps:
+            self._stage.moment = step.moment
+            scenes.append(self._scene_of(step.objects, step.time))
+        self._stage.moment = None
         throughout = marks._replace(met=marks.met & self._marks.met)
         earlier = steps[0].objects if steps else {}
         results = {step.time: step for step in steps}
@@ -310,6 +326,7 @@ class LivePicture(CourseWidget):
             traffic = self._traffic(step.objects, step.time, is_result=is_decided)
             is_present = is_last and step.time == self.cluster.now
             frame = self._frame(scenes[index], traffic, step.time, marks if is_present else throughout)
+            frame["heading"] = self._heading(self.cluster.view.control_plane_states.at(step.moment).api_problem)
             news = News(step.caption, step.keys, step.is_command, step.cause)
             if step.is_command or self._command_time is None:
                 self._command_time = step.time
@@ -369,9 +386,8 @@ class LivePicture(CourseWidget):
         """Return the traffic as it is drawn in *scene*."""
         return traffic
 
-    def _heading(self, cluster: Cluster) -> Html:
-        """Return what stands above the scene. No object can record that the API server is down."""
-        problem = cluster.view.api_problem
+    def _heading(self, problem: str) -> Html:
+        """Return what stands above the scene, given why the API server is down, or ""."""
         if not problem:
             return element("div", _SYMPTOMS_ONLY, class_="k8s-lp-remark") if self._stage.hides_causes else Html("")
         cause = "" if self._stage.hides_causes else f": {problem}"

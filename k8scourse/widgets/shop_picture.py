@@ -57,7 +57,7 @@ class OutsidePicture(LivePicture):
         requests = [{**request, "path": [CLOSED_SHOP]} for request in traffic["requests"]]
         return {**traffic, "requests": requests, "entrances": [CLOSED_SHOP]}
 
-    def _heading(self, cluster: Cluster) -> Html:
+    def _heading(self, problem: str) -> Html:
         return Html("")
 
 
@@ -132,7 +132,7 @@ class _OpeningPicture(ShopPicture):
         self._stage_type = type("OpeningStage", (ShopStage,), {"invitation": play.invitation})
         super().__init__(cluster, has_history=False)
 
-    def _heading(self, cluster: Cluster) -> Html:
+    def _heading(self, problem: str) -> Html:
         return _program(self._play, {}, "")
 
 

@@ -106,10 +106,27 @@ def test_a_restore_shows_the_deleted_keys_the_snapshot_and_the_directory_in_use(
 
 def test_etcd_has_its_quorum_back_before_the_write_that_needs_it() -> None:
     picture = open_picture(Cluster(nodes=1, etcd=3), "Control plane")
-    assert "no quorum" in frames_after(picture, "etcd stop 1; etcd stop 2; sleep 10")[-1]
+    assert "No quorum" in frames_after(picture, "etcd stop 1; etcd stop 2; sleep 10")[-1]
     frames = frames_after(picture, "etcd start 2; sleep 30; kubectl create configmap later")
     assert "configmaps/default/later" in frames[-1]
-    assert not any("no quorum" in frame for frame in frames)
+    assert not any("No quorum" in frame for frame in frames)
+
+
+def test_each_frame_has_the_members_that_ran_at_its_moment() -> None:
+    picture = open_picture(Cluster(nodes=1, etcd=3), "Control plane")
+    changes = {"first": "true", "second": "etcd stop 1", "third": "etcd stop 2", "fourth": "etcd start 1 2"}
+    frames_after(picture, "; ".join(f"{change}; kubectl create configmap {name}" for name, change in changes.items()))
+    commands = [step["scene"] for step in picture.story if step["action"]]
+    assert [scene.count('data-role="down"') for scene in commands] == [0, 1, 2, 0]
+
+
+@pytest.mark.slow
+def test_the_notice_of_an_outage_stands_only_above_the_frames_of_that_outage() -> None:
+    picture = open_lesson("etcd/backup-and-restore", "Control plane")
+    frames_after(picture, "kubectl create configmap early; mv /etc/kubernetes/manifests/etcd.yaml /root; sleep 30")
+    is_down = ["API server: down" in step["scene"] for step in picture.story]
+    assert (is_down[0], is_down[-1]) == (False, True)
+    assert [bool(step["heading"]) for step in picture.story] == is_down
 
 
 @pytest.mark.slow

@@ -161,7 +161,6 @@ export class Picture {
     const preview = this.model.get("preview");
     const isPreview = Boolean(preview.scene) && !this.#hidesPreview;
     const frame = isPreview ? { ...present, ...preview, flows: [] } : (step ?? present);
-    this.#drawScene(frame, isPreview);
     const previewCaption = preview.is_outdated ? OUTDATED : preview.caption;
     replaceHtml(this.caption, isPreview ? previewCaption : (steps[index]?.caption ?? present.invitation));
     replaceHtml(this.heading, frame.heading ?? present.heading);
@@ -176,6 +175,7 @@ export class Picture {
     // A disabled button would lose the keyboard focus.
     this.back.ariaDisabled = String(index === 0);
     this.forward.ariaDisabled = String(index === steps.length - 1);
+    this.#drawScene(frame, isPreview); // It gets the room that the rest has left.
     const detail = { ...frame, isPresent: isPreview || !step };
     this.root.dispatchEvent(new CustomEvent("k8scourse:frame", { detail, bubbles: true }));
   }

@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.analysis.system_objects import is_system
-from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes, NodeInventory
 from k8scourse.kube.apiserver.storage import object_key
+from k8scourse.kube.control_plane_state import ControlPlaneState, NodeInventory
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
-from k8scourse.views.live.diagram import Arrow, Box, Row, diagram_scene
+from k8scourse.views.live.diagram import Arrow, Box, Line, Members, Row, diagram_scene
 from k8scourse.views.live.scene import (
     News,
     Note,
@@ -30,7 +31,8 @@ if TYPE_CHECKING:
 _PREFIX = "/registry/"
 _LISTED_KINDS = ("Namespace", "Deployment", "ReplicaSet", "Pod", "Service", "ConfigMap", "Secret")
 _MAX_KEYS = 6
-_ROW_LENGTH = 30
+_MAX_KEYS_BELOW_MEMBERS = 2
+_ROW_LENGTH = 37
 _MAX_PODS_ON_NODE = 3
 _MAX_NODES = 3
 _MAX_FILES = 3
@@ -62,35 +64,17 @@ class ControlPlaneStage(Stage):
     _keys: tuple[_Key, ...] = ()
     _changed = 0
     _revision = 0
-    _inventory: NodeInventory | None = None
-    _members: tuple[bool, ...] = ()
+    _state = ControlPlaneState()
 
     def needs(self, kind: str) -> bool:
         return kind in ("Node", *_LISTED_KINDS)
 
-    def observe_first(self, cluster: BaseCluster) -> Iterator[News]:
-        # etcd can store a write only after enough of its members have started.
-        if sum(_members_of(cluster)) > sum(self._members) or (self._is_api_down and not cluster.view.api_problem):
-            yield from self._observe_etcd(cluster)
-        yield from super().observe_first(cluster)
-
-    def observe(self, cluster: BaseCluster) -> Iterator[News]:
-        yield from self._observe_etcd(cluster)
-        yield from super().observe(cluster)
-
-    def _observe_etcd(self, cluster: BaseCluster) -> Iterator[News]:
-        before = self._members
-        self._members = _members_of(cluster)
-        if cluster.view.api_problem or before != self._members:
-            self._changed = 0
-        if before and before != self._members:
-            count = f"{sum(self._members)} of {len(self._members)}"
-            yield News(f"**etcd** has {count} members running.", [actor_key("etcd")])
-        nodes = cluster.view.find_component(KubeadmNodes)
-        earlier = self._inventory
-        self._inventory = nodes.inventory() if nodes else None
-        if earlier and self._inventory:
-            yield from self._news_from_node(earlier, self._inventory)
+    def control_plane_news(self, before: ControlPlaneState, after: ControlPlaneState) -> Iterator[News]:
+        if after.members and before.members != after.members:
+            yield News(_member_changes(before, after), [actor_key("etcd")])
+        if before.inventory and after.inventory:
+            yield from self._news_from_node(before.inventory, after.inventory)
+        yield from super().control_plane_news(before, after)
 
     def _news_from_node(self, before: NodeInventory, after: NodeInventory) -> Iterator[News]:
         for path in sorted(after.snapshots.keys() - before.snapshots.keys()):
@@ -103,15 +87,18 @@ class ControlPlaneStage(Stage):
             yield News(f"**etcd** has started with the data in `{after.directory}`.", [f"File//{after.directory}"])
 
     def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:
+        view = cluster.view
+        state = view.control_plane_states.at(self.moment) if self.moment else view.control_plane_state
+        if state != self._state:
+            self._changed = 0
+        self._state = state
         self._note_keys(cluster, objects)
-        self._revision = _revision_at(cluster, time)
-        is_api_up = not self._is_api_down
-        link = "plain" if is_api_up else "broken"
-        is_stored = is_api_up and 2 * sum(self._members) >= len(self._members) + bool(self._members)
+        self._revision = self.moment.revision if self.moment else cluster.revision
+        link = "broken" if state.api_problem else "plain"
         plane = [
             self._program(cluster, "kube-apiserver", "API server", "api"),
-            Arrow("store", "right", style="plain" if is_stored else "broken"),
-            self._etcd(),
+            Arrow("store", "right", style=link if state.has_quorum else "broken"),
+            self._etcd(cluster),
             Arrow("watch", "up", style=link),
             self._program(cluster, "kube-scheduler", "Scheduler", "scheduler"),
             self._program(cluster, "kube-controller-manager", "Controllers", "controllers"),
@@ -131,11 +118,13 @@ class ControlPlaneStage(Stage):
 
     def _is_stopped(self, cluster: BaseCluster, program: str) -> bool:
         if program == "kube-apiserver":
-            return self._is_api_down
+            return bool(self._state.api_problem)
         if self.hides_causes:
             return False
-        if self._inventory is not None:
-            return program not in self._inventory.programs
+        if self._state.inventory is not None:
+            return program not in self._state.inventory.programs
+        if program == "etcd":
+            return not self._state.has_quorum
         return program not in cluster.view.config.components
 
     def _program(self, cluster: BaseCluster, program: str, name: str, area: str) -> Box:
@@ -145,22 +134,19 @@ class ControlPlaneStage(Stage):
             actor_key(program), name, area, aside="down" if is_stopped else "", state=state, note=_NOTES[program]
         )
 
-    def _etcd(self) -> Box:
-        rows = []
+    def _etcd(self, cluster: BaseCluster) -> Box:
+        rows: list[Line] = []
         for position, key in enumerate(self._keys):
             is_new = position >= len(self._keys) - self._changed
             progress = key.progress if len(key.text + key.progress) <= _ROW_LENGTH else ""
             rows.append(Row(key.text, progress, "gone" if key.is_deleted else "new" if is_new else "code"))
         aside = f"revision {self._revision}"
-        is_stopped = self._inventory is not None and "etcd" not in self._inventory.programs and not self.hides_causes
-        if self._members:
-            quorum = len(self._members) // 2 + 1
-            is_stopped = sum(self._members) < quorum
-            lights = " ".join("●" if is_up else "○" for is_up in self._members)
-            status = f"{sum(self._members)} of {len(self._members)} run, {quorum} needed"
-            rows = [Row(lights, status, "status"), *rows[1:]]
-        if is_stopped:
-            aside = "no quorum" if self._members else "down"
+        if self._state.members:
+            is_stopped = not self._state.has_quorum
+            verdict = f"{'No quorum' if is_stopped else 'Quorum'}: {_count(self._state)}"
+            rows = [Members(self._state.members, not is_stopped, verdict), *rows[-_MAX_KEYS_BELOW_MEMBERS:]]
+        elif is_stopped := self._is_stopped(cluster, "etcd"):
+            aside = "down"
         state = "failing" if is_stopped else "plain"
         return Box(actor_key("etcd"), "etcd", "etcd", "", aside, rows, state, "keys", note=_NOTES["etcd"])
 
@@ -178,7 +164,7 @@ class ControlPlaneStage(Stage):
         self._listed = listed
 
     def _files(self) -> Iterator[Box]:
-        inventory = self._inventory
+        inventory = self._state.inventory
         if inventory is None or (not inventory.snapshots and len(inventory.directories) < 2):
             return
         boxes = []
@@ -199,19 +185,31 @@ class ControlPlaneStage(Stage):
         yield from boxes[-_MAX_FILES:]
 
 
-def _members_of(cluster: BaseCluster) -> tuple[bool, ...]:
-    """Return whether each member of etcd runs, if there are several."""
-    members = cluster.view.consensus.members.values() if cluster.view.consensus else ()
-    return tuple(member.node is not None for member in members) if len(members) > 1 else ()
+def _count(state: ControlPlaneState) -> str:
+    """Compare the voters that can take part with the quorum."""
+    roles = [member.role for member in state.members if member.is_voter]
+    running = len(roles) - roles.count("down")
+    quorum = len(roles) // 2 + 1
+    if running >= quorum and not state.has_quorum:
+        return f"fewer than {quorum} connected"
+    if "cut off" in roles:
+        return f"{running - roles.count('cut off')} of {len(roles)} connected, {quorum} needed"
+    return f"{running} of {len(roles)} run, {quorum} needed"
 
 
-def _revision_at(cluster: BaseCluster, time: int) -> int:
-    """Return the last revision of a moment, given in nanoseconds."""
-    view = cluster.view
-    revision = cluster.revision
-    while revision > view.store.oldest + 1 and view.time_of(revision) > time:
-        revision -= 1
-    return revision
+def _member_changes(before: ControlPlaneState, after: ControlPlaneState) -> str:
+    """Say which members have stopped or started, and what that means for the quorum."""
+    was_down = {member.number: member.role == "down" for member in before.members}
+    sentences = []
+    for verb, is_down in (("stopped", True), ("started", False)):
+        alike = [member.number for member in after.members if (member.role == "down") == is_down]
+        if changed := [f"**{number}**" for number in alike if was_down.get(number) == (not is_down)]:
+            sentences.append(f"Member{'s' * (len(changed) > 1)} {enumeration(changed)} {verb}.")
+    if not after.has_quorum:
+        result = "has no quorum"
+    else:
+        result = "still has a quorum" if before.has_quorum else "has a quorum again"
+    return " ".join([*sentences, f"**etcd** {result}: {_count(after)}."])
 
 
 def _version(obj: Object | None) -> int:

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Literal, NamedTuple
 
+from k8scourse.kube.control_plane_state import MemberState
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.live.scene import Figure, Note, Scene, State
@@ -128,7 +129,20 @@ class Match(NamedTuple):
         return f"{self.key} [{self.values}] {'cover' if self.fits else 'lack'} {self.wanted}"
 
 
-Line = Row | Meter | Dots | Tags | Entry | Contents | Match
+class Members(NamedTuple):
+    """The members of etcd, above a verdict on their quorum."""
+
+    members: Sequence[MemberState]
+    has_quorum: bool
+    verdict: str
+
+    @property
+    def text(self) -> str:
+        """The roles and the verdict in words."""
+        return ", ".join([*(f"member {member.number} {member.role}" for member in self.members), self.verdict])
+
+
+Line = Row | Meter | Dots | Tags | Entry | Contents | Match | Members
 
 
 @dataclass(frozen=True, slots=True)
@@ -274,7 +288,17 @@ def _missing(match: Match) -> str:
     return f"✕ needs {wanted}" if len(match.key + wanted) <= _SHORT_MATCH else f"✕ {wanted}"
 
 
+def _members(row: Members) -> Html:
+    members = [
+        element("span", element("i", str(member.number)), member.role, data_role=member.role) for member in row.members
+    ]
+    parts = element("span", members), element("b", row.verdict)
+    return element("span", parts, class_="k8s-md-members", data_quorum=str(row.has_quorum).lower())
+
+
 def _row(row: Line) -> Html:
+    if isinstance(row, Members):
+        return _members(row)
     if isinstance(row, Contents):
         return _contents(row)
     if isinstance(row, Match):

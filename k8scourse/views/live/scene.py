@@ -19,6 +19,7 @@ from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_termina
 from k8scourse.kube.component_helpers.queues import reads_queue
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.component_helpers.tolerations import matching_tolerations, min_toleration_seconds
+from k8scourse.kube.control_plane_state import ControlPlaneState
 from k8scourse.kube.controllers.endpointslice_rules import HEADLESS_LABEL
 from k8scourse.kube.images.application import Launch
 from k8scourse.kube.images.listening import ContainerServers
@@ -30,6 +31,7 @@ from k8scourse.kube.kubelet.usage import UsageSample, limit_of
 from k8scourse.kube.machinery.fieldpath import Path, all_fields, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.simulation.state_log import Moment
 from k8scourse.views.drawing.markup import Html
 from k8scourse.views.live import settings
 from k8scourse.views.live.damage import Refusal, broken_routes, failed_request, refusal_since
@@ -285,6 +287,7 @@ class Stage:
         hides_causes: Leave out taints, selectors, image tags and who owns a Pod, which a learner is meant to look up.
         fields: What the lesson is about, such as `labels` or `ports`. The picture leaves out what nobody has named.
         printed: The output of each command so far. If causes are hidden, a field appears once it has been printed.
+        moment: That of the scene that is being built, or None for the present.
     """
 
     kinds: ClassVar[Sequence[str]] = _KINDS
@@ -293,6 +296,7 @@ class Stage:
     hides_causes: bool = False
     fields: Collection[str] = ()
     printed: Sequence[str] = ()
+    moment: Moment | None = None
     _ports: Mapping[str, frozenset[int]] = field(default_factory=dict)
     _has_assumed_probe: Mapping[str, bool] = field(default_factory=dict)
     _places: dict[str, int] = field(default_factory=dict)
@@ -303,7 +307,6 @@ class Stage:
     _strained: Mapping[str, _Strain] = field(default_factory=dict)
     _time: int = 0
     """The time of the scene that is being built, in nanoseconds."""
-    _is_api_down: bool = False
     _servers: ContainerServers | None = None
     _request: object = None
     _refusal: Refusal | None = None
@@ -322,9 +325,6 @@ class Stage:
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         """Take in what the objects do not show, such as decisions of the network. `scene` follows each piece."""
         yield from self.observe_first(cluster)
-        if cluster.view.api_problem and not self._is_api_down:
-            self._is_api_down = True
-            yield News("The **API server** no longer answers.", cause=statement("api_down"))
         kubelet = cluster.view.find_component(Kubelet)
         if kubelet is not None:
             yield from self._observe_damage(cluster, kubelet)
@@ -365,8 +365,13 @@ class Stage:
         """Take in what must have happened before any new write."""
         self._refusal = refusal_since(cluster, self._next_refusal) or self._refusal
         self._next_refusal = cluster.view.journal.end
-        if self._is_api_down and not cluster.view.api_problem:
-            self._is_api_down = False
+        yield from ()
+
+    def control_plane_news(self, before: ControlPlaneState, after: ControlPlaneState) -> Iterator[News]:
+        """Yield the captions for a change to what runs in the control plane."""
+        if after.api_problem and not before.api_problem:
+            yield News("The **API server** no longer answers.", cause=statement("api_down"))
+        elif before.api_problem and not after.api_problem:
             yield News("The **API server** answers again.")
 
     def moments(self, cluster: BaseCluster, start: int) -> Iterator[tuple[int, News]]:

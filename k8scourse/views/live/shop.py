@@ -56,11 +56,14 @@ class ShopStage(Stage):
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         self._is_shop = cluster.view.config.program is None
-        self._powered_off = cluster.view.component(Kubelet).heartbeats.powered_off
         return iter(())
 
     def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:
         self._orders = orders_at(cluster, [obj for obj in objects.values() if obj["kind"] == "Pod"], time)
+        heartbeats = cluster.view.component(Kubelet).heartbeats
+        self._powered_off = frozenset(
+            node for node in heartbeats.powered_off if (heartbeats.stopped_at(node) or 0) <= time
+        )
         return super().scene_at(cluster, objects, time)
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:

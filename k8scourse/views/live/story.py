@@ -13,6 +13,7 @@ from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.simulation.journal import Decision, Occasion, Reason
+from k8scourse.simulation.state_log import Moment
 from k8scourse.views.live.events import event_of
 from k8scourse.views.live.scene import Objects, Stage, actor_key, key_of
 from k8scourse.views.live.wording import MAIN_RANK, Event, cause_of, event_for
@@ -36,6 +37,12 @@ class Write(NamedTuple):
     old: Object | None
     new: Object | None
     reason: Reason | None = None
+    decisions: int = -1
+    """As in `Moment`, for something that is told among the writes, although it changes no object."""
+
+    @property
+    def moment(self) -> Moment:
+        return Moment(self.time, self.revision, self.decisions)
 
 
 class Step(NamedTuple):
@@ -43,19 +50,23 @@ class Step(NamedTuple):
 
     caption: str
     keys: list[str]
-    time: int
+    moment: Moment
     objects: Objects
     is_command: bool
     cause: str
     is_main: bool
     """Whether a summary of the story needs this step."""
 
+    @property
+    def time(self) -> int:
+        return self.moment.time
+
 
 @dataclass
 class _Group:
     """The events of one step, and all writes that belong to it."""
 
-    time: int
+    moment: Moment
     events: list[Event]
     is_command: bool
     writes: list[Write] = field(default_factory=list)
@@ -104,7 +115,13 @@ def before_last_command(cluster: BaseCluster) -> int:
 
 
 def steps_since(
-    cluster: BaseCluster, revision: int, stage: Stage, *, first_decision: int = 0, told: Sequence[str] = ()
+    cluster: BaseCluster,
+    revision: int,
+    stage: Stage,
+    *,
+    first_decision: int = 0,
+    first_state: int = 0,
+    told: Sequence[str] = (),
 ) -> list[Step]:
     """Return what has happened after a revision, in at most `MAX_STEPS` steps.
 
@@ -113,6 +130,7 @@ def steps_since(
         revision: The last revision that is not news.
         stage: The picture, which chooses what gets a caption.
         first_decision: The index of the journal's first entry that is news.
+        first_state: The same for the states of the control plane.
         told: The cause, or "", of each step that the story already has. A cause is given only once, and a long story
             omits details, to keep up with the clock.
     """
@@ -125,7 +143,11 @@ def steps_since(
     for write in reversed(writes):
         _put(objects, write.key, write.old)
 
-    groups = _grouped(_with_events(writes, recent, dict(objects), stage))
+    pairs = [
+        *_control_plane_events(cluster, revision, stage, first_state),
+        *_with_events(writes, recent, dict(objects), stage),
+    ]
+    groups = _grouped(sorted(pairs, key=lambda pair: pair[0].moment))
     if any(group.is_command for group in groups):
         told = ()
     if not stage.hides_causes:
@@ -140,19 +162,34 @@ def steps_since(
             nodes = {get_path(objects.get(key), "spec.nodeName") or "" for key in keys}
             keys += sorted({actor_key(group.author, node) for node in nodes})
         is_main = group.is_essential or group.events[0].rank == MAIN_RANK
-        steps.append(Step(group.caption, keys, group.time, dict(objects), group.is_command, group.cause, is_main))
+        steps.append(Step(group.caption, keys, group.moment, dict(objects), group.is_command, group.cause, is_main))
     return steps
 
 
-def _recent_decisions(cluster: BaseCluster, revision: int, stage: Stage, first_decision: int) -> list[Decision]:
-    """Return the journal's entries that are news, and that the stage tells about."""
+def _control_plane_events(
+    cluster: BaseCluster, revision: int, stage: Stage, first_state: int
+) -> Iterator[tuple[Write, Event]]:
+    """Yield an empty write and an event for each change to what runs in the control plane."""
+    if not stage.tells_about("", "etcd"):
+        return
+    for moment, before, after in cluster.view.control_plane_states.changes(first_state):
+        if first_state or revision < moment.revision <= cluster.revision:
+            for news in stage.control_plane_news(before, after):
+                key = next(iter(news.keys), "")
+                write = Write(moment.revision, moment.time, "etcd", key, None, None, decisions=moment.decisions)
+                yield write, Event(news.caption, "", key, MAIN_RANK, news.cause)
+
+
+def _recent_decisions(cluster: BaseCluster, revision: int, stage: Stage, first_decision: int) -> dict[int, Decision]:
+    """Return the journal's entries that are news, and that the stage tells about, by their index."""
     journal = cluster.view.journal
-    recent = []
-    for decision in journal.since(max(first_decision, journal.end - MAX_REVISIONS)):
+    recent = {}
+    first = max(first_decision, journal.end - MAX_REVISIONS)
+    for index, decision in enumerate(journal.since(first), first):
         # What components decided after the write of *revision* may already belong to the past.
         is_recent = decision.revision >= revision + (bool(decision.component) and not first_decision)
         if is_recent and stage.tells_about(decision.reason.subject[0], decision.component):
-            recent.append(decision)
+            recent[index] = decision
     return recent
 
 
@@ -166,7 +203,7 @@ def objects_at(cluster: BaseCluster, stage: Stage, revision: int, time: int) -> 
 
 
 def _with_events(
-    writes: list[Write], recent: list[Decision], objects: dict[str, Object], stage: Stage
+    writes: list[Write], recent: dict[int, Decision], objects: dict[str, Object], stage: Stage
 ) -> list[tuple[Write, Event | None]]:
     """Pair each write with its event. A reason that has no write joins them as an empty one."""
     known = dict(objects)
@@ -180,26 +217,27 @@ def _with_events(
         _put(objects, write.key, write.new)
         pairs.append((write, event))
     command_times = {write.time for write in writes if not write.author}
-    for decision in _news(recent, command_times):
+    for index, decision in _news(recent, command_times):
         key = "/".join(decision.reason.subject)
         event = event_for(decision.reason, known, shows_causes=not stage.hides_causes, is_plain=is_plain)
         if event and not _is_system(decision.reason, known.get(key)):
             # `kubectl drain` repeats its evictions within one command.
             is_command = not decision.component and decision.reason.code != Code.EVICTION_REFUSED
             author = "" if is_command else decision.component or "kube-apiserver"
-            pairs.append((Write(decision.revision, decision.time, author, key, None, None, decision.reason), event))
-    return sorted(pairs, key=lambda pair: (pair[0].time, pair[0].revision))
+            write = Write(decision.revision, decision.time, author, key, None, None, decision.reason, index)
+            pairs.append((write, event))
+    return pairs
 
 
-def _news(decisions: list[Decision], command_times: Collection[int]) -> Iterator[Decision]:
+def _news(decisions: dict[int, Decision], command_times: Collection[int]) -> Iterator[tuple[int, Decision]]:
     """Yield the decisions that deserve a step of their own.
 
     A wait that ends at the moment at which it began is none. One whose facts change is news only after a command, or
     if it quotes another error.
     """
-    ended = {(one.time, id(one.reason)) for one in decisions if one.occasion is Occasion.CLOSED}
+    ended = {(one.time, id(one.reason)) for one in decisions.values() if one.occasion is Occasion.CLOSED}
     told = set()
-    for decision in decisions:
+    for index, decision in decisions.items():
         if decision.occasion in (Occasion.WRITE, Occasion.CLOSED) or has_flag(decision.reason, "quiet"):
             continue
         is_notable = decision.time in command_times or "error" in decision.reason.facts
@@ -210,7 +248,7 @@ def _news(decisions: list[Decision], command_times: Collection[int]) -> Iterator
                 continue
             told.add(decision.reason.subject)
         if (decision.time, id(decision.reason)) not in ended or has_flag(decision.reason, "instant"):
-            yield decision
+            yield index, decision
 
 
 def _is_system(reason: Reason, obj: Object | None) -> bool:
@@ -283,10 +321,15 @@ def _group_for(groups: list[_Group], event: Event, write: Write, earliest: int) 
         has_other_cause = event.cause != first.cause and (
             event.is_failure or write.author not in ("", "kube-scheduler")
         )
-        if groups[index].time == write.time and first.sentence == event.sentence and is_alike and not has_other_cause:
+        if (
+            groups[index].moment.time == write.time
+            and first.sentence == event.sentence
+            and is_alike
+            and not has_other_cause
+        ):
             groups[index].events.append(event)
             return index
-    groups.append(_Group(write.time, [event], not write.author, author=write.author))
+    groups.append(_Group(write.moment, [event], not write.author, author=write.author))
     return len(groups) - 1
 
 
@@ -347,4 +390,4 @@ def _without_repetitions(groups: list[_Group], gist: Callable[[_Group], Hashable
 
 def _merged(groups: list[_Group], caption: str) -> _Group:
     writes = [write for group in groups for write in group.writes]
-    return _Group(groups[-1].time, [Event(caption, "", "", MAIN_RANK)], False, writes)
+    return _Group(groups[-1].moment, [Event(caption, "", "", MAIN_RANK)], False, writes)

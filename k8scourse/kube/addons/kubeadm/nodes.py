@@ -11,7 +11,7 @@ from functools import cache, partial
 from hashlib import md5
 from importlib.resources import files
 from posixpath import dirname
-from typing import Any, NamedTuple, cast
+from typing import Any, cast
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.workspace import MemoryWorkspace, Workspace
@@ -33,6 +33,7 @@ from k8scourse.kube.addons.kubeadm.stacked_etcd import (
     Unsimulated,
 )
 from k8scourse.kube.client.component import Component, ComponentContext
+from k8scourse.kube.control_plane_state import NodeInventory
 from k8scourse.kube.etcd import certificates
 from k8scourse.kube.etcd.leases import SECOND
 from k8scourse.kube.etcd.members import LOOPBACK_HOSTS
@@ -56,22 +57,6 @@ _EDITABLE_FLAGS = ("name", "data-dir", "initial-cluster", "initial-cluster-state
 def control_plane_addresses(count: int) -> dict[str, str]:
     """Return the IP addresses of *count* control plane nodes, by node name."""
     return {f"controlplane{n if n > 1 else ''}": f"172.18.0.{10 + n}" for n in range(1, count + 1)}
-
-
-class NodeInventory(NamedTuple):
-    """What the first control plane node runs and stores.
-
-    Attributes:
-        programs: The static Pods that can run.
-        directory: The data directory of the running etcd, or "".
-        directories: The data directories on its disk.
-        snapshots: The revision of each snapshot file, by its path.
-    """
-
-    programs: frozenset[str]
-    directory: str
-    directories: frozenset[str]
-    snapshots: dict[str, int]
 
 
 class KubeadmNodes(Component, ControlPlaneHosts, ControlPlanePrograms):
@@ -230,6 +215,7 @@ class KubeadmNodes(Component, ControlPlaneHosts, ControlPlanePrograms):
         self._backend.set_api_problem(self._stacked.split_brain or (problems[0] if all(problems) else ""))
         first, pods = nodes[0]
         self._running = frozenset(name for name in pods if not self._error(first, pods, name))
+        self._backend.record_state()
         self._stop_missing_components(nodes)
         self.mirror()
 
