@@ -41,9 +41,6 @@ _MIN_TEST_MS = 2200
 _SUCCESS_MS = 7500
 """How long a success is played, however much has happened."""
 _SUCCESS_STEP_MS = 800
-_SUCCESS_TEST_MS = 1600
-_MAX_SUCCESS_MOMENTS = 3
-"""If the tests of a success have more moments, each test shows only its last."""
 _PREMATURE = "Nothing goes wrong, but that proves something only when the earlier goals are met."
 _SYMPTOMS_ONLY = "The live view hides settings here. Look them up with commands."
 
@@ -101,6 +98,7 @@ class LivePicture(CourseWidget):
         self._has_looked = False
         self._marks = Marks()
         self._previewed: tuple[Preview, Message] | None = None
+        self._tested: dict[int, tuple[Cluster, Stage, Scene]] = {}
         super().__init__(cluster)
 
     def __repr__(self) -> str:
@@ -156,27 +154,26 @@ class LivePicture(CourseWidget):
         """Play tests that have run on copies of the cluster. A success follows the story, and the rest interrupts it.
 
         Args:
-            tests: The tests, of which there may be none.
+            tests: The tests. Without any, the picture shows the present.
             marks: The marks of the present afterward. If the task is newly solved in them, this is a success.
             stays: Whether to stay on the last frame. Otherwise the picture returns to the present.
             is_on_new_cluster: Whether the copies were made from the learner's files, and not from their cluster.
         """
         is_success = SOLVED in marks.met - self._marks.met
-        if is_success and sum(len(test.moments) for test in tests) > _MAX_SUCCESS_MOMENTS:
-            tests = [test._replace(moments=test.moments[-1:]) for test in tests]
         place = "a new cluster with your files" if is_on_new_cluster else "a copy of your cluster"
-        shown = self._marks if is_success else marks
+        # A test may break its copy on purpose, which takes no tick from the learner's cluster.
+        ticked = frozenset(self.present["met"])
+        self._tested.clear()
         steps = []
         for test in tests:
-            steps += self._test_steps(test, place, shown)
-            shown = shown._replace(met=shown.met | {test.goal.id}) if test.verdict == "passed" else shown
+            steps += self._test_steps(test, place, ticked | test.settled)
+            ticked = frozenset(steps[-1]["met"])
         if steps and stays:
-            steps[-1]["met"] = marks._replace(met=marks.met | tests[-1].settled).beside(steps[-1]["traffic"])
+            steps[-1]["met"] = sorted(ticked.union(marks.beside(steps[-1]["traffic"])))
         lead = _lead_of_success(self.story, steps) if is_success else None
         self._step_count += 1
         with self.hold_sync():
-            if steps or is_success:
-                self.test = {"number": self._step_count, "steps": steps, "stays": stays, "lead": lead}
+            self.test = {"number": self._step_count, "steps": steps, "stays": stays, "lead": lead}
             self.show_marks(marks)
 
     def show_preview(self, preview: Preview | None, *, is_outdated: bool = False) -> None:
@@ -214,12 +211,11 @@ class LivePicture(CourseWidget):
         return {}
 
     def _details(self, message: Message) -> Message:
-        key = str(message["key"])
-        if not (message.get("is_preview") and self._previewed):
-            return {"html": details(self.cluster, key, self._stage, self._scene, lesson_notes)}
-        fork = self._previewed[0].cluster
-        stage, scene, _ = self._preview_scene(fork)
-        return {"html": details(fork, key, stage, scene, lesson_notes)}
+        cluster, stage, scene = self._tested.get(message.get("step", 0), (self.cluster, self._stage, self._scene))
+        if message.get("is_preview") and self._previewed:
+            cluster = self._previewed[0].cluster
+            stage, scene, _ = self._preview_scene(cluster)
+        return {"html": details(cluster, str(message["key"]), stage, scene, lesson_notes)}
 
     def _preview_scene(self, fork: BaseCluster) -> tuple[Stage, Scene, list[str]]:
         """Return a stage and its scene for a fork, and the keys of the cards about which it has news."""
@@ -281,8 +277,8 @@ class LivePicture(CourseWidget):
         frame = self._frame(scene, self._traffic(objects, now, is_result=True), now, self._marks)
         return frame | {"heading": self._heading(self.cluster.view.api_problem)}
 
-    def _test_steps(self, test: PlayedTest, place: str, marks: Marks) -> list[Message]:
-        """Return the frames of a test. Its goal has no mark until the last of them."""
+    def _test_steps(self, test: PlayedTest, place: str, ticked: frozenset[str]) -> list[Message]:
+        """Return the frames of a test. If it passes, the last of them adds its goal to those that are *ticked*."""
         stage = self._stage.fork()
         banner = caption_html(f"**{test.goal.test or 'The result'}** · on {place}")
         steps = []
@@ -291,10 +287,9 @@ class LivePicture(CourseWidget):
             changes = list(stage.observe(cluster))
             objects = stage.objects_of(cluster)
             traffic = self.present["traffic"] and copy(self._audience).at(cluster, objects, cluster.now)
-            met = (marks.met | test.settled) - {test.goal.id}
-            met |= {test.goal.id} if is_last and test.verdict == "passed" else set()
+            met = ticked | {test.goal.id} if is_last and test.verdict == "passed" else ticked
             scene = stage.scene_at(cluster, objects, cluster.now)
-            frame = self._frame(scene, traffic, cluster.now, marks._replace(met=met))
+            frame = self._frame(scene, traffic, cluster.now, Marks(met))
             # The first moment differs from the present only because the copy has had time to settle.
             observed = " ".join(change.caption for change in changes) if index else ""
             ending = _PREMATURE if test.is_premature else test.failure
@@ -303,8 +298,9 @@ class LivePicture(CourseWidget):
             step["duration"] = max(_MS_PER_CHARACTER * len(text + observed), _MIN_TEST_MS)
             step["verdict"] = test.verdict if is_last else ""
             step["refuted"] = [test.goal.id] if step["verdict"] == "failed" else []
-            step["awaited"] = [] if is_last else [test.goal.id]
+            step["awaited"] = [] if is_last or (test.goal.id in ticked and not test.failure) else [test.goal.id]
             step["since"] = test.started // SECOND
+            self._tested[step["number"]] = cluster, stage, scene
             steps.append(step | {"banner": banner, "heading": self._heading(cluster.view.api_problem), "is_main": True})
         return steps
 
@@ -397,7 +393,7 @@ class LivePicture(CourseWidget):
 def _lead_of_success(story: Sequence[Message], test_steps: list[Message]) -> Message:
     """Shorten the tests' steps. Return the `numbers` of the story's steps that fit before, and their `duration`."""
     for step in test_steps:
-        step["duration"] = min(_SUCCESS_TEST_MS, _SUCCESS_MS * 2 // 3 // len(test_steps))
+        step["duration"] = min(_MIN_TEST_MS, (_SUCCESS_MS - _SUCCESS_STEP_MS) // len(test_steps))
     room = (_SUCCESS_MS - sum(step["duration"] for step in test_steps)) // _SUCCESS_STEP_MS
     # The end matters most, and then the steps in which a goal or the visitors' page changes.
     ranks = {}

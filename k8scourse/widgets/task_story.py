@@ -99,7 +99,14 @@ class TaskStory:
         self._played |= {goal.id for goal, _ in outcomes if goal.test} & self._passed()
         is_unseen = failed is not None and (failed.test or failed.id in self._holding or self._is_unsettled())
         test = self._record(failed) if failed and is_unseen else None
-        self._play(panels, [test] if test and test.failure else [], stays=True, adds=set())
+        tests = [test] if test and test.failure and not self._shows_failure_of(test) else []
+        self._play(panels, tests, stays=True, adds=set())
+
+    def _shows_failure_of(self, test: PlayedTest) -> bool:
+        """Return whether all that is visibly wrong at the end of a test is already wrong in the present."""
+        _, end = test.moments[-1]
+        symptoms = _symptoms(end)
+        return bool(symptoms) and symptoms <= _symptoms(self._attempt.cluster)
 
     def _is_unsettled(self) -> bool:
         """Return whether the checker has waited for Pods that the learner still sees starting or stopping."""
@@ -109,16 +116,32 @@ class TaskStory:
         return _pod_states(runner.final_state.cluster) != _pod_states(self._attempt.cluster)
 
     def play_success(self, panels: PanelTabs) -> None:
-        """Fast-forward the learner's cluster until the goals hold in it, and play the tests of the others."""
+        """Fast-forward the learner's cluster until the goals hold in it, and play the tests of the others.
+
+        There is time for one whole test, so the others show only how they end.
+        """
         panels.show_live(self._attempt.cluster)
         self._fast_forward(panels)
         self._run_preparation()
         self.look()
         unseen = self._unseen()
         on_copy = self._only_on_copy(unseen)
-        ordered = [*(goal for goal in unseen if goal not in on_copy), *on_copy]
-        tests = list(filter(None, map(self._record, ordered)))
-        self._play(panels, tests, stays=bool(on_copy), adds={SOLVED, *(goal.id for goal in unseen)})
+        main = None if self.has_ended else max(self._tests, key=_caption_count, default=None)
+        goals = [goal for goal in self._attempt.instance.goals if goal in unseen or goal is main]
+        goals.sort(key=lambda goal: (goal in on_copy, goal is main))
+        tests = []
+        for goal in goals:
+            if test := self._record(goal):
+                tests.append(test if goal is main else test._replace(moments=test.moments[-1:]))
+        stays = bool(on_copy) or (main is not None and self._can_end_on(main))
+        self._play(panels, tests, stays=stays, adds={SOLVED, *(goal.id for goal in unseen)})
+
+    def _can_end_on(self, tested: Goal) -> bool:
+        """Return whether a goal's test may stay beside "Solved", because it shows each page that the goals promise."""
+        if self._attempt.task.project or self._attempt.instance.follow_ups:
+            return False  # A milestone and an incident end on the learner's own shop.
+        shown = [page.value for page in tested.page_expectations]
+        return all(page.value in shown for goal in self._observable for page in goal.page_expectations)
 
     def _only_on_copy(self, goals: list[Goal]) -> list[Goal]:
         """Return the goals whose promise the learner's cluster does not show. Its visitors no longer decide them."""
@@ -179,6 +202,20 @@ class TaskStory:
             task = self._attempt.task
             is_on_new_cluster = bool(task.project) or task.is_checked_on_new_cluster
             picture.play(tests, after, stays=stays, is_on_new_cluster=is_on_new_cluster)
+
+
+def _caption_count(goal: Goal) -> int:
+    return sum("show" in action.value for action in goal.do)
+
+
+def _symptoms(cluster: BaseCluster) -> set[object]:
+    """Return the errors that visitors get, and the stuck Pods, by their containers because a test may replace them."""
+    visits = cluster.view.visits(cluster.now)
+    symptoms: set[object] = {(visit.outcome, visit.code) for visit in visits if not visit.is_answered}
+    for pod in cluster.view.informers.list("pods"):
+        if (state := pod_state(pod)) in ("pending", "failing"):
+            symptoms.add((pod["spec"]["containers"][0]["name"], state))
+    return symptoms
 
 
 def _pod_states(cluster: BaseCluster) -> Counter[str]:

@@ -18,7 +18,7 @@ from k8scourse.course.learner.walkthrough import INTRODUCTION
 from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
 from k8scourse.course.tasks.model import TaskInstance
-from k8scourse.course.tasks.project import EARLIER
+from k8scourse.course.tasks.project import EARLIER, is_added_goal
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals, read_arrivals
 from k8scourse.kube.machinery.duration import MINUTE, parse_duration
@@ -45,7 +45,7 @@ _TERMINAL_CHECK_SECONDS = 1.0
 """After this time, `course check` returns the prompt and leaves the remaining steps to the background."""
 
 _FILES_COUNT = "Only your files count."
-_MILESTONE_SUBJECT = f"{_FILES_COUNT} A goal with a dashed circle waits for the others."
+_MILESTONE_SUBJECT = f"{_FILES_COUNT} What worked before must keep working."
 
 
 class TaskWorkbench(BaseWorkbench):
@@ -443,6 +443,8 @@ class TaskWorkbench(BaseWorkbench):
         for goal, check in zip(goals, instance.goals, strict=False):
             if is_searching and goal["verdict"] == "failed" and (observed := self._observations.get(goal["id"])):
                 goal["feedback"] = (*goal["feedback"], observed)
+            if is_added_goal(check.id):
+                goal["is_folded"] = result is None or goal["verdict"] not in ("failed", "open")
             if check.test and goal["id"] == check.id:
                 goal["test"] = check.test
             if check.question:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import html
 import re
 from pathlib import Path
 from typing import Any
@@ -77,6 +78,9 @@ def assert_page_agrees(view: View, frame: Frame) -> None:
     for goal in view.workbench.attempt.instance.goals:
         if not traffic or goal.id not in ticked(view, frame) or is_added_goal(goal.id):
             continue
+        is_own_result = frame.get("verdict") == "passed" and goal.test and goal.test in frame["banner"]
+        if "banner" in frame and not (is_own_result or SOLVED in frame["met"]):
+            continue  # A test may break its copy, and this tick is that of the learner's cluster.
         for expectation in (item.value for item in goal.expect):
             page = expectation.get("page", {})
             is_about_page = "gallery" in expectation or (page and "status" not in page)
@@ -198,6 +202,71 @@ def test_a_failure_that_comes_only_after_waiting_is_shown_on_a_copy(tmp_path: Pa
     first, second = view.wait_until_current()["goals"]
     assert first["id"] in set(frame["met"]) - set(picture_of(view).present["met"])
     assert frame["refuted"] == [second["id"]]
+
+
+def test_a_goal_that_holds_stays_ticked_while_the_test_of_another_breaks_the_shop(tmp_path: Path) -> None:
+    view = open_task("concepts/one-pod-does-the-work", tmp_path)
+    view.run("kubectl label pod web-3 tier-")
+    first, _ = view.check()["goals"]
+    frame = resting_frame(view)
+    assert frame["traffic"]["error"]
+    assert ticked(view, frame) == {first["id"]}
+    details = picture_of(view).message_handlers()["details"]
+    assert "kubectl" in details({"key": "Pod/default/web-1"})["html"]
+    assert "kubectl" not in details({"key": "Pod/default/web-1", "step": frame["number"]})["html"]
+
+
+@pytest.mark.parametrize("name", ["concepts/ready-but-refused", "taints/prints-have-stopped"])
+def test_check_shows_the_present_if_the_failure_is_visible_there(name: str, tmp_path: Path) -> None:
+    view = open_task(name, tmp_path)
+    view.send("test", goal=view.state["task"]["goals"][0]["id"])
+    assert resting_frame(view)["verdict"] == "failed"
+    view.check()
+    assert resting_frame(view) is picture_of(view).present
+
+
+def test_a_success_plays_the_whole_test_even_if_an_earlier_check_has_ticked_it(tmp_path: Path) -> None:
+    view = open_task("taints/shorter-outage", tmp_path)
+    solution = load_solution(view.workbench.attempt.task)
+    enter(view, solution.wrong[0].answer)
+    assert view.check()["goals"][0]["verdict"] == "passed"
+    enter(view, solution.solution)
+    view.check()
+    *_, outage, recovery = picture_of(view).test["steps"]
+    assert outage["traffic"]["error"]
+    assert not recovery["traffic"]["error"]
+    assert resting_frame(view) is recovery
+
+
+def test_a_standard_goal_of_a_milestone_appears_only_when_it_fails(tmp_path: Path) -> None:
+    view = open_task("project/front-page", tmp_path)
+    assert view.check()["goals"][-1]["is_folded"]
+    view.workbench.attempt.apply_solution()
+    view.workbench.attempt.write("shop/zzz.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: A}}")
+    assert not view.check()["goals"][-1]["is_folded"]
+
+
+@pytest.mark.parametrize("name", [name for name in core_tasks() if not name.startswith(("project/", "capstone/"))])
+def test_each_object_in_a_picture_offers_commands_that_run(name: str, tmp_path: Path) -> None:
+    view = open_task(name, tmp_path)
+    attempt = view.workbench.attempt
+    attempt.apply_solution()
+    attempt.run("sleep 30")
+    commands = set()
+    for title in view.state["panels"]["titles"]:
+        view.send("panel", title=title)
+        view.workbench.panels.update(attempt.cluster)
+        picture = picture_of(view)
+        details = picture and picture.message_handlers().get("details")
+        for tag in re.findall(r"<button[^>]*data-key[^>]*>", picture.present["scene"]) if details else ():
+            key = html.unescape(re.findall(r'data-key="([^"]*)"', tag)[0])
+            offered = re.findall(r'data-command="([^"]*)"', details({"key": key})["html"])
+            assert offered or "data-focus" in tag or 'data-state="terminating"' in tag, (title, key)
+            commands.update(map(html.unescape, offered))
+    for command in sorted(commands):
+        output = attempt.cluster.shell(command)
+        assert output.ok or "(Forbidden)" in output.stderr, command  # A task may withhold the learner's permissions.
+    view.workbench.close()
 
 
 def test_a_test_that_passes_before_the_goal_that_it_builds_on_is_no_success(tmp_path: Path) -> None:

@@ -39,7 +39,11 @@ export class DockLayout {
     // A tablet's keyboard makes the window lower, which must not take away the terminal that it was opened for.
     const height = this.arrangement === "rows" ? Number.POSITIVE_INFINITY : innerHeight;
     const arrangement = arrangementFor(innerWidth, height);
-    if (arrangement === this.arrangement) return;
+    if (arrangement === this.arrangement) {
+      // JupyterLab would shrink the text in proportion, below the width at which it can be read.
+      if (arrangement === "columns") requestAnimationFrame(() => this.#resize());
+      return;
+    }
     this.arrangement = arrangement;
     const focused = this.#shown.find((dock) => dock.hasFocus);
     this.#remove(this.#shown);

@@ -33,6 +33,8 @@ export class Picture {
   /** The number of the story's last step at the last update. */
   #latest;
   #selected = "";
+  /** The number of the step of a test that is drawn, or 0. */
+  #testStep = 0;
   /** Whether the learner has asked for the steps that a finished story leaves out. */
   #showsAll = false;
   /** Whether the learner, or a new story, has turned from the preview to the present. The next edit brings the preview back. */
@@ -70,14 +72,15 @@ export class Picture {
     root.prepend(this.banner, this.heading, this.stage.dom, this.details, this.visitors.strip, bar);
 
     this.stage.dom.onclick = ({ target }) => {
-      // The objects of a recording or a test are not in the cluster, so they have no details.
-      if (this.#runCommandOf(target) || model.get("present").is_recording || this.playback.isInTest) return;
+      // The objects of a recording are not in the cluster, so they have no details.
+      if (this.#runCommandOf(target) || model.get("present").is_recording) return;
       const { key = "", focus } = /** @type {Element} */ (target).closest("button")?.dataset ?? {};
       if (focus) void this.#focusOn(focus);
       else void this.#select(key === this.#selected ? "" : key);
     };
     this.stage.dom.onpointerover = ({ target }) =>
       this.stage.emphasize(/** @type {Element} */ (target).closest("button")?.dataset.key ?? this.#selected);
+    this.details.onclick = ({ target }) => this.#runCommandOf(target) && this.#closeDetails();
     this.heading.onclick = ({ target }) => {
       const step = /** @type {Element} */ (target).closest("button")?.dataset.step;
       if (step) this.#playFrom(Number(step));
@@ -113,7 +116,7 @@ export class Picture {
     const line = target.closest("[data-command]")?.dataset.command;
     if (!line) return false;
     const event = new CustomEvent("k8scourse:run", { detail: line, bubbles: true, cancelable: true });
-    if (this.root.dispatchEvent(event)) void this.channel.ask("command", { line });
+    if (target.dispatchEvent(event)) void this.channel.ask("command", { line });
     return true;
   }
 
@@ -161,6 +164,9 @@ export class Picture {
     const preview = this.model.get("preview");
     const isPreview = Boolean(preview.scene) && !this.#hidesPreview;
     const frame = isPreview ? { ...present, ...preview, flows: [] } : (step ?? present);
+    const testStep = this.playback.isInTest ? step.number : 0;
+    if (this.#selected && testStep !== this.#testStep) void this.#select("");
+    this.#testStep = testStep;
     const previewCaption = preview.is_outdated ? OUTDATED : preview.caption;
     replaceHtml(this.caption, isPreview ? previewCaption : (steps[index]?.caption ?? present.invitation));
     replaceHtml(this.heading, frame.heading ?? present.heading);
@@ -176,7 +182,9 @@ export class Picture {
     this.back.ariaDisabled = String(index === 0);
     this.forward.ariaDisabled = String(index === steps.length - 1);
     this.#drawScene(frame, isPreview); // It gets the room that the rest has left.
-    const detail = { ...frame, isPresent: isPreview || !step };
+    // Looking back takes no tick away.
+    const { met } = this.playback.detour === "past" ? present : frame;
+    const detail = { ...frame, met, isPresent: isPreview || !step };
     this.root.dispatchEvent(new CustomEvent("k8scourse:frame", { detail, bubbles: true }));
   }
 
@@ -274,11 +282,15 @@ export class Picture {
     this.stage.emphasize(key);
     this.#markSelection();
     const is_preview = this.root.classList.contains("k8s-lp-previewing");
-    const response = key && (await this.channel.ask("details", { key, is_preview }));
+    const step = this.#testStep;
+    const response = key && (await this.channel.ask("details", { key, is_preview, step }));
     if (key !== this.#selected) return;
     this.details.hidden = !response;
     if (!response) return;
     replaceHtml(this.detailsText, response.html);
+    // A terminal cannot reach the objects of a copy.
+    const hasTerminal = this.root.closest(".k8s-workbench")?.querySelector(".k8s-wb-terminal");
+    for (const run of this.detailsText.querySelectorAll("button")) run.hidden = !hasTerminal || is_preview || step > 0;
     const { left, width } = this.root.getBoundingClientRect();
     const selected = this.#selectedNode?.getBoundingClientRect();
     this.details.classList.toggle("k8s-lp-right", selected !== undefined && selected.right < left + width / 2);
@@ -299,6 +311,7 @@ export class Picture {
 
   #onKey(event) {
     if (event.key === "Escape") this.#closeDetails();
+    if (this.details.contains(event.target)) return;
     if (["Enter", " "].includes(event.key) && this.#runCommandOf(event.target)) event.preventDefault();
     const objects = this.stage.objects;
     const index = objects.indexOf(event.target);

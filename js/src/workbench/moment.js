@@ -19,7 +19,7 @@ export function taskInFrame(task, frame) {
     return goal.verdict === "passed" && !met.includes(goal.id) ? { ...goal, verdict: "open" } : goal;
   });
   // An incident asks for its cause only when the picture has shown the repair.
-  const goals = marked.filter((goal) => !goal.is_follow_up || met.includes(SOLVED));
+  const goals = marked.filter((goal) => !goal.is_folded && (!goal.is_follow_up || met.includes(SOLVED)));
   const solved = task.solved && met.includes(SOLVED) && goals.every((goal) => goal.verdict === "passed");
   const problems = awaited.length ? [] : task.problems;
   return { ...task, goals, solved, problems, summary: solved ? "Solved" : task.status || score(task, goals) };

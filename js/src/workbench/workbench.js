@@ -120,6 +120,8 @@ class Workbench {
     root.addEventListener("k8scourse:load", (event) => this.editor.replace(event.detail));
     root.addEventListener("k8scourse:run", (event) => {
       event.preventDefault();
+      // The output of this command is what the learner has asked for, so it needs room.
+      if (event.target.closest(".k8s-lp-details")) this.panels.dom.classList.remove("k8s-wb-reading");
       this.terminal.run(event.detail);
     });
 

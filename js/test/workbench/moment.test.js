@@ -19,6 +19,12 @@ test("a failure waits for the end of its test", () => {
   assert.deepEqual(verdicts(taskInFrame(task, null)), ["failed"]);
 });
 
+test("a folded goal is neither listed nor counted", () => {
+  const goals = [goal("a", "passed"), goal("b", "open"), { ...goal("c", "waiting"), is_folded: true }];
+  const task = taskInFrame({ ...SOLVED, goals, solved: false }, { met: ["a"] });
+  assert.deepEqual([verdicts(task), task.summary], [["passed", "open"], "1 of 2 goals"]);
+});
+
 test("the clock counts from the start of the work, or of a test", () => {
   assert.equal(clockOf({ seconds: 1065 }, 1000), "01:05");
   assert.equal(clockOf({ seconds: 1000 + 90061 }, 1000), "1d 01:01:01");

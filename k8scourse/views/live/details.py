@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.dispatch import explain
@@ -28,12 +28,11 @@ def details(
     *lesson_notes* returns the sentences that refer to lessons, given their names.
     """
     if scene.figure and (note := scene.figure.notes.get(key)):
-        return fragment(element("b", note.title), paragraphs(map(prose, note.details)), element("code", note.command))
+        return _described(note.title, map(prose, note.details), note.command)
     for group in scene.cards:
         for card in (group, *(group.members or ())):
             if card and card.key == key and card.command:
-                title = element("b", f"{card.kind} {card.label}")
-                return fragment(title, paragraphs(card.details), element("code", card.command))
+                return _described(f"{card.kind} {card.label}", card.details, card.command)
     if key.startswith(("User//", "Group//")):
         return _subject_details(*key.split("//", 1))
     obj = stage.objects_of(cluster).get(key)
@@ -52,9 +51,16 @@ def details(
             shown = list(dict.fromkeys([command, *commands(explanation.findings)]))
     except ApiError as error:
         texts = [str(error)]
-    return fragment(
-        element("b", f"{kind} {name}"), paragraphs(map(prose, texts)), [element("code", one) for one in shown]
-    )
+    return _described(f"{kind} {name}", map(prose, texts), *shown)
+
+
+def _described(title: str, texts: Iterable[str], *lines: str) -> Html:
+    """Return the details, with a button for each of the command *lines*."""
+    offers = []
+    for line in lines:
+        run = element("button", "Run", type="button", class_="k8s-button", data_command=line, aria_label=f"Run {line}")
+        offers.append(element("div", element("code", line), run, class_="k8s-lp-command"))
+    return fragment(element("b", title), paragraphs(texts), offers)
 
 
 def _subject_details(kind: str, name: str) -> Html:
@@ -64,7 +70,7 @@ def _subject_details(kind: str, name: str) -> Html:
         "This command lists the permissions in one namespace, which you choose with `-n`.",
     ]
     command = f"kubectl auth can-i --list {flag}={shlex.quote(name)}"
-    return fragment(element("b", f"{kind} {name}"), paragraphs(map(prose, texts)), element("code", command))
+    return _described(f"{kind} {name}", map(prose, texts), command)
 
 
 def _about_pod(cluster: BaseCluster, obj: Object) -> list[str]:
