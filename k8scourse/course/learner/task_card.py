@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from k8scourse.course.learner.goals import goals_of
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.project import is_added_goal
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.views.drawing.markup import Html, element, fragment, prose
 
@@ -90,4 +91,5 @@ class TaskCard:
     def _goals(self) -> list[str]:
         if self.task.policy.is_timed or self.task.policy.is_drawn:
             return []
-        return [goal.text for goal in goals_of(self.task.instance(self.variant), None, has_feedback=False)]
+        goals = goals_of(self.task.instance(self.variant), None, has_feedback=False)
+        return [goal.text for goal in goals if not is_added_goal(goal.id)]
