@@ -350,3 +350,22 @@ def test_a_shell_cell_of_another_package_is_left_alone(lab: Lab, page: Page) -> 
     page.locator(".jp-Cell .cm-content").last.press("Control+Enter")
     expect(page.get_by_text("loaded: False")).to_be_visible()
     expect(page.locator(".k8s-lesson, [data-k8s-language]")).to_have_count(0)
+
+
+def test_a_selected_object_offers_its_command_and_a_tick_stays_while_looking_back(page: Page, course_lab: Lab) -> None:
+    page.set_viewport_size({"width": 1024, "height": 768})
+    open_page(page, course_lab, "notebooks/01-core-concepts/05-labels-and-selectors.ipynb")
+    dock = page.locator(".k8s-dock:visible")
+    dock.locator("[data-key='Pod/default/test']").click()
+    dock.get_by_role("button", name="Run kubectl describe pod test").press("Enter")
+    expect(terminal(page)).to_contain_text("Started")
+
+    page.get_by_role("button", name="Start", exact=True).dispatch_event("click")
+    expect(terminal(page)).to_contain_text("web-3")
+    run_command(page, "kubectl label pod web-3 tier-", "unlabeled")
+    expect(page.locator(".k8s-wb-passed")).to_have_count(1)
+    dock.get_by_role("button", name="Play again").click()
+    assert page.locator(".k8s-wb-passed").count() == 1
+    page.get_by_role("button", name="Check", exact=True).click()
+    expect(page.locator(".k8s-wb-diagnosis")).to_be_in_viewport()
+    expect(page.get_by_role("button", name="Hint", exact=True)).to_be_in_viewport(ratio=0.99)
