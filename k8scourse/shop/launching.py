@@ -10,6 +10,9 @@ from k8scourse.kube.images.application import Exit, Host, Job, Launch, Worker
 from k8scourse.shop.photo_shop.interface import ProgramError, Request
 from k8scourse.shop.photo_shop.program import USAGE_ERROR, Program, run_job
 
+_MEMORY = 24 << 20
+"""An assumed 24Mi, for Python with a web server."""
+
 
 def launch(
     create: Callable[[Sequence[str], Mapping[str, str]], Program],
@@ -26,6 +29,7 @@ def launch(
     return Launch(
         port=program.port,
         startup_seconds=program.startup_seconds,
+        memory=_MEMORY,
         handle=partial(_handle, program),
         worker=Worker(*program.worker) if program.worker else None,
         starting_message=program.starting_message,

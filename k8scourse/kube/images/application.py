@@ -55,6 +55,8 @@ class Launch(NamedTuple):
 
     port: int
     startup_seconds: int
+    memory: int
+    """The bytes that it uses while it runs."""
     handle: Callable[[HttpRequest, Host], HttpResponse]
     worker: Worker | None
     starting_message: str

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from functools import cached_property
 
 from k8scourse.kube.client.measurements import Usage
+from k8scourse.kube.images.application import Launch
 from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.pod_network import PodNetwork
 from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, all_containers
@@ -32,7 +33,8 @@ def limit_of(pod: Object, container: Object, resource: str) -> Quantity:
 def demand_at(state: ContainerRuntime, now: int) -> Usage:
     """Return what a container's own processes would use at *now* without limits."""
     active = [demand for demand in state.demands if demand.start <= now < demand.end]
-    return Usage(sum(demand.cpu for demand in active), IDLE_MEMORY + sum(demand.memory for demand in active))
+    idle_memory = state.launch.memory if isinstance(state.launch, Launch) else IDLE_MEMORY
+    return Usage(sum(demand.cpu for demand in active), idle_memory + sum(demand.memory for demand in active))
 
 
 def limited_exit(
