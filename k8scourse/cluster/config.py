@@ -87,6 +87,8 @@ class VisitorsConfig:
     """Whether a picture may play their past requests. Counting alone needs fewer traces."""
     is_counted: bool = True
     """Whether they send requests while time passes. If not, only their next requests can be looked at."""
+    needs_pictures: bool = False
+    """Whether they have come for a gallery, so that a redirect or a page without pictures fails them."""
 
 
 @dataclass(frozen=True)

@@ -63,11 +63,13 @@ class Visit(NamedTuple):
     """Why the request failed."""
     is_assumed: bool = False
     """Whether it reached a program whose response is not simulated."""
+    lacks_pictures: bool = False
+    """Whether the visitor needed pictures, and got none."""
 
     @property
     def is_answered(self) -> bool:
-        """Whether the visitor got a page or a redirect, or at least is not known to have failed."""
-        return self.is_assumed or (self.code is not None and self.code < 400)
+        """Whether the visitor got a page or a redirect that is of use, or at least is not known to have failed."""
+        return self.is_assumed or (self.code is not None and self.code < 400 and not self.lacks_pictures)
 
 
 class _Totals(NamedTuple):
@@ -222,4 +224,6 @@ class Visitors:
             elif hop.kind == request_trace.ENDPOINT and (endpoint := cluster.network.at(name)).namespace:
                 path.append(f"Pod/{endpoint.namespace}/{endpoint.name}")
         page = reply_of(trace, cluster.servers).page
-        return Visit(trace.outcome, trace.code, tuple(dict.fromkeys(path)), page, trace.why, trace.is_assumed)
+        reached = tuple(dict.fromkeys(path))
+        lacks_pictures = self.config.needs_pictures and "<img " not in page
+        return Visit(trace.outcome, trace.code, reached, page, trace.why, trace.is_assumed, lacks_pictures)

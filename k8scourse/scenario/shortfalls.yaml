@@ -45,6 +45,7 @@ raft_partitioned: A partition divides the {running} running nodes into {sides:gr
 
 # Expectations of tasks
 gallery_fails: visitors get an error instead of the gallery
+gallery_redirects: visitors are redirected, and do not get the gallery
 pictures_missing: visitors see {seen:count picture} instead of {expected}
 page_status: visitors get the status {status}
 page_unanswered: visitors get no response

@@ -194,6 +194,7 @@ class Workbench {
     // A lesson shows its files in its own cells, and an incident begins with the cluster.
     const isLesson = Boolean(dock && !task && !is_sandbox);
     this.editor.dom.classList.toggle("k8s-wb-folded", isLesson || Boolean(task?.reports));
+    this.panels.dom.classList.toggle("k8s-wb-brief", Boolean(task?.reports));
     menu.addPaneToggle(this.editor.dom, "editor");
     menu.addPaneToggle(this.panels.dom, "picture");
     if (dock?.dataset.k8sClosable) menu.add("Close the task", () => this.#emit("close"));

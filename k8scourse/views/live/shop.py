@@ -112,7 +112,7 @@ class OutsideStage(ShopStage):
     invitation = "What is inside the shop, only the terminal can tell you."
 
     def tells_about(self, kind: str, author: str) -> bool:
-        return not author and self.needs(kind)
+        return False  # What `kubectl apply` has changed would answer the questions about the cause.
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         orders = self._with_orders(Card("/shop/orders", "orders", "Queue", "Print orders", "plain", ""))

@@ -180,9 +180,9 @@ def _error(visit: Visit) -> str:
     if visit.code is None:
         return _ERRORS.get(visit.outcome, "The response is not simulated")
     if visit.code < 300:
-        return ""
+        return "" if visit.is_answered else "No pictures"
     status = f"{visit.code} {_PHRASES.get(visit.code, '')}"
-    return f"Redirected with {status}" if visit.is_answered else status
+    return f"Redirected with {status}" if visit.code < 400 else status
 
 
 def _bars(visitors: Visitors, time: int, length: int) -> list[float]:

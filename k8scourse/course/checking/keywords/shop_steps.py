@@ -57,14 +57,24 @@ def promise(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpec
     return None
 
 
+@expectation("succeeds")
+def succeeds(context: ScenarioContext, script: str) -> UnmetExpectation | None:
+    """Check that each command of a script succeeds on a copy. The enclosing `promise` says what a failure means."""
+    response = answer_backend(context).fork().shell(f"set -e\n{script}")
+    return None if response.ok else UnmetExpectation(shortfall("promise_broken", text=response.stderr))
+
+
 @expectation("gallery")
 def gallery(context: ScenarioContext, count: int) -> UnmetExpectation | None:
     """Check that each of the next visitors sees the pictures, whichever Pods serve them."""
     cluster = answer_backend(context).cluster
     visits = simulated(cluster.view.visits(cluster.now))
-    if not visits or not all(visit.is_answered for visit in visits):
+    codes = [visit.code for visit in visits]
+    if not codes or not all(code and code < HTTPStatus.BAD_REQUEST for code in codes):
         reason = next((visit.why for visit in visits if visit.why), None)
         return UnmetExpectation(shortfall("gallery_fails"), reason=reason)
+    if any(code and code >= HTTPStatus.MULTIPLE_CHOICES for code in codes):
+        return UnmetExpectation(shortfall("gallery_redirects"))
     seen = min(len(_PICTURE.findall(visit.page)) for visit in visits)
     return UnmetExpectation(shortfall("pictures_missing", seen=seen, expected=count)) if seen < count else None
 

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.course.checking.answer_cluster import UNKNOWN_RESPONSE, answer_backend, cut_power
 from k8scourse.course.tasks.shop_stage import visitors_of
 from k8scourse.scenario.context import ScenarioContext
@@ -16,10 +17,20 @@ from k8scourse.scenario.shortfalls import shortfall
 @action("start_visitors")
 def start_visitors(context: ScenarioContext, url: str) -> None:
     """Send requests from now on, in place of any earlier visitors."""
+    _start(context, visitors_of(url))
+
+
+@action("start_customers")
+def start_customers(context: ScenarioContext, url: str) -> None:
+    """Start visitors for whom anything but a page with pictures is an outage."""
+    _start(context, replace(visitors_of(url), needs_pictures=True))
+
+
+def _start(context: ScenarioContext, config: VisitorsConfig) -> None:
     backend = answer_backend(context)
     # A picture shows the starting state and the recorded tests, but not the forks on which goals are checked.
     is_watched = backend.cluster is backend.start or backend.moments is not None
-    config = replace(visitors_of(url), is_watched=is_watched, is_counted=backend.counts_visitors)
+    config = replace(config, is_watched=is_watched, is_counted=backend.counts_visitors)
     backend.cluster.control.set_visitors(config)
 
 
