@@ -1,36 +1,45 @@
-"""The cost of opening an incident, with its verification: python -m benchmarks.incident"""
+"""The cost of opening and of checking an incident, against the previous release: python -m benchmarks.incident"""
 
 from __future__ import annotations
 
 import sys
-from statistics import median
 
-from benchmarks.baseline import ROOT
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, report, side_by_side
+
+_FAULTS = {1: "target-port", 5: "deleted-policy", 8: "paused-at-zero", 10: "root-again"}
+"""A fault for the shop of each chapter. Both releases get the same one, although they would draw different ones."""
 
 _PROGRAM = """
 import sys, tempfile, time
 from k8scourse.course import Attempt
+from k8scourse.course.learner import on_call
 from k8scourse.widgets import TaskWorkbench
 
+step, chapter, fault = sys.argv[1:]
+on_call._candidates = lambda *_: [on_call.Draw([int(chapter)], [fault], "", {})]
 with tempfile.TemporaryDirectory() as folder:
     start = time.process_time()
-    TaskWorkbench(Attempt.open(sys.argv[1], folder)).describe_state({})
+    attempt = Attempt.open(f"on-call/chapter-{chapter}", folder)
+    TaskWorkbench(attempt).describe_state({})
+    if step == "checking":
+        start = time.process_time()
+        attempt.check()
+        attempt.apply_solution()
+        assert attempt.check().complete
     print(time.process_time() - start)
 """
 
 
-def opening_seconds(task: str) -> float:
-    """Return the median CPU seconds in which a new process opens a task."""
-    return median(side_by_side([sys.executable, "-c", _PROGRAM, task], [ROOT])[0] for _ in range(3))
-
-
 def main() -> int:
-    finale = opening_seconds("project/finale")
     measurements = []
-    for chapter in (1, 5, 10):
-        seconds = opening_seconds(f"on-call/chapter-{chapter}")
-        measurements.append(Measurement(f"an incident after chapter {chapter}", seconds, 3, "the finale", finale))
+    with baseline_checkout() as baseline:
+        for step in ("opening", "checking"):
+            for chapter, fault in _FAULTS.items():
+                command = [sys.executable, "-c", _PROGRAM, step, str(chapter), fault]
+                seconds, reference = side_by_side(command, [ROOT, baseline])
+                name = f"{step} an incident after chapter {chapter}"
+                measurements.append(Measurement(name, seconds, 1.25, BASELINE, reference))
     return report(measurements)
 
 

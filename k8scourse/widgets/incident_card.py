@@ -26,11 +26,19 @@ def incident_card(attempt: Attempt, goals: Sequence[Message], *, is_judged: bool
     is_solved = attempt.result is not None and attempt.result.complete
     return {
         "reports": attempt.instance.reports,
-        "goals": [*goals[: -len(attempt.instance.follow_ups)], *_questions(attempt, is_judged)],
+        "goals": [
+            *map(_without_early_test, goals[: -len(attempt.instance.follow_ups)]),
+            *_questions(attempt, is_judged),
+        ],
         "subject": _OWN_SHOP if attempt.draw and attempt.draw.files else _REFERENCE_SHOP,
         "success": "**Solved.** This is what happened.",
         "debrief": _debrief(attempt) if is_solved else None,
     }
+
+
+def _without_early_test(goal: Message) -> Message:
+    """Withhold the test for workarounds until the symptom is gone, because its failure would say where to look."""
+    return {**goal, "test": ""} if goal["verdict"] == "waiting" else goal
 
 
 def _questions(attempt: Attempt, is_judged: bool) -> list[Message]:
@@ -73,7 +81,7 @@ def exam_review(attempt: Attempt, incident: Incident) -> Html:
     faults = incident.faults(attempt.variant)
     for goal, outcome, fault, debrief in zip(attempt.instance.goals, result.goals, faults, debriefs, strict=True):
         title = f"{'✔' if outcome.verdict == 'passed' else '✘'} {goal.title}: {outcome.earned} of {outcome.points}"
-        commands = ["# Diagnose", *(command for command, _ in debrief.commands), "# Repair", fault.fix]
+        commands = ["# Diagnose", *(command for command, _ in debrief.commands), "# Repair", debrief.repair]
         items.append(
             element(
                 "details",

@@ -254,9 +254,11 @@ def test_an_incident_goes_from_its_report_to_its_debrief(run_notebook: Callable[
     bench = open_task(run_notebook, "on-call/incident-1")
     expect(bench.root.locator(".k8s-wb-report")).to_contain_text(twin.instance.reports[0]["text"])
     expect(bench.root.locator(".k8s-wb-follow-up")).to_have_count(0)
+    picture, terminal = (bench.root.locator(f".k8s-wb-{pane}").bounding_box() for pane in ("panels", "terminal"))
+    assert picture and terminal and terminal["height"] > picture["height"]
     bench.run(fault.repair.strip())
     for answer in (fault.place, fault.why):
-        bench.root.get_by_role("button", name=answer.replace("`", "")[:14]).click(timeout=TIMEOUT_MS)
+        bench.root.get_by_role("button", name=answer.replace("`", "")).click(timeout=TIMEOUT_MS)
     expect(bench.root.get_by_role("region", name="Debrief")).to_be_visible(timeout=TIMEOUT_MS)
     assert axe_findings(bench.page, bench.root) == []
 

@@ -33,6 +33,11 @@ export function debriefView({ faults, distraction, own_commands }, inline, openL
   const columns = [
     commandList("A quick way to find it", quickest, inline),
     commandList(
+      "One way to repair it",
+      faults.map(({ repair }) => [repair, ""]),
+      inline,
+    ),
+    commandList(
       "Your commands",
       own_commands.map((command) => [command, ""]),
       inline,

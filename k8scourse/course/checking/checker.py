@@ -175,7 +175,11 @@ def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, CheckedWor
     for work in works:
         if work not in known:
             runner, evaluation = yield from _best_goals(session.task, work, effort)
-            notes = map(violation_note, _violations(session.variant, runner, evaluation))
+            violations = _violations(session.variant, runner, evaluation)
+            if session.task.policy.is_from_pool:
+                # An incident does not say what to change, so no change is one that it has not asked for.
+                violations = [violation for violation in violations if not violation.is_harmless]
+            notes = map(violation_note, violations)
             known[work] = CheckedWork(runner, replace(evaluation, notes=(*evaluation.notes, *notes)))
         checked.append(known[work])
         if known[work].evaluation.is_solved_without(session.instance.follow_ups):

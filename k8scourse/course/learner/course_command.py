@@ -54,6 +54,8 @@ class OpenTask(Protocol):
     @property
     def is_result_current(self) -> bool: ...
     @property
+    def is_repaired(self) -> bool: ...
+    @property
     def hints(self) -> Hints: ...
     @property
     def offers_solution(self) -> bool: ...
@@ -88,6 +90,9 @@ def run_course_command(attempt: OpenTask, words: list[str]) -> str:
 
 
 def _explain(attempt: OpenTask, words: list[str]) -> str:
+    is_incident = attempt.task.policy.is_from_pool
+    if is_incident and not ((attempt.is_result_current or attempt.terminal_check()) and attempt.is_repaired):
+        return "In an incident, `course explain` is available once your repair has passed. Try `course hint`."
     explanation = explain_command(attempt.cluster, words)
     if explanation and attempt.task.policy.hides_faults:
         attempt.record_help()

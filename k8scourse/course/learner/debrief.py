@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
 from k8scourse.analysis.reasons.links import Finding, follow, open_findings
-from k8scourse.analysis.reasons.words import word
+from k8scourse.analysis.reasons.words import with_causes, word
 from k8scourse.api import Cluster
 from k8scourse.course.checking.goal_runner import Effort, GoalRunner, works_of
 from k8scourse.course.checking.phases import PHASES
@@ -29,12 +29,14 @@ class FaultDebrief(NamedTuple):
     Attributes:
         chain: What somebody did, what the components then recorded, and the symptom.
         commands: The quickest commands that reveal it, each with what its output means.
+        repair: Commands that remove it.
         lesson: The title of the lesson that explains it.
         path: That lesson's notebook, in the working folder.
     """
 
     chain: Sequence[str]
     commands: Sequence[tuple[str, str]]
+    repair: str
     lesson: str
     path: str
 
@@ -47,15 +49,21 @@ def debriefs_of(incident: Incident, seed: str) -> list[FaultDebrief]:
     debriefs = []
     for fault, reasons in zip(incident.shop_faults(variant), recorded_chains(incident, variant), strict=True):
         page = pages[fault.lesson]
-        sentences = (" ".join(filter(None, word(reason)[:2])) for reason in reasons)
-        recorded = list(dict.fromkeys(filter(None, sentences))) or [fault.why]
+        # The fault's own reason comes with its details, such as why the scheduler has ruled out each node.
+        steps = [*map(with_causes, reasons[:1]), *([reason] for reason in reasons[1:] if word(reason).symptom)]
+        sentences = map(_in_words, steps)
+        recorded = list(dict.fromkeys(filter(None, sentences))) or [f"{fault.place}: {fault.why}"]
         symptom = shared("symptoms")[fault.symptom]
         if reasons and "test" in symptom:  # Its Pods have other names than those in the learner's cluster.
             recorded[0] = f"In the test **{symptom['test']}**: {recorded[0]}"
         chain = [fault.story, *recorded, symptom["effect"]]
         commands = [(step["run"], step["means"]) for step in fault.evidence]
-        debriefs.append(FaultDebrief(chain, commands, page.title, f"notebooks/{page.file}"))
+        debriefs.append(FaultDebrief(chain, commands, fault.repair.strip(), page.title, f"notebooks/{page.file}"))
     return debriefs
+
+
+def _in_words(reasons: Iterable[Reason]) -> str:
+    return " ".join(dict.fromkeys(part for reason in reasons for part in word(reason)[:2] if part))
 
 
 def distraction_note(incident: Incident) -> str:
@@ -77,18 +85,25 @@ def recorded_chains(incident: Incident, variant: Variant) -> list[Sequence[Reaso
     for fault, goal in zip(incident.shop_faults(variant), session.instance.goals, strict=False):
         runner.check(goal)
         failure = runner.failures.get(goal.id)
-        findings = _findings(runner.ends[goal.id], failure.reason if failure else None)
+        cluster = runner.ends[goal.id]
+        symptom = failure.reason if failure else None
+        if request := shared("symptoms")[fault.symptom].get("request"):
+            symptom = cluster.view.trace(**request).why
+        findings = _findings(cluster, symptom, session.cluster.view.journal.end)
         chains.append(next(_chains_to(fault, findings), ()))
     return chains
 
 
-def _findings(cluster: Cluster, symptom: Reason | None) -> Iterator[Finding]:
-    """Yield why the symptom's request failed, and then what is wrong with the shop's objects."""
+def _findings(cluster: Cluster, symptom: Reason | None, first_decision: int) -> Iterator[Finding]:
+    """Yield why the symptom's request failed, what is wrong with the shop's objects, and what the test was refused."""
     if symptom is not None:
         yield follow(cluster, symptom)
     for resource in _WATCHED:
         for obj in cluster.view.informers.list(resource, "shop"):
             yield from open_findings(cluster, subject_of(obj))
+    for decision in cluster.view.journal.since(first_decision):
+        if not decision.component:
+            yield follow(cluster, decision.reason)
 
 
 def _chains_to(fault: ShopFault, findings: Iterator[Finding]) -> Iterator[Sequence[Reason]]:

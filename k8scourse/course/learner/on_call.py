@@ -32,6 +32,12 @@ _SOLVED_BEFORE_TWO_FAULTS = 6
 _EXAM_FAULTS = 3
 _REPEAT_WEIGHT = 0.1
 """How much each earlier incident with the same symptom weighs against a fault, beside a chance from 0 to 1."""
+_APPLY_WEIGHT = 0.3
+"""The same for a fault that applying the files repairs."""
+_MAX_UNMET_TOPICS = 2
+"""With more, one of them is drawn. Always drawing a new topic would tell the learner to look in the latest chapter."""
+_FIRST_SYMPTOM = "gallery"
+"""The picture shows this outage before the learner has typed anything."""
 
 
 class Draw(NamedTuple):
@@ -92,8 +98,10 @@ def draw(task: Incident, progress: Progress, today: date | None = None) -> tuple
     raise BrokenTaskError(f"{task.id}: no fault of the pool works on the reference shop")
 
 
-def resume(task: Incident, saved: Any, options: Any = None) -> tuple[Draw, Incident]:
+def resume(task: Incident, saved: Any, options: Any = ()) -> tuple[Draw, Incident]:
     """Return a *saved* draw with its incident, whose questions get the saved *options*. Both may be hostile.
+
+    Release 0.4.0 saved no options, so None stands for an incident that was begun with it.
 
     Raises:
         LostDrawError: If the draw is damaged, or no longer works in this version of the course.
@@ -148,11 +156,11 @@ class _Design:
 
 
 def _candidates(task: Incident, design: _Design, entries: Mapping[str, Entry], today: date | None) -> Iterator[Draw]:
-    """Yield a draw for each fault, the most useful for the learner first."""
+    """Yield as many draws as there are faults, the most useful for the learner first."""
     solved = sum(is_incident_id(key) and entry.get("solved", False) for key, entry in entries.items())
     # An exam's number stands for its faults. Otherwise, learners with the same progress need not get the same fault.
     chance = random.Random(task.id if task.policy.is_timed else ascii([task.id, solved, sorted(design.files.items())]))
-    faults = list(design.pool.values())
+    faults = [fault for fault in design.pool.values() if not fault.is_retired]
     chance.shuffle(faults)
     count = _EXAM_FAULTS
     distraction = ""
@@ -162,28 +170,33 @@ def _candidates(task: Incident, design: _Design, entries: Mapping[str, Entry], t
         if count == 1 and solved >= _SOLVED_BEFORE_DISTRACTIONS and chance.random() < 2 / 3:
             distraction = chance.choice(list(shared("distractions")))
     faults = [fault for fault in faults if count == 1 or not fault.is_alone]
-    for index in range(len(faults)):
-        chosen = _with_companions([*faults[index:], *faults[:index]], count)
+    for _ in range(len(faults)):
+        chosen = _with_companions(faults, count)
+        # Any of them may be unfit for the design, so the next draw has others.
+        faults = [*(fault for fault in faults if fault not in chosen), *chosen]
         yield Draw(list(design.chapters), [fault.id for fault in chosen], distraction, dict(design.files))
 
 
 def _by_need(
     faults: Sequence[ShopFault], entries: Mapping[str, Entry], chance: random.Random, today: date | None
 ) -> list[ShopFault]:
-    """Order faults so that due topics come first, and then faults and symptoms that the learner has seen least."""
+    """Put new and due topics first, and in each the faults and symptoms that the learner has seen least."""
     seen = [fault for fault in faults if fault_key(fault.id) in entries]
     symptoms = Counter(fault.symptom for fault in seen)
-    luck = {}
-    for topic in sorted({fault.topic.name for fault in faults}):
-        # A new topic is likelier, but not certain: that would tell the learner to look in the latest chapter.
-        luck[topic] = chance.random() * (1 if topic_key(topic) in entries else 0.6)
+    schedule = {fault.topic: entries.get(topic_key(fault.topic.name), {}) for fault in faults}
+    due = {topic for topic, entry in schedule.items() if not entry}
+    if len(due) <= _MAX_UNMET_TOPICS:
+        due |= {topic for topic, entry in schedule.items() if is_due(entry, today)}
+    # Each topic has one lot, however many faults it has, and a new topic's lot is better.
+    luck = {topic: chance.random() * (1 if entry else 0.6) for topic, entry in schedule.items()}
 
-    def rank(fault: ShopFault) -> tuple[bool, bool, float]:
-        entry = entries.get(topic_key(fault.topic.name), {})
+    def rank(fault: ShopFault) -> tuple[float, ...]:
         return (
-            not is_due(entry, today),
+            not seen and fault.symptom != _FIRST_SYMPTOM,
+            fault.topic not in due,
             fault in seen,
-            luck[fault.topic.name] + _REPEAT_WEIGHT * symptoms[fault.symptom],
+            luck[fault.topic],
+            chance.random() + _REPEAT_WEIGHT * symptoms[fault.symptom] + _APPLY_WEIGHT * fault.yields_to_apply,
         )
 
     return sorted(faults, key=rank)

@@ -14,12 +14,13 @@ import random
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 
 from k8scourse.course.exam.model import Exam, Fault
-from k8scourse.course.on_call.options import draw_options, lettered_options, question_ids
-from k8scourse.course.on_call.pool import Data, ShopFault, faults_for, shared
+from k8scourse.course.on_call.options import are_lettered, draw_options, lettered_options, question_ids
+from k8scourse.course.on_call.pool import Data, ShopFault, faults_for, read_data, shared
 from k8scourse.course.on_call.shop import Shop
 from k8scourse.course.tasks.policy import ASSIGNED_INCIDENT, INCIDENT, POLICIES, PRACTICE_EXAM
 from k8scourse.course.tasks.solution import parse_solution
@@ -66,13 +67,16 @@ class Incident(Exam):
     def faults(self, variant: Variant) -> list[Fault]:
         faults = []
         for number, fault in enumerate(self.shop_faults(variant), 1):
-            cause = f"{fault.story} {fault.why}"
-            faults.append(Fault(_symptom_id(number), fault.id, cause, fault.repair.strip(), fault.evidence))
+            cause = f"{fault.story} {fault.place}: {fault.why}"
+            reported = substitute_variables(shared("symptoms")[fault.symptom].get("evidence", []), self.shop.names)
+            evidence = [*reported, *fault.evidence]
+            faults.append(Fault(_symptom_id(number), fault.id, cause, fault.repair.strip(), evidence))
         return faults
 
     @property
     def fault_names(self) -> list[str]:
-        return [f"{self.id}/{name}" for name in self.raw["variables"][_VARIABLE]]
+        # An earlier release may have shared out the pool differently.
+        return [f"{self.id}/{name}" for name in self.pool]
 
     def fault_name(self, fault: Fault) -> str:
         return f"{self.id}/{fault.id}"
@@ -138,8 +142,10 @@ def find_incident(name: str, reference_shop: Callable[[int], Shop]) -> Incident 
         first, last, number, count = map(int, match.groups())
         shop = reference_shop(last)
         pool = faults_for(shop.names, range(1, last + 1))
+        faults = [fault for fault in pool.values() if fault.topic.chapter >= first]
+        current = [fault for fault in faults if not fault.is_retired]
         # Each of a learner's incidents has its own share of the faults, so no two of them are the same.
-        share = [fault.id for fault in pool.values() if fault.topic.chapter >= first][number - 1 :: count]
+        share = [fault.id for fault in (current if len(current) >= count else faults)][number - 1 :: count]
         if not share or number > count:
             return None
         incident = create_incident(name, ASSIGNED_INCIDENT, shop, pool, share)
@@ -196,6 +202,7 @@ class _Writer:
     def content(self) -> dict[str, Any]:
         content = {
             **shared("task"),
+            "rules": self._shared("rules"),
             "type": self.kind,
             "cluster": self.shop.project["cluster"],
             "addons": self.shop.up_to_now(shared("addons")),
@@ -206,15 +213,27 @@ class _Writer:
             return content | {**shared("exam"), "goals": self._exam_goals()}
         return content | {"parts": _PARTS, "reports": list(map(self._report, self.faults)), "goals": self._goals()}
 
+    @cached_property
+    def _earlier(self) -> Data:
+        """What differs in an incident that release 0.4.0 has handed out or begun. It is empty for any other."""
+        return read_data("incident-0.4.0.yaml") if are_lettered(self.options) else {}
+
+    def _shared(self, key: str) -> Data:
+        return self._earlier.get(key) or shared(key)
+
+    def _promises(self, fault: ShopFault) -> list[Data]:
+        return self._earlier["promises"].get(fault.id, []) if self._earlier else fault.promises
+
     def _setup(self) -> list[Data]:
         scripts = [shared("distractions")[self.distraction]["inject"]] if self.distraction else []
         scripts += [fault.inject for fault in self.faults]
         scripts += [symptom["trace"] for symptom in map(self._symptom, self.faults) if "trace" in symptom]
         injections = [{"shell": f"set -e\n{script}"} for script in scripts]
-        return [*self.shop.setup, *injections, *shared("aftermath")["do"]]
+        return [*self.shop.setup, *injections, *self._shared("aftermath")["do"]]
 
     def _symptom(self, fault: ShopFault) -> Data:
-        return substitute_variables(shared("symptoms")[fault.symptom], self.shop.names)
+        symptom = shared("symptoms")[fault.symptom] | self._shared("symptoms").get(fault.symptom, {})
+        return substitute_variables(symptom, self.shop.names)
 
     def _report(self, fault: ShopFault) -> Data:
         """Return a report of the symptom. Any fault with that symptom can have any of them."""
@@ -230,7 +249,7 @@ class _Writer:
             test = self._test(fault)
             report = self._report(fault)
             test["goal"] = f"{report['from']} writes: “{report['text']}”\n\n**Goal:** {test['goal']}"
-            test["expect"] = [*test["expect"], *fault.promises]
+            test["expect"] = [*test["expect"], *self._promises(fault)]
             goals.append({**test, "id": _symptom_id(number), "points": _EXAM_POINTS})
         return goals
 
@@ -248,23 +267,27 @@ class _Writer:
         if POLICIES[self.kind].has_notebook:
             return [method]
         command = fault.evidence[-1]["run"]
-        return [method, f"Read the output of `{command}` closely.", f"Look at this: {fault.place}."]
+        return [method, f"Read the output of `{command}` closely.", f"The fault is here: {fault.place}."]
 
     def _lasting(self, after: Sequence[str]) -> Data:
-        goal = substitute_variables(shared("lasting"), self.shop.names)
-        gone = [expectation for fault in self.faults for expectation in fault.promises]
+        goal = substitute_variables({**shared("lasting"), **self._shared("lasting")}, self.shop.names)
+        gone = [expectation for fault in self.faults for expectation in self._promises(fault)]
         # A symptom's test may be the same, and the learner need not watch it twice.
         if any(self._symptom(fault).get("test") == goal["test"] for fault in self.faults):
             del goal["test"]
-        expect = [*self.shop.up_to_now(goal["expect"]), *gone]
-        do = [*goal["do"], *goal.pop("then")]
-        return {**goal, "id": LASTING, "points": 4, "after": list(after), "do": do, "expect": expect}
+        expect = self.shop.up_to_now(goal["expect"])
+        if self._earlier:
+            expect += gone
+        elif gone:  # These come first, because replacing the Pods could remove what the learner has left.
+            goal["do"] = [{"check": gone}, *goal["do"]]
+        goal["goal"] = " ".join(self.shop.up_to_now(goal["goal"]))
+        return {**goal, "id": LASTING, "points": 4, "after": list(after), "expect": expect}
 
     def _questions(self, number: int, after: str) -> list[Data]:
         where_id, why_id = question_ids(number)
         which = f" behind report {number}" if len(self.faults) > 1 else ""
         where = self._question(f"Where was the fault{which}?", self.options[where_id])
-        why = self._question("Why did it have that effect?", self.options[why_id])
+        why = self._question(self._shared("why")["question"], self.options[why_id])
         replies = shared("wrong answer")
         return [
             {**where, "id": where_id, "after": [after], "feedback": replies["where"]},

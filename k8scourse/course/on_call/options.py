@@ -56,6 +56,11 @@ def _shuffled(right: str, wrong: Sequence[str], chance: random.Random) -> list[D
     return [DrawnOption(hashlib.sha256(text.encode()).hexdigest()[:8], text, text == right) for text in texts]
 
 
+def are_lettered(options: DrawnOptions) -> bool:
+    """Return whether options come from `lettered_options`, which marks their incident as one of release 0.4.0."""
+    return any(len(option.name) == 1 for own in options.values() for option in own)
+
+
 def lettered_options(faults: Sequence[str], names: Data, chapters: Collection[int], seed: str) -> DrawnOptions:
     """Return the options as release 0.4.0 showed them. It did not keep them, and saved a choice as a letter.
 

@@ -13,6 +13,8 @@ from k8scourse.kube.machinery.yaml import read_documents
 
 Data = Mapping[str, Any]
 
+APPLY = "kubectl apply -f shop/"
+
 
 @dataclass(frozen=True, slots=True)
 class Topic:
@@ -33,16 +35,18 @@ class ShopFault:
         lesson: The lesson that explains it.
         story: What happened, for the debrief.
         inject: The script that causes it.
-        place: The object and the setting that are at fault.
-        why: How that leads to the symptom.
-        wrong: Other explanations that sound right.
+        place: The object that is at fault.
+        why: What was wrong with it, and how that leads to the symptom.
+        wrong: Other faults of that object that would cause the same symptom.
         evidence: The quickest way to find it, as in `Fault.evidence`.
         repair: The script that removes it.
+        alternatives: Other repairs, which must be accepted.
         reason: The code of a reason that it must produce, unless no component notices it.
         gone: Expectations that fail if only the symptom is gone.
-        refusal: What the learner is told then, as a clause.
+        refusal: What the learner is told then, as a clause. It should not answer the questions.
         masks: Scripts that hide the symptom, and must be refused.
         is_alone: Whether its repair would also undo another fault, so that it never comes with one.
+        is_retired: Whether it is no longer drawn. It stays for those who already have it.
     """
 
     id: str
@@ -56,11 +60,18 @@ class ShopFault:
     wrong: Sequence[str]
     evidence: Sequence[Mapping[str, str]]
     repair: str
+    alternatives: Sequence[str] = field(default=(), repr=False)
     reason: str = ""
     gone: Sequence[Data] = ()
-    refusal: str = ""
+    refusal: str = "the cause of the problem is still in the cluster, although its symptom is hidden"
     masks: Sequence[str] = field(default=(), repr=False)
     is_alone: bool = False
+    is_retired: bool = False
+
+    @property
+    def yields_to_apply(self) -> bool:
+        """Whether applying the shop's files repairs it, which needs no diagnosis."""
+        return APPLY in (self.repair, *self.alternatives)
 
     @property
     def promises(self) -> list[Data]:

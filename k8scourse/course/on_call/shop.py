@@ -11,7 +11,7 @@ from functools import cached_property
 from posixpath import dirname
 from typing import Any
 
-from k8scourse.course.on_call.pool import Data, shared
+from k8scourse.course.on_call.pool import APPLY, Data, shared
 from k8scourse.course.tasks.shop_stage import ShopStage
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
@@ -44,7 +44,7 @@ class Shop:
         """The scenario actions that start the cluster and the shop."""
         files = {**ShopStage(files=self.files).source, **self.files}
         writing = [_writing(path, text) for path, text in files.items()]
-        commands = ["set -e", *writing, *self.up_to_now(shared("before")), "kubectl apply -f shop/"]
+        commands = ["set -e", *writing, *self.up_to_now(shared("before")), APPLY]
         return [*self.project["setup"], {"shell": "\n".join(commands)}, *self.up_to_now(shared("after"))]
 
     @cached_property

@@ -3,8 +3,14 @@
 from __future__ import annotations
 
 import json
+import random
+from collections.abc import Iterator
+from copy import copy
 from datetime import date, timedelta
+from functools import cache
+from itertools import islice
 from pathlib import Path
+from statistics import mean
 
 import pytest
 
@@ -19,7 +25,9 @@ from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.on_call.pool import all_faults, topics
 from k8scourse.course.outline import course_outline
 from k8scourse.session.journal import Journal, setting
+from k8scourse.views.live.traffic import Audience
 from k8scourse.widgets import TaskWorkbench
+from k8scourse.widgets.shop_picture import OutsidePicture
 
 pytestmark = pytest.mark.slow
 
@@ -53,6 +61,26 @@ def repair(attempt: Attempt) -> None:
     assert isinstance(attempt.task, Incident)
     for fault in attempt.task.faults(attempt.variant):
         attempt.run(fault.fix)
+
+
+def begun_with(folder: Path, fault: str, distraction: str = "", *, is_from_0_4_0: bool = False) -> Attempt:
+    journal = Journal(Progress(folder).folder / f"{INCIDENT}.jsonl")
+    journal.append(setting("draw", [FAULTS[fault].chapters, [fault], distraction, {}]))
+    journal.append(setting("options", None if is_from_0_4_0 else {}))
+    journal.append(["line", "kubectl version"])
+    return Attempt.open(INCIDENT, folder)
+
+
+def candidates(name: str, chapter: int, progress: Progress, today: date, learner: int = 0) -> Iterator[on_call.Draw]:
+    """Yield the draws without verifying them, which the tests of the pool do. A learner's files decide their luck."""
+    design = copy(reference_design(chapter))
+    design.files = {"shop/notes.yaml": f"# {learner}"}
+    return on_call._candidates(undrawn(name), design, progress.read(), today)
+
+
+@cache
+def reference_design(chapter: int) -> on_call._Design:
+    return on_call._Design(range(1, chapter + 1), {})
 
 
 def card(workbench: TaskWorkbench) -> dict:
@@ -130,12 +158,75 @@ def test_an_incident_whose_fault_is_gone_starts_anew_and_keeps_the_earlier_work(
 
 def test_a_due_topic_comes_first_and_only_finished_chapters_are_drawn(tmp_path: Path) -> None:
     progress = finish(tmp_path, 1, 3)
+    record_incident(progress, [FAULTS["target-port"]], had_help=False, today=DAY_0)
     record_incident(progress, [FAULTS["forgotten-maintenance"]], had_help=True, today=DAY_0)
     draw, _ = on_call.draw(undrawn(), progress, DAY_0 + timedelta(1))
     assert draw.chapters == [1, 3]
     [name] = draw.faults
     assert FAULTS[name].topic.name == "taints"
     assert name != "forgotten-maintenance"
+
+
+@pytest.mark.parametrize("share_with_help", [0, 0.5, 1])
+@pytest.mark.parametrize("days_per_chapter", [0, 3, 7, 30])
+def test_each_learner_of_a_class_meets_most_topics(
+    tmp_path: Path, days_per_chapter: int, share_with_help: float
+) -> None:
+    drawn = []
+    for learner in range(6):
+        progress = Progress(tmp_path / str(learner))
+        chance = random.Random(learner)
+        met = []
+        for chapter in topics():
+            name = f"on-call/chapter-{chapter}"
+            today = DAY_0 + timedelta(chapter * days_per_chapter)
+            faults = [FAULTS[fault] for fault in next(candidates(name, chapter, progress, today, learner)).faults]
+            record_incident(progress, faults, had_help=chance.random() < share_with_help, today=today)
+            progress.merge({name: {"solved": True}})
+            met += faults
+        assert met[0].symptom == "gallery"
+        assert len({fault.topic for fault in met}) >= 7
+        drawn += met
+    assert not any(fault.is_retired for fault in drawn)
+    assert mean(fault.yields_to_apply for fault in drawn) < mean(fault.yields_to_apply for fault in FAULTS.values())
+
+
+def test_a_draw_that_fails_verification_is_followed_by_other_faults(tmp_path: Path) -> None:
+    draws = islice(candidates("on-call/exam-1", 10, Progress(tmp_path), DAY_0), 4)
+    assert len({fault for draw in draws for fault in draw.faults}) == 12
+
+
+def test_explain_works_only_while_the_shop_is_repaired(tmp_path: Path) -> None:
+    attempt = begun_with(tmp_path, "selector-with-version")
+    refusal = attempt.run("course explain service/web").stdout
+    assert "version=v2" not in refusal and not attempt.had_help
+    repair(attempt)
+    assert attempt.run("course explain service/web").stdout != refusal
+    attempt.run(FAULTS["selector-with-version"].inject)
+    assert attempt.run("course explain service/web").stdout == refusal
+
+
+@pytest.mark.parametrize("fault", ["leftover-redirect", "scratch-volume"])
+def test_visitors_who_get_no_pictures_count_as_failed(tmp_path: Path, fault: str) -> None:
+    cluster = begun_with(tmp_path, fault).cluster
+    traffic = Audience().at(cluster, {}, cluster.now)
+    assert traffic and traffic["error"] and traffic["failed"] and not traffic["answered"]
+
+
+def test_no_caption_tells_what_applying_the_files_has_changed(tmp_path: Path) -> None:
+    attempt = begun_with(tmp_path, "target-port")
+    picture = OutsidePicture(attempt.cluster, has_history=False, hides_causes=True)
+    repair(attempt)
+    picture.refresh()
+    assert "albums" not in " ".join(frame["caption"] for frame in picture.story)
+
+
+@pytest.mark.parametrize("is_from_0_4_0", [True, False])
+def test_an_incident_keeps_the_goals_with_which_it_was_begun(tmp_path: Path, is_from_0_4_0: bool) -> None:
+    begun_with(tmp_path, "renamed-key", is_from_0_4_0=is_from_0_4_0).run("kubectl set env deployment/web SHOP_TITLE-")
+    reopened = Attempt.open(INCIDENT, tmp_path)
+    reopened.check()
+    assert reopened.is_repaired == is_from_0_4_0
 
 
 def test_later_incidents_have_a_distraction_or_two_faults(tmp_path: Path) -> None:
@@ -153,6 +244,7 @@ def test_the_cause_is_asked_after_the_repair_and_a_wrong_answer_is_a_miss(tmp_pa
     workbench = TaskWorkbench(attempt)
     where, why = attempt.instance.follow_ups
     assert not any(option.text in json.dumps(card(workbench)) for option in (*where.options, *why.options))
+    assert not card(workbench)["goals"][1]["test"]
     repair(attempt)
     assert [goal["id"] for goal in card(workbench)["goals"]][-1] == where.id
     attempt.choose(where.id, next(option.name for option in where.options if option.is_false))
@@ -176,10 +268,7 @@ def test_the_cause_is_asked_after_the_repair_and_a_wrong_answer_is_a_miss(tmp_pa
 def test_another_repair_is_accepted_and_a_workaround_is_told_why_not(
     tmp_path: Path, fault: str, script: str, complaint: str
 ) -> None:
-    journal = Journal(Progress(tmp_path).folder / f"{INCIDENT}.jsonl")
-    for record in (setting("draw", [[1], [fault], "crashing-experiment", {}]), ["line", "kubectl version"]):
-        journal.append(record)
-    attempt = Attempt.open(INCIDENT, tmp_path)
+    attempt = begun_with(tmp_path, fault, "crashing-experiment")
     attempt.run(script)
     result = attempt.check(diagnoses=True)
     assert attempt.is_repaired != bool(complaint)
@@ -190,7 +279,8 @@ def test_an_incident_without_help_counts_as_diagnosed(tmp_path: Path) -> None:
     attempt = Attempt.open("on-call/chapter-2", tmp_path)
     attempt.apply_solution()
     assert attempt.check().complete
-    assert attempt.progress.read()[topic_key("annotations")]["solved"]
+    assert attempt.draw is not None
+    assert attempt.progress.read()[topic_key(FAULTS[attempt.draw.faults[0]].topic.name)]["solved"]
 
 
 def test_a_practice_exam_has_three_faults_from_the_finished_chapters(tmp_path: Path) -> None:

@@ -12,10 +12,11 @@ from k8scourse.course import Attempt
 from k8scourse.course.learner import on_call
 from k8scourse.course.learner.archive import restore_work
 from k8scourse.course.loader import find_task, reference_shop
-from k8scourse.course.on_call.incident import Incident
+from k8scourse.course.on_call.incident import Incident, assigned_ids
 from k8scourse.course.on_call.options import lettered_options
 from k8scourse.course.on_call.pool import ShopFault, faults_for, read_data
-from k8scourse.course.tasks.variants import Variant, parse_options
+from k8scourse.course.tasks.digests import requirements_digest
+from k8scourse.course.tasks.variants import AssignedVariant, Variant, parse_options
 from k8scourse.grading.classroom.assigned import with_record, write_record
 from k8scourse.grading.classroom.roster import Learner
 from tests.earlier_work import download_of
@@ -70,6 +71,25 @@ def test_the_letters_of_0_4_0_stand_for_the_texts_that_it_showed() -> None:
                 shown.append(list(options.values()))
     # That release computed this digest from its own questions.
     assert hashlib.sha256(json.dumps(shown).encode()).hexdigest()[:16] == "a3568a96969af597"
+
+
+@pytest.mark.slow
+def test_an_incident_of_0_4_0_has_the_requirements_with_which_it_was_handed_out() -> None:
+    digests = []
+    for last in range(1, 11):
+        task = replace(find_task(assigned_ids(1, 1, last)[0]), assigned={"a seed": AssignedVariant({})})
+        for name, entry in read_data("options-0.4.0.yaml").items():
+            if max(entry["chapters"]) <= last:
+                digests.append(requirements_digest(task.definition(Variant("a seed", {"faults": name}))))
+    # That release computed this digest. If an edit changes it, keep the earlier value in incident-0.4.0.yaml.
+    assert hashlib.sha256(json.dumps(digests).encode()).hexdigest()[:16] == "cfb8f4ffc79e5fc7"
+
+
+@pytest.mark.parametrize(("count", "has_retired"), [(3, False), (5, True)])
+def test_a_retired_fault_is_assigned_only_if_the_chapters_have_too_few_others(count: int, has_retired: bool) -> None:
+    faults = [find_task(name).variant("ada").values["faults"] for name in assigned_ids(count, 2, 2)]
+    assert len(set(faults)) == count
+    assert ("wrong-office" in faults) == has_retired
 
 
 @pytest.mark.slow

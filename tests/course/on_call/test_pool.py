@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
+from dataclasses import replace
+from functools import partial
 
 import pytest
 
@@ -10,11 +12,11 @@ from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.fault_verifier import fault_errors
 from k8scourse.course.checking.phases import PHASES
 from k8scourse.course.checking.starting_state import prepare
-from k8scourse.course.learner.debrief import recorded_chains
+from k8scourse.course.learner.debrief import debriefs_of, recorded_chains
 from k8scourse.course.learner.walkthrough import Walkthrough
 from k8scourse.course.loader import find_task, load_solution, reference_shop
 from k8scourse.course.on_call.incident import LASTING, Incident, create_incident
-from k8scourse.course.on_call.pool import ShopFault, all_faults, faults_for, shared, topics
+from k8scourse.course.on_call.pool import APPLY, ShopFault, all_faults, faults_for, shared, topics
 from k8scourse.course.on_call.shop import Shop
 from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.policy import INCIDENT
@@ -26,6 +28,14 @@ FAULTS = all_faults()
 each_fault = pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.id)
 
 
+def each_fault_with_sample(*sample: str) -> pytest.MarkDecorator:
+    """Repeat a test for each fault. Only those of the *sample* are tested on every change."""
+    cases = [
+        pytest.param(fault, marks=pytest.mark.slow if fault.id in sample else pytest.mark.long) for fault in FAULTS
+    ]
+    return pytest.mark.parametrize("fault", cases, ids=lambda fault: fault.id)
+
+
 def incident_with(fault: str, shop: Shop, distraction: str = "") -> Incident:
     pool = faults_for(shop.names, range(1, shop.chapter + 1))
     return create_incident("on-call/test", INCIDENT, shop, pool, [fault], distraction)
@@ -35,17 +45,72 @@ def errors_of(incident: Incident) -> list[str]:
     return list(fault_errors(incident, incident.variant(SELF_STUDY), PHASES[:1]))
 
 
-@pytest.mark.slow
-@each_fault
+def objections(incident: Incident, script: str) -> list[str]:
+    """Return the IDs of the goals that a repair does not meet, and then all that Check remarks on."""
+    result = check_answer(incident, incident.variant(SELF_STUDY), {"repair": script}, phases=PHASES[:1])
+    unmet = [goal.id for goal in result.goals[:2] if goal.verdict != "passed"]
+    return [*unmet, *(note.text for note in result.notes if note.kind != "missing")]
+
+
+@each_fault_with_sample("memory-limit", *{(fault.topic, fault.symptom): fault.id for fault in FAULTS}.values())
 def test_a_fault_works_in_the_first_shop_that_can_have_it(fault: ShopFault) -> None:
     incident = incident_with(fault.id, reference_shop(max(fault.chapters)))
     variant = incident.variant(SELF_STUDY)
     assert errors_of(incident) == []
     [chain] = recorded_chains(incident, variant)
     assert [reason.code for reason in chain[:1]] == ([fault.reason] if fault.reason else [])
+
+
+@each_fault_with_sample("renamed-key", "policies-in-another-namespace", "beside-the-mount", "one-worker-at-most")
+def test_other_repairs_are_accepted_without_remarks_and_workarounds_are_refused(fault: ShopFault) -> None:
+    incident = incident_with(fault.id, reference_shop(max(fault.chapters)))
+    for repair in incident.pool[fault.id].alternatives:
+        assert objections(incident, repair) == [], repair
+    # Without the controller manager, nothing can even hide the symptom.
+    refusing_goal = "symptom-1" if fault.id == "controllers-left-out" else LASTING
     for mask in incident.pool[fault.id].masks:
-        result = check_answer(incident, variant, {"repair": mask}, phases=PHASES[:1])
-        assert [goal.id for goal in result.goals if goal.verdict == "failed"] == [LASTING], mask
+        assert objections(incident, mask)[:1] == [refusing_goal], mask
+
+
+@pytest.mark.long
+@each_fault
+def test_the_draw_knows_whether_applying_the_files_repairs_a_fault(fault: ShopFault) -> None:
+    incident = incident_with(fault.id, reference_shop(max(fault.chapters)))
+    assert fault.yields_to_apply == (objections(incident, APPLY) == [])
+
+
+@pytest.mark.slow
+def test_a_report_that_the_cluster_contradicts_fails_verification() -> None:
+    shop = reference_shop(1)
+    fault = faults_for(shop.names, [1])["whole-cpus"]
+    # The quota admits the ReplicaSet of the reported release, and refuses only that of the next one.
+    inject = "kubectl create quota sets --hard=count/replicasets.apps=5"
+    fault = replace(fault, inject=inject, evidence=[{"run": "true", "means": ""}], repair="kubectl delete quota sets")
+    [error] = errors_of(create_incident("on-call/test", INCIDENT, shop, {fault.id: fault}, [fault.id]))
+    assert "rollout status" in error
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("fault", "detail"),
+    [("forgotten-maintenance", "maintenance=last-tuesday"), ("deleted-policy", "shop/default-deny")],
+)
+def test_a_debrief_has_the_reason_of_the_scheduler_or_the_policy(fault: str, detail: str) -> None:
+    [debrief] = debriefs_of(incident_with(fault, reference_shop(5)), SELF_STUDY)
+    assert detail in debrief.chain[1]
+
+
+def test_neither_the_length_nor_the_words_of_the_options_tell_the_cause() -> None:
+    def shared_words(option: str, texts: list[str]) -> int:
+        return sum(len(set(option.split()) & set(text.split())) for text in texts if text != option)
+
+    wins = Counter()
+    for fault in FAULTS:
+        options = sorted([fault.why, *fault.wrong])
+        wins["length", sorted(options, key=len).index(fault.why)] += 1
+        for rule, texts in (("like the other options", options), ("like the place", [fault.place])):
+            wins[rule, sorted(options, key=partial(shared_words, texts=texts)).index(fault.why)] += 1
+    assert max(wins.values()) <= len(FAULTS) / 2, wins
 
 
 @pytest.mark.long
@@ -96,11 +161,12 @@ def test_a_distraction_is_harmless(distraction: str) -> None:
 
 
 def test_the_pool_covers_every_topic_and_no_symptom_tells_the_topic() -> None:
-    assert len(FAULTS) >= 40
-    counts = Counter(fault.topic for fault in FAULTS)
+    drawn = [fault for fault in FAULTS if not fault.is_retired]
+    assert len(drawn) >= 40
+    counts = Counter(fault.topic for fault in drawn)
     assert min(counts[topic] for topic in topics().values()) >= 3
     by_symptom = defaultdict(set)
-    for fault in FAULTS:
+    for fault in drawn:
         by_symptom[fault.symptom].add(fault.topic)
     assert by_symptom.keys() == shared("symptoms").keys()
     assert [symptom for symptom, causes in by_symptom.items() if len(causes) < 2] == []
@@ -113,4 +179,5 @@ def test_every_fault_applies_to_the_reference_and_names_a_core_lesson_that_the_l
     for fault in FAULTS:
         assert fault.id in faults_for(reference_shop(max(fault.chapters)).names, fault.chapters)
         assert lessons[fault.lesson] in fault.chapters
-        assert len({fault.why, *fault.wrong}) >= 3
+        assert len({fault.why, *fault.wrong}) == 4
+        assert fault.alternatives and fault.masks

@@ -1,33 +1,51 @@
 allowlist-on-the-gallery:
+  is_retired: true
   symptom: gallery
   lesson: annotations/configuring-tools
   story: Theo wanted to make sure that only the office can open the staff page, and annotated the wrong Ingress.
   inject: kubectl annotate ingress $(shop_ingress) nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.0/24
-  place: "Ingress `$(shop_ingress)`: the annotation `allowlist-source-range`"
-  why: The Ingress controller reads the annotation, and refuses every other address on all paths of that Ingress.
+  place: The Ingress for the gallery
+  why: It had an allowlist with only the office, so the controller refused all other addresses.
   wrong:
-  - Two Ingresses with the same host may not have the same annotation, so the controller rejected the second one as a conflict.
-  - The API server turns the annotation into a firewall rule for the Pods of `web`.
-  - The annotation changed the labels of the Ingress, so it no longer selected the Service.
+  - It had a denylist with a very wide range, so the controller refused most addresses.
+  - It had an annotation for a redirect, so the controller sent the visitors to another site.
+  - It had an annotation for a login, so the controller asked every visitor for a password.
   evidence:
   - {run: "kubectl exec -n default visitor -- curl -si http://shop.example", shows: "403", means: "From outside the office, the request is refused on purpose."}
   - {run: kubectl describe ingress $(shop_ingress), shows: allowlist-source-range, means: The gallery's Ingress admits only one range of addresses.}
   repair: kubectl annotate ingress $(shop_ingress) nginx.ingress.kubernetes.io/allowlist-source-range-
+  alternatives:
+  - |
+    kubectl delete ingress $(shop_ingress)
+    kubectl apply -f shop/
+  gone:
+  - field: {kind: Ingress, namespace: shop, name: $(shop_ingress), path: 'metadata.annotations[''nginx.ingress.kubernetes.io/allowlist-source-range'']', absent: true}
+  masks:
+  - kubectl create ingress front --class=nginx --rule='shop.example/=web:80'
 
 leftover-redirect:
   symptom: gallery
   lesson: annotations/configuring-tools
   story: During maintenance last night, Theo sent the visitors to a status page. He forgot to take that back.
   inject: kubectl annotate ingress $(shop_ingress) nginx.ingress.kubernetes.io/temporal-redirect=https://status.example/maintenance
-  place: "Ingress `$(shop_ingress)`: the annotation `temporal-redirect`"
-  why: The Ingress controller reads the annotation, and answers every request itself, without asking `web`.
+  place: The Ingress for the gallery
+  why: An annotation made the controller redirect every request to another site.
   wrong:
-  - The Pods of `web` read the annotations of their Ingress, and switched to maintenance mode.
-  - The cluster's DNS reads the annotation, and gave out the address of the status page.
+  - An annotation made the controller rewrite every request to a path that `web` lacks.
+  - An annotation made the controller refuse every request from outside the office.
+  - An annotation made the controller redirect the front page to a path that `web` lacks.
   evidence:
   - {run: "curl -si http://shop.example", shows: status.example, means: Visitors are sent to another site.}
   - {run: kubectl describe ingress $(shop_ingress), shows: temporal-redirect, means: An annotation tells the controller to do that.}
   repair: kubectl annotate ingress $(shop_ingress) nginx.ingress.kubernetes.io/temporal-redirect-
+  alternatives:
+  - |
+    kubectl delete ingress $(shop_ingress)
+    kubectl apply -f shop/
+  gone:
+  - count: {kind: Ingress, namespace: shop, where: {'metadata.annotations[''nginx.ingress.kubernetes.io/temporal-redirect'']': 'https://status.example/maintenance'}, equals: 0}
+  masks:
+  - kubectl create ingress front --class=nginx --rule='shop.example/=web:80'
 
 misspelled-allowlist:
   symptom: strangers
@@ -36,32 +54,42 @@ misspelled-allowlist:
   inject: |
     kubectl annotate ingress $(staff_ingress) nginx.ingress.kubernetes.io/allowlist-source-range- nginx.ingress.kubernetes.io/whitelist-source-range-
     kubectl annotate ingress $(staff_ingress) nginx.ingress.kubernetes.io/allowlist-source-ranges=192.0.2.0/24
-  place: "Ingress `$(staff_ingress)`: the key of an annotation"
-  why: The API server stores any key, and the controller ignores a key that it does not know, without an error.
+  place: The Ingress for the staff page
+  why: The name in the key of its allowlist was misspelled, so the controller ignored it without an error.
   wrong:
-  - The controller read the annotation, but an allowlist that is set again applies only to connections from outside the cluster.
-  - The plural form expects a list, so the controller rejected the value and logged an error.
-  - An annotation that is added with kubectl takes effect only after the controller restarts.
+  - The key of its allowlist lacked the controller's prefix, so the controller ignored it without an error.
+  - The range in its allowlist was far too wide, so the controller admitted addresses outside the office.
+  - Its path was misspelled, so `/staff` matched the prefix `/` of the Ingress without an allowlist.
   evidence:
   - {run: "kubectl exec -n default visitor -- curl -si http://shop.example/staff", shows: "401", means: A stranger gets as far as the login.}
   - {run: kubectl describe ingress $(staff_ingress), shows: source-ranges, means: The key has one letter too many.}
   repair: kubectl apply -f shop/
+  alternatives:
+  - kubectl annotate --overwrite ingress $(staff_ingress) nginx.ingress.kubernetes.io/allowlist-source-ranges- nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.0/24
+  refusal: strangers can still reach the paths below `/staff`
+  gone:
+  - admits: {only: 192.0.2.0/24, url: 'http://shop.example/staff/'}
+  masks:
+  - kubectl create ingress office --class=nginx --rule='shop.example/staff=web:80' --annotation=nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.0/24
 
 wrong-office:
+  is_retired: true
   symptom: staff
   lesson: annotations/configuring-tools
   story: Mira worked from home, and replaced the office's addresses with her own.
   inject: kubectl annotate --overwrite ingress $(staff_ingress) nginx.ingress.kubernetes.io/allowlist-source-range=198.51.100.23/32
-  place: "Ingress `$(staff_ingress)`: the value of `allowlist-source-range`"
-  why: An annotation has one value. The new one replaced the office's range, so the controller refused the office.
+  place: The Ingress for the staff page
+  why: Its allowlist had another address in place of the office's range, so the controller refused the office.
   wrong:
-  - The controller keeps the first allowlist that it has seen, and refuses everybody while the annotation differs from that one.
-  - "`/32` is not a valid range, so the controller refused everybody to be safe."
-  - The new range was added to the old one, and a request must be in both.
+  - Its denylist had a range so wide that it included the office, so the controller refused the office.
+  - Its allowlist had only the first address of the office, so the controller refused the others.
+  - Its backend named a port that the Service does not offer, so the controller could not reach `web`.
   evidence:
   - {run: "curl -si http://shop.example/staff", shows: "403", means: The request is refused before `web` can ask for a password.}
   - {run: kubectl describe ingress $(staff_ingress), shows: 198.51.100.23, means: The allowlist no longer has the office.}
   repair: kubectl annotate --overwrite ingress $(staff_ingress) nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.0/24
+  alternatives:
+  - kubectl apply -f shop/
   masks: [kubectl annotate ingress $(staff_ingress) nginx.ingress.kubernetes.io/allowlist-source-range-]
 
 denylist-too-wide:
@@ -69,13 +97,19 @@ denylist-too-wide:
   lesson: annotations/configuring-tools
   story: Theo wanted to block one address that he had seen in the log, and typed `/2` instead of `/32`.
   inject: kubectl annotate ingress $(staff_ingress) nginx.ingress.kubernetes.io/denylist-source-range=203.0.113.9/2
-  place: "Ingress `$(staff_ingress)`: the annotation `denylist-source-range`"
-  why: "`/2` fixes only two bits, so the controller refused a quarter of all addresses, and the office is among them."
+  place: The Ingress for the staff page
+  why: Its denylist had too short a prefix length, so the range included the office.
   wrong:
-  - An Ingress may have an allowlist or a denylist but not both, so the controller refused everybody to be safe.
-  - The denylist replaced the allowlist, so the controller no longer knew the addresses of the office.
-  - "`/2` stands for two addresses, and the second one belongs to the office."
+  - Its allowlist had too long a prefix length, so the range left out most of the office.
+  - Its allowlist had been overwritten with a home address, so it left out the office.
+  - It rewrote the path to `/`, so the staff got the gallery in place of the orders.
   evidence:
   - {run: "curl -si http://shop.example/staff", shows: "403", means: The request is refused before `web` can ask for a password.}
   - {run: kubectl describe ingress $(staff_ingress), shows: 203.0.113.9/2, means: "The allowlist has the office, but so does the range in a denylist."}
   repair: kubectl annotate --overwrite ingress $(staff_ingress) nginx.ingress.kubernetes.io/denylist-source-range=203.0.113.9/32
+  alternatives:
+  - kubectl annotate --overwrite ingress $(staff_ingress) nginx.ingress.kubernetes.io/denylist-source-range-
+  gone:
+  - count: {kind: Ingress, namespace: shop, where: {'metadata.annotations[''nginx.ingress.kubernetes.io/denylist-source-range'']': 203.0.113.9/2}, equals: 0}
+  masks:
+  - kubectl delete ingress $(staff_ingress)

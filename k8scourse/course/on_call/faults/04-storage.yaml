@@ -3,18 +3,21 @@ scratch-volume:
   lesson: storage/volumes-and-claims
   story: Mira gave `albums` a scratch volume for a test, and did not switch back.
   inject: kubectl patch deployment albums --type=json -p '[{"op":"move","from":"/spec/template/spec/volumes/0/persistentVolumeClaim","path":"/spec/template/spec/volumes/0/emptyDir"},{"op":"replace","path":"/spec/template/spec/volumes/0/emptyDir","value":{}}]'
-  place: "Deployment `albums`: the source of its volume"
-  why: An `emptyDir` starts empty in every Pod. The pictures were still in the claim, which no Pod mounted.
+  place: Deployment `albums`
+  why: Its volume was an `emptyDir` in place of the claim, so each Pod started without pictures.
   wrong:
-  - The new Pod copied the pictures into its `emptyDir`, but that directory is emptied whenever its readiness probe runs.
-  - Kubernetes erases a claim's volume when no Pod uses it.
-  - An `emptyDir` is read-only, so `albums` could not list its pictures.
+  - Its volume named a new claim in place of the old one, so the Pod got an empty disk.
+  - Its volume was mounted at another path than before, so the program read an empty directory.
+  - Its mount had a `subPath`, so the program saw an empty directory inside the claim's volume.
   evidence:
   - {run: kubectl describe pvc pictures, shows: "Used By:       <none>", means: "The claim is bound, but no Pod uses it."}
   - {run: kubectl describe deployment albums, shows: EmptyDir, means: "`albums` has a temporary directory in its place."}
   repair: kubectl rollout undo deployment/albums
-  refusal: "`albums` does not keep the pictures in its claim"
-  gone: [&uses-the-claim {field: {kind: Deployment, namespace: shop, name: albums, path: "spec.template.spec.volumes[0].persistentVolumeClaim.claimName", equals: pictures}}]
+  alternatives:
+  - kubectl patch deployment albums --type=json -p '[{"op":"replace","path":"/spec/template/spec/volumes/0","value":{"name":"data","persistentVolumeClaim":{"claimName":"pictures"}}}]'
+  - kubectl apply -f shop/
+  gone:
+  - succeeds: "kubectl get deployment albums -n shop -o yaml | grep -q 'claimName: pictures$'"
   masks: ["kubectl exec -n studio photographer -- curl -s -X POST http://albums.shop/samples"]
 
 beside-the-mount:
@@ -22,15 +25,21 @@ beside-the-mount:
   lesson: storage/volumes-and-claims
   story: Theo told `albums` to use a directory with a better name.
   inject: kubectl set env deployment/albums PICTURES_DIR=/tmp
-  place: "Deployment `albums`: the variable `PICTURES_DIR`"
-  why: The program looked in a directory of its own container, and not in the one where the volume is mounted.
+  place: Deployment `albums`
+  why: A variable had been set to another directory, so the program did not look in the mounted volume.
   wrong:
-  - The variable moved the mount, and a volume is erased when it is mounted elsewhere.
-  - The claim is bound to one path, and was released when the path changed.
+  - The `mountPath` had been set to another directory, so the program did not look in the mounted volume.
+  - The mount had been given a `subPath`, so the program saw an empty directory of the volume.
+  - The claim had been replaced by an `emptyDir`, so the program started with an empty volume.
   evidence:
   - {run: kubectl get pvc, shows: Bound, means: The claim is still there.}
   - {run: kubectl describe deployment albums, shows: PICTURES_DIR, means: The variable and the mount name different directories.}
   repair: kubectl set env deployment/albums PICTURES_DIR-
+  alternatives:
+  - kubectl set env deployment/albums PICTURES_DIR=/data
+  masks:
+  - kubectl set env deployment/web ALBUMS_URL-
+  - kubectl exec -n studio photographer -- curl -s -X POST http://albums.shop/samples
 
 released-volume:
   symptom: gallery
@@ -50,33 +59,54 @@ released-volume:
     metadata: {name: pictures}
     spec: {volumeName: $volume, storageClassName: $class, accessModes: [ReadWriteMany], resources: {requests: {storage: $size}}}
     EOF
-  place: "The PersistentVolume with the pictures: `spec.claimRef`"
-  why: A released volume remembers the UID of its old claim, so a new claim with the same name could not bind to it.
+  place: The claim `pictures`, or its volume
+  why: The volume still named a deleted claim in `claimRef`, so the new claim could not bind to it.
   wrong:
-  - The old Pod still had the volume attached to its node, and a claim cannot bind to a volume before that has been detached.
-  - A released volume has been erased, and the provisioner was still formatting it.
-  - A claim can bind only to a volume that is newer than the claim.
+  - The new claim asked for another StorageClass than the retained volume has, so it could not bind to it.
+  - The new claim did not name the retained volume, so the provisioner gave it an empty one.
+  - The new claim asked for more space than the retained volume has, so it could not bind to it.
   reason: named_volume_unfit
   evidence:
   - {run: kubectl get pvc, shows: Pending, means: "`albums` waits for a claim that is not bound."}
   - {run: kubectl get pv, shows: Released, means: The volume that the claim names still belongs to a deleted claim.}
   repair: kubectl patch pv $(kubectl get pvc pictures -o jsonpath='{.spec.volumeName}') -p '{"spec":{"claimRef":null}}'
+  alternatives:
+  - kubectl patch pv $(kubectl get pvc pictures -o jsonpath='{.spec.volumeName}') --type=json -p '[{"op":"remove","path":"/spec/claimRef/uid"}]'
+  - |
+    volume=$(kubectl get pvc pictures -o jsonpath='{.spec.volumeName}')
+    kubectl delete pvc pictures
+    kubectl patch pv $volume --type=json -p '[{"op":"remove","path":"/spec/claimRef"}]'
+    kubectl apply -f shop/
+  refusal: the volume with the photographer's pictures is still not in use
+  gone:
+  - count: {kind: PersistentVolume, where: {status.phase: Released}, equals: 0}
+  - count: {kind: PersistentVolume, where: {status.phase: Available}, equals: 0}
+  masks:
+  - |
+    kubectl delete pvc pictures
+    kubectl apply -f shop/
+    sleep 60
+    kubectl exec -n studio photographer -- curl -s -X POST http://albums.shop/samples
 
 read-only-mount:
   symptom: uploads
   lesson: storage/access-modes
   story: Theo read that containers should not write, and made the mount of `albums` read-only.
   inject: kubectl patch deployment albums --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/volumeMounts/0/readOnly","value":true}]'
-  place: "Deployment `albums`: `readOnly` in its mount"
-  why: A read-only mount refuses writes, whatever the access mode of the claim allows.
+  place: Deployment `albums`
+  why: Its entry under `volumeMounts` had `readOnly`, so the program could not save a file.
   wrong:
-  - A read-only mount is a copy of the volume from the time when the Pod started, so uploads were stored and could not be seen.
-  - The setting changed the claim's access mode to `ReadOnlyMany`.
-  - A read-only container cannot accept connections that carry data.
+  - Its claim under `volumes` had `readOnly`, so the program could not save a file.
+  - It ran as another user and without `fsGroup`, so the program could not save a file.
+  - Its `PICTURES_DIR` was on a read-only root filesystem, so the program could not save a file.
   evidence:
   - {run: "kubectl exec -n studio photographer -- curl -s -X POST http://albums.shop/samples; kubectl logs -l app=albums", shows: Read-only, means: "`albums` gets the upload, and cannot save it."}
   - {run: kubectl describe deployment albums, shows: (ro), means: The volume is mounted read-only.}
   repair: kubectl rollout undo deployment/albums
+  alternatives:
+  - kubectl patch deployment albums --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/readOnly","value":false}]'
+  masks:
+  - kubectl set env deployment/albums PICTURES_DIR=/tmp
 
 missing-claim:
   symptom: orders
@@ -84,12 +114,12 @@ missing-claim:
   story: Theo prepared Redis for a larger claim, which he meant to create later.
   inject: |
     kubectl patch $(redis) --type=json -p '[{"op":"replace","path":"/spec/template/spec/volumes/0/persistentVolumeClaim/claimName","value":"orders-large"}]'
-  place: "The Pod template of Redis: `claimName`"
-  why: The scheduler does not place a Pod whose claim does not exist, and naming a claim does not create it.
+  place: The Pod template of Redis
+  why: It named a claim that does not exist, so the scheduler did not place the Pod.
   wrong:
-  - A Pod may change its claim only for one of the same size, so the API server rejected the Pod that named the larger claim.
-  - The new claim was created from the default class, and its empty volume made Redis crash.
-  - The old disk was still attached to another node, so the new one could not be mounted.
+  - It named a claim whose StorageClass does not exist, so the Pod waited for a volume.
+  - It named a claim whose disk was attached to another node, so the Pod could not mount it.
+  - It named a key that the Secret does not have, so the kubelet did not create the container.
   reason: claim_missing
   evidence:
   - {run: kubectl get pods, shows: Pending, means: Redis is not running.}
@@ -98,3 +128,57 @@ missing-claim:
     kubectl apply -f shop/
     # A StatefulSet does not replace a Pod that has never become ready.
     kubectl delete pods -l app=redis --field-selector=status.phase=Pending
+  alternatives:
+  - kubectl apply -f shop/
+  - kubectl rollout undo $(redis)
+  refusal: Redis has left behind the claim in which it kept its data
+  gone:
+  - succeeds: "kubectl get $(redis) -n shop -o yaml | grep -q 'claimName: orders$'"
+  masks:
+  - kubectl patch $(redis) --type=json -p '[{"op":"replace","path":"/spec/template/spec/volumes/0","value":{"name":"data","emptyDir":{}}}]'
+
+one-disk-for-all:
+  symptom: release
+  lesson: storage/access-modes
+  story: Mira gave `web` a disk for temporary files, of the same kind as that of Redis.
+  inject: |
+    kubectl create -f - <<EOF
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: cache, annotations: {shop.example/note: Only for temporary files.}}
+    spec:
+      storageClassName: $(kubectl get pvc orders -o jsonpath='{.spec.storageClassName}')
+      accessModes: [ReadWriteOnce]
+      resources: {requests: {storage: 1Gi}}
+    EOF
+    kubectl patch deployment web -p "
+    spec:
+      template:
+        spec:
+          volumes: [{name: cache, persistentVolumeClaim: {claimName: cache}}]
+          containers:
+          - name: $(kubectl get deployment web -o jsonpath='{.spec.template.spec.containers[0].name}')
+            volumeMounts: [{name: cache, mountPath: /cache}]"
+  place: Deployment `web`
+  why: It mounted a `ReadWriteOnce` disk that was attached to another node, so a new Pod could not start.
+  wrong:
+  - It mounted a claim that asked for `ReadWriteMany` from a class for disks, so the claim was never bound.
+  - It mounted a `ReadWriteOncePod` claim that an old Pod still used, so a new Pod could not be scheduled.
+  - It mounted a claim whose StorageClass does not exist, so a new Pod waited for its volume.
+  reason: attached_elsewhere
+  evidence:
+  - {run: kubectl events --types=Warning, shows: Multi-Attach, means: A new Pod waits for a disk that is in use on another node.}
+  - {run: kubectl get pvc cache, shows: RWO, means: 'All Pods of `web` name this claim, which only one node can mount.'}
+  repair: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"volumes":[{"name":"cache","persistentVolumeClaim":null,"emptyDir":{}}]}}}}'
+  alternatives:
+  - |
+    kubectl rollout undo deployment/web --to-revision=1
+    kubectl rollout status deployment/web
+    kubectl delete pvc cache
+  gone:
+  - succeeds: |
+      if kubectl get deployment web -n shop -o yaml | grep -q 'claimName: cache$'; then
+        kubectl get pvc cache -n shop | grep -q RWX
+      fi
+  masks:
+  - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/hostname":"n2"}}}}}'

@@ -9,21 +9,26 @@ debugging-policy:
     metadata: {name: metrics}
     spec: {podSelector: {}, policyTypes: [Ingress], ingress: [{ports: [{port: 8080}]}]}
     EOF
-  place: "NetworkPolicy `metrics`: a rule without `from`"
-  why: Policies add up. A rule without peers admits everybody, and no stricter policy can take that back.
+  place: The shop's NetworkPolicies
+  why: An extra policy for all Pods had a rule with only a port, which admits every source.
   wrong:
-  - When policies disagree about a Pod, the one whose selector is the least specific wins, and the others are then ignored.
-  - The newest policy replaces the older ones for the Pods that it selects.
-  - An empty `podSelector` switches off isolation in the whole namespace.
+  - An extra policy for all Pods had an empty `namespaceSelector`, which admits every Pod.
+  - The default-deny policy had been given one empty rule, which admits every source.
+  - An extra policy for `albums` had its peers and its ports in two rules, and each admits by itself.
   evidence:
   - {run: kubectl get networkpolicies, shows: metrics, means: There is one policy more than your files have.}
   - {run: kubectl describe networkpolicy metrics, shows: "From: <any>", means: It opens port 8080 of every Pod to any source.}
   repair: kubectl delete networkpolicy metrics
+  alternatives:
+  - kubectl patch networkpolicy metrics --type=json -p '[{"op":"add","path":"/spec/ingress/0/from","value":[{"podSelector":{"matchLabels":{"app":"web"}}}]}]'
+  masks:
+  - kubectl delete networkpolicy metrics albums
 
 two-peers:
+  is_retired: true
   symptom: intruder
   lesson: network-policies/restricting-egress
-  story: Theo wrote a policy for a backup tool that he never installed. It has one dash too many.
+  story: Theo wrote a policy for a backup tool that he never installed, and did not delete it.
   inject: |
     kubectl create -f - <<'EOF'
     apiVersion: networking.k8s.io/v1
@@ -33,16 +38,20 @@ two-peers:
       podSelector: {matchLabels: {app: albums}}
       ingress: [{from: [{namespaceSelector: {}}, {podSelector: {matchLabels: {app: backup}}}]}]
     EOF
-  place: "NetworkPolicy `backup`: its list of peers"
-  why: Each entry of `from` admits by itself, and an empty `namespaceSelector` matches every Pod in the cluster.
+  place: The shop's NetworkPolicies
+  why: An extra policy had an empty `namespaceSelector` as a peer of its own, which admits every Pod.
   wrong:
-  - The two entries of `from` must both match. No Pod did, and a rule that matches no Pod at all is skipped together with its policy.
-  - A rule whose `podSelector` matches no Pod admits everybody.
-  - Two policies that select the same Pod cancel each other out.
+  - An extra policy had its ports in a rule of their own, which admits every source.
+  - The default-deny policy had been given one empty rule, which admits every source.
+  - All policies were in another namespace, so `albums` was not isolated.
   evidence:
   - {run: kubectl get networkpolicies, shows: backup, means: A second policy selects `albums`.}
   - {run: kubectl describe networkpolicy backup, shows: "NamespaceSelector: <none>", means: One of its two peers is every namespace.}
   repair: kubectl delete networkpolicy backup
+  alternatives:
+  - kubectl patch networkpolicy backup --type=json -p '[{"op":"remove","path":"/spec/ingress"}]'
+  masks:
+  - kubectl delete networkpolicy backup albums
 
 egress-without-dns:
   symptom: gallery
@@ -58,18 +67,20 @@ egress-without-dns:
       policyTypes: [Egress]
       egress: [{to: [{podSelector: {}}]}]
     EOF
-  place: "NetworkPolicy `web-egress`: its `egress` rules"
-  why: The cluster's DNS server is in another namespace, so `web` could no longer look up the name `albums`.
+  place: The shop's NetworkPolicies
+  why: An egress policy for `web` had no rule for DNS, so `web` could not look up `albums`.
   wrong:
-  - A Pod that is isolated for egress is also isolated for ingress, so the Ingress controller could no longer connect to `web`.
-  - The policy dropped the responses from `web` to the visitors, because they leave the namespace.
-  - A `podSelector` allows the addresses of Pods, and never a connection through a Service.
+  - An egress policy for `web` allowed DNS only over TCP, so `web` could not look up `albums`.
+  - An egress policy for `web` allowed the Service's port and not the Pod's, so `web` could not connect to `albums`.
+  - The ingress policy for `albums` named a label that `web` lacks, so `web` could not connect to `albums`.
   reason: policy_drops_dns
   evidence:
   - {run: kubectl logs -l app=web, shows: name resolution, means: "`web` cannot look up `albums`."}
   - {run: kubectl describe networkpolicy web-egress, lacks: "53", shows: egress, means: A new policy isolates `web` and has no rule for DNS.}
   repair: |
     kubectl patch networkpolicy web-egress --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"ports":[{"port":53,"protocol":"UDP"},{"port":53,"protocol":"TCP"}]}}]'
+  alternatives:
+  - kubectl patch networkpolicy web-egress --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"to":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"kube-system"}}}],"ports":[{"port":53,"protocol":"UDP"}]}}]'
   refusal: "`web` can connect to the internet again"
   gone:
   - connections:
@@ -77,7 +88,12 @@ egress-without-dns:
       - namespace: shop
         podSelector: {matchLabels: {app: web}}
         egress: [{to: [{namespaceSelector: {}}]}, {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]}]
-  masks: [kubectl delete networkpolicy web-egress]
+  masks:
+  - kubectl delete networkpolicy web-egress
+  - |
+    albums=$(kubectl get service albums -o jsonpath='{.spec.clusterIP}')
+    redis=$(kubectl get service redis -o jsonpath='{.spec.clusterIP}')
+    kubectl set env deployment/web ALBUMS_URL=http://$albums REDIS_ADDRESS=$redis:6379
 
 port-of-the-service:
   symptom: uploads
@@ -95,15 +111,19 @@ port-of-the-service:
       - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}}], ports: [{port: 80}]}
       - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]}
     EOF
-  place: "NetworkPolicy `only-uploads` in `studio`: a port"
-  why: A policy sees a connection after the Service has translated it, so it must allow the Pod's port, 8080.
+  place: The studio's NetworkPolicies
+  why: An egress rule allowed the port of the Service, but a policy sees the port of the Pod.
   wrong:
-  - An egress policy cannot allow connections to another namespace.
-  - The policy allows the request but not the response, which needs an ingress rule.
+  - No egress rule allowed DNS, but the photographer must look up the Service's name.
+  - An egress rule had only a `podSelector`, but that selects Pods in the policy's own namespace.
+  - An egress rule selected the shop by the label `name`, but its namespace has no such label.
+  reason: policy_drops
   evidence:
   - {run: kubectl get networkpolicies -A, shows: only-uploads, means: The photographer's own namespace has a policy too.}
   - {run: kubectl describe networkpolicy only-uploads -n studio, shows: 80/TCP, means: "It allows the port of the Service, and not that of the Pod."}
   repair: kubectl patch networkpolicy only-uploads -n studio --type=json -p '[{"op":"replace","path":"/spec/egress/0/ports/0/port","value":8080}]'
+  alternatives:
+  - kubectl patch networkpolicy only-uploads -n studio --type=json -p '[{"op":"add","path":"/spec/egress/0/ports/-","value":{"port":8080}}]'
   refusal: the studio can connect to the internet again
   gone:
   - connections:
@@ -118,14 +138,59 @@ deleted-policy:
   lesson: network-policies/default-deny
   story: Theo deleted a policy, thinking that fewer policies block less.
   inject: kubectl delete networkpolicy $(redis_policy)
-  place: "NetworkPolicy `$(redis_policy)`: it was missing"
-  why: The default-deny policy still isolated Redis, and the only policy that allowed anything was gone.
+  place: The shop's NetworkPolicies
+  why: The policy for Redis was missing, so only the default-deny policy applied to it.
   wrong:
-  - The network plugin blocks a Pod from the moment that its policy is deleted until the Pod restarts and is given the new rules.
-  - A Pod that no policy selects accepts no connections.
-  - Deleting a policy also deletes the endpoints of the Pods that it selected.
+  - The policy for Redis selected a wrong label, so only the default-deny policy applied to it.
+  - The policy for Redis admitted only `web`, so the connections of `worker` were dropped.
+  - The policy for Redis opened a wrong port, so the connections of all clients were dropped.
+  reason: policy_drops
   evidence:
   - {run: kubectl logs -l app=web, shows: timed out, means: "Connections to Redis get no answer at all, which suggests a policy."}
   - {run: kubectl get networkpolicies, lacks: app=redis, means: No policy allows anything for Redis.}
   repair: kubectl apply -f shop/
+  alternatives:
+  - |
+    kubectl create -f - <<'EOF'
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: queue}
+    spec:
+      podSelector: {matchLabels: {app: redis}}
+      ingress:
+      - from:
+        - podSelector: {matchExpressions: [{key: app, operator: In, values: [web, worker]}]}
+        - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: keda}}
+        ports: [{port: 6379}]
+    EOF
   masks: [kubectl delete networkpolicies --all]
+
+two-rules:
+  symptom: intruder
+  lesson: network-policies/restricting-ingress
+  story: Theo wrote a policy for the uploads from the studio. It has one dash too many.
+  inject: |
+    kubectl create -f - <<'EOF'
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: uploads}
+    spec:
+      podSelector: {matchLabels: {app: albums}}
+      ingress:
+      - from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: studio}}}]
+      - ports: [{port: 8080}]
+    EOF
+  place: The shop's NetworkPolicies
+  why: One had a dash before `ports`, which made a second rule that admits every source.
+  wrong:
+  - One had a dash before `podSelector`, which left a peer that admits every namespace.
+  - "One had `ingress: [{}]` in place of `ingress: []`, which is a rule that admits every source."
+  - "One had `from: []` in place of its peers, which admits every source."
+  evidence:
+  - {run: kubectl get networkpolicies, shows: uploads, means: A second policy selects `albums`.}
+  - {run: kubectl describe networkpolicy uploads, shows: 'From: <any>', means: 'It has two rules, and the one with the port admits any source.'}
+  repair: kubectl patch networkpolicy uploads --type=json -p '[{"op":"move","from":"/spec/ingress/1/ports","path":"/spec/ingress/0/ports"},{"op":"remove","path":"/spec/ingress/1"}]'
+  alternatives:
+  - kubectl delete networkpolicy uploads
+  masks:
+  - kubectl delete networkpolicy uploads albums

@@ -3,16 +3,19 @@ read-only-role:
   lesson: rbac/roles-and-bindings
   story: After an audit, Theo removed the verbs that looked dangerous from the pipeline's Role.
   inject: kubectl patch role $(role) --type=json -p '[{"op":"replace","path":"/rules/0/verbs","value":["get","list","watch"]}]'
-  place: "Role `$(role)`: its verbs"
-  why: A release changes a Deployment, which needs the verb `patch`. What no rule allows is forbidden.
+  place: The pipeline's Role or RoleBinding
+  why: The Role allowed only reading Deployments, and a release needs the verb `patch`.
   wrong:
-  - Changing a Role invalidates all bindings that refer to it, so the pipeline had no permissions until it was bound again.
-  - A release creates Pods, and the pipeline was not allowed to create any.
-  - The Role had a rule that denies writing, which wins over the rules that allow it.
+  - The Role allowed `update` on Deployments, and a release needs the verb `patch`.
+  - The Role named the core API group, and Deployments belong to the group `apps`.
+  - The binding named a User, and the pipeline acts as a ServiceAccount.
+  reason: request_forbidden
   evidence:
   - &forbidden {run: kubectl rollout restart deployment/web $(pipeline), shows: forbidden, means: The API server refuses the pipeline.}
   - {run: kubectl describe role $(role), lacks: patch, means: Its Role allows only reading.}
   repair: kubectl apply -f shop/
+  alternatives:
+  - kubectl patch role $(role) --type=json -p '[{"op":"add","path":"/rules/0/verbs/-","value":"patch"}]'
   masks: ["kubectl create rolebinding quick --clusterrole=edit --serviceaccount=shop:deployer"]
 
 subject-in-another-namespace:
@@ -20,15 +23,18 @@ subject-in-another-namespace:
   lesson: rbac/service-accounts
   story: Mira copied the RoleBinding from her test cluster, where the ServiceAccount is in `default`.
   inject: kubectl patch rolebinding $(binding) --type=json -p '[{"op":"replace","path":"/subjects","value":[{"kind":"ServiceAccount","name":"deployer","namespace":"default"}]}]'
-  place: "RoleBinding `$(binding)`: its subject"
-  why: ServiceAccounts with the same name in two namespaces are two identities, and the binding named the other one.
+  place: The pipeline's Role or RoleBinding
+  why: The binding named a ServiceAccount in another namespace, which is another identity.
   wrong:
-  - The subject's namespace says where the permissions apply, so they applied only in `default`.
-  - A RoleBinding cannot have a subject from another namespace, so the API server ignored it.
+  - The binding named a User with the ServiceAccount's name, which is another identity.
+  - The binding itself was in another namespace, and granted its permissions only there.
+  - The Role named the core API group, which does not include Deployments.
   evidence:
   - *forbidden
   - {run: kubectl describe rolebinding $(binding), shows: default, means: The binding is for a ServiceAccount in another namespace.}
   repair: kubectl apply -f shop/
+  alternatives:
+  - kubectl patch rolebinding $(binding) --type=json -p '[{"op":"replace","path":"/subjects/0/namespace","value":"shop"}]'
   refusal: whoever creates a ServiceAccount of the same name in another namespace can still change the shop
   gone: [{can_i: {user: "system:serviceaccount:default:deployer", verb: patch, api_group: apps, resource: deployments, namespace: shop, allowed: false}}]
   masks: ["kubectl create rolebinding second --role=$(role) --serviceaccount=shop:deployer"]
@@ -40,16 +46,22 @@ renamed-role:
   inject: |
     kubectl create role releaser --verb=get,list,watch,patch --resource=deployments.apps
     kubectl delete role $(role)
-  place: "RoleBinding `$(binding)`: the Role that it names"
-  why: A binding refers to its Role by name. It stays when that Role is deleted, and then grants nothing.
+  place: The pipeline's Role or RoleBinding
+  why: The binding named a Role that no longer existed, so it granted nothing.
   wrong:
-  - The binding remembered the UID of its Role, so it would not have worked with any new Role, not even one with the old name.
-  - The garbage collector deleted the binding together with its Role.
-  - The pipeline's token lists its Roles, and had to be issued again.
+  - The binding named a ServiceAccount in another namespace, so the pipeline got nothing.
+  - The Role was limited to the name of another Deployment, so it did not cover `web`.
+  - The Role lacked the verb `patch`, so the pipeline could only read.
   evidence:
   - {run: kubectl rollout restart deployment/web $(pipeline), shows: not found, means: "The API server refuses the pipeline, and names a Role that it cannot find."}
   - {run: "kubectl get roles,rolebindings", shows: releaser, means: "The binding still names the old Role, and nothing binds the new one."}
   repair: kubectl apply -f shop/
+  alternatives:
+  - |
+    kubectl delete rolebinding $(binding)
+    kubectl create rolebinding $(binding) --role=releaser --serviceaccount=shop:deployer
+  masks:
+  - kubectl create rolebinding quick --clusterrole=edit --serviceaccount=shop:deployer
 
 deleted-account:
   symptom: replacement
@@ -60,13 +72,21 @@ deleted-account:
     kubectl patch deployment web -p '{"spec":{"template":{"spec":{"serviceAccountName":"storefront"}}}}'
     kubectl rollout status deployment/web
     kubectl delete serviceaccount storefront
-  place: "ServiceAccount `storefront`: it was missing"
-  why: The API server refuses to create a Pod whose ServiceAccount does not exist. The Pods that already ran kept running.
+  place: The ServiceAccount that `web` names
+  why: It had been deleted, so the API server refused new Pods, while the old ones kept running.
   wrong:
-  - New Pods started without a token, and the shop crashes without one.
-  - Without the ServiceAccount, the ReplicaSet lacked the permission to create Pods.
+  - It had been replaced by one with another name, so the API server refused new Pods.
+  - It had been created again in another namespace, so the API server refused new Pods.
+  - It had lost its pull Secret, so new Pods could not get their image, while the old ones kept running.
   reason: pod_refused
   evidence:
   - {run: "kubectl rollout restart deployment/web; kubectl events --types=Warning", shows: not found, means: The ReplicaSet cannot create a Pod.}
   - {run: kubectl get serviceaccounts, lacks: storefront, means: The ServiceAccount that the Pod template names is gone.}
   repair: kubectl create serviceaccount storefront
+  alternatives:
+  - kubectl rollout undo deployment/web
+  refusal: "`web` runs with the pipeline's permissions"
+  gone:
+  - count: {kind: Pod, namespace: shop, selector: app=web, where: {spec.serviceAccountName: deployer}, equals: 0}
+  masks:
+  - kubectl set serviceaccount deployment web deployer

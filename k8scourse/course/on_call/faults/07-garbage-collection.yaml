@@ -8,20 +8,27 @@ finished-pods-in-the-quota:
     kubectl create quota objects --hard=count/pods=$(kubectl get pods --no-headers | grep -vc smoke-test)
     kubectl label quota objects owner=administrators
     kubectl annotate quota objects shop.example/note='Set by the cluster administrators. Do not change it.'
-  place: "The Jobs `export-week-…`: no `ttlSecondsAfterFinished`"
-  why: Finished Jobs keep their Pods, and the quota counts those too, so there was no room for the rollout's extra Pod.
+  place: Jobs that somebody had started
+  why: Their completed Pods filled a quota on the number of objects, so the rollout's extra Pod was refused.
   wrong:
-  - A Job that has finished keeps its place in the queue of the scheduler, so the new Pod had to wait until all six Jobs had expired.
-  - The finished Pods still held their CPU requests, so no node had room.
-  - The garbage collector was busy with the Jobs, and had not yet removed the old ReplicaSet.
+  - Their failed Pods filled a quota on the number of objects, so the rollout's extra Pod was refused.
+  - Their Pods never ended and filled a quota on CPU requests, so the rollout's extra Pod was refused.
+  - Their Pods never ended and reserved the nodes' memory, so the rollout's extra Pod stayed Pending.
   reason: pod_refused
   evidence:
   - {run: kubectl events --types=Warning, shows: exceeded quota, means: The quota refuses the new Pod.}
   - {run: kubectl get pods, shows: Completed, means: Pods that finished long ago use it up.}
   repair: kubectl delete jobs export-week-11 export-week-12 export-week-13 export-week-14 export-week-15 export-week-16
+  alternatives:
+  - for week in 11 12 13 14 15 16; do kubectl patch job export-week-$week -p '{"spec":{"ttlSecondsAfterFinished":10}}'; done
+  - kubectl delete pods --field-selector=status.phase=Succeeded
   refusal: the administrators' quota is gone, or what has filled it is still there
-  gone: [&quota-kept {kept: {kind: ResourceQuota, namespace: shop, selector: owner=administrators}}, {absent: {kind: Job, namespace: shop, name: export-week-11}}]
-  masks: [kubectl delete quota objects]
+  gone:
+  - kept: {kind: ResourceQuota, namespace: shop, selector: owner=administrators}
+  - count: {kind: Pod, namespace: shop, name_matches: export-week-.*, equals: 0}
+  masks:
+  - kubectl delete quota objects
+  - kubectl patch quota objects -p '{"spec":{"hard":{"count/pods":"50"}}}'
 
 jobs-in-the-quota:
   symptom: smoke-test
@@ -33,19 +40,25 @@ jobs-in-the-quota:
     kubectl label quota objects owner=administrators
     kubectl annotate quota objects shop.example/note='Set by the cluster administrators. Do not change it.'
     sleep 480
-  place: "The Jobs `check-…`: no `ttlSecondsAfterFinished`"
-  why: Nothing deletes a finished Job that has no time to live and no CronJob, so the quota for Jobs stayed full.
+  place: Jobs that somebody had started
+  why: They had completed and still filled a quota on Jobs, so the CronJob could not create its Job.
   wrong:
-  - A quota counts all objects that were created since it was applied, also the deleted ones, so every run of the test used it up further.
-  - A CronJob waits until all other Jobs in its namespace have been deleted.
-  - The history limit of the CronJob was reached, and it creates no Job beyond that limit.
+  - They had completed and still filled a quota on Pods, so the test's Job could not create its Pod.
+  - They were suspended and filled a quota on Jobs, so the CronJob could not create its Job.
+  - They were still running and filled a quota on CPU, so the test's Job could not create its Pod.
   evidence:
   - {run: kubectl events --types=Warning, shows: exceeded quota, means: The quota refuses the Job that the CronJob tries to create.}
   - {run: kubectl get jobs, shows: check-4, means: Four finished Jobs use it up.}
   repair: kubectl delete jobs check-1 check-2 check-3 check-4
+  alternatives:
+  - for run in 1 2 3 4; do kubectl patch job check-$run -p '{"spec":{"ttlSecondsAfterFinished":10}}'; done
   refusal: the administrators' quota is gone, or what has filled it is still there
-  gone: [*quota-kept, {absent: {kind: Job, namespace: shop, name: check-1}}]
-  masks: [kubectl delete quota objects]
+  gone:
+  - kept: {kind: ResourceQuota, namespace: shop, selector: owner=administrators}
+  - count: {kind: Job, namespace: shop, name_matches: 'check-[1-4]', equals: 0}
+  masks:
+  - kubectl delete quota objects
+  - kubectl delete job check-1
 
 orphaned-replicaset:
   symptom: gallery
@@ -64,13 +77,57 @@ orphaned-replicaset:
     EOF
     kubectl label replicasets -l track=trial app-
     kubectl delete deployment trial --cascade=orphan
-  place: "ReplicaSet `trial-…`: it had no owner"
-  why: The garbage collector deletes only objects whose owner is gone. This one named no owner, so it stayed and kept a broken Pod behind the Service.
+  place: A ReplicaSet without a Deployment
+  why: It kept a Pod behind the Service `web` whose version answers with errors.
   wrong:
-  - The Deployment `web` adopted the ReplicaSet, and rolled back to its version.
-  - A finalizer kept the deleted Deployment, which went on creating Pods.
+  - It kept a Pod behind the Service `web` that had an outdated address for `albums`.
+  - It kept a Pod behind the Service `albums` that had no volume with pictures.
+  - It kept a Pod behind the Service `web` that did not listen on the target port.
   reason: server_error
   evidence:
   - {run: kubectl get pods -l app=web, shows: trial, means: A Pod that is not from the Deployment `web` gets some of the requests.}
   - {run: "kubectl get deployments,replicasets", shows: replicaset.apps/trial, means: "A ReplicaSet keeps it running, and has no Deployment."}
   repair: kubectl delete replicasets -l track=trial
+  alternatives:
+  - kubectl scale replicasets -l track=trial --replicas=0
+  gone:
+  - count: {kind: Pod, namespace: shop, selector: 'app=web,track=trial', equals: 0}
+  masks:
+  - |
+    hash=$(kubectl get pods -l 'app=web,!track,pod-template-hash' -o jsonpath='{.items[0].metadata.labels.pod-template-hash}')
+    kubectl set selector service web app=web,pod-template-hash=$hash
+
+orphaned-pod:
+  symptom: drain
+  lesson: garbage-collection/owners-and-dependents
+  story: Mira deleted the ReplicaSet of a trial, with an option that keeps the dependents.
+  inject: |
+    kubectl create -f - <<EOF
+    apiVersion: apps/v1
+    kind: ReplicaSet
+    metadata: {name: tryout}
+    spec:
+      selector: {matchLabels: {track: tryout}}
+      template:
+        metadata: {labels: {app: web, track: tryout}, annotations: {shop.example/note: The trial is over.}}
+        spec: $(kubectl get deployment web -o jsonpath='{.spec.template.spec}')
+    EOF
+    kubectl delete replicaset tryout --cascade=orphan
+  place: A Pod that was left over from a trial
+  why: It had no owner that would replace it, so `kubectl drain` refused to evict it.
+  wrong:
+  - It had a finalizer that nothing removes, so `kubectl drain` waited for it to disappear.
+  - It had a disruption budget of its own, so the API server refused to evict it.
+  - It ignored SIGTERM and had an hour's grace period, so `kubectl drain` timed out.
+  evidence:
+  - {run: kubectl drain n1 n2 n3 --pod-selector=app=web --dry-run=server, shows: no controller, means: kubectl does not evict a Pod that nothing would replace.}
+  - {run: kubectl describe pods -l track=tryout, lacks: Controlled By, means: 'The Pod is from a trial, and has no owner.'}
+  repair: kubectl delete pods -l track=tryout
+  alternatives:
+  - |
+    kubectl drain n1 n2 n3 --pod-selector=track=tryout --force
+    kubectl uncordon n1 n2 n3
+  gone:
+  - count: {kind: Pod, namespace: shop, name_matches: tryout-.*, where: {metadata.ownerReferences: null}, equals: 0}
+  masks:
+  - kubectl label pods -l track=tryout app-

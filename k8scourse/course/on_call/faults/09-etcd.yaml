@@ -5,17 +5,21 @@ scheduler-left-out:
   inject: |
     mkdir -p /root/manifests
     mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/manifests/
-  place: "The control plane's node: `kube-scheduler.yaml` was not in `/etc/kubernetes/manifests`"
-  why: A static Pod runs only while its file is in that directory. Without the scheduler, new Pods get no node and no event.
+  place: The static Pod manifests of the control plane
+  why: The scheduler's manifest was not in its directory, so the new Pod got no node.
   wrong:
-  - The kubelets fetch their Pods from the scheduler, so the new Pod had been given a node, but its kubelet never heard of that decision.
-  - The restore removed the scheduler's Deployment from etcd.
-  - Without the file, the scheduler used its defaults, which refuse every node.
+  - The scheduler's manifest had a wrong flag, so it crashed, and the new Pod got no node.
+  - The controller manager's manifest was not in its directory, so the release got no ReplicaSet.
+  - The controller manager's manifest had a wrong flag, so it crashed, and the release got no ReplicaSet.
   evidence:
   - {run: kubectl get pods, shows: Pending, means: "A new Pod is created and stays Pending, without any event."}
   - {run: kubectl get pods -n kube-system, lacks: kube-scheduler, means: The scheduler is not running.}
   - {run: ls /etc/kubernetes/manifests /root/manifests, shows: kube-scheduler.yaml, means: Its manifest is still where the restore parked it.}
   repair: mv /root/manifests/kube-scheduler.yaml /etc/kubernetes/manifests/
+  alternatives:
+  - cp /root/manifests/*.yaml /etc/kubernetes/manifests/
+  masks:
+  - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"nodeName":"n1"}}}}'
 
 controllers-left-out:
   symptom: release
@@ -24,15 +28,20 @@ controllers-left-out:
   inject: |
     mkdir -p /root/manifests
     mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/manifests/
-  place: "The control plane's node: `kube-controller-manager.yaml` was not in `/etc/kubernetes/manifests`"
-  why: The API server only stores a changed Deployment. Without the controller manager, nothing creates a ReplicaSet for it.
+  place: The static Pod manifests of the control plane
+  why: The controller manager's manifest was not in its directory, so the release got no ReplicaSet.
   wrong:
-  - Without the controller manager, the API server is read-only.
-  - The new Pods were created, but only the controller manager can give them a node.
+  - The controller manager's manifest had a wrong flag, so it crashed, and the release got no ReplicaSet.
+  - The scheduler's manifest was not in its directory, so the new Pod got no node.
+  - The scheduler's manifest had a wrong flag, so it crashed, and the new Pod got no node.
   evidence:
   - {run: kubectl get pods -n kube-system, lacks: kube-controller-manager, means: The controller manager is not running.}
   - {run: ls /etc/kubernetes/manifests /root/manifests, shows: kube-controller-manager.yaml, means: Its manifest is still where the restore parked it.}
   repair: mv /root/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/
+  alternatives:
+  - cp /root/manifests/*.yaml /etc/kubernetes/manifests/
+  masks:
+  - kubectl delete pods -l app=web
 
 rehearsal-data:
   is_alone: true
@@ -54,12 +63,12 @@ rehearsal-data:
     mv /tmp/*.yaml /etc/kubernetes/manifests/
     sleep 60
     kubectl create configmap restore-rehearsal --from-literal=note='This state is from a snapshot. Switch back to the real data directory afterward.'
-  place: "The control plane's node: the `hostPath` in `etcd.yaml`"
-  why: etcd ran on a copy of an earlier state, so the controllers brought the whole cluster back to that state.
+  place: The static Pod manifests of the control plane
+  why: etcd used a directory with an earlier state, in which `web` was scaled to zero.
   wrong:
-  - Two data directories on one node count as two members, and without a quorum between them, etcd refused to store the Pods of `web`.
-  - A restored directory is read-only, so the Deployment could not create its Pods.
-  - A snapshot has no Pods, so they must be created again by hand after a restore.
+  - etcd used a directory with an earlier state, in which the Ingress did not exist yet.
+  - etcd used a directory with an earlier state, in which `web` ran a broken version.
+  - etcd used a new and empty directory, in which none of the shop's objects existed.
   reason: scaled_to_zero
   evidence:
   - {run: "kubectl get deployments,configmaps", shows: restore-rehearsal, means: "`web` has no replicas, and a note tells of a restore."}
@@ -70,6 +79,10 @@ rehearsal-data:
     sed -i 's|path: /var/lib/etcd-rehearsal|path: /var/lib/etcd|' /tmp/etcd.yaml
     mv /tmp/*.yaml /etc/kubernetes/manifests/
     sleep 60
-  refusal: the shop runs, but everything that was stored after the snapshot is still missing
+  alternatives:
+  - |
+    sed -i 's|etcd-rehearsal|etcd|' /etc/kubernetes/manifests/etcd.yaml
+    sleep 90
+  refusal: the shop runs, but the ConfigMap `price-list`, which Mira created recently, is missing too
   gone: [{exists: {kind: ConfigMap, namespace: shop, name: price-list}}]
   masks: [kubectl apply -f shop/]

@@ -3,49 +3,68 @@ shell-wrapper:
   lesson: distroless-images/debugging-without-a-shell
   story: Mira wanted each worker to log a line when it starts, and wrapped its command in a shell.
   inject: kubectl patch deployment worker --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/command","value":["sh","-c","echo starting; exec python3 -m photo_shop worker"]}]'
-  place: "Deployment `worker`: `command`"
-  why: The command runs a program from the image, and a distroless image has no `sh`.
+  place: Deployment `worker`
+  why: Its `command` started a shell, which a distroless image does not have.
   wrong:
-  - "`command` is appended to the entrypoint of the image, so Python was asked to run a script named `sh`, which it could not find."
-  - A container that does not run as root may not start a shell.
-  - "`echo` could not write, because the root filesystem is read-only."
+  - Its `postStart` hook started a shell, which a distroless image does not have.
+  - Its image had an `ENTRYPOINT` in shell form, which a distroless image cannot run.
+  - Its `command` was only the role, which replaced the image's entrypoint.
   reason: start_failed
   evidence:
   - {run: kubectl describe pods -l app=worker, shows: executable file not found, means: The container cannot start its program.}
   - {run: kubectl describe deployment worker, shows: echo starting, means: The Pod template replaces the image's entrypoint with a shell.}
   repair: kubectl rollout undo deployment/worker
+  alternatives:
+  - kubectl patch deployment worker --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/command","value":["python3","-m","photo_shop"]}]'
+  masks:
+  - |
+    kubectl patch deployment worker --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/command"}]'
+    kubectl set image deployment/worker '*=photo-shop:1.0'
 
 probe-with-curl:
   symptom: release
   lesson: distroless-images/multi-stage-builds
   story: Theo added a startup probe that he had copied from an older project.
   inject: kubectl patch deployment web --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/startupProbe","value":{"exec":{"command":["curl","-f","http://localhost:8080/healthz"]}}}]'
-  place: "Deployment `web`: `startupProbe`"
-  why: An `exec` probe runs inside the container, and the image has no `curl`, so the new Pod never counted as started.
+  place: Deployment `web`
+  why: Its startup probe ran `curl`, which the image lacks, so new containers never counted as started.
   wrong:
-  - A startup probe runs before the container is started, so nothing was listening on the port yet, and the probe could never succeed.
-  - The kubelet runs the probe on the node, where `localhost` is not the Pod.
-  - The default-deny policy dropped the probe's connection.
+  - Its readiness probe ran `sh`, which the image lacks, so new containers never counted as ready.
+  - Its `postStart` hook ran `sleep`, which the image lacks, so new containers were killed at once.
+  - Its startup probe asked for a path that the program lacks, so new containers never counted as started.
+  reason: probe_failed
   evidence:
   - {run: kubectl events --types=Warning, shows: executable file not found, means: The probe of the new Pod cannot find its program.}
   - {run: kubectl describe deployment web, shows: curl, means: "It needs `curl`, which the image does not have."}
   repair: kubectl rollout undo deployment/web --to-revision=1
+  alternatives:
+  - kubectl patch deployment web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/startupProbe","value":{"httpGet":{"path":"/healthz","port":8080}}}]'
+  refusal: a probe of `web` still runs a command that does not ask the shop
+  gone:
+  - succeeds: |
+      command=$(kubectl get deployment web -n shop -o jsonpath='{.spec.template.spec.containers[0].startupProbe.exec}')
+      test -z "$command" || echo "$command" | grep -q -e localhost -e 127.0.0.1
+  masks:
+  - kubectl patch deployment web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/startupProbe/exec/command","value":["python3","--version"]}]'
 
 root-again:
   symptom: release
   lesson: distroless-images/non-root
   story: Mira suspected a problem with permissions, and ran `web` as root to find out.
   inject: kubectl patch deployment web --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/securityContext/runAsUser","value":0}]'
-  place: "Deployment `web`: the container's `runAsUser`"
-  why: With `runAsNonRoot`, the kubelet refuses to start a container whose UID is 0.
+  place: Deployment `web`
+  why: "It set `runAsUser: 0` together with `runAsNonRoot`, so the kubelet refused the container."
   wrong:
-  - A distroless image has no user `root`, so the runtime could not find it.
-  - The Pod's `runAsUser` and the container's differed, which the API server rejects.
+  - Its image had a user name that `runAsNonRoot` cannot verify, so the kubelet refused the container.
+  - Its image had no `USER` although `runAsNonRoot` was set, so the kubelet refused the container.
+  - It added a capability that the namespace's standard forbids, so the API server refused the Pod.
   reason: container_not_created
   evidence:
   - {run: kubectl get pods, shows: CreateContainerConfigError, means: The kubelet does not start the new container.}
   - {run: kubectl events --types=Warning, shows: non-root, means: Its user contradicts `runAsNonRoot`.}
   repair: kubectl rollout undo deployment/web --to-revision=1
+  alternatives:
+  - kubectl patch deployment web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/securityContext/runAsUser","value":10001}]'
   masks: ["kubectl patch deployment web --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/securityContext/runAsNonRoot\",\"value\":false}]'"]
 
 libraries-out-of-reach:
@@ -61,16 +80,23 @@ libraries-out-of-reach:
     ENTRYPOINT ["python3", "-m", "photo_shop"]
     EOF
     kubectl set image deployment/worker '*=my-shop:1.1'
-  place: "Deployment `worker`: its image"
-  why: An image has only what its last stage copies, and this one lacked a library that the program imports.
+  place: Deployment `worker`
+  why: Its image did not include the libraries, so the program failed at an import.
   wrong:
-  - The node had no copy of the new tag, and could not pull it.
-  - The image installs its libraries at the start, which the read-only filesystem prevented.
+  - Its image had the libraries outside `PYTHONPATH`, so the program failed at an import.
+  - Its image had an `ENTRYPOINT` in shell form and no shell, so the program never started.
+  - Its image had a base without Python, so the program never started.
   reason: container_failed
   evidence:
   - {run: kubectl logs -l app=worker, shows: ModuleNotFoundError, means: The program starts and misses a library.}
   - {run: kubectl get deployments -o wide, shows: "my-shop:1.1", means: Only `worker` runs a new image.}
   repair: kubectl apply -f shop/
+  alternatives:
+  - |
+    docker build -q -t my-shop:1.2 app
+    kubectl set image deployment/worker '*=my-shop:1.2'
+  masks:
+  - kubectl set image deployment/worker '*=photo-shop:1.0'
 
 restricted-namespace:
   symptom: smoke-test
@@ -80,16 +106,19 @@ restricted-namespace:
   inject: |
     kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted
     sleep 480
-  place: "CronJob `smoke-test`: its `securityContext`"
-  why: The API server checks each new Pod against the namespace's standard, so the Job was created and its Pod was refused.
+  place: CronJob `smoke-test`
+  why: Its Pod did not meet the namespace's security standard, so the API server refused it.
   wrong:
-  - The label makes the kubelet stop every container that runs as root, so the test was killed before it could send its request to the shop.
-  - The restricted standard forbids Jobs, so the CronJob could not create one.
-  - The Pod started, but the standard blocks its connections to other Pods.
+  - Its Pod had `runAsNonRoot` and a user that is not numeric, so the kubelet refused it.
+  - Its Pod named a ServiceAccount that does not exist, so the API server refused it.
+  - Its Pod used the shop's distroless image, which has no `curl`, so it could not start.
+  reason: pod_refused
   evidence:
   - {run: kubectl events --types=Warning, shows: violates PodSecurity, means: "The Job cannot create its Pod, and the message lists what the Pod lacks."}
   repair: |
     kubectl patch cronjob smoke-test --type=json -p '[{"op":"add","path":"/spec/jobTemplate/spec/template/spec/containers/0/securityContext","value":{"runAsNonRoot":true,"runAsUser":100,"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"seccompProfile":{"type":"RuntimeDefault"}}}]'
+  alternatives:
+  - kubectl patch cronjob smoke-test -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"securityContext":{"runAsNonRoot":true,"runAsUser":10001,"seccompProfile":{"type":"RuntimeDefault"}},"containers":[{"name":"curl","securityContext":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}}]}}}}}}'
   refusal: the namespace no longer enforces the restricted standard
   gone: [{field: {kind: Namespace, name: shop, path: "metadata.labels['pod-security.kubernetes.io/enforce']", equals: restricted}}]
   masks: [kubectl label namespace shop pod-security.kubernetes.io/enforce-]
