@@ -88,7 +88,7 @@ def main() -> int:
     day = Measurement("an idle day with visitors", visited, 2, "one without", idle_day(), limit=2)
     playing, empty = frame_times()
     frame = Measurement("a frame with 30 Pods", playing, 1.25, "an empty page", empty, limit=1.25)
-    return report([day, enter_to("output", 1.1), enter_to("picture", 1.15), frame])
+    return report([day, enter_to("output", 1.1), enter_to("picture", 1), frame])
 
 
 if __name__ == "__main__":

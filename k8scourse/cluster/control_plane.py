@@ -403,6 +403,7 @@ class ControlPlane:
 
             config = self.config
             self._image_builder = ImageBuilder(config.images, config.files, config.run_effects, config.applications)
+        self._image_builder.clock = lambda: self.engine.moment
         return self._image_builder
 
     @property

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from copy import copy
 from typing import TYPE_CHECKING
 
@@ -17,6 +17,7 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.state_log import Moment
 from k8scourse.views.drawing.markup import Html, element, fragment
 from k8scourse.views.live.details import details
+from k8scourse.views.live.disclosure import Disclosure, SymptomsOnly
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
 from k8scourse.views.live.metadata import MetadataStage
 from k8scourse.views.live.owners import OwnerStage
@@ -42,7 +43,6 @@ _SUCCESS_MS = 7500
 """How long a success is played, however much has happened."""
 _SUCCESS_STEP_MS = 800
 _PREMATURE = "Nothing goes wrong, but that proves something only when the earlier goals are met."
-_SYMPTOMS_ONLY = "The live view hides settings here. Look them up with commands."
 
 
 def unstored_state(cluster: Cluster) -> object:
@@ -85,13 +85,13 @@ class LivePicture(CourseWidget):
     def __init__(
         self, cluster: Cluster, *, has_history: bool = True, hides_causes: bool = False, fields: Collection[str] = ()
     ) -> None:
-        self._stage = self._stage_type(hides_causes, fields)
+        self._stage = self._stage_type(fields)
+        self._disclosure = SymptomsOnly() if hides_causes else Disclosure()
         self._time = cluster.now
-        self._audience = Audience(fields, hides_causes)
+        self._audience = Audience(fields)
         self._store = cluster.view.store
         self._revision = before_last_command(cluster) if has_history else cluster.revision
         self._next_decision = 0 if self._revision < cluster.revision else cluster.view.journal.end
-        self._next_state = 0 if has_history else cluster.view.control_plane_states.end
         self._step_count = 0
         self._command_time: int | None = None
         self._trouble: Mapping[str, tuple[str, str]] = {}
@@ -116,23 +116,26 @@ class LivePicture(CourseWidget):
         decisions = cluster.view.journal.since(self._next_decision) if is_same_store and self._has_looked else ()
         restores = [word(decision.reason) for decision in decisions if decision.reason.code == Code.ETCD_RESTORED]
         is_continued = is_same_store and cluster.revision >= self._revision and not restores
+        recorded = list(self._stage.recorded_news(cluster))
         if not (is_continued and self._has_looked):
             list(self._stage.observe(cluster))  # What is already there is no news.
+            recorded = [
+                (moment, news) for moment, news in recorded if self._revision < moment.revision <= cluster.revision
+            ]
         self._has_looked = True
         marks = marks or self._marks
-        story = self._continued_story(marks) if is_continued else self._new_story()
+        story = self._continued_story(marks, recorded) if is_continued else self._new_story()
         self._marks = marks
         self._store = cluster.view.store
         self._revision = cluster.revision
         self._time = cluster.now
         self._next_decision = cluster.view.journal.end
-        self._next_state = cluster.view.control_plane_states.end
         objects = self._stage.objects_of(cluster)
         story = self._with_observations(story, objects)
         self._scene = self._scene_of(objects, cluster.now)
         present = self._present_frame(self._scene, objects)
-        if restores:
-            story.append(self._numbered(present, News(restores[0].symptom, cause=restores[0].cause)))
+        for news in self._told(News(restore.symptom, cause=restore.cause) for restore in restores[:1]):
+            story.append(self._numbered(present, news))
         story += self._news_from_visitors(present)
         self._heading_html = present["heading"]
         with self.hold_sync():
@@ -142,7 +145,7 @@ class LivePicture(CourseWidget):
 
     def note_printed(self, outputs: Sequence[str]) -> None:
         """Tell a picture that hides causes what the learner's commands have printed. `refresh` then draws it."""
-        self._stage.printed = outputs
+        self._disclosure.printed = outputs
 
     def show_marks(self, marks: Marks) -> None:
         """Change the goals that are ticked in the present."""
@@ -215,19 +218,19 @@ class LivePicture(CourseWidget):
         if message.get("is_preview") and self._previewed:
             cluster = self._previewed[0].cluster
             stage, scene, _ = self._preview_scene(cluster)
-        return {"html": details(cluster, str(message["key"]), stage, scene, lesson_notes)}
+        return {"html": details(cluster, str(message["key"]), stage, scene, lesson_notes, self._disclosure)}
 
     def _preview_scene(self, fork: BaseCluster) -> tuple[Stage, Scene, list[str]]:
         """Return a stage and its scene for a fork, and the keys of the cards about which it has news."""
         stage = self._stage.fork()
-        keys = [key for news in stage.observe(fork) for key in news.keys]
-        return stage, stage.scene_at(fork, stage.objects_of(fork), fork.now), keys
+        keys = [key for news in self._told(stage.observe(fork)) for key in news.keys]
+        return stage, self._disclosure.scene(stage.scene_at(fork, stage.objects_of(fork), fork.now)), keys
 
     def _preview_frame(self, preview: Preview) -> Message:
         fork = preview.cluster
         stage, scene, affected = self._preview_scene(fork)
         written = [write.key for write in preview.writes if not write.key.startswith("Node/")]
-        traffic = self.present["traffic"] and copy(self._audience).at(fork, stage.objects_of(fork), fork.now)
+        traffic = self._traffic_on(fork, stage.objects_of(fork))
         return {
             "traffic": self._shown_traffic(scene, traffic),
             "scene": Drawing(is_interactive=True, previewed={*affected, *written}).html(scene),
@@ -239,7 +242,7 @@ class LivePicture(CourseWidget):
         self._command_time = None
         return []
 
-    def _continued_story(self, marks: Marks) -> list[Message]:
+    def _continued_story(self, marks: Marks, recorded: Sequence[tuple[Moment, News]]) -> list[Message]:
         """Return the story with the steps that the history has gained. A command begins a new one."""
         cluster = self.cluster
         told = [step["cause"] for step in self.story]
@@ -248,13 +251,17 @@ class LivePicture(CourseWidget):
             self._revision,
             self._stage,
             first_decision=self._next_decision,
-            first_state=self._next_state,
+            recorded=recorded,
             told=told,
+            disclosure=self._disclosure,
         )
         is_new = not self.story or any(step.is_command for step in steps)
         story = self._new_story() if is_new else list(self.story)
-        recoveries = [(steps[0].time - 1, news) for news in self._stage.observe_first(cluster)] if steps else []
-        for time, news in (*recoveries, *self._stage.moments(cluster, self._time)):
+        if steps:
+            self._stage.observe_first(cluster)
+        for time, observed in self._stage.moments(cluster, self._time):
+            if (news := self._disclosure.told(observed)) is None:
+                continue
             objects = objects_at(cluster, self._stage, self._revision, time)
             end = Moment(time, cluster.revision, cluster.view.journal.end)
             steps.append(Step(news.caption, list(news.keys), end, objects, False, news.cause, True))
@@ -263,7 +270,7 @@ class LivePicture(CourseWidget):
     def _with_observations(self, story: list[Message], objects: Objects) -> list[Message]:
         """Add the steps that no history holds, such as those of a build."""
         was_empty = story[-1:] != self.story[-1:] and self._scene_of(objects, self.cluster.now).is_empty
-        for news in self._stage.observe(self.cluster):
+        for news in self._told(self._stage.observe(self.cluster)):
             if was_empty:
                 # The new steps would play over the note that there is nothing to show.
                 story = [step for step in story if step in self.story]
@@ -284,11 +291,11 @@ class LivePicture(CourseWidget):
         steps = []
         for index, (caption, cluster) in enumerate(test.moments):
             is_last = index + 1 == len(test.moments)
-            changes = list(stage.observe(cluster))
+            changes = list(self._told(stage.observe(cluster)))
             objects = stage.objects_of(cluster)
-            traffic = self.present["traffic"] and copy(self._audience).at(cluster, objects, cluster.now)
+            traffic = self._traffic_on(cluster, objects)
             met = ticked | {test.goal.id} if is_last and test.verdict == "passed" else ticked
-            scene = stage.scene_at(cluster, objects, cluster.now)
+            scene = self._disclosure.scene(stage.scene_at(cluster, objects, cluster.now))
             frame = self._frame(scene, traffic, cluster.now, Marks(met))
             # The first moment differs from the present only because the copy has had time to settle.
             observed = " ".join(change.caption for change in changes) if index else ""
@@ -333,12 +340,20 @@ class LivePicture(CourseWidget):
         return frames
 
     def _traffic(self, objects: Objects, time: int, *, is_result: bool) -> Message | None:
-        return self._audience.at(self.cluster, objects, time, is_result=is_result)
+        traffic = self._audience.at(self.cluster, objects, time, is_result=is_result)
+        return traffic and self._disclosure.traffic(traffic)
+
+    def _traffic_on(self, fork: BaseCluster, objects: Objects) -> Message | None:
+        traffic = self.present["traffic"] and copy(self._audience).at(fork, objects, fork.now)
+        return traffic and self._disclosure.traffic(traffic)
+
+    def _told(self, news: Iterable[News]) -> Iterator[News]:
+        return filter(None, map(self._disclosure.told, news))
 
     def _news_from_visitors(self, frame: Message) -> list[Message]:
         """Return a step for each new way in which requests fail, or one if they work again. No object shows this."""
         traffic = frame["traffic"]
-        if traffic is None or self._stage.hides_causes:
+        if traffic is None:
             return []
         earlier = self._trouble
         self._trouble = traffic["trouble"]
@@ -350,7 +365,7 @@ class LivePicture(CourseWidget):
     def _numbered(self, frame: Message, news: News, delay: int = 0) -> Message:
         """Return a step of the story. *delay* is the virtual time since the command, in nanoseconds."""
         self._step_count += 1
-        cause = "" if self._stage.hides_causes else news.cause
+        cause = news.cause
         caption = caption_html(news.caption)
         if cause:
             caption = fragment(caption, " ", element("span", caption_html(cause), class_="k8s-lp-cause"))
@@ -366,7 +381,7 @@ class LivePicture(CourseWidget):
         }
 
     def _scene_of(self, objects: Objects, time: int) -> Scene:
-        return self._stage.scene_at(self.cluster, objects, time)
+        return self._disclosure.scene(self._stage.scene_at(self.cluster, objects, time))
 
     def _frame(self, scene: Scene, traffic: Message | None, time: int, marks: Marks) -> Message:
         """Return everything that the window shows of one cluster at one *time*, in nanoseconds."""
@@ -384,10 +399,10 @@ class LivePicture(CourseWidget):
 
     def _heading(self, problem: str) -> Html:
         """Return what stands above the scene, given why the API server is down, or ""."""
-        if not problem:
-            return element("div", _SYMPTOMS_ONLY, class_="k8s-lp-remark") if self._stage.hides_causes else Html("")
-        cause = "" if self._stage.hides_causes else f": {problem}"
-        return element("div", element("b", "The API server is down"), f"{cause}.", class_="k8s-lp-outage")
+        if problem and (outage := self._disclosure.told(News("The API server is down", cause=f": {problem}"))):
+            return element("div", element("b", outage.caption), f"{outage.cause}.", class_="k8s-lp-outage")
+        remark = self._disclosure.remark
+        return element("div", remark, class_="k8s-lp-remark") if remark else Html("")
 
 
 def _lead_of_success(story: Sequence[Message], test_steps: list[Message]) -> Message:

@@ -220,6 +220,9 @@ def test_an_image_is_missing_in_the_registry_until_it_is_pushed() -> None:
     frames = frames_after(picture, f"docker push {name}; kubectl rollout status deployment/web")
     assert not any("not here" in frame for frame in frames)
     assert "Ready my-shop:1.1 registry" in frames[-1]
+    frames = frames_after(picture, f"{script}; docker push {name}".replace("1.1", "1.2"))
+    assert any("not here" in frame for frame in frames)
+    assert "not here" not in frames[-1]
 
 
 def test_annotations_are_marked_by_the_last_command_and_describe_the_revisions() -> None:

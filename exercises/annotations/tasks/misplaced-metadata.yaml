@@ -8,7 +8,7 @@ task: >-
   are refused. The Service is as it should be. Repair `web.yaml`, and keep all the information in it.
 stage: front-page
 cluster: {nodes: 2}
-panels: [Cluster, Metadata]
+panels: [Metadata, Cluster]
 changes:
   services.yaml: {"    app: web\n": "    app: web\n    tier: $(tier)\n"}
 files:

@@ -7,7 +7,7 @@ task: >-
   them on to `http://shop.example/`. Write what is needed in `posters.yaml`. `routes.yaml` has the shop's own Ingress.
 stage: public
 cluster: {nodes: 1}
-panels: [Cluster, Metadata]
+panels: [Cluster+annotations, Metadata]
 setup: [{start_visitors: "http://$(host)"}, {run: 5s}]
 files:
   posters.yaml: ""

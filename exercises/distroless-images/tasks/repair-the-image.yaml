@@ -19,7 +19,7 @@ task: >-
   build it as `my-shop:1.1`, and release that.
 stage: built-front-page
 cluster: {nodes: 1, images: {my-shop: {pull: fails}}}
-panels: [Cluster, Layers]
+panels: [Layers, Cluster]
 image_tag: my-shop:1.1
 changes:
   app/Dockerfile: |

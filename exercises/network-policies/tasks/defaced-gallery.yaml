@@ -28,7 +28,7 @@ task: >-
   deny policy, which changed nothing. Find the policy that leaves a door open, and close it. `kubectl edit` opens a policy.
 stage: gallery-and-blog
 cluster: {nodes: 2}
-panels: [Cluster]
+panels: [Connections+focus=albums, Cluster]
 changes:
   policies.yaml: |
     apiVersion: networking.k8s.io/v1

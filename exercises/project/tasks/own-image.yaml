@@ -4,7 +4,7 @@ minutes: 25
 task: >-
   The folder `app` has the shop's source. Write its Dockerfile, and change your manifests to use the image. **Build** tags it as
   `my-shop:1.0`. Python's distroless base is `gcr.io/distroless/python3-debian13`.
-panels: [Shop, Pod+files, Layers]
+panels: [Layers, Pod+files, Shop]
 files:
   app/Dockerfile: ""
 goals:

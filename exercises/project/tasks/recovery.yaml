@@ -9,7 +9,7 @@ addons: [kubeadm, aws-ebs-csi-driver, ingress-nginx, keda]
 files:
   recovery/backup.sh: ""
   recovery/restore.sh: ""
-panels: [Shop, Control plane, Cluster]
+panels: [Control plane, Shop, Cluster]
 goals:
 - goal: After a backup and the accident, `restore.sh` brings back the gallery, and the whole control plane runs.
   feedback: >-

@@ -13,6 +13,7 @@ const BANNERS = {
 };
 const MODIFIERS = ["Alt", "Control", "Meta", "Shift"];
 const OUTDATED = "This is the last version that could be applied.";
+const LONG_CAPTION = 150;
 const MOVES = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /** The latest test of each model, which a view that is opened again must not play again. */
@@ -174,6 +175,7 @@ export class Picture {
     this.#drawBanner(isPreview ? "preview" : present.is_recording ? "" : this.playback.detour, frame);
     this.root.classList.toggle("k8s-lp-outdated", isPreview && preview.is_outdated);
     this.root.classList.toggle("k8s-lp-previewing", isPreview);
+    this.root.classList.toggle("k8s-lp-wordy", this.caption.textContent.length > LONG_CAPTION);
     this.root.dataset.playing = String(isPlaying);
     this.steps.hidden = isPreview || steps.length < 2;
     this.#drawList();
@@ -192,7 +194,7 @@ export class Picture {
     const requests = (traffic?.requests ?? []).map((request) => ({ ...request, path: ["visitors", ...request.path] }));
     this.visitors.show(traffic);
     this.stage.entrances = traffic?.entrances ?? [];
-    this.stage.show(scene);
+    this.stage.show(scene, !this.playback.step);
     this.visitors.send(isPreview ? [] : [...requests, ...flows], this.stage);
     const failing = requests
       .filter((request) => !request.answered && !traffic.is_unwanted)

@@ -13,14 +13,15 @@ const MAX_SCALE = 1.15;
 const MAX_FINALE_SCALE = 1.6;
 const NARROW_PX = 700;
 /**
- * Whether the visitors' frame is above the scene instead of beside it, whether a wide pane uses the layout of a narrow
- * one, and the Pods in a row of a node.
+ * The ways to lay a scene out, from the most generous one: the size of its cards, the Pods in a row of a node, and
+ * whether the visitors' page shrinks to its status.
  */
 const ARRANGEMENTS = [
-  { isStacked: false, isCompact: false },
-  { isStacked: false, isCompact: true },
-  { isStacked: true, isCompact: false },
-].flatMap((layout) => [1, 2, 3, 4, 5].map((columns) => ({ ...layout, columns })));
+  ...["roomy", "narrow"].flatMap((size) => [1, 2, 3, 4].map((columns) => ({ size, columns, isBrief: false }))),
+  ...[false, true].map((isBrief) => ({ size: "dense", columns: 1, isBrief })),
+];
+/** The scenes that leave no place for the visitors' page. */
+const FULL_WIDTH = '.k8s-md:not([data-diagram="pod"], [data-diagram="scaling"]), [data-style="layers"] > *';
 /** More lines would hide the Pods, whose color also shows their owner. */
 const MAX_OWNER_WIRES = 8;
 const BYPASS_PX = 8;
@@ -32,7 +33,9 @@ export const prefersStillness = () => matchMedia("(prefers-reduced-motion: reduc
 export class Stage {
   #html = "";
   #arrangement = ARRANGEMENTS[0];
+  #isAtRest = false;
   #width = 0;
+  #height = 0;
   #scale = 1;
   #blocked = new Set();
   /** @type {Map<string, {x: number, y: number, width: number, height: number, row: object}>} */
@@ -52,9 +55,9 @@ export class Stage {
     this.sizer = element("div", { className: "k8s-lp-sizer" }, this.canvas);
     this.dom = element("div", { className: "k8s-lp-viewport" }, this.sizer);
     this.observer = new ResizeObserver(() => {
-      // At another width, the arrangement is chosen from the beginning.
-      if (this.dom.offsetWidth !== this.#width) this.#arrangement = ARRANGEMENTS[0];
-      this.#width = this.dom.offsetWidth;
+      if (this.dom.offsetWidth === this.#width && this.dom.offsetHeight === this.#height) return;
+      // In a pane of another size, the arrangement is chosen from the beginning.
+      this.#arrangement = ARRANGEMENTS[0];
       this.#layOut(0);
     });
     this.observer.observe(this.dom, { box: "border-box" });
@@ -65,9 +68,15 @@ export class Stage {
     return [...this.scene.querySelectorAll("button")].filter((button) => button.dataset.key);
   }
 
-  /** @param {string} html a scene from the kernel, which escapes all text */
-  show(html) {
-    if (html === this.#html) return this.#drawWires(MOVE_MS);
+  /**
+   * @param {string} html a scene from the kernel, which escapes all text
+   * @param {boolean} isAtRest whether no story is being shown, so that cards that have shrunk for one may grow again
+   */
+  show(html, isAtRest) {
+    const hasSettled = isAtRest && !(this.#isAtRest && html === this.#html);
+    this.#isAtRest = isAtRest;
+    if (hasSettled && this.#arrangement.size === "dense") this.#arrangement = ARRANGEMENTS[0];
+    else if (html === this.#html && this.dom.offsetHeight === this.#height) return this.#drawWires(MOVE_MS);
     const isAnimated = this.#html !== "" && !prefersStillness();
     this.#html = html;
     const canvasBefore = this.canvas.getBoundingClientRect();
@@ -141,11 +150,16 @@ export class Stage {
 
   #layOut(duration) {
     const { offsetWidth, offsetHeight } = this.dom;
+    this.#width = offsetWidth;
+    this.#height = offsetHeight;
     if (!offsetWidth) return;
+    if (this.#arrangement.size === "dense" && !this.#canBeDense) this.#arrangement = ARRANGEMENTS[0];
+    this.canvas.style.setProperty("--pane-width", `${offsetWidth}px`);
     const maxScale = this.dom.parentElement?.querySelector(".k8s-finale-program") ? MAX_FINALE_SCALE : MAX_SCALE;
-    const scaleWith = ({ columns, isStacked, isCompact }) => {
-      this.canvas.classList.toggle("k8s-lp-narrow", isCompact || offsetWidth < NARROW_PX);
-      this.canvas.classList.toggle("k8s-lp-stacked", isStacked);
+    const scaleWith = ({ size, columns, isBrief }) => {
+      this.canvas.classList.toggle("k8s-lp-narrow", size === "narrow" || (size === "roomy" && offsetWidth < NARROW_PX));
+      this.canvas.classList.toggle("k8s-lp-dense", size === "dense");
+      this.canvas.classList.toggle("k8s-lp-brief", isBrief || Boolean(this.scene.querySelector(FULL_WIDTH)));
       this.canvas.style.setProperty("--columns", String(columns));
       const across = offsetWidth / this.canvas.offsetWidth;
       // Scrolling down is less of a burden than scrolling sideways.
@@ -169,7 +183,7 @@ export class Stage {
     this.sizer.style.width = `${Math.floor(this.canvas.offsetWidth * this.#scale)}px`;
     this.sizer.style.height = `${Math.floor(this.canvas.offsetHeight * this.#scale)}px`;
     this.#boxes = new Map();
-    for (const card of this.#movingParts().filter((node) => node.matches(CARDS))) {
+    for (const card of this.#movingParts().filter((node) => node.matches(CARDS) && node.offsetWidth)) {
       // Inside a namespace, a line from a Service to a Pod never leaves the frame.
       const row = this.scene.dataset.style === "namespaces" ? null : card.closest(".k8s-lp-pods");
       this.#boxes.set(card.dataset.key ?? "", { ...this.#boxOf(card), row: this.#boxOf(row ?? card) });
@@ -182,21 +196,24 @@ export class Stage {
     return !this.scene.dataset.style && Boolean(this.scene.querySelector(crowded));
   }
 
+  get #canBeDense() {
+    return this.scene.dataset.style !== "namespaces" && Boolean(this.scene.querySelector(".k8s-lp-nodes"));
+  }
+
   /** Each trial makes the browser lay the scene out, so those that cannot change it are left out. */
   #otherArrangements() {
     const current = this.#arrangement;
     const hasFreeColumns = !this.scene.dataset.style; // A chapter's style sets the columns itself.
-    const hasVisitors = !this.browser.hidden && this.scene.dataset.style !== "mechanism";
     return ARRANGEMENTS.filter((other) => other !== current)
-      .filter(({ isCompact }) => !isCompact || this.dom.offsetWidth >= NARROW_PX)
-      .filter(({ columns }) => hasFreeColumns || columns === current.columns)
-      .filter(({ isStacked }) => hasVisitors || isStacked === current.isStacked);
+      .filter(({ size }) => size !== "narrow" || this.dom.offsetWidth >= NARROW_PX)
+      .filter(({ size }) => size !== "dense" || this.#canBeDense)
+      .filter(({ columns }) => hasFreeColumns || columns === 1);
   }
 
   #drawWires(duration) {
     const links = this.entrances.map((to) => ["visitors", to, "route"]);
     // From below the Service, the lines of owners and data would cross those that requests take.
-    const isNarrow = this.canvas.classList.contains("k8s-lp-narrow");
+    const isNarrow = this.canvas.matches(".k8s-lp-narrow, .k8s-lp-dense");
     for (const { dataset } of this.#movingParts()) {
       const own = JSON.parse(dataset.links ?? "[]");
       for (const [to, kind] of own) {

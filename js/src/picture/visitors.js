@@ -58,8 +58,9 @@ export class Visitors {
     this.strip.hidden = !traffic;
     if (!traffic) return;
     const isUnwanted = Boolean(traffic.is_unwanted);
-    this.address.textContent = traffic.url.length > MAX_ADDRESS ? traffic.url.replace("http://", "") : traffic.url;
-    this.error.textContent = `${traffic.error} ${traffic.share}`.trim();
+    const address = traffic.url.length > MAX_ADDRESS ? traffic.url.replace("http://", "") : traffic.url;
+    this.address.replaceChildren(...address.split(/(?<=:\/\/)/).flatMap((part) => [part, element("wbr")]));
+    this.error.textContent = `${traffic.error} ${traffic.blame || traffic.share}`.trim();
     this.error.classList.toggle("k8s-lp-partial", Boolean(traffic.share));
     this.error.classList.toggle("k8s-lp-harmless", !traffic.share && traffic.is_answered !== isUnwanted);
     if (!traffic.error || traffic.share) this.#showPage(traffic.page);

@@ -81,8 +81,6 @@ def subject_phrase(subject: Subject) -> str:
 def word(reason: Reason, *, shows_causes: bool = True, subject: str = "", is_plain: bool = False) -> Wording:
     """Put one reason into words, without those that led to it.
 
-    This is the only place that decides what a diagnosis task or an exam may say about a reason.
-
     Args:
         reason: The reason.
         shows_causes: False if the learner is to find the cause.

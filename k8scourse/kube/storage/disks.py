@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from k8scourse.kube.storage.migration import migrated_disk
+from k8scourse.simulation.state_log import Moment, StateLog
 
 Files = Mapping[str, str]
 """File contents by path relative to the disk root. Copied on write."""
@@ -55,10 +56,12 @@ def _split_disk_path(disk: str) -> tuple[str, str]:
 class Disks:
     """The files of all disks of a cluster."""
 
-    __slots__ = ("_files", "flush")
+    __slots__ = ("_clock", "_files", "_history", "flush")
 
     def __init__(self) -> None:
         self._files: dict[str, Files] = {}
+        self._history: StateLog[dict[str, Files]] | None = None
+        self._clock: Callable[[], Moment] | None = None
         self.flush: Callable[[set[str]], None] = lambda _: None
         """Stores what running containers have written to the given disks. The kubelet sets it."""
 
@@ -74,12 +77,29 @@ class Disks:
         """Return the files of each file system. All directories of a node or an NFS server are one file system."""
         return self._files.copy()
 
+    def keep_history(self, clock: Callable[[], Moment]) -> None:
+        """Record each change from now on. That costs memory, so only a picture asks for it, and no fork goes on."""
+        self._clock = clock
+        self._history = self._history or StateLog(self.contents())
+
+    def at(self, moment: Moment) -> Disks:
+        """Return a copy with the files of a moment since `keep_history`."""
+        clone = self.fork()
+        if self._history:
+            clone._files = self._history.at(moment).copy()
+        return clone
+
+    def _record(self) -> None:
+        if self._history and self._clock:
+            self._history.record(self._clock(), self.contents())
+
     def write(self, disk: str, changes: Mapping[str, str | None]) -> None:
         """Write files to a disk; None removes one."""
         if changes:
             whole, folder = _split_disk_path(disk)
             files = {**self.read(whole), **{folder + path: text for path, text in changes.items()}}
             self._files[whole] = {path: text for path, text in files.items() if text is not None}
+            self._record()
 
     def clone(self, source: Mapping[str, Any], target: Mapping[str, Any]) -> None:
         """Copy the files of one volume spec's disk to another's."""
@@ -96,11 +116,13 @@ class Disks:
         for name in [name for name in self._files if name.startswith("node/")] if whole == "node/" else [whole]:
             files = self._files.pop(name, _EMPTY)
             self.write(name, {path: text for path, text in files.items() if not path.startswith(folder)})
+        self._record()
 
     def forget(self, prefix: str) -> None:
         """Delete the disks whose names begin with *prefix*, such as those of a pod that is gone."""
         for disk in [name for name in self._files if name.startswith(prefix)]:
             del self._files[disk]
+        self._record()
 
     def fork(self) -> Disks:
         """An independent copy; files are shared."""

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Self
 
 from k8scourse.analysis.reasons.words import enumeration, statement
-from k8scourse.analysis.system_objects import ADDON_NAMESPACES
+from k8scourse.analysis.system_objects import is_system_namespace
 from k8scourse.kube.component_helpers.endpoints import selects
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.runtime import ClientRequest
@@ -17,11 +18,13 @@ from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.networking.policies.endpoints import Endpoint
+from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.verdict import NO_RULE, RULE, DirectionVerdict, RuleMatch
 from k8scourse.kube.shell.machine import TIMED_OUT
 from k8scourse.views.live.diagram import Box, Row
-from k8scourse.views.live.placed import placed_scene
-from k8scourse.views.live.scene import News, Note, Objects, Scene, Stage
+from k8scourse.views.live.placed import Part, placed_scene
+from k8scourse.views.live.scene import News, Note, Objects, Scene, Stage, key_of
+from k8scourse.views.live.story import writes_since
 from k8scourse.views.live.walls import CENTER, Lane, Side
 from k8scourse.views.policies.connection_graph import Arrow, ConnectionGraph, Peer, connection_graph
 
@@ -61,14 +64,13 @@ class ConnectionStage(Stage):
     def tells_about(self, kind: str, author: str) -> bool:
         return not author
 
-    def observe_first(self, cluster: BaseCluster) -> Iterator[News]:
-        # A policy takes effect as it is written, so the frame of that command must already have the new lines.
+    def observe_first(self, cluster: BaseCluster) -> None:
+        # The frame of a command must already have the workload in the middle that it affects.
         self._is_enforced = cluster.view.config.network_policy.enforces
         before = self._graph
-        self._graph = connection_graph(cluster, shows_ranges=not self.hides_causes)
+        self._graph = connection_graph(cluster)
         if before and not self._keeps_focus:
             self._turn_to(_with_other_decisions(before, self._graph))
-        yield from ()
 
     def _turn_to(self, peers: Sequence[Peer]) -> None:
         workloads = [peer.id for peer in peers if _is_own(peer)]
@@ -82,7 +84,7 @@ class ConnectionStage(Stage):
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         if self._graph is self._told:
-            yield from self.observe_first(cluster)
+            self.observe_first(cluster)
         yield from self._changes(cluster)
         kubelet = cluster.view.find_component(Kubelet)
         request = kubelet and kubelet.tools.processes.last_request
@@ -115,21 +117,29 @@ class ConnectionStage(Stage):
 
     def _captions_by_cause(self, changed: Sequence[Arrow]) -> Iterator[News]:
         """Yield one caption for the connections that have changed alike, beginning with the blocked ones."""
-        by_cause: dict[tuple[bool, str], list[Arrow]] = {}
-        has_causes = not self.hides_causes and len(set(map(_cause, changed))) <= _MAX_STEPS
+        by_cause: dict[tuple[bool, str, bool], list[Arrow]] = {}
+        has_causes = len(set(map(_cause, changed))) <= _MAX_STEPS
         for arrow in sorted(changed, key=lambda arrow: arrow.allowed):
-            by_cause.setdefault((arrow.allowed, _cause(arrow) if has_causes else ""), []).append(arrow)
-        for (is_allowed, cause), arrows in by_cause.items():
+            by_cause.setdefault(
+                (arrow.allowed, _cause(arrow) if has_causes else "", arrow.server.is_named_range), []
+            ).append(arrow)
+        for (is_allowed, cause, is_named_range), arrows in by_cause.items():
             pairs = enumeration([f"**{arrow.client.name} → {arrow.server.name}**" for arrow in arrows])
-            yield News(f"The **network plugin** now {'allows' if is_allowed else 'blocks'} {pairs}.", cause=cause)
+            yield News(
+                f"The **network plugin** now {'allows' if is_allowed else 'blocks'} {pairs}.",
+                cause=cause,
+                is_finding=is_named_range,
+            )
 
-    def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
-        graph = self._graph
+    def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:
+        earlier = _network_at(cluster, self.moment.revision) if self.moment else None
+        graph = connection_graph(cluster, earlier) if earlier else self._graph
         workloads = list(filter(_is_own, graph.clients)) if graph else []
         if graph is None or not workloads:
             return Scene(hint="Once Pods are running, this view shows which can connect to which.")
         center = self._center(graph, workloads)
-        self._focus = center.id
+        if earlier is None:
+            self._focus = center.id
         incoming = [arrow for arrow in graph.arrows if arrow.server is center]
         outgoing = [arrow for arrow in graph.arrows if arrow.client is center]
         parts = [
@@ -137,10 +147,19 @@ class ConnectionStage(Stage):
             *self._side(incoming, is_ingress=True).parts(),
             *self._side(outgoing, is_ingress=False).parts(),
         ]
-        names = Counter(peer.name for peer in graph.servers)
-        shown = {peer.id: peer.name if names[peer.name] == 1 else peer.id for peer in graph.servers}
-        connections = {(shown[one.client.id], shown[one.server.id]): one.allowed for one in graph.arrows}
-        return replace(placed_scene("connections", parts), connections=connections)
+        scene = placed_scene("connections", parts)
+        return replace(scene, connections=_results(graph), from_outside=partial(self._from_outside, graph, center))
+
+    def _from_outside(self, graph: ConnectionGraph, center: Peer) -> Scene:
+        """Return what trying each connection would show: whether it works, but not where it is stopped."""
+        arrows = [arrow for arrow in graph.arrows if not arrow.server.is_named_range]
+        incoming = [arrow for arrow in arrows if arrow.server is center]
+        outgoing = [arrow for arrow in arrows if arrow.client is center]
+        parts: list[Part] = [_workload_box(center, [], list(map(_sentence, incoming + outgoing)))]
+        for is_ingress, side in ((True, incoming), (False, outgoing)):
+            lanes = self._lanes(side, is_ingress, lambda arrow: Lane(is_stopped_here=not arrow.allowed))
+            parts += Side(is_ingress, sorted(lanes, key=lambda lane: lane.is_stopped_here), None, "").parts()
+        return replace(placed_scene("connections", parts), connections=_results(graph._replace(arrows=arrows)))
 
     def _center(self, graph: ConnectionGraph, workloads: Sequence[Peer]) -> Peer:
         """Return the same workload as before, or the one that the lesson names, or the one that is blocked most."""
@@ -151,31 +170,30 @@ class ConnectionStage(Stage):
 
     def _center_box(self, center: Peer, arrows: Sequence[Arrow], omitted: int) -> Box:
         labels = [f"{key}={value}" for key, value in center.endpoint.labels.items() if key not in _GENERATED_LABELS]
-        rows = [] if self.hides_causes else [*map(Row, labels[:2]), Row(f"port {center.port}")]
-        rows += [] if center.group == "default" else [Row(f"in {center.group}")]
         details = [f"This picture leaves out {pluralize(omitted, 'workload')}."] if omitted else []
         for arrow in sorted(arrows, key=lambda arrow: (arrow.is_unrestricted, arrow.allowed)):
-            cause = "" if self.hides_causes or arrow.is_unrestricted else _cause(arrow).replace("**", "")
-            details.append(f"{_sentence(arrow)}. {cause}")
-        title = f"{center.name}, with {pluralize(center.replicas, 'Pod')}"
-        note = Note(title, details, f"kubectl describe networkpolicies -n {center.group}")
-        return Box(
-            f"Workload/{center.id}", center.name, rows=rows, shape="workload", note=note, at=CENTER, uid="center"
-        )
+            cause = "" if arrow.is_unrestricted else _cause(arrow).replace("**", "")
+            details.append(f"{_sentence(arrow)} on port {arrow.server.port}. {cause}")
+        return _workload_box(center, [*map(Row, labels[:2]), Row(f"port {center.port}")], details)
 
     def _side(self, arrows: Sequence[Arrow], *, is_ingress: bool) -> Side:
-        lanes: list[Lane] = []
+        here, there = (1, 0) if is_ingress else (0, 1)
         doors: dict[str, RuleMatch] = {}
         policies: set[str] = set()
+        for verdict in (arrow.sides[here] for arrow in arrows):
+            policies.update(policy.name for policy in verdict.policies)
+            doors |= {_door(match): match for match in verdict.findings if verdict.reason in (RULE, NO_RULE)}
+        lanes = self._lanes(arrows, is_ingress, lambda arrow: _lane(arrow.sides[here], arrow.sides[there]))
+        used = {lane.door for lane in lanes}
+        lanes += [_unused_lane(match) for door, match in doors.items() if door not in used]
+        lanes.sort(key=lambda lane: (lane.is_stopped_here, lane.door, lane.is_stopped_there))
+        return Side(is_ingress, lanes, bool(policies), self._remark(policies))
+
+    def _lanes(self, arrows: Sequence[Arrow], is_ingress: bool, lane_of: Callable[[Arrow], Lane]) -> list[Lane]:
+        lanes: list[Lane] = []
         # What the learner has tried comes first in its lane, and so is never folded away.
         for arrow in sorted(arrows, key=lambda arrow: (_ends(arrow) != self._tried, _has_addon(arrow))):
-            here, there = reversed(arrow.sides) if is_ingress else arrow.sides
-            if self.hides_causes:
-                lane = Lane(is_stopped_here=not arrow.allowed)
-            else:
-                lane = _lane(here, there)
-                policies.update(policy.name for policy in here.policies)
-                doors |= {_door(match): match for match in here.findings if here.reason in (RULE, NO_RULE)}
+            lane = lane_of(arrow)
             # An addon matters if a rule names it, or if it may need to call and cannot.
             if _has_addon(arrow) and not (lane.door or (is_ingress and lane.is_stopped_here)):
                 continue
@@ -185,10 +203,7 @@ class ConnectionStage(Stage):
             box = self._peer_box(arrow, is_ingress)
             if not (_has_addon(arrow) and any(other.name == box.name for other in peers)):
                 peers.append(box)
-        used = {lane.door for lane in lanes}
-        lanes += [_unused_lane(match) for door, match in doors.items() if door not in used]
-        lanes.sort(key=lambda lane: (lane.is_stopped_here, lane.door, lane.is_stopped_there))
-        return Side(is_ingress, lanes, None if self.hides_causes else bool(policies), self._remark(policies))
+        return lanes
 
     def _remark(self, policies: set[str]) -> str:
         if policies:
@@ -213,17 +228,51 @@ class ConnectionStage(Stage):
         return replace(box, relation=_sentence(arrow))
 
 
+def _workload_box(center: Peer, rows: Sequence[Row], details: Sequence[str]) -> Box:
+    rows = rows if center.group == "default" else [*rows, Row(f"in {center.group}")]
+    title = f"{center.name}, with {pluralize(center.replicas, 'Pod')}"
+    note = Note(title, details, f"kubectl describe networkpolicies -n {center.group}")
+    return Box(f"Workload/{center.id}", center.name, rows=rows, shape="workload", note=note, at=CENTER, uid="center")
+
+
+def _results(graph: ConnectionGraph) -> dict[tuple[str, str], bool]:
+    names = Counter(peer.name for peer in graph.servers)
+    shown = {peer.id: peer.name if names[peer.name] == 1 else peer.id for peer in graph.servers}
+    return {(shown[arrow.client.id], shown[arrow.server.id]): arrow.allowed for arrow in graph.arrows}
+
+
+def _network_at(cluster: BaseCluster, revision: int) -> ClusterNetwork | None:
+    """Return the network as it was at a revision, or None if it has not changed since."""
+    network = cluster.view.network
+    pods = {key_of(pod): pod for pod in network.pods}
+    namespaces = {key_of(namespace): namespace for namespace in network.namespaces}
+    policies = {key_of(policy): policy for policy in network.policies}
+    by_kind = {"Pod": pods, "Namespace": namespaces, "NetworkPolicy": policies, "ClusterNetworkPolicy": policies}
+    later = [write for write in writes_since(cluster, revision) if write.kind in by_kind]
+    if not later:
+        return None
+    for write in reversed(later):
+        write.undo(by_kind[write.kind])
+    return replace(
+        network,
+        pods=[*pods.values()],
+        namespaces=[*namespaces.values()],
+        policies=[*policies.values()],
+        earlier=network.read,
+    )
+
+
 def _is_own(peer: Peer) -> bool:
-    return bool(peer.replicas) and peer.group not in ADDON_NAMESPACES
+    return bool(peer.replicas) and not is_system_namespace(peer.group)
 
 
 def _has_addon(arrow: Arrow) -> bool:
-    return arrow.client.group in ADDON_NAMESPACES or arrow.server.group in ADDON_NAMESPACES
+    return any(peer.replicas and not _is_own(peer) for peer in (arrow.client, arrow.server))
 
 
 def _sentence(arrow: Arrow) -> str:
     result = "allowed" if arrow.allowed else "blocked"
-    return f"{arrow.client.name} → {arrow.server.name} on port {arrow.server.port} is {result}"
+    return f"{arrow.client.name} → {arrow.server.name} is {result}"
 
 
 def _with_other_decisions(before: ConnectionGraph, after: ConnectionGraph) -> list[Peer]:

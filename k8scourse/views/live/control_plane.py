@@ -83,8 +83,12 @@ class ControlPlaneStage(Stage):
             )
         for path in sorted(after.directories - before.directories):
             yield News(f"`{path}` is a new **data directory**.", [f"File//{path}"])
-        if after.directory and after.directory != before.directory and not self.hides_causes:
-            yield News(f"**etcd** has started with the data in `{after.directory}`.", [f"File//{after.directory}"])
+        if after.directory and after.directory != before.directory:
+            yield News(
+                f"**etcd** has started with the data in `{after.directory}`.",
+                [f"File//{after.directory}"],
+                is_finding=True,
+            )
 
     def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:
         view = cluster.view
@@ -119,8 +123,6 @@ class ControlPlaneStage(Stage):
     def _is_stopped(self, cluster: BaseCluster, program: str) -> bool:
         if program == "kube-apiserver":
             return bool(self._state.api_problem)
-        if self.hides_causes:
-            return False
         if self._state.inventory is not None:
             return program not in self._state.inventory.programs
         if program == "etcd":
@@ -173,12 +175,11 @@ class ControlPlaneStage(Stage):
             rows = [Row(f"snapshot of {revision}")]
             boxes.append(Box(f"File//{path}", path.rpartition("/")[2], rows=rows, shape="file", note=note))
         for path in sorted(inventory.directories):
-            is_used = path == inventory.directory and not self.hides_causes
-            status = "data directory" if self.hides_causes else "in use" if is_used else "not in use"
+            is_used = path == inventory.directory
             note = Note(
                 path, ["etcd keeps its database in such a directory."], "grep path: /etc/kubernetes/manifests/etcd.yaml"
             )
-            rows = [Row(status, style="status")]
+            rows = [Row("in use" if is_used else "not in use", style="status"), Row("data directory")]
             boxes.append(
                 Box(f"File//{path}", path, rows=rows, state="ready" if is_used else "plain", shape="file", note=note)
             )

@@ -14,6 +14,7 @@ from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.drawing.markup import Html, element, fragment, paragraphs, prose
+from k8scourse.views.live.disclosure import EVERYTHING, Disclosure, Explanation
 from k8scourse.views.live.scene import Scene, Stage
 
 if TYPE_CHECKING:
@@ -21,9 +22,14 @@ if TYPE_CHECKING:
 
 
 def details(
-    cluster: BaseCluster, key: str, stage: Stage, scene: Scene, lesson_notes: Callable[[list[str]], list[str]]
+    cluster: BaseCluster,
+    key: str,
+    stage: Stage,
+    scene: Scene,
+    lesson_notes: Callable[[list[str]], list[str]],
+    disclosure: Disclosure = EVERYTHING,
 ) -> Html:
-    """Describe the present state of the object Kind/namespace/name. If causes are hidden, only say where to look.
+    """Describe the present state of the object Kind/namespace/name.
 
     *lesson_notes* returns the sentences that refer to lessons, given their names.
     """
@@ -40,17 +46,8 @@ def details(
         return element("p", "This object is not in the cluster now.")
     kind, namespace, name = key.split("/")
     command = f"kubectl describe {kind.lower()} {name}" + ("" if namespace in ("", "default") else f" -n {namespace}")
-    texts = ["Finding the cause is part of this task."]
-    shown = [command]
-    try:
-        if not stage.hides_causes:
-            # Explaining sends requests, so it runs on a fork.
-            fork = cluster.fork()
-            explanation = explain(fork, f"{kind.lower()}/{name}", namespace or "default")
-            texts = [capitalized(explanation.headline), *_about_pod(fork, obj), *lesson_notes(explanation.lessons)]
-            shown = list(dict.fromkeys([command, *commands(explanation.findings)]))
-    except ApiError as error:
-        texts = [str(error)]
+    texts, confirming = disclosure.explanation(lambda: _explained(cluster, obj, lesson_notes))
+    shown = dict.fromkeys([command, *confirming])
     return _described(f"{kind} {name}", map(prose, texts), *shown)
 
 
@@ -61,6 +58,17 @@ def _described(title: str, texts: Iterable[str], *lines: str) -> Html:
         run = element("button", "Run", type="button", class_="k8s-button", data_command=line, aria_label=f"Run {line}")
         offers.append(element("div", element("code", line), run, class_="k8s-lp-command"))
     return fragment(element("b", title), paragraphs(texts), offers)
+
+
+def _explained(cluster: BaseCluster, obj: Object, lesson_notes: Callable[[list[str]], list[str]]) -> Explanation:
+    fork = cluster.fork()  # Explaining sends requests.
+    metadata = obj["metadata"]
+    try:
+        explanation = explain(fork, f"{obj['kind'].lower()}/{metadata['name']}", metadata.get("namespace") or "default")
+    except ApiError as error:
+        return [str(error)], []
+    texts = [capitalized(explanation.headline), *_about_pod(fork, obj), *lesson_notes(explanation.lessons)]
+    return texts, list(commands(explanation.findings))
 
 
 def _subject_details(kind: str, name: str) -> Html:

@@ -7,7 +7,7 @@ is for those that have no fixed grid.
 from __future__ import annotations
 
 from base64 import b64encode
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
 from typing import Literal, NamedTuple
@@ -95,7 +95,8 @@ class Tags(NamedTuple):
     """Labels, or the terms of a selector, after a word that says which."""
 
     title: str
-    terms: Sequence[str]
+    terms: Mapping[str, str]
+    """Each with a pattern that finds it in kubectl's output."""
 
 
 class Entry(NamedTuple):
@@ -158,6 +159,7 @@ class Box:
         uid: Identifies it from frame to frame, if its key does not.
         relation: What its wires mean, for those who cannot see them.
         focus: What a click asks the stage to put in the middle, in place of showing details.
+        is_finding: Whether it stands for something whose absence explains a failure.
     """
 
     key: str
@@ -174,6 +176,7 @@ class Box:
     uid: str = ""
     relation: str = ""
     focus: str = ""
+    is_finding: bool = False
 
     @property
     def text(self) -> str:
@@ -193,7 +196,8 @@ class Arrow(NamedTuple):
 
 def diagram_scene(name: str, parts: Sequence[Box | Arrow]) -> Scene:
     """Return a scene that shows *parts* in the grid that mechanisms.css has for *name*."""
-    return Scene(figure=boxes_figure(partial(_diagram, name, parts), parts), style="mechanism")
+    figure = boxes_figure(partial(_diagram, name, parts), parts)
+    return Scene(figure=figure._replace(parts=parts, with_parts=partial(diagram_scene, name)), style="mechanism")
 
 
 def boxes_figure(draw: Callable[[bool], Html], parts: Sequence[Box | Arrow]) -> Figure:

@@ -62,7 +62,13 @@ class Drawing:
             items = [element("span", text, data_style=style) for style, text in scene.legend.items()]
             children.append(element("div", items, class_="k8s-lp-legend", data_uid="legend"))
         content = children or element("span", scene.hint, class_="k8s-lp-hint")
-        return element("div", content, class_="k8s-lp-scene", data_style=scene.style or None)
+        return element(
+            "div",
+            content,
+            class_="k8s-lp-scene",
+            data_style=scene.style or None,
+            data_labels_pods="true" if scene.labels_pods else None,
+        )
 
     def _cards(self, cards: Sequence[Card | None]) -> list[Html]:
         if len(cards) > MAX_CARDS:
@@ -81,13 +87,14 @@ class Drawing:
         for badge in card.badges:
             color = badge.color % _COLORS if badge.color >= 0 else "none"
             badges.append(element("i", badge.text, data_color=color, data_ready=str(badge.is_ready).lower()))
-        notes = [element("span", _breakable(note), class_="k8s-lp-note") for note in card.notes]
+        notes = [element("span", _breakable(note), class_="k8s-lp-note") for note in (*card.readings, *card.notes)]
+        status = _status_of(card)
         return (
-            element("span", kind, place, class_="k8s-lp-kind") if kind != "Pod" or not card.badges else None,
-            element("b", _breakable(card.label), class_="k8s-lp-long" if len(card.label) > _LABEL_LENGTH else None),
+            element("span", kind, place, class_="k8s-lp-kind") if kind != "Pod" else None,
+            element("b", _breakable(card.label)),
             element("span", badges, class_="k8s-lp-badges", aria_hidden="true") if badges else None,
-            element("span", _breakable(card.status) if card.kind == "Pod" else card.status, class_="k8s-lp-status")
-            if card.status
+            element("span", _breakable(status) if card.kind == "Pod" else status, class_="k8s-lp-status")
+            if status
             else None,
             [element("span", _breakable(tag, _LABEL_LENGTH), class_="k8s-lp-tag") for tag in card.tags],
             notes,
@@ -96,7 +103,7 @@ class Drawing:
     def _card(self, card: Card) -> Html:
         is_group = card.members is not None
         is_button = self.is_interactive and not card.key.startswith("/")  # Such a key only names a group.
-        shape = "pod" if card.kind == "Pod" and card.badges else "box"
+        shape = "pod" if card.kind == "Pod" else "box"
         drawn = element(
             "button" if is_button else "div",
             self._content(card),
@@ -106,7 +113,7 @@ class Drawing:
             title=_describe(card),
             data_uid=card.uid,
             data_key=card.key,
-            data_state=card.state,
+            data_state=card.finding or card.state,
             data_strained="true" if card.is_strained else None,
             data_assumed="true" if card.is_assumed else None,
             data_links=json.dumps(card.links) if card.links and self.is_interactive else None,
@@ -124,11 +131,15 @@ def _breakable(text: str, limit: int = _NOTE_LENGTH) -> list[Child]:
     return [first, *((Html("<wbr>"), part) for part in rest)]
 
 
+def _status_of(card: Card) -> str:
+    return " · ".join(filter(None, (card.status, card.aside)))
+
+
 def _describe(card: Card) -> str:
     name = card.label
     if card.key.startswith(f"{card.kind}/") and " " not in name and not card.command:
         name = card.key.partition("/")[2].removeprefix("default/").lstrip("/")
-    facts = ", ".join(filter(None, [card.status, *card.tags, *card.notes]))
+    facts = ", ".join(filter(None, [_status_of(card), *card.tags, *card.readings, *card.notes]))
     return f"{card.kind} {name}: {facts}".removesuffix(": ").strip()
 
 
@@ -167,5 +178,5 @@ def cluster_picture(cluster: BaseCluster, pod: str = "") -> Picture:
         if (reasons := filter_reasons_by_node(cluster, pod)) is None:
             raise not_found("pods", pod.partition("/")[2])
         verdicts = {node: f"rejects it: {'; '.join(why)}" if why else "accepts it" for node, why in reasons.items()}
-        scene = replace(scene, nodes=[replace(node, status=verdicts[node.label]) for node in scene.nodes])
+        scene = replace(scene, nodes=[replace(node, status=verdicts[node.label], aside="") for node in scene.nodes])
     return Picture(asdict(scene), to_text(scene), still_html(scene))

@@ -60,21 +60,21 @@ class LayerStage(Stage):
                 caption = f"`{text}` is not simulated, so the size of its layer is unknown."
             else:
                 caption = f"The **builder** ran `{text}`, which added a layer of {size_text(done.layer.size)}."
-            if text.startswith("COPY") and not (done.cached or self.hides_causes):
+            if text.startswith("COPY") and not done.cached:
                 paths = [f"`{path}`" for path, node in walk(done.layer.files) if isinstance(node, File)]
                 if 0 < len(paths) <= _MAX_FILES:
-                    caption += f" It holds {', '.join(sorted(paths))}."
+                    cause = f"It holds {', '.join(sorted(paths))}."
             if follows_cached and not done.cached:
-                cause = statement("cache_missed")
+                cause = f"{cause} {statement('cache_missed')}".lstrip()
             follows_cached = done.cached
             yield News(caption, [_key(done.layer.step.line)], cause=cause)
         self._steps_done = len(build.steps) + 1
-        yield News(self._outcome(build))
+        yield self._outcome(build)
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         build = self._build
         if build is None:
-            return Scene(hint="Build an image, and its layers appear here.")
+            return Scene(hint="Build an image, and its layers appear here.", style="layers")
         stages = _stages(build)
         largest = max([1, *(done.layer.size for done in build.steps), *(stage.base.size for stage in stages)])
         columns = [[self._stage(build, stage, largest)] for stage in stages]
@@ -84,20 +84,20 @@ class LayerStage(Stage):
             legend["total"] = f"whole image: {old} before, {new} now"
         return Scene(levels=columns, legend=legend, hint="The build failed before its first step.", style="layers")
 
-    def _outcome(self, build: Build) -> str:
+    def _outcome(self, build: Build) -> News:
         if build.error is not None:
             place = f" at line {build.error.line}" if build.error.line else ""
             last_line = (build.error.log.strip() or build.error.message).splitlines()[-1]
             # Each layer of the builder puts its own words in front, so the cause is at the end.
             cause = shorten(": ".join(last_line.split(": ")[-2:]), 100, placeholder=" …").replace("`", "'")
-            return f"The **builder** failed{place}, so there is no new image: `{cause}`."
+            return News(f"The **builder** failed{place}, so there is no new image: `{cause}`.")
         sentence = f"The image **{build.tag or 'without a name'}** adds {size_text(build.size)} to its base."
-        if not self.hides_causes and (wasted := hidden_bytes(build)):
+        if wasted := hidden_bytes(build):
             paths = enumeration([f"`{path}`" for path in hidden_paths(build)])
-            return f"{sentence} It still holds {paths} ({size_text(wasted)}), which later layers only hide."
+            return News(sentence, cause=f"It still holds {paths} ({size_text(wasted)}), which later layers only hide.")
         if any(done.layer not in build.layers for done in build.steps):
-            return f"{sentence} Of the other stages, it has only what was copied."
-        return sentence
+            return News(f"{sentence} Of the other stages, it has only what was copied.")
+        return News(sentence)
 
     def _stage(self, build: Build, stage: BuildStage, largest: int) -> Card:
         name = _name(build, stage)
@@ -110,7 +110,7 @@ class LayerStage(Stage):
 
     def _shows_risks(self, build: Build, stage: BuildStage) -> bool:
         # What only a build stage has never reaches a container.
-        return stage is build.plan.target and not self.hides_causes
+        return stage is build.plan.target
 
     def _base_row(self, build: Build, stage: BuildStage, largest: int) -> Card:
         name = _name(build, stage)
@@ -140,7 +140,7 @@ class LayerStage(Stage):
             if line in completed:
                 row = self._completed(row, completed[line], largest)
                 if self._shows_risks(build, stage) and (private := _private_files(completed[line])):
-                    row = replace(row, state="unready", notes=[f"Anyone with the image can read {private[0]}"])
+                    row = replace(row, finding="unready", notes=[f"Anyone with the image can read {private[0]}"])
             elif is_finished and build.error is not None and build.error.line == line:
                 row = replace(row, state="failing", status="failed", details=[str(build.error)])
             sources = [source for (key, _), source in stage.sources.items() if lines.get(key) == line and source.steps]
@@ -158,7 +158,7 @@ class LayerStage(Stage):
             state="done" if done.cached else "ready",
             status=f"cached, {size}" if done.cached else size,
             meter=layer.size / largest,
-            details=() if self.hides_causes else details,
+            details=details,
         )
 
 

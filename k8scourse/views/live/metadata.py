@@ -55,7 +55,7 @@ class MetadataStage(Stage):
         for obj in sorted(own, key=lambda obj: (_KINDS.index(obj["kind"]), key_of(obj))):
             if obj["kind"] != "Pod" and not controller_key(obj):
                 boxes.append(self._box(obj))
-            if obj["kind"] == "Deployment" and "revisions" in self.fields and not self.hides_causes:
+            if obj["kind"] == "Deployment" and "revisions" in self.fields:
                 boxes.append(_revisions(obj, own))
         boxes += self._pod_boxes([obj for obj in own if obj["kind"] == "Pod"])
         if not boxes:
@@ -71,17 +71,16 @@ class MetadataStage(Stage):
             groups.setdefault(likeness, []).append(pod)
         for first, *others in groups.values():
             facts = [f"and {len(others)} like it"] if others else []
-            facts += [] if self.hides_causes else [first["spec"]["containers"][0]["image"].rpartition("/")[2]]
+            facts.append(first["spec"]["containers"][0]["image"].rpartition("/")[2])
             yield self._box(first, " · ".join(facts))
 
     def _box(self, obj: Object, aside: str = "") -> Box:
         rows: list[Row | Tags | Entry] = []
-        if labels := self._known(obj, settings.labels(obj["metadata"].get("labels"))):
+        if labels := settings.labels(obj["metadata"].get("labels")):
             rows.append(Tags("labels", labels))
-        if obj["kind"] == "Service" and (selector := self._known(obj, settings.labels(obj["spec"].get("selector")))):
+        if obj["kind"] == "Service" and (selector := settings.labels(obj["spec"].get("selector"))):
             rows.append(Tags("selects", selector))
-        if not self.hides_causes:
-            rows += self._annotation_rows(obj)
+        rows += self._annotation_rows(obj)
         state = pod_state(obj) if obj["kind"] == "Pod" else "plain"
         return Box(key_of(obj), label_of(obj), kind=obj["kind"], aside=aside, rows=rows, state=state, shape="object")
 

@@ -103,7 +103,8 @@ class OwnerStage(DeletionStage):
         subjects = {uid_of(obj) for obj in own if _is_subject(obj)}
         roots = [root for root in _grow_trees(nodes) if root.children or root.box.uid in subjects]
         quotas = [_quota(obj) for obj in own if obj["kind"] == "ResourceQuota" and uid_of(obj) in self._present]
-        return placed_scene("owners", list(_layout(roots, nodes, quotas[:1])))
+        scene = placed_scene("owners", list(_layout(roots, nodes, quotas[:1])))
+        return replace(scene, from_outside=lambda: Scene(hint="Look up an object's owners with kubectl get -o yaml."))
 
     def _is_shown(self, obj: Object) -> bool:
         return "namespace" in obj["metadata"] and self.needs(obj["kind"]) and not is_system(obj)
@@ -142,7 +143,7 @@ class OwnerStage(DeletionStage):
             name = f"…{name[-5:]}"
         box = Box(key_of(obj), name, kind=obj["kind"], shape=shape, uid=uid_of(obj))
         if deletion := self._deletions.get(box.uid):
-            row = Row("deleted" if self.hides_causes else _why_deleted(deletion), style="status")
+            row = Row(_why_deleted(deletion), style="status")
             return replace(box, key=f"//{box.uid}", state="terminating", rows=[row])
         if shape == "pod":
             status = ASSUMED if self._is_assumed(obj) else pod_status_text(obj)
@@ -152,8 +153,12 @@ class OwnerStage(DeletionStage):
         state, status = _status(obj)
         if any(write.key == box.key for write in self._deletions.values()):
             status = f"created again, {status}".rstrip(", ")
-        rows = self._cleanup(obj, status) if not self.hides_causes else []
-        return replace(box, state=state, rows=rows or ([Row(status, style="status")] if status else _finalizers(obj)))
+        rows = self._cleanup(obj, status)
+        return replace(
+            box,
+            state=state,
+            rows=rows or ([Row(status, style="status")] if status else _finalizers(obj)),
+        )
 
     def _cleanup(self, obj: Object, status: str) -> list[Line]:
         """Say what will delete an object, or what it will delete."""

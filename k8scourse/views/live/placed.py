@@ -49,7 +49,8 @@ Part = Box | Wire | Label
 def placed_scene(name: str, parts: Sequence[Part]) -> Scene:
     """Return a scene that shows *parts*, each of which knows its place."""
     boxes = [part for part in parts if isinstance(part, Box)]
-    return Scene(figure=boxes_figure(partial(_draw, name, parts), boxes), style="mechanism")
+    figure = boxes_figure(partial(_draw, name, parts), boxes)
+    return Scene(figure=figure._replace(parts=parts, with_parts=partial(placed_scene, name)), style="mechanism")
 
 
 def folded(text: str, details: Sequence[str], command: str, at: Rect, key: str = "rest") -> Box:

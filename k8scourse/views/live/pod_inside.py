@@ -110,7 +110,7 @@ class PodStage(Stage):
         box = Box(
             key_of(pod), label_of(pod), "pod", "Pod", aside, state=pod_state(pod), shape="containers", members=members
         )
-        sources = [] if self.hides_causes else list(self._sources(cluster, pod, objects))
+        sources = list(self._sources(cluster, pod, objects))
         above = [Box("//sources", "", "sources", shape="row", members=sources)] if sources else []
         return diagram_scene("pod", [*above, *_arrow_from(sources, pod), box])
 
@@ -147,13 +147,12 @@ class PodStage(Stage):
         restarts = pluralize(status["restartCount"], "restart") if status.get("restartCount") else ""
         rows = [Row(text, "ephemeral" if is_ephemeral else restarts, "status")]
         inside = _Inside() if is_ephemeral or state == "starting" else self._inside(cluster, pod, container)
-        if not self.hides_causes:
-            rows.append(_image_row(container, status))
-            rows += _settings(pod, container, inside.variables, objects) if "settings" in self.fields else ()
-            rows += _removed_settings(self._shown_before, pod, container)
-            rows += _probes(container) if "probes" in self.fields else ()
-            if inside.last_words and state == "failing" and text not in _PULL_ERRORS:
-                rows.append(Row(inside.last_words, "log", "error"))
+        rows.append(_image_row(container, status))
+        rows += _settings(pod, container, inside.variables, objects) if "settings" in self.fields else ()
+        rows += _removed_settings(self._shown_before, pod, container)
+        rows += _probes(container) if "probes" in self.fields else ()
+        if inside.last_words and state == "failing" and text not in _PULL_ERRORS:
+            rows.append(Row(inside.last_words, "log", "error"))
         if is_ephemeral and container.get("command"):
             rows.append(Row(shlex.join(container["command"]), style="writable"))
             output = _log_of(cluster, pod, container, _MAX_OUTPUT_LINES) if state == "done" else ""
@@ -172,7 +171,10 @@ class PodStage(Stage):
             if "files" in self.fields:
                 machine = processes.machine(*target, target[3].started_at)
                 user = "root" if machine.identity.user == 0 else f"user {machine.identity.user}"
-                inside = inside._replace(user=user, files=list(_files(container, machine, processes.execs_in(target))))
+                execs = [
+                    record for record in processes.execs_in(target) if not self.moment or record.time < self.moment.time
+                ]
+                inside = inside._replace(user=user, files=list(_files(container, machine, execs)))
         elif "log" in self.fields:
             inside = inside._replace(last_words=_log_of(cluster, pod, container, 1) or inside.last_words)
         self._insides = {**self._insides, key: inside}

@@ -9,6 +9,7 @@ from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.images.behavior import REGISTRY, is_in_registry
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.simulation.state_log import Moment
 from k8scourse.views.live.diagram import Arrow, Box, Row, diagram_scene
 from k8scourse.views.live.scene import News, Note, Objects, Scene, Stage, key_of, label_of, pod_state, pod_status_text
 
@@ -29,31 +30,31 @@ class RegistryStage(Stage):
     kinds = ("Pod",)
     has_preview = False
     invitation = "An image goes from your computer to the registry, and from there to the nodes."
-    _built: tuple[str, ...] = ()
-    _pushed: tuple[str, ...] = ()
+    _next_name = 0
 
-    def observe_first(self, cluster: BaseCluster) -> Iterator[News]:
-        # A node can pull an image only after it has been pushed.
-        names = cluster.control.image_builder.names if cluster.view.images_revision else []
-        for name in (name for name in names if name not in self._built):
-            self._built += (name,)
-            yield News(f"**Your computer** has the image `{name}`.", [_COMPUTER], is_command=True)
-        for name in (name for name in names if is_in_registry(name) and name not in self._pushed):
-            if cluster.control.image_builder.is_published(name):
-                self._pushed += (name,)
-                yield News(f"**You** pushed `{name}` to the registry.", [_REGISTRY], is_command=True)
+    def recorded_news(self, cluster: BaseCluster) -> Iterator[tuple[Moment, News]]:
+        history = cluster.control.image_builder.name_history
+        for moment, before, after in history.changes(self._next_name):
+            for name, is_published in after.items():
+                if name not in before:
+                    yield moment, News(f"**Your computer** has the image `{name}`.", [_COMPUTER], is_command=True)
+                if is_in_registry(name) and is_published and not before.get(name):
+                    yield moment, News(f"**You** pushed `{name}` to the registry.", [_REGISTRY], is_command=True)
+        self._next_name = history.end
 
     def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:
+        names = cluster.control.image_builder.name_history.at(self.moment)
+        pushed = [name for name, is_published in names.items() if is_published and is_in_registry(name)]
         pods = [obj for obj in objects.values() if obj["kind"] == "Pod" and not is_system(obj) and not is_terminal(obj)]
         pods = sorted(pods, key=lambda pod: pod["metadata"]["creationTimestamp"])[-_MAX_PODS:]
         wanted = [image for image in map(_image_of, pods) if is_in_registry(image)]
-        missing = [image for image in dict.fromkeys(wanted) if image not in self._pushed]
-        stored = [Row(_path_of(name), style="fixed") for name in self._pushed[-_MAX_IMAGES:]]
-        stored += [Row(_path_of(name), "not here", "refused") for name in missing[:1] if not self.hides_causes]
-        built = [Row(name, style="fixed") for name in self._built[-_MAX_IMAGES:]]
+        missing = [image for image in dict.fromkeys(wanted) if image not in pushed]
+        stored = [Row(_path_of(name), style="fixed") for name in pushed[-_MAX_IMAGES:]]
+        stored += [Row(_path_of(name), "not here", "refused") for name in missing[:1]]
+        built = [Row(name, style="fixed") for name in list(names)[-_MAX_IMAGES:]]
         parts = [
             Box(_COMPUTER, "Your computer", "computer", rows=built or [Row("no images")], note=_COMPUTER_NOTE),
-            Arrow("push", "right", "push", "decision" if self._pushed else "plain"),
+            Arrow("push", "right", "push", "decision" if pushed else "plain"),
             Box(_REGISTRY, REGISTRY, "registry", rows=stored or [Row("no images")], note=_REGISTRY_NOTE),
             Arrow("pull", "down", "pull", "broken" if missing else "decision" if wanted else "plain"),
             Box("//cluster", "Cluster", "cluster", shape="workers", members=list(map(_pod_box, pods))),

@@ -112,9 +112,9 @@ class RoleStage(Stage):
         # Admission, and the check against escalation, can still refuse a request that RBAC allows.
         for decision in cluster.view.journal.since(self._next_decision):
             is_refusal = decision.reason.code in (Code.REQUEST_REJECTED, Code.ESCALATION_REFUSED, Code.EVICTION_REFUSED)
-            if is_refusal and (event := event_for(decision.reason, {}, shows_causes=not self.hides_causes)):
+            if is_refusal and (event := event_for(decision.reason, {})):
                 self._asked = None
-                yield News(event.sentence.replace("{}", event.subject), cause=event.cause)
+                yield News(event.sentence.replace("{}", event.subject), cause=event.cause, is_finding=event.is_finding)
         self._next_decision = cluster.view.journal.end
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
@@ -125,12 +125,12 @@ class RoleStage(Stage):
         # Another authorizer, such as that for nodes, needs no role.
         if check and check.allowed == bool(find_grant(check.policy, check.user, check.info)):
             request = _Request(check, policy, chains)
-            return placed_scene(
-                "roles", [*request.ends(), *(request.closed() if self.hides_causes else request.links(objects))]
-            )
-        if self.hides_causes or not chains:
-            return Scene(hint="Send a request as somebody else, with --as, and it appears here.")
-        return placed_scene("roles", list(_overview(chains, objects)))
+            scene = placed_scene("roles", [*request.ends(), *request.links(objects)])
+            return replace(scene, from_outside=lambda: placed_scene("roles", [*request.ends(), *request.closed()]))
+        invitation = Scene(hint="Send a request as somebody else, with --as, and it appears here.")
+        if not chains:
+            return invitation
+        return replace(placed_scene("roles", list(_overview(chains, objects))), from_outside=lambda: invitation)
 
 
 def _news_of(check: AccessCheck) -> News:

@@ -67,16 +67,13 @@ class ScalingStage(Stage):
         if moment.workload is None:
             return Scene(hint="A Deployment appears here with its load and its autoscaler.")
         work = moment.queue() if moment.orders else moment.load()
-        decisions = moment.decisions()
-        if self.hides_causes:
-            decisions = map(_without_readings, decisions)
-        return diagram_scene("scaling", [*work, moment.workers(), *decisions])
+        return diagram_scene("scaling", [*work, moment.workers(), *moment.decisions()])
 
     def moments(self, cluster: BaseCluster, start: int) -> Iterator[tuple[int, News]]:
         objects = self.objects_of(cluster)
         present = _Moment(cluster, objects, cluster.now)
         before = _Moment(cluster, objects, start).orders
-        if present.scaled_object and not self.hides_causes:
+        if present.scaled_object:
             yield from _polls(present, start)
         if present.orders and before and present.orders != before and cluster.now - start >= _NOTICEABLE_WAIT:
             waiting, printed = present.orders
@@ -94,7 +91,7 @@ def _polls(present: _Moment, start: int) -> Iterator[tuple[int, News]]:
         # What KEDA does or waits for after a poll has a caption of its own.
         is_quiet = decision.reason.code in (Code.HPA_IN_CONTROL, Code.BELOW_ACTIVATION)
         if is_quiet and value != previous and decision.time > start:
-            news = News(f"**KEDA** polls, and reads {value:g}.", ["/".join(decision.reason.subject)])
+            news = News(f"**KEDA** polls, and reads {value:g}.", ["/".join(decision.reason.subject)], is_finding=True)
             polls.append((decision.time, news))
         previous = value
     yield from polls if len(polls) <= _MAX_POLLS else (polls[0], polls[len(polls) // 2], polls[-1])
@@ -103,12 +100,6 @@ def _polls(present: _Moment, start: int) -> Iterator[tuple[int, News]]:
 def _polled_value(decision: Decision | None) -> float | None:
     poll = decision.reason.facts.get("poll") if decision else None
     return poll.metrics[0].value if poll and poll.metrics else None
-
-
-def _without_readings(part: Box | Arrow) -> Box | Arrow:
-    if isinstance(part, Arrow):
-        return part._replace(label="", style="decision")
-    return part if part.shape == "missing" else replace(part, rows=(), state="plain")
 
 
 @dataclass

@@ -9,7 +9,7 @@ from copy import copy
 from dataclasses import dataclass, field, replace
 from itertools import count
 from types import MappingProxyType
-from typing import TYPE_CHECKING, ClassVar, Literal, NamedTuple, Self
+from typing import TYPE_CHECKING, Any, ClassVar, Literal, NamedTuple, Self
 
 from k8scourse.analysis.pod_names import workload_name
 from k8scourse.analysis.reasons.words import statement
@@ -93,6 +93,10 @@ class Card:
     label: str
     state: State = "plain"
     status: str = ""
+    readings: Sequence[str] = ()
+    """What can be counted or measured, such as its restarts."""
+    aside: str = ""
+    """What explains its status, such as the free capacity of a node."""
     notes: Sequence[str] = ()
     badges: Sequence[Badge] = ()
     links: Sequence[tuple[str, str]] = ()
@@ -100,6 +104,10 @@ class Card:
     members: Sequence[Card | None] | None = None
     """The cards inside a group, such as a node's Pods. A place stays empty until a new Pod takes it."""
     tags: Sequence[str] = ()
+    patterns: Mapping[str, str] = field(default_factory=dict)
+    """For each note or tag that is a setting, a pattern that finds it in kubectl's output."""
+    finding: State | None = None
+    """How to draw it, if an analysis has found a problem that its own state does not show."""
     meter: float | None = None
     """The length of a bar, from 0 to 1."""
     is_strained: bool = False
@@ -132,6 +140,9 @@ class Figure(NamedTuple):
     draw: Callable[[bool], Html]
     text: str
     notes: Mapping[str, Note] = MappingProxyType({})
+    parts: Sequence[Any] = ()
+    with_parts: Callable[[Sequence[Any]], Scene] | None = None
+    """Returns the same diagram with other boxes and lines in place of `parts`."""
 
 
 class News(NamedTuple):
@@ -141,6 +152,8 @@ class News(NamedTuple):
     keys: Sequence[str] = ()
     is_command: bool = False
     cause: str = ""
+    is_finding: bool = False
+    """Whether the caption itself names a cause."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -165,6 +178,10 @@ class Scene:
     """Whether each client may connect to each server, including those that are not drawn."""
     style: str = ""
     """Selects rules in chapters.css."""
+    labels_pods: bool = False
+    """Whether each Pod has the word "Pod" before its name, for those who do not know its shape yet."""
+    from_outside: Callable[[], Scene] | None = None
+    """Returns a scene with only the symptoms, if the very layout of this one explains them."""
 
     @property
     def is_empty(self) -> bool:
@@ -284,18 +301,14 @@ class Stage:
     """Builds consecutive scenes, in which Pods keep their places and colors.
 
     Attributes:
-        hides_causes: Leave out taints, selectors, image tags and who owns a Pod, which a learner is meant to look up.
         fields: What the lesson is about, such as `labels` or `ports`. The picture leaves out what nobody has named.
-        printed: The output of each command so far. If causes are hidden, a field appears once it has been printed.
         moment: That of the scene that is being built, or None for the present.
     """
 
     kinds: ClassVar[Sequence[str]] = _KINDS
     has_preview: ClassVar[bool] = True
     invitation: ClassVar[str] = "Each change plays here. Select an object to learn more about it."
-    hides_causes: bool = False
     fields: Collection[str] = ()
-    printed: Sequence[str] = ()
     moment: Moment | None = None
     _ports: Mapping[str, frozenset[int]] = field(default_factory=dict)
     _has_assumed_probe: Mapping[str, bool] = field(default_factory=dict)
@@ -311,6 +324,7 @@ class Stage:
     _request: object = None
     _refusal: Refusal | None = None
     _next_refusal: int = 0
+    _next_state: int = 0
     _routes_checked_at: int = 0
     _broken_routes: Mapping[str, str] = field(default_factory=dict)
 
@@ -320,16 +334,16 @@ class Stage:
 
     def tells_about(self, kind: str, author: str) -> bool:
         """Return whether a write by the component *author*, or by a client, gets a caption."""
-        return kind != BUDGET or not self.hides_causes
+        return True
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         """Take in what the objects do not show, such as decisions of the network. `scene` follows each piece."""
-        yield from self.observe_first(cluster)
+        self.observe_first(cluster)
         kubelet = cluster.view.find_component(Kubelet)
         if kubelet is not None:
             yield from self._observe_damage(cluster, kubelet)
         pods = [pod for pod in cluster.view.informers.list("pods") if not is_system(pod)]
-        if kubelet is None or self.hides_causes or len(pods) > MAX_PODS:
+        if kubelet is None or len(pods) > MAX_PODS:
             self._busy, self._strained = {}, {}
             return
         sample = UsageSample(kubelet.tools)
@@ -343,7 +357,7 @@ class Stage:
         for pod in newly[:1]:
             strain = self._strained[key_of(pod)]
             caption = _STRAIN_CAPTIONS[strain].format(label_of(pod))
-            yield News(caption, [key_of(pod)], cause=statement(strain, limit=_cpu_limit(pod)))
+            yield News(caption, [key_of(pod)], cause=statement(strain, limit=_cpu_limit(pod)), is_finding=True)
 
     def _observe_damage(self, cluster: BaseCluster, kubelet: Kubelet) -> Iterator[News]:
         request = kubelet.tools.processes.last_request
@@ -351,7 +365,7 @@ class Stage:
             self._request = request
             yield from [News(failed_request(request))] if request and request.has_failed else []
         # Visitors show by themselves whether a route works.
-        if cluster.view.visitors or self.hides_causes or self._routes_checked_at == cluster.revision:
+        if cluster.view.visitors or self._routes_checked_at == cluster.revision:
             return
         self._routes_checked_at = cluster.revision
         before = self._broken_routes
@@ -359,13 +373,21 @@ class Stage:
         for key, problem in self._broken_routes.items():
             if key not in before:
                 kind, _, name = key.split("/")
-                yield News(f"The {kind} **{name}** does not work.", [key], cause=problem)
+                yield News(f"The {kind} **{name}** does not work.", [key], cause=problem, is_finding=True)
 
-    def observe_first(self, cluster: BaseCluster) -> Iterator[News]:
-        """Take in what must have happened before any new write."""
+    def observe_first(self, cluster: BaseCluster) -> None:
+        """Take in what the frames of the new writes need."""
         self._refusal = refusal_since(cluster, self._next_refusal) or self._refusal
         self._next_refusal = cluster.view.journal.end
-        yield from ()
+
+    def recorded_news(self, cluster: BaseCluster) -> Iterator[tuple[Moment, News]]:
+        """Yield the changes outside the store since the last call. They are told in order among the writes."""
+        states = cluster.view.control_plane_states
+        if self.tells_about("", "etcd"):
+            for moment, before, after in states.changes(self._next_state):
+                for news in self.control_plane_news(before, after):
+                    yield moment, news
+        self._next_state = states.end
 
     def control_plane_news(self, before: ControlPlaneState, after: ControlPlaneState) -> Iterator[News]:
         """Yield the captions for a change to what runs in the control plane."""
@@ -439,13 +461,14 @@ class Stage:
         owners = [obj for obj in _in_order(by_kind, [*OWNERS, *SCALERS]) if controller_key(obj) not in objects]
         self._add_owners(scene, owners, pods_by_owner, queues)
         scene.data.extend(map(_data, _in_order(by_kind, DATA)))
-        if not self.hides_causes:
-            scene.owners.extend(map(_budget, by_kind[BUDGET]))
-            if self._refusal and self._refusal.time <= self._time:
-                scene.owners.append(_refused(self._refusal))
+        scene.owners.extend(map(_budget, by_kind[BUDGET]))
+        if self._refusal and self._refusal.time <= self._time:
+            scene.owners.append(_refused(self._refusal))
         if any(card and card.is_assumed for node in scene.nodes for card in node.members or ()):
             scene = replace(scene, legend={ASSUMED: "Assumed to run: its program or probe is not simulated"})
-        return _by_namespace(scene, by_kind["Namespace"]) if "namespaces" in self.fields else scene
+        if "namespaces" in self.fields:
+            scene = _by_namespace(scene, by_kind["Namespace"])
+        return replace(scene, labels_pods=True) if "plain" in self.fields else scene
 
     def _node_cards(
         self,
@@ -467,8 +490,8 @@ class Stage:
         return cards
 
     def _route_card(self, route: Object) -> Card:
-        card = replace(_route(route), tags=self._settings(route))
-        return replace(card, state="failing") if card.key in self._broken_routes else card
+        card = _with_settings(_route(route), self._settings(route))
+        return replace(card, finding="failing") if card.key in self._broken_routes else card
 
     def _add_owners(
         self, scene: Scene, owners: list[Object], pods_by_owner: dict[str, list[Object]], queues: Mapping[str, float]
@@ -484,15 +507,8 @@ class Stage:
             if key in queues and reads_queue(obj):
                 scene.routes.append(_queue(obj, queues[key], pods_by_owner))
 
-    def _known(self, obj: Object, facts: Mapping[str, str]) -> list[str]:
-        """Return those *facts* about an object that may be shown. Each maps to a pattern for kubectl's output."""
-        if not self.hides_causes:
-            return list(facts)
-        outputs = [output for output in self.printed if obj["metadata"]["name"] in output]
-        return [text for text, pattern in facts.items() if any(re.search(pattern, output) for output in outputs)]
-
-    def _settings(self, obj: Object) -> list[str]:
-        return self._known(obj, settings.named_settings(obj, self.fields))
+    def _settings(self, obj: Object) -> settings.Facts:
+        return settings.named_settings(obj, self.fields)
 
     def with_room(self, scene: Scene) -> Scene:
         """Give each node as many places as it has needed since `begin_story`, so that nodes do not move."""
@@ -510,8 +526,6 @@ class Stage:
         self._busy = {}  # Usage has no history, so the steps of a command cannot show it.
 
     def _color(self, pod: Object) -> int:
-        if self.hides_causes:
-            return 0
         labels = pod["metadata"].get("labels") or {}
         template = labels.get("pod-template-hash") or labels.get("controller-revision-hash")
         return self._colors.setdefault(template or pod["spec"]["containers"][0]["image"], len(self._colors))
@@ -545,27 +559,36 @@ class Stage:
         sidecars = [container for container in pod["spec"].get("initContainers", ()) if container.get("restartPolicy")]
         badges = []
         for container in (*pod["spec"]["containers"], *sidecars):
-            text = container["name"][0] if self.hides_causes else _badge_text(container["image"])
-            badges.append(Badge(text, self._color(pod), container["name"] in ready))
+            badges.append(Badge(_short_version(container["image"]), self._color(pod), container["name"] in ready))
+        if len(badges) == 1 and not badges[0].text:
+            badges = []
         restarts = sum(container.get("restartCount", 0) for container in statuses)
         links = []
         for path, name in all_fields(pod["spec"]):
             if (kind := DATA_REFERENCES.get(path[-2:])) and name not in SYSTEM_NAMES:
                 links.append((key_beside(pod, kind, name), "uses"))
-        notes = [pluralize(restarts, "restart")] if restarts else []
-        if not notes and key_of(pod) in self._busy:
+        is_assumed = self._is_assumed(pod)
+        readings = []
+        notes = []
+        if is_assumed or restarts:
+            readings = [ASSUMED if is_assumed else pluralize(restarts, "restart")]
+        elif key_of(pod) in self._busy:
             notes = [f"uses {self._busy[key_of(pod)]}m CPU"]
-        if not (notes or self.hides_causes):
+        else:
             notes = self._placement(pod)
-        tags = self._settings(pod)
         ports = sorted(self._ports.get(pod["metadata"]["uid"], ()))
-        tags += self._known(pod, {f"listens on {port}": rf"\b{port}\b" for port in ports})
-        card = card_of(pod, pod_state(pod), pod_status_text(pod))
-        if self._is_assumed(pod):
-            card = replace(card, is_assumed=True)
-            notes = [ASSUMED]
+        tags = self._settings(pod) | {f"listens on {port}": rf"\b{port}\b" for port in ports}
+        card = _with_settings(card_of(pod, pod_state(pod), pod_status_text(pod)), tags)
         is_strained = key_of(pod) in self._strained
-        return replace(card, notes=notes, tags=tags, badges=badges, links=links, is_strained=is_strained)
+        return replace(
+            card,
+            readings=readings,
+            notes=notes,
+            badges=badges,
+            links=links,
+            is_strained=is_strained,
+            is_assumed=is_assumed,
+        )
 
     def _placement(self, pod: Object) -> list[str]:
         """Return a note about what lets a Pod onto a node, or keeps it off."""
@@ -582,10 +605,10 @@ class Stage:
 
     def _node(self, node: Object, pods: list[Object], system: list[Object], waiting: list[Object]) -> Card:
         status = node_status(node)
-        facts = [] if status == "Ready" else [status.removeprefix("Ready,")]
+        facts = []
         # A Pod without a node raises the question of what the nodes have left, and of what keeps it away.
         is_in_question = bool(waiting) or "capacity" in self.fields
-        if is_in_question and any(map(pod_requests, (*pods, *waiting))) and not self.hides_causes:
+        if is_in_question and any(map(pod_requests, (*pods, *waiting))):
             facts.append(_free_capacity(node, [*pods, *system]))
         if system and "system" in self.fields:
             facts.append(pluralize(len(system), "system Pod"))
@@ -593,8 +616,10 @@ class Stage:
             taint_text(taint).removeprefix("node.kubernetes.io/"): re.escape(taint["key"])
             for taint in self._taints_of(node, bool(waiting))
         }
-        card = card_of(node, "plain" if status.startswith("Ready") else "failing", " · ".join(facts))
-        return replace(card, notes=self._known(node, taints), tags=self._settings(node))
+        card = card_of(
+            node, "plain" if status.startswith("Ready") else "failing", status.removeprefix("Ready").lstrip(",")
+        )
+        return _with_settings(replace(card, aside=" · ".join(facts)), self._settings(node), taints)
 
     def _taints_of(self, node: Object, has_waiting_pods: bool) -> list[Object]:
         """Return a node's taints. That of the control plane matters only to a waiting Pod, or in their lesson."""
@@ -619,16 +644,16 @@ class Stage:
             if ready
             else card_of(service, "failing", "No endpoints")
         )
-        is_in_question = "labels" in self.fields or not (endpoints or self.hides_causes)
-        selector = self._known(service, settings.labels(spec.get("selector"))) if is_in_question else []
+        is_in_question = "labels" in self.fields or not endpoints
+        selector = settings.labels(spec.get("selector")) if is_in_question else {}
         ports = {}
         for port in spec.get("ports", ()) if "ports" in self.fields else ():
             ports[f"{port['port']} → {port.get('targetPort')}"] = rf"(?i)targetPort: +{port.get('targetPort')}\b"
         links = [(key, "route" if is_ready else "idle") for key, is_ready in endpoints.items()]
-        return replace(card, notes=self._known(service, ports), tags=selector, links=links)
+        return _with_settings(replace(card, links=links), selector, ports)
 
     def _owner(self, owner: Object, pods: list[Object]) -> Card:
-        links = [] if self.hides_causes else [(key_of(pod), "owns") for pod in pods]
+        links = [(key_of(pod), "owns") for pod in pods]
         spec = owner["spec"]
         if owner["kind"] in ("CronJob", "Job"):
             return replace(batch_card(owner), links=links)
@@ -639,7 +664,12 @@ class Stage:
         badges = [Badge("", self._color(pod), is_pod_ready(pod)) for pod in sorted(active, key=self._color)]
         badges += [Badge("", -1, False)] * min(desired - len(badges), MAX_CARDS)
         card = card_of(owner, "unready" if ready < desired else "plain", f"{ready} ready, {desired} desired")
-        return replace(card, badges=badges if len(badges) <= MAX_CARDS else (), tags=self._settings(owner), links=links)
+        card = replace(card, badges=badges if len(badges) <= MAX_CARDS else (), links=links)
+        return _with_settings(card, self._settings(owner))
+
+
+def _with_settings(card: Card, tags: Mapping[str, str], notes: Mapping[str, str] = MappingProxyType({})) -> Card:
+    return replace(card, tags=list(tags), notes=list(notes), patterns={**tags, **notes}) if tags or notes else card
 
 
 def card_of(obj: Object, state: State, status: str) -> Card:
@@ -665,10 +695,10 @@ def batch_card(obj: Object) -> Card:
     return card_of(obj, "plain", f"{get_path(obj, 'status.succeeded') or 0} of {spec.get('completions', 1)} completed")
 
 
-def _badge_text(image: str) -> str:
-    name, _, tag = image.rpartition("/")[2].partition(":")
-    version = tag.partition("-")[0]
-    return version if 0 < len(version) <= 4 else name[:1]
+def _short_version(image: str) -> str:
+    """Return the version in an image's tag, or "" if it is too long for a badge."""
+    version = image.rpartition("/")[2].partition(":")[2].partition("-")[0]
+    return version if len(version) <= 4 else ""
 
 
 def _listening_ports(cluster: BaseCluster, objects: Objects) -> dict[str, frozenset[int]]:
@@ -833,7 +863,7 @@ def _queue(scaler: Object, length: float, pods_by_owner: Mapping[str, list[Objec
         name,
         "unready" if length else "plain",
         f"{length:g} waiting" if length else "Empty",
-        notes=["at the last poll"],
+        readings=["at the last poll"],
         badges=[Badge("", 3, place < length) for place in range(_QUEUE_PLACES)],
         links=[(key_of(pod), "route" if is_pod_ready(pod) else "idle") for pod in workers[:MAX_CARDS]],
         details=["This is the length that KEDA read at its last poll. A queue is not a Kubernetes object."],

@@ -92,14 +92,18 @@ class ShopStage(Stage):
     def _with_orders(self, card: Card) -> Card:
         waiting, printed = self._orders
         badges = [Badge("", 3, place < waiting) for place in range(_QUEUE_PLACES)]
-        return replace(card, status=f"{waiting} waiting", notes=[f"{printed} printed"], badges=badges)
+        return replace(card, status=f"{waiting} waiting", readings=[f"{printed} printed"], notes=(), badges=badges)
 
     def _small_node(self, node: Card) -> Card:
         pods = [_small_pod(pod) if pod else None for pod in node.members or ()]
         if node.state == "failing":
-            node = replace(node, status="NotReady", notes=(), members=pods)  # Its taints would only repeat that.
+            node = replace(
+                node, status="NotReady", aside="", notes=(), members=pods
+            )  # Its taints would only repeat that.
+        elif "capacity" in self.fields:
+            node = replace(node, members=pods)
         else:
-            node = replace(node, status=node.status if "capacity" in self.fields else "", members=pods)
+            node = replace(node, status="", aside="", members=pods)
         if node.label in self._powered_off:
             return replace(node, state="failing", status=node.status or "No power")
         return node

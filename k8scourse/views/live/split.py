@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, NamedTuple
+from zlib import crc32
 
 from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.analysis.traffic import REQUESTS, destination, route_probes, send
@@ -29,7 +30,7 @@ class _Result(NamedTuple):
 
     @property
     def key(self) -> str:
-        return f"Result//{self.name} {self.reason}"
+        return f"Result//{self.name} {crc32(self.reason.encode())}"
 
 
 @dataclass
@@ -50,7 +51,7 @@ class SplitStage(Stage):
             title = probe.url + "".join(f" with {name}: {value}" for name, value in probe.headers.items())
             series[title] = [self._result(trace) for trace in send(cluster, probe)]
         self._series = series
-        self._weights = "" if self.hides_causes else _weights(cluster)
+        self._weights = _weights(cluster)
         for title, results in series.items():
             if results and Counter(results) != Counter(before.get(title, ())):
                 shares = []
@@ -78,7 +79,7 @@ class SplitStage(Stage):
         if trace.server is not None and trace.is_assumed:
             return _Result(f"{destination(trace)} (not simulated)", is_workload=True, is_answered=True)
         name = f"status {trace.code}" if trace.code else "no answer"
-        return _Result(name, False, bool(trace.location), "" if self.hides_causes else trace.reason)
+        return _Result(name, False, bool(trace.location), trace.reason)
 
     def _mark(self, result: _Result) -> Badge:
         color = self._colors.setdefault(result.name, len(self._colors)) if result.is_answered else -1
@@ -107,8 +108,8 @@ class SplitStage(Stage):
             card,
             kind="Response",
             state="plain" if result.is_answered else "failing",
-            status=result.reason,
-            details=[result.reason or "Finding the cause is part of this task."],
+            aside=result.reason,
+            details=[result.reason],
             command="kubectl describe httproutes -A",
         )
 

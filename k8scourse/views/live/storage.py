@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -14,7 +14,7 @@ from k8scourse.kube.kubelet.written_files import pod_disk_prefix
 from k8scourse.kube.machinery.fieldpath import all_fields, get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.well_known import ZONE_LABEL
-from k8scourse.kube.storage.disks import disk_of
+from k8scourse.kube.storage.disks import Disks, disk_of
 from k8scourse.kube.storage.well_known import VOLUMES
 from k8scourse.shop.holdings import Holdings, holdings_of, pictures_in
 from k8scourse.views.live.deletions import DeletionStage, uid_of
@@ -73,17 +73,22 @@ def stores_of(cluster: BaseCluster) -> dict[str, Store]:
     kubelet = cluster.view.find_component(Kubelet)
     if kubelet is None:
         return {}
-    disks = kubelet.tools.processes.disks
+    informers = cluster.view.informers
+    return _stores_on(kubelet.tools.processes.disks, [*informers.list(VOLUMES), *informers.list("pods")])
+
+
+def _stores_on(disks: Disks, objects: Iterable[Object]) -> dict[str, Store]:
     owners = []
-    for volume in cluster.view.informers.list(VOLUMES):
-        owners.append((volume, disks.read(disk_of(volume["spec"], "") or "")))
     contents = disks.contents()
-    for pod in cluster.view.informers.list("pods"):
-        files: dict[str, str] = {}
-        for name in contents:
-            if name.startswith(pod_disk_prefix(uid_of(pod))):
-                files |= contents[name]
-        owners.append((pod, files))
+    for obj in objects:
+        if obj["kind"] == _VOLUME:
+            owners.append((obj, disks.read(disk_of(obj["spec"], "") or "")))
+        elif obj["kind"] == "Pod":
+            files: dict[str, str] = {}
+            for name in contents:
+                if name.startswith(pod_disk_prefix(uid_of(obj))):
+                    files |= contents[name]
+            owners.append((obj, files))
     stores = [Store(owner, holdings_of(files), pictures_in(files)) for owner, files in owners]
     return {uid_of(store.owner): store for store in stores if store.holdings}
 
@@ -113,18 +118,32 @@ class StorageStage(DeletionStage):
 
     kinds = ("Node", "Pod", _CLAIM, _VOLUME, "StorageClass")
     _stores: Mapping[str, Store] = {}
+    _told: Mapping[str, Store] = {}
+    """The stores that have had their captions."""
     _lost: Mapping[str, Store] = {}
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
+        if kubelet := cluster.view.find_component(Kubelet):
+            kubelet.tools.processes.disks.keep_history(lambda: kubelet.engine.moment)
         before = self._stores
-        self._stores = {} if self.hides_causes else stores_of(cluster)
+        self._stores = stores_of(cluster)
         lost = {uid: store for uid, store in before.items() if not _exists(cluster, store.owner)}
         self._lost = {**self._lost, **lost}
         for store in lost.values():
-            yield News(f"The {_title(store.owner)} is gone, and with it **{store.holdings}**.")
+            yield News(f"The {_title(store.owner)} is gone, and with it **{store.holdings}**.", is_finding=True)
         for uid, store in self._stores.items():
-            if uid not in before:
-                yield News(f"The {_title(store.owner)} now holds **{store.holdings}**.", [key_of(store.owner)])
+            if uid not in self._told:
+                yield News(
+                    f"The {_title(store.owner)} now holds **{store.holdings}**.", [key_of(store.owner)], is_finding=True
+                )
+        self._told = self._stores
+
+    def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:
+        if self.moment and (kubelet := cluster.view.find_component(Kubelet)):
+            # What is being deleted keeps its data, so that the picture can show what is lost with it.
+            doomed = {uid: store for uid, store in self._stores.items() if not _exists(cluster, store.owner)}
+            self._stores = doomed | _stores_on(kubelet.tools.processes.disks.at(self.moment), objects.values())
+        return super().scene_at(cluster, objects, time)
 
     def tells_about(self, kind: str, author: str) -> bool:
         return kind != "EndpointSlice"
@@ -162,9 +181,10 @@ class StorageStage(DeletionStage):
             used = []
             for name in claim_names(pod):
                 key = key_beside(pod, _CLAIM, name)
-                if key not in by_key and not self.hides_causes:
-                    by_key[key] = chains[key] = _Chain(_absent_claim(name, key, "does not exist", "failing"))
-                used += [by_key[key]] if key in by_key else []
+                if key not in by_key:
+                    absent = _absent_claim(name, key, "does not exist", "failing")
+                    by_key[key] = chains[key] = _Chain(replace(absent, is_finding=True))
+                used.append(by_key[key])
             box = self._pod_box(pod, zones, used)
             (used[0] if used else chains.setdefault(uid_of(pod), _Chain())).pods.append(box)
             for chain in used:
@@ -210,22 +230,19 @@ class StorageStage(DeletionStage):
             return replace(box, state="unready", rows=[Row("Terminating", style="status"), *rows])
         return box
 
-    def _settings_rows(self, *texts: str) -> list[Row]:
-        return [] if self.hides_causes else [Row(text) for text in texts if text]
-
     def _pod_box(self, pod: Object, zones: Mapping[str, str], used: Sequence[_Chain]) -> Box:
         node = pod["spec"].get("nodeName", "")
         status = ASSUMED if self._is_assumed(pod) else pod_status_text(pod)
         rows: list[Line] = [Row(f"{status} · {node or 'no node'}", style="status"), *self._contents(pod)]
         if len(set(zones.values()) - {""}) > 1:
-            rows += self._settings_rows(zones.get(node, ""))
-        claims = ", ".join(chain.claim.name for chain in used if chain.claim)
+            rows += _rows(zones.get(node, ""))
+        claims = ", ".join(chain.claim.name for chain in used if chain.claim and not chain.claim.is_finding)
         return replace(self._box(pod, "pod", pod_state(pod), rows), relation=claims and f"mounts {claims}")
 
     def _claim_box(self, claim: Object) -> Box:
         spec = claim["spec"]
         request = f"{get_path(spec, 'resources.requests.storage')}, {access_modes(spec.get('accessModes'))}"
-        rows = self._settings_rows(request, spec.get("storageClassName") or "")
+        rows = _rows(request, spec.get("storageClassName") or "")
         box = self._box(claim, "claim", _STATES.get(_phase_of(claim), "failing"), rows)
         return replace(box, relation="" if box.state == "terminating" else _phase_of(claim))
 
@@ -236,24 +253,26 @@ class StorageStage(DeletionStage):
             if isinstance(requirement, dict) and requirement.get("operator") == "In":
                 places += requirement["values"]
         is_confined = places and set(places) != zones - {""}
-        policy = self._settings_rows(f"reclaim policy: {spec['persistentVolumeReclaimPolicy']}")
+        policy = _rows(f"reclaim policy: {spec['persistentVolumeReclaimPolicy']}")
         if _phase_of(volume) == "Released" or uid_of(volume) in self._deletions:
             policy = [row._replace(style="cause") for row in policy]
-        offer = self._settings_rows(
-            f"{spec.get('storageClassName') or 'no class'}, {access_modes(spec['accessModes'])}"
-        )
-        rows = self._settings_rows(f"only in {', '.join(places)}" if is_confined else "")
+        offer = _rows(f"{spec.get('storageClassName') or 'no class'}, {access_modes(spec['accessModes'])}")
+        rows = _rows(f"only in {', '.join(places)}" if is_confined else "")
         # The claim of a bound volume already names its class.
         rows += [*offer, *policy] if _phase_of(volume) == "Available" else policy
         box = self._box(volume, "disk", _STATES.get(_phase_of(volume), "failing"), [*self._contents(volume), *rows])
         if box.state == "terminating":
             return replace(box, rows=[*box.rows, *policy])
-        return replace(box, aside=spec["capacity"]["storage"] if rows else "", relation=_phase_of(volume))
+        return replace(box, aside=spec["capacity"]["storage"], relation=_phase_of(volume))
 
     def _class_box(self, storage_class: Object) -> Box:
         facts = "default" if _is_default(storage_class) else get_path(storage_class, "parameters.type") or ""
         box = self._box(storage_class, "class", "plain", ())
-        return replace(box, aside="" if self.hides_causes else facts, rows=())
+        return replace(box, aside=facts, rows=())
+
+
+def _rows(*texts: str) -> list[Row]:
+    return [Row(text) for text in texts if text]
 
 
 # Layout

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Hashable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import groupby
+from itertools import groupby, starmap
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.reasons.words import capitalized, enumeration, has_flag
@@ -14,8 +14,9 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.simulation.journal import Decision, Occasion, Reason
 from k8scourse.simulation.state_log import Moment
+from k8scourse.views.live.disclosure import EVERYTHING, Disclosure
 from k8scourse.views.live.events import event_of
-from k8scourse.views.live.scene import Objects, Stage, actor_key, key_of
+from k8scourse.views.live.scene import News, Objects, Stage, actor_key, key_of
 from k8scourse.views.live.wording import MAIN_RANK, Event, cause_of, event_for
 
 if TYPE_CHECKING:
@@ -43,6 +44,14 @@ class Write(NamedTuple):
     @property
     def moment(self) -> Moment:
         return Moment(self.time, self.revision, self.decisions)
+
+    @property
+    def kind(self) -> str:
+        return self.key.partition("/")[0]
+
+    def undo(self, objects: dict[str, Object]) -> None:
+        """Put the earlier version of the object into *objects*."""
+        _put(objects, self.key, self.old)
 
 
 class Step(NamedTuple):
@@ -120,8 +129,9 @@ def steps_since(
     stage: Stage,
     *,
     first_decision: int = 0,
-    first_state: int = 0,
+    recorded: Sequence[tuple[Moment, News]] = (),
     told: Sequence[str] = (),
+    disclosure: Disclosure = EVERYTHING,
 ) -> list[Step]:
     """Return what has happened after a revision, in at most `MAX_STEPS` steps.
 
@@ -130,28 +140,29 @@ def steps_since(
         revision: The last revision that is not news.
         stage: The picture, which chooses what gets a caption.
         first_decision: The index of the journal's first entry that is news.
-        first_state: The same for the states of the control plane.
+        recorded: What has happened outside the store.
         told: The cause, or "", of each step that the story already has. A cause is given only once, and a long story
             omits details, to keep up with the clock.
+        disclosure: What may be told.
     """
     writes = []
     for write in writes_since(cluster, revision):
-        if stage.tells_about(write.key.partition("/")[0], write.author):
+        if stage.tells_about(write.kind, write.author):
             writes.append(write)
     recent = _recent_decisions(cluster, revision, stage, first_decision)
     objects = stage.objects_of(cluster)
     for write in reversed(writes):
-        _put(objects, write.key, write.old)
+        write.undo(objects)
 
     pairs = [
-        *_control_plane_events(cluster, revision, stage, first_state),
+        *starmap(_as_write, recorded),
         *_with_events(writes, recent, dict(objects), stage),
     ]
+    pairs = [(write, event and disclosure.told(event)) for write, event in pairs]
     groups = _grouped(sorted(pairs, key=lambda pair: pair[0].moment))
     if any(group.is_command for group in groups):
         told = ()
-    if not stage.hides_causes:
-        _assign_causes(groups, told)
+    _assign_causes(groups, told)
     steps = []
     for group in _shortened(groups, len(told)):
         for write in group.writes:
@@ -166,18 +177,12 @@ def steps_since(
     return steps
 
 
-def _control_plane_events(
-    cluster: BaseCluster, revision: int, stage: Stage, first_state: int
-) -> Iterator[tuple[Write, Event]]:
-    """Yield an empty write and an event for each change to what runs in the control plane."""
-    if not stage.tells_about("", "etcd"):
-        return
-    for moment, before, after in cluster.view.control_plane_states.changes(first_state):
-        if first_state or revision < moment.revision <= cluster.revision:
-            for news in stage.control_plane_news(before, after):
-                key = next(iter(news.keys), "")
-                write = Write(moment.revision, moment.time, "etcd", key, None, None, decisions=moment.decisions)
-                yield write, Event(news.caption, "", key, MAIN_RANK, news.cause)
+def _as_write(moment: Moment, news: News) -> tuple[Write, Event]:
+    """Return an empty write and an event for something that has happened outside the store."""
+    key = next(iter(news.keys), "")
+    author = "" if news.is_command else "etcd"
+    write = Write(moment.revision, moment.time, author, key, None, None, decisions=moment.decisions)
+    return write, Event(news.caption, "", key, MAIN_RANK, news.cause, is_finding=news.is_finding)
 
 
 def _recent_decisions(cluster: BaseCluster, revision: int, stage: Stage, first_decision: int) -> dict[int, Decision]:
@@ -197,8 +202,8 @@ def objects_at(cluster: BaseCluster, stage: Stage, revision: int, time: int) -> 
     """Return the objects at the end of a moment, given in nanoseconds, that is not earlier than a revision."""
     objects = stage.objects_of(cluster)
     for write in reversed(list(writes_since(cluster, revision))):
-        if write.time > time and stage.needs(write.key.partition("/")[0]):
-            _put(objects, write.key, write.old)
+        if write.time > time and stage.needs(write.kind):
+            write.undo(objects)
     return objects
 
 
@@ -219,7 +224,7 @@ def _with_events(
     command_times = {write.time for write in writes if not write.author}
     for index, decision in _news(recent, command_times):
         key = "/".join(decision.reason.subject)
-        event = event_for(decision.reason, known, shows_causes=not stage.hides_causes, is_plain=is_plain)
+        event = event_for(decision.reason, known, is_plain=is_plain)
         if event and not _is_system(decision.reason, known.get(key)):
             # `kubectl drain` repeats its evictions within one command.
             is_command = not decision.component and decision.reason.code != Code.EVICTION_REFUSED
@@ -328,6 +333,8 @@ def _group_for(groups: list[_Group], event: Event, write: Write, earliest: int) 
             and not has_other_cause
         ):
             groups[index].events.append(event)
+            if index + 1 == len(groups):
+                groups[index].moment = write.moment
             return index
     groups.append(_Group(write.moment, [event], not write.author, author=write.author))
     return len(groups) - 1

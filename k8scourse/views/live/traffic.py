@@ -43,11 +43,9 @@ class Audience:
     Attributes:
         fields: Those of the picture. The visitors may also place `orders`, be `strangers` who should get no page, or
             be told about in `plain` words.
-        hides_causes: Whether the learner is to find out why requests fail.
     """
 
     fields: Collection[str] = ()
-    hides_causes: bool = False
     _orders_fail: bool = False
     _latest: tuple[int, list[Visit]] | None = None
     """The time and the requests of the last result. A command at the same time starts from them."""
@@ -70,7 +68,7 @@ class Audience:
         traffic = _results(visitors, visits, objects, time)
         traffic["requests"] = [{"path": visit.path, "answered": visit.is_answered} for visit in moving]
         traffic["trouble"] = _trouble(visits, objects, "plain" in self.fields)
-        traffic["share"] = _share(visits, self.hides_causes)
+        traffic["share"], traffic["blame"] = _share(visits)
         # An order can be traced only in the present, so the frames on the way there keep the previous result.
         if "orders" in self.fields and time == cluster.now:
             self._orders_fail = orders_fail(cluster)
@@ -151,7 +149,7 @@ def _trouble(visits: list[Visit], objects: Objects, is_plain: bool) -> dict[str,
     for visit in visits:
         # Until its host name exists, nobody visits the application.
         has_failed = not visit.is_answered and visit.outcome != request_trace.NO_SUCH_NAME
-        if has_failed and visit.why and (event := event_for(visit.why, objects, shows_causes=True, is_plain=is_plain)):
+        if has_failed and visit.why and (event := event_for(visit.why, objects, is_plain=is_plain)):
             key = repr(sorted(gist(with_causes(visit.why)), key=repr))
             captions.setdefault(key, (capitalized(event.sentence.replace("{}", event.subject)), event.cause))
     return captions
@@ -164,16 +162,16 @@ def _page(visits: list[Visit], shown: Visit | None) -> str:
     return shown.page[:MAX_PAGE_LENGTH] if shown else ""
 
 
-def _share(visits: list[Visit], hides_causes: bool) -> str:
-    """Say how many requests fail, if only some do."""
+def _share(visits: list[Visit]) -> tuple[str, str]:
+    """Say how many requests fail, if only some do. The second text says the same with the reason, or is ""."""
     failed = [visit for visit in visits if not visit.is_answered]
     if len(failed) in (0, len(visits)):
-        return ""
+        return "", ""
     divisor = gcd(len(failed), len(visits))
     share = f"for {len(failed) // divisor} of {len(visits) // divisor}"
     # That Pod is no longer drawn, so nothing else would explain the failure.
     is_stale = all(visit.why and visit.why.code == Code.ENDPOINT_STALE for visit in failed)
-    return f"{share} by a stopped Pod" if is_stale and not hides_causes else f"{share} visitors"
+    return f"{share} visitors", f"{share} by a stopped Pod" if is_stale else ""
 
 
 def _error(visit: Visit) -> str:

@@ -29,6 +29,8 @@ class Event(NamedTuple):
     is_failure: bool = False
     topic: Hashable = None
     """What an event shares with those that differ only in a number of Pods."""
+    is_finding: bool = False
+    """Whether the sentence itself names a cause."""
 
 
 def about(obj: Object, sentence: str, rank: int = 2, cause: str = "") -> Event:
@@ -36,16 +38,24 @@ def about(obj: Object, sentence: str, rank: int = 2, cause: str = "") -> Event:
     return Event(sentence, _phrase(obj), key_of(obj), rank, cause)
 
 
-def event_for(reason: Reason, objects: Objects, *, shows_causes: bool, is_plain: bool = False) -> Event | None:
-    """Return the event for a reason that no write stands for, or None if nothing may be said about it."""
-    symptom = word(reason, shows_causes=shows_causes, subject="{}", is_plain=is_plain).symptom
+def event_for(reason: Reason, objects: Objects, *, is_plain: bool = False) -> Event | None:
+    """Return the event for a reason that no write stands for, or None if it has no symptom."""
+    symptom = word(reason, subject="{}", is_plain=is_plain).symptom
     if not symptom:
         return None
-    cause = cause_of(reason, objects) if shows_causes else ""
+    cause = cause_of(reason, objects)
     severity = table()[reason.code].severity
     rank = 1 if severity is Severity.WAITING else 2
     name = _name(reason.subject, objects)
-    return Event(symptom, name, "/".join(reason.subject), rank, cause, is_failure=severity > Severity.WAITING)
+    return Event(
+        symptom,
+        name,
+        "/".join(reason.subject),
+        rank,
+        cause,
+        is_failure=severity > Severity.WAITING,
+        is_finding=has_flag(reason, "reveals"),
+    )
 
 
 def cause_of(reason: Reason, objects: Objects) -> str:

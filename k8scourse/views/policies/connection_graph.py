@@ -13,6 +13,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.connectivity import OUTSIDE_ADDRESS, find_endpoint
 from k8scourse.kube.networking.name_server import name_servers
 from k8scourse.kube.networking.policies.endpoints import Endpoint
+from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.verdict import Connection, DirectionVerdict
 from k8scourse.views.live.scene import label_of
 
@@ -41,6 +42,8 @@ class Peer(NamedTuple):
     protocol: str = "TCP"
     replicas: int = 0
     """The number of a workload's Pods."""
+    is_named_range: bool = False
+    """Whether it is an address range that is known only from a rule."""
 
     @property
     def id(self) -> str:
@@ -69,13 +72,14 @@ class ConnectionGraph(NamedTuple):
     omitted: int
 
 
-def connection_graph(cluster: BaseCluster, *, shows_ranges: bool = False) -> ConnectionGraph:
-    """Evaluate the connections between the workloads, to DNS, and to and from the internet.
+def connection_graph(cluster: BaseCluster, network: ClusterNetwork | None = None) -> ConnectionGraph:
+    """Evaluate the connections between the workloads, to DNS, to named address ranges, and to and from the internet.
 
-    With *shows_ranges*, the outside address ranges that egress rules name are servers too.
+    *network* is the cluster's network at an earlier moment, in place of the present one.
     """
-    network, objects = cluster.view.network, cluster.view.informers
-    workloads = _workloads(cluster)
+    network = network or cluster.view.network
+    objects = cluster.view.informers
+    workloads = _workloads(cluster, network)
     shown = workloads
     if len(workloads) > MAX_WORKLOADS:
         # The Pods of addons must not crowd out the learner's own.
@@ -84,7 +88,7 @@ def connection_graph(cluster: BaseCluster, *, shows_ranges: bool = False) -> Con
     dns = [
         Peer("kube-system", "DNS", endpoint, number, "UDP") for endpoint, number in name_servers(objects, network)[:1]
     ]
-    ranges = _named_ranges(cluster)[:_MAX_RANGES] if shows_ranges else []
+    ranges = _named_ranges(network)[:_MAX_RANGES]
     graph = ConnectionGraph([*shown, internet], [*shown, *dns, *ranges, internet], [], len(workloads) - len(shown))
     for client in graph.clients:
         for server in shown if client is internet else graph.servers:
@@ -98,18 +102,18 @@ def connection_graph(cluster: BaseCluster, *, shows_ranges: bool = False) -> Con
     return graph
 
 
-def _named_ranges(cluster: BaseCluster) -> list[Peer]:
+def _named_ranges(network: ClusterNetwork) -> list[Peer]:
     """Return a peer for each ipBlock of an egress rule that one address outside the cluster can stand for."""
     peers: dict[str, Peer] = {}
-    for policy in cluster.view.informers.list("networkpolicies.networking.k8s.io"):
+    for policy in network.policies:
         for rule in policy["spec"].get("egress") or ():
             port = (rule.get("ports") or [{}])[0]
             number = port["port"] if isinstance(port.get("port"), int) else 443
             for target in rule.get("to") or ():
                 if address := _first_address(target.get("ipBlock")):
-                    endpoint = cluster.view.network.at(address)
+                    endpoint = network.at(address)
                     peer = Peer(_EXTERNAL, target["ipBlock"]["cidr"], endpoint, number, port.get("protocol", "TCP"))
-                    peers.setdefault(address, peer)
+                    peers.setdefault(address, peer._replace(is_named_range=True))
     return [peer for peer in peers.values() if not peer.endpoint.namespace]
 
 
@@ -137,9 +141,8 @@ def _first_port(cluster: BaseCluster, containers: Sequence[Object]) -> tuple[int
     return known[0] if known else (80, "TCP")
 
 
-def _workloads(cluster: BaseCluster) -> list[Peer]:
+def _workloads(cluster: BaseCluster, network: ClusterNetwork) -> list[Peer]:
     """Return one peer for each set of Pods with the same owner and labels."""
-    network = cluster.view.network
     pods = {pod_key(pod): pod for pod in network.pods}
     groups: dict[tuple[str, str, str], list[Endpoint]] = {}
     used = {home for resource, home in _CONNECTING_ADDONS.items() if cluster.view.informers.list(resource)}

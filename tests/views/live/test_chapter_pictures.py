@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import doctest
+import re
 from functools import partial
 
 import pytest
@@ -127,7 +128,11 @@ def test_an_address_range_of_an_egress_rule_is_drawn_apart_from_the_internet(hid
     spec = "{podSelector: {}, policyTypes: [Egress], egress: [{to: [{ipBlock: {cidr: 203.0.113.0/24}}]}]}"
     policy = f"{{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {{name: pay}}, spec: {spec}}}"
     play(picture, f"echo '{policy}' | kubectl apply -f -")
-    reached = [line.partition(":")[0] for line in picture.describe().splitlines() if "443 is allowed" in line]
+    reached = [
+        line.partition(":")[0]
+        for line in picture.describe().splitlines()
+        if re.search(r"→ (Internet|203.*) is allowed", line)
+    ]
     assert reached == ([] if hides_causes else ["203.0.113.0/24"])
 
 

@@ -46,13 +46,13 @@ def test_an_isolated_side_has_a_door_for_each_rule_and_equal_peers_share_a_wire(
     assert len(wires(picture.present, "wall")) == len(callers) + 1
     assert wires(picture.present, "open") == ["Egress wall 0"]
     assert len(wires(picture.present, "broken")) == 1
-    assert ("api → db on port 80 is allowed" in picture.describe()) == bool(callers)
+    assert ("api → db is allowed" in picture.describe()) == bool(callers)
 
 
 def test_a_connection_that_the_other_end_blocks_is_not_blamed_on_the_workload(picture):
     play(picture, policy("web", egress=[]))
     picture.message_handlers()["focus"]({"name": "default/db"})
-    assert "web → db on port 80 is blocked" in picture.describe()
+    assert "web → db is blocked" in picture.describe()
     assert "isolated" not in picture.describe()
     assert "its egress" in picture.present["scene"]
     assert wires(PolicyGraph(picture.cluster, hides_causes=True, has_history=False).present, "wall") == []
@@ -66,3 +66,8 @@ def test_many_workloads_and_rules_fit(picture):
         assert_fits(picture)
         play(picture, policy("db", ingress=[{"from": [pods(name)]} for name in names], egress=[]))
         assert_fits(picture)
+
+
+def test_each_frame_has_the_policies_of_its_moment(picture):
+    play(picture, f"kubectl create configmap early; sleep 1; {policy('db', ingress=[])}; kubectl delete netpol db")
+    assert [bool(wires(step, "wall")) for step in picture.story] == [False, True, False]

@@ -3,6 +3,7 @@
 import pytest
 
 from k8scourse import Cluster
+from k8scourse.views.live.disclosure import SymptomsOnly
 from k8scourse.views.live.drawing import still_html, to_text
 from k8scourse.views.live.scene import Stage, pod_state
 
@@ -47,7 +48,7 @@ def test_system_pods_are_folded_and_many_replicas_are_grouped():
 def test_a_diagnosis_shows_symptoms_only(cause):
     cluster = Cluster(nodes=[{"name": "n1", "taints": ["secret=yes:NoSchedule"]}])
     cluster.shell("kubectl run web --image=nginx:1.99; kubectl expose pod web --port=80 --selector=app=wbe")
-    hidden = Stage(hides_causes=True).scene(Stage().objects_of(cluster), {})
+    hidden = SymptomsOnly().scene(Stage().scene(Stage().objects_of(cluster), {}))
     assert cause in still_html(Stage().scene(Stage().objects_of(cluster), {}))
     assert cause not in still_html(hidden)
     assert "Pending" in to_text(hidden)

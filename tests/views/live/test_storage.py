@@ -48,3 +48,10 @@ def test_many_claims_fit_and_the_disk_with_data_stays(picture):
         assert_fits(picture)
         assert "6 pictures" in picture.describe()
     assert "a6" in picture.message_handlers()["details"]({"key": "Folded//rest"})["html"]
+
+
+@pytest.mark.parametrize("lesson", ["storage/reclaim-policy"])
+def test_each_frame_has_the_data_of_its_moment(picture):
+    removal = "kubectl exec deployment/albums -- rm /data/alps.svg"
+    play(picture, f"kubectl label pvc pictures a=1; {removal}; kubectl label pvc pictures b=2")
+    assert [step["scene"].count("<img") for step in picture.story] == [6, 5]

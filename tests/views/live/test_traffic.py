@@ -8,6 +8,7 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.cluster.config import VisitorsConfig
+from k8scourse.views.live.disclosure import SymptomsOnly
 from k8scourse.views.live.traffic import Audience, shows_result
 
 ADD_BROKEN_POD = "kubectl label pod broken app=web"
@@ -23,9 +24,9 @@ def cluster() -> Cluster:
 
 
 def traffic_of(cluster: Cluster, *fields: str, hides_causes: bool = False) -> dict[str, Any]:
-    traffic = Audience(fields, hides_causes).at(cluster, {}, cluster.now)
+    traffic = Audience(fields).at(cluster, {}, cluster.now)
     assert traffic is not None
-    return traffic
+    return SymptomsOnly().traffic(traffic) if hides_causes else traffic
 
 
 def test_a_bar_is_the_share_of_the_requests_that_failed_in_its_second(cluster: Cluster) -> None:
@@ -54,9 +55,9 @@ def test_a_partial_outage_shows_the_error_its_share_and_the_page_of_the_others(c
 @pytest.mark.parametrize("hides_causes", [False, True])
 def test_a_stopped_pod_is_blamed_unless_the_cause_is_to_be_found(cluster: Cluster, hides_causes: bool) -> None:
     cluster.shell("sleep 5; kubectl scale deployment web --replicas=1")
-    share = traffic_of(cluster, hides_causes=hides_causes)["share"]
-    assert "1 of 2" in share
-    assert ("Pod" in share) != hides_causes
+    traffic = traffic_of(cluster, hides_causes=hides_causes)
+    assert "1 of 2" in traffic["share"]
+    assert ("Pod" in traffic["blame"]) != hides_causes
 
 
 def test_the_last_bar_is_that_of_the_second_that_has_begun(cluster: Cluster) -> None:

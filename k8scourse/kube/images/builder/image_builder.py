@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from posixpath import normpath
 
@@ -26,6 +26,7 @@ from k8scourse.kube.images.image import Image, ImageLayer, file_contents
 from k8scourse.kube.images.reference import ImageReferenceError, parse_image, short_name
 from k8scourse.kube.shell.paths import is_within, parts_of
 from k8scourse.kube.shell.tree import Directory, File, get, put, walk
+from k8scourse.simulation.state_log import Moment, StateLog
 
 _CONVERTS_LINE_ENDINGS = r"dos2unix|fromdos|\\(r|015|x0[dD])|\r|\b(sed|perl|tr)\b"
 _ARGUMENT = r"^-|\.(m?js|ts|py|rb|php|jar|dll)$"
@@ -55,6 +56,9 @@ class ImageBuilder:
         """The last build."""
         self.revision = 0
         """Increases with each build, and when the nodes can get another image."""
+        self.name_history: StateLog[dict[str, bool]] = StateLog({})
+        """The `names` at each moment, and whether each was published."""
+        self.clock: Callable[[], Moment] = lambda: Moment(0, 0)
 
     def fork(self, images: MutableImages) -> ImageBuilder:
         """Return an independent copy for a forked cluster with *images*."""
@@ -63,6 +67,7 @@ class ImageBuilder:
         clone._builder = Builder({**self._builder.cache}, self._builder.effects)
         clone.context, clone.last, clone.revision = self.context, self.last, self.revision
         clone._configured_files = self._configured_files
+        clone.name_history = self.name_history.fork()
         return clone
 
     def use_folder(self, folder: Directory) -> None:
@@ -114,13 +119,18 @@ class ImageBuilder:
         self._builds[reference] = build if build.tag == name else replace(build, tag=name)
         if not is_in_registry(name):
             self._publish(build, name)
+        self._record_name(name)
 
     def push(self, name: str) -> Build | None:
         """Upload an image to `REGISTRY`, and return its build, or None if no image has that name."""
         build = self.find_build(name)
         if build is not None:
             self._publish(build, name)
+            self._record_name(build.tag)
         return build
+
+    def _record_name(self, name: str) -> None:
+        self.name_history.record(self.clock(), {**self.name_history.at(None), name: self.is_published(name)})
 
     def is_published(self, name: str) -> bool:
         """Return whether the nodes can get an image that was built here."""
