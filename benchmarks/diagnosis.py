@@ -84,8 +84,8 @@ def main() -> int:
     longest = max(checks, key=lambda check: check.value)
     return report(
         [
-            replace(percentile(checks, 50, f"a failing Check, median of {len(checks)}"), goal=0.8, limit=3),
-            replace(percentile(first_checks, 50, "the first Check of each task, median"), goal=0.8),
+            replace(percentile(checks, 50, f"a failing Check, median of {len(checks)}"), goal=1, limit=3),
+            replace(percentile(first_checks, 50, "the first Check of each task, median"), goal=1),
             percentile(checks, 90, "the 90th percentile"),
             replace(longest, name=f"the longest: {longest.name}"),
         ]

@@ -38,7 +38,7 @@ milestones:
     optional: true
     replaces: [canary]
     image_tag: my-shop:2.0
-    deploy: ["docker build -q -t my-shop:2.0 app", kubectl apply -f shop/]
+    deploy: ["docker build -q -t my-shop:1.0 -t my-shop:2.0 app", kubectl apply -f shop/]
   finale:
     # The incidents test most of these themselves, and the rest is the learner's choice now.
     replaces: [front-page, safe-updates, albums, routing, settings, print-orders, staff-page, gpu-node, volumes, policies, deployer, cleanup, autoscaling, own-image]

@@ -19,6 +19,7 @@ class NotSimulatedError(K8sCourseError):
 
     def __init__(self, what: str) -> None:
         super().__init__(f"not simulated yet: {what}")
+        self.what = what
 
 
 class UndefinedNameError(K8sCourseError, ValueError):

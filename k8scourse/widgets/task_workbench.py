@@ -565,6 +565,7 @@ def _goal_message(goal: GoalView, revealed: Diagnosis | None) -> Message:
             diagnosis = diagnosis.with_fix()
         message["diagnosis"] = {
             "cause": diagnosis.cause,
+            "rule": diagnosis.rule,
             "place": diagnosis.place,
             "file": diagnosis.file,
             "line": diagnosis.line,

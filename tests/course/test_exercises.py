@@ -112,7 +112,7 @@ def is_solved_by_fixes(task: Task, variant: Variant, faults: Sequence[Any]) -> b
 
 def core_diagnoses() -> list[str]:
     pages = [page for chapter in course_outline().chapters for page in chapter.pages if page.core]
-    return [name for page in pages for name in page.tasks if find_task(name).policy.hides_faults]
+    return [name for page in pages for name in page.tasks if find_task(name).type == "diagnosis"]
 
 
 @pytest.mark.slow

@@ -24,7 +24,7 @@ goals:
   hints: ["Replace the `value` of `SHOP_TITLE` with a `valueFrom`, which has a `fieldRef`."]
 - goal: When the pipeline changes the annotation in the template, the heading follows.
   after: [1]
-  feedback: A `value` is only a copy.
+  feedback: A `value` is only a copy, whereas the Downward API reads the metadata of each new Pod.
   test: Release the next build
   do:
   - shell: |

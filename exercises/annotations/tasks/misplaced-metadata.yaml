@@ -1,5 +1,6 @@
 title: The tidied manifest
 type: practice
+earlier_versions: ["74f4f42b8c71"]
 variables:
   tier: [storefront, public, edge]
   build: [1204, 1311, 1450]
@@ -40,9 +41,9 @@ goals:
   hints:
   - Select **Apply**, and fix what the server rejects. Then compare the Service's selector with the Pod template.
   - A selector looks only at labels. In the template, move `tier` from `annotations` to `labels`.
-- goal: "`kubectl describe deployment web` shows the contact `ada@shop.example` and the build $(build), under their keys."
+- goal: "The server accepts `web.yaml`, and `kubectl describe deployment web` shows the contact `ada@shop.example` and the build $(build), under their keys."
   feedback: A label's value allows only a few characters, while an annotation can hold any string. YAML reads unquoted digits as a number.
-  do: [{kubectl: describe deployment web}]
+  do: [{kubectl: apply --dry-run=server -f /web.yaml}, {kubectl: describe deployment web}]
   expect:
   - output: {contains: "shop.example/on-call: ada@shop.example"}
   - output: {matches: "(?s).*shop.example/build(: |=)$(build).*"}

@@ -1,5 +1,5 @@
 title: A new heading stops the printer
-type: practice
+type: discovery
 variables:
   title: [Winter sale, Prints for two, Open all night]
 task: >-

@@ -1,5 +1,5 @@
 title: Find a Pod's address
-type: practice
+type: discovery
 variables:
   name: [cache, sessions, memo]
 task: Every Pod has its own IP address. Find that of the Pod `$(name)`.

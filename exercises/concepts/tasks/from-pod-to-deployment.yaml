@@ -1,5 +1,5 @@
 title: From a bare Pod to a Deployment
-type: practice
+type: discovery
 minutes: 15
 variables:
   title: [Harbor Prints, City Lights, Desert Views]

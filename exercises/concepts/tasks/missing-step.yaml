@@ -1,5 +1,5 @@
 title: Take the missing step yourself
-type: practice
+type: discovery
 variables:
   nodes: [[n1, n2], [worker-a, worker-b], [east, west]]
 task: >-
@@ -16,7 +16,9 @@ rules:
   allow: [{kind: Deployment, name: web}, {kind: Pod}]
 goals:
 - goal: Visitors see the gallery.
-  feedback: In `kubectl describe pods`, the line `Node` is empty. Which program fills it in, and what exactly does it write?
+  feedback: >-
+    Each program acts on what the previous one has written, and a kubelet starts only the Pods that are assigned to its node. Look at
+    `kubectl get pods -o wide`.
   do: [{show: Visitors ask for the gallery.}]
   expect: [{gallery: 6}]
   hints:

@@ -1,5 +1,5 @@
 title: Three Pods, and the wrong ones answer
-type: practice
+type: discovery
 variables:
   tier: [public, front, live]
 task: >-

@@ -1,5 +1,5 @@
 title: The Pod that keeps coming back
-type: practice
+type: discovery
 variables:
   name: [trial, experiment, demo]
 task: >-

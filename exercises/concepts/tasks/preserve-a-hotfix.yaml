@@ -1,5 +1,5 @@
 title: Keep last night's hotfix
-type: practice
+type: discovery
 variables:
   title: [Summer sale, Free shipping, Two for one]
 task: >-

@@ -23,7 +23,8 @@ opening: [kubectl apply -f pod.yaml]
 panels: [Cluster+plain]
 goals:
 - goal: Visitors see the gallery.
-  feedback: The editor marks the lines that the server would reject. Point at a mark to read why.
+  feedback: >-
+    The server accepts a manifest only as a whole. The editor marks the lines that it would reject, and you can point at a mark to read why.
   do: [{show: Visitors ask for the gallery.}]
   expect: [{gallery: 6}]
   hints:

@@ -1,5 +1,5 @@
 title: It runs, but where?
-type: practice
+type: discovery
 variables:
   place: [testing, sandbox, team-b]
 task: >-

@@ -19,7 +19,7 @@ goals:
   hints: ["Start from the lesson's Job, and set `completions` in its `spec`."]
 - goal: Two of its Pods run at the same time, and never more.
   after: [1]
-  feedback: By default, a Job runs one Pod after another.
+  feedback: How many Pods run at once is separate from how many must succeed. By default, a Job runs one Pod after another.
   expect: [{field: {kind: Job, name: $(name), path: spec.parallelism, equals: 2}}]
   hints: ["Set `parallelism: 2`, and replace the Job."]
 - goal: A single failed request would fail the whole Job, without a retry.

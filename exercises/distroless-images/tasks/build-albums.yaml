@@ -31,7 +31,9 @@ rules:
   - {says: "belongs to another team, so leave it as it is", kind: Deployment, name: albums}
 goals:
 - goal: Visitors see the gallery.
-  feedback: Look at the Pod of `albums` with `kubectl get pods` and `kubectl logs deployment/albums`. Is it newer than your build, and which part of the shop does it run?
+  feedback: >-
+    A Pod keeps the image with which it started, and without `args` it runs that image's own command. Look at `kubectl get pods` and
+    `kubectl logs deployment/albums`.
   expect: [{gallery: 6}]
   hints:
   - The program is the same as for `web`, and needs the same files and libraries. Its argument selects the part of the shop.

@@ -1,5 +1,6 @@
 title: The manifest from before
 type: practice
+earlier_versions: ["78a0f87723a3"]
 variables:
   tool: [curl -f, wget -qO-]
 task: >-
@@ -18,6 +19,7 @@ files:
 opening: [kubectl get pods]
 rules:
   allow: [{kind: Deployment, name: web}, {rule: command}]
+  limits: [{says: keep the image, rule: containers}]
 goals:
 - goal: Visitors see the gallery.
   feedback: Neither the container's command nor its probe can use a program that the image lacks. `kubectl describe pods` names the one that is missing.

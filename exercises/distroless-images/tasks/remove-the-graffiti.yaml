@@ -1,5 +1,5 @@
 title: Remove the graffiti
-type: practice
+type: discovery
 variables:
   file: [banner, advert, award]
 task: >-

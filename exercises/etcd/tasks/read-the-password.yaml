@@ -1,5 +1,5 @@
 title: The auditor's question
-type: practice
+type: discovery
 variables:
   secret: [staff-login, back-office, office-access]
   password: [orchid-77, maple-31, cedar-58]

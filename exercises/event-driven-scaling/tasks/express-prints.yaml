@@ -19,8 +19,8 @@ rules:
 goals:
 - goal: $(plan.orders) orders that arrive at once are printed within 80 seconds.
   feedback: >-
-    KEDA asks for one worker for every `listLength` orders, up to the maximum. `READY` in `kubectl get scaledobject` shows whether it can read
-    the list.
+    KEDA reads the list from its own namespace, and asks for one worker for every `listLength` orders, up to the maximum. `READY` in
+    `kubectl get scaledobject` shows whether it can read the list.
   test: Send the orders at once
   do:
   - run: 1m
@@ -31,6 +31,9 @@ goals:
   - run: 40s
   - show: "**80 seconds** have passed, and every print should be done."
   expect: [{printed: $(plan.orders)}]
+  causes:
+  - when: [{field: {kind: ScaledObject, name: worker, path: "spec.triggers[0].metadata.address", equals: "redis:6379"}}]
+    text: KEDA cannot find `redis`, the name in the trigger's `address`. A short name works only in its own namespace, and KEDA runs in another.
   hints:
   - A print takes three seconds, so you need all the printers, and you need them early.
   - The number of workers is the length of the queue divided by `listLength`. From zero, the first also waits for KEDA's next poll.

@@ -1,5 +1,6 @@
 title: Rename a Deployment without losing its Pod
 type: exercise
+earlier_versions: ["66f466478f58"]
 minutes: 20
 objectives:
 - Delete an owner and keep its dependents.
@@ -81,6 +82,7 @@ goals:
   after: [same-pod]
   feedback: A Deployment adopts a ReplicaSet that has no owner and matches its selector.
   expect:
+  - kept: {kind: ReplicaSet, selector: app=albums}
   - count: {kind: ReplicaSet, selector: app=albums, equals: 1}
   - count: {kind: ReplicaSet, where: {"metadata.ownerReferences[0].name": albums}, equals: 1}
   - replicas: {kind: Deployment, name: albums, equals: 1}

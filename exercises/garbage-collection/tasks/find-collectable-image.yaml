@@ -1,5 +1,5 @@
 title: Which image goes first?
-type: practice
+type: discovery
 task: >-
   The disk of the node `n1` is filling up. It has the images of the shop, and of everything that has run there before. Find the one that image garbage
   collection can delete.

@@ -93,7 +93,7 @@ goals:
   - Look closely at the policy `$(fault.policy)`.
 - goal: Visitors still see the gallery.
   after: [1]
-  feedback: Visitors must reach `web`, and `web` must reach `albums`.
+  feedback: "Under a default-deny policy, each connection needs a rule: from the visitors to `web`, and from `web` to `albums`."
   do: [{shell: "kubectl exec deployment/web -- wget -qO- -T 2 --post-data=all http://albums/samples || true"}]
   expect: [{gallery: 6}]
   hints: [Narrow the policy that allows too much. The shop still needs its two connections.]

@@ -1,5 +1,5 @@
 title: Protect the orders
-type: practice
+type: discovery
 variables:
   app: [blog, forum, wiki]
 task: >-

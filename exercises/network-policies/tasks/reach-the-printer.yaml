@@ -1,5 +1,5 @@
 title: Nothing reaches the printer
-type: practice
+type: discovery
 variables:
   label: [printer, workers, print-worker]
 task: >-
@@ -62,7 +62,7 @@ goals:
   - Compare the peers of Redis with `kubectl get pods --show-labels`.
 - goal: Still, only `web` and `worker` can connect to Redis, and `worker` reaches only Redis and the DNS ports in `kube-system`.
   after: [1]
-  feedback: Correct the two rules, and keep both policies.
+  feedback: A Pod that no policy selects is unrestricted, and a rule without peers or without ports allows all of them.
   expect:
   - connections:
       permitted:

@@ -9,12 +9,14 @@ files:
   shop/albums.yaml: ""
 goals:
 - goal: The Deployment `albums` has a ready Pod with the label `app=albums`.
+  feedback: A Deployment's Pods get their labels from its template, and the `args` of the container choose the part of the shop that runs.
   expect:
   - field: {kind: Deployment, namespace: shop, name: albums, path: "status.readyReplicas", greater_than: 0}
   - field: {kind: Deployment, namespace: shop, name: albums, path: "spec.template.metadata.labels.app", equals: albums}
   hints: ["Copy `shop/web.yaml`, and change the name and the labels. Use one replica, because each Pod has its own files."]
 - goal: The photographer can upload to the Service `albums` on port 80.
   after: [1]
+  feedback: A Service accepts requests on its `port`, and forwards them to the `targetPort` of the Pods that its selector matches.
   do:
   - &upload {kubectl: {command: "exec -n studio photographer -- curl -sS -m 3 -X PUT -d '<svg/>' http://albums.shop/pictures/zebra.svg", may_fail: true}}
   expect: [{output: {contains: Stored}}]

@@ -54,7 +54,8 @@ files:
                   type: RuntimeDefault
 goals:
 - goal: The Job succeeds, and its claim has your own class `bulk-storage`, with disks of the type `st1`.
-  feedback: "`kubectl describe pvc archive` shows what the provisioner reports."
+  feedback: >-
+    A claim names its class, and the class gives its driver the type of disk. `kubectl describe pvc archive` shows what the driver reports.
   do:
   - kubectl: create job trial -n shop --from=cronjob/archive
   - kubectl: {command: wait -n shop job/trial --for=condition=Complete, may_fail: true}
@@ -65,6 +66,7 @@ goals:
   hints: ["Copy the class and the claim of Redis, and request at least 125Gi."]
 - goal: The disk is kept if someone deletes the claim.
   after: [1]
+  feedback: A volume gets its reclaim policy from its class, and the default is to delete the disk with the claim.
   expect: [{field: {kind: StorageClass, name: bulk-storage, path: reclaimPolicy, equals: Retain}}]
   hints: ["Set the `reclaimPolicy` of the class. To change it in your cluster, delete the class and apply the file again."]
 takeaway: Each kind of data has the storage that suits it, and no Pod names a disk.

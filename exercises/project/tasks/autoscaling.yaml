@@ -8,24 +8,31 @@ task: |
 panels: [Scaling, Chart, Shop]
 goals:
 - goal: KEDA can read the queue, and ten minutes without orders leave no worker running.
-  feedback: "`kubectl describe scaledobject worker` shows KEDA's errors."
+  feedback: >-
+    KEDA connects to Redis itself, from its own namespace, so it needs an address, a password and a policy that work from there. `kubectl
+    describe scaledobject worker` shows its errors.
   do: [{run: 10m}, {show: Nobody has ordered for **ten minutes**.}]
   expect:
   - condition: {kind: ScaledObject, namespace: shop, name: worker, type: Ready, status: "True"}
   - field: {kind: Deployment, namespace: shop, name: worker, path: "spec.replicas", equals: 0}
+  causes:
+  - when: [{field: {kind: ScaledObject, namespace: shop, name: worker, path: "spec.triggers[0].metadata.address", equals: "redis:6379"}}]
+    text: KEDA cannot find `redis`, the name in the trigger's `address`. A short name works only in its own namespace, and KEDA runs in another.
   hints:
   - KEDA connects to Redis from its own namespace. That matters for the address, and for your network policies.
   - Use the address `redis.shop:6379`, and let the policy of Redis admit the namespace `keda`.
 - goal: The first order of the day is printed within a minute.
   after: [1]
-  feedback: Order one print, and watch `ACTIVE` in `kubectl get scaledobject`.
+  feedback: KEDA starts the first worker at its next poll, and only if the list that it reads is longer than the activation threshold.
   test: Order the first print
   do: [{run: 1m}, {start_visitors: "http://web.shop"}, {order_prints: 1}, {run: 1m}]
   expect: [{printed: 1}]
   hints: ["Check `listName`. The order also waits for KEDA's next poll, so `pollingInterval` must leave time to start a Pod."]
 - goal: In a sale, 40 orders that arrive at once are printed within two minutes.
   after: [2]
-  feedback: One worker prints 20 orders in a minute, and the first starts only after KEDA's next poll.
+  feedback: >-
+    KEDA asks for one worker for every `listLength` orders, up to the maximum. Each prints 20 orders in a minute, and the first starts only
+    after KEDA's next poll.
   test: Start the sale
   do:
   - run: 1m
@@ -40,7 +47,7 @@ goals:
   hints: ["The number of workers is the length of the queue divided by `listLength`, up to `maxReplicaCount`."]
 - goal: In the hour of that sale, all workers together run for at most 10 minutes.
   after: [3]
-  feedback: Printing takes two minutes in all. For the rest of the time, workers wait to be removed.
+  feedback: Printing takes two minutes in all. After that, every worker that was started stays idle until KEDA's cooldown period is over.
   test: Count the minutes of the sale
   do: [{run: 1m}, {start_visitors: "http://web.shop"}, {order_prints: 40}]
   expect: [{worker_minutes: 10}]
@@ -49,6 +56,7 @@ goals:
   - Shorten `cooldownPeriod`, start fewer workers, or do both.
 - goal: Applying your files again does not reset the number of workers.
   after: [1]
+  feedback: "`kubectl apply` sets every field that a file has, even one that an autoscaler manages."
   # With one trial, a file that happens to have that number would pass.
   test: Apply the files again
   do:

@@ -86,6 +86,7 @@ goals:
   hints: ["Give the route two `backendRefs`, each with a `weight`.", "Policies add up, so you can put new ones into `shop/canary.yaml`: to `canary`, and from it to `albums`."]
 - goal: "`canary` can take orders too."
   after: [1]
+  feedback: A Pod with other labels needs its own place in the policies, and the same settings as `web`.
   do: [{kubectl: {command: "exec -n shop deployment/canary -- wget -qO- --post-data=picture=alps http://localhost:8080/orders", may_fail: true}}]
   expect: [{output: {contains: Thank you}}]
   hints: ["It also needs a connection to Redis."]

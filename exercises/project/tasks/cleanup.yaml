@@ -10,7 +10,9 @@ files:
   shop/smoke-test.yaml: ""
 goals:
 - goal: The test runs every ten minutes. It succeeds while the gallery works, and not while it is down.
-  feedback: Start a Job from your CronJob, and read `kubectl get jobs` and the logs of its Pod.
+  feedback: >-
+    A Job succeeds if its command exits with code 0, as `curl` does by default even for an error page. Its Pod is subject to the policies like any other. Start a Job from your CronJob,
+    and read the logs of its Pod.
   test: Run the smoke test
   do:
   - start_visitors: http://web.shop
@@ -31,7 +33,7 @@ goals:
   - Without `-f`, `curl` succeeds even if the response is an error.
 - goal: You can read the logs of a test for at least two minutes. After ten, its Job and its Pod are gone.
   after: [1]
-  feedback: Start a Job from your CronJob, and look at `kubectl get jobs` after `sleep 120` and after `sleep 600`.
+  feedback: A finished Job stays, with its Pod and its logs, until its time to live is over or a history limit removes it.
   test: Wait ten minutes after a test
   do:
   - *trial
@@ -41,6 +43,7 @@ goals:
   expect: [{absent: {kind: Job, namespace: shop, name: trial}}]
   hints: ["A history limit keeps a number of Jobs, however old they are.", "`ttlSecondsAfterFinished` belongs in `spec.jobTemplate.spec`."]
 - goal: "`web` keeps at most three old ReplicaSets, and you can still roll back."
+  feedback: A Deployment keeps ten old ReplicaSets by default, and a rollback needs at least one.
   expect:
   - field: {kind: Deployment, namespace: shop, name: web, path: "spec.revisionHistoryLimit", one_of: [1, 2, 3]}
   hints: ["Set `revisionHistoryLimit` in the `spec` of the Deployment."]

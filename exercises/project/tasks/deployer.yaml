@@ -8,7 +8,9 @@ files:
   shop/deployer.yaml: ""
 goals:
 - goal: "`deployer` can release a version, follow the rollout, and roll it back."
-  feedback: Try the three commands as `deployer`. Each error names the permission that is missing.
+  feedback: >-
+    One command sends several requests, and each needs a rule. Try the three commands as `deployer`, because each error names a missing
+    permission.
   test: Release and roll back
   do:
   - start_visitors: http://web.shop
@@ -28,6 +30,7 @@ goals:
   - The commands get, list, watch and patch Deployments, and list ReplicaSets.
 - goal: It can change nothing but Deployments, read nothing but them and their ReplicaSets, and create or delete nothing. Nobody else gains a permission.
   after: [1]
+  feedback: A rule allows every combination of its resources and verbs.
   expect:
   - permissions:
       permitted:
@@ -39,6 +42,7 @@ goals:
         - {apiGroups: [apps], resources: [replicasets], verbs: [get, list, watch]}
   hints: ["Read `kubectl auth can-i --list --as=system:serviceaccount:shop:deployer`."]
 - goal: The Pods of `web` have no API token, because the shop never calls the Kubernetes API.
+  feedback: Every Pod gets the token of its ServiceAccount, unless the Pod or the account turns that off.
   expect: [{intruder: {namespace: shop, selector: app=web, finds_no: [token]}}]
   hints: ["`automountServiceAccountToken: false` belongs in the `spec` of the Pod template."]
 takeaway: The pipeline has no direct access to Secrets. It can still change what a Pod mounts, so protect its token.

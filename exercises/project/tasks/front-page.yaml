@@ -28,6 +28,7 @@ goals:
   hints: ["Type both commands into the terminal, and watch the live view."]
 - goal: "`shop/web.yaml` asks for at least two replicas of `web`, and keeps the lines `app: web`."
   after: [1]
+  feedback: "`replicas` says how many Pods a Deployment keeps, and the Service finds them by their label."
   expect:
   - field: {kind: Deployment, namespace: shop, name: web, path: "status.readyReplicas", greater_than: 1}
   # Later goals and the course's policies find the Pods by this label.

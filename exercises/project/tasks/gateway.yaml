@@ -5,11 +5,14 @@ task: Replace the Ingresses in `shop/routes.yaml` with a Gateway of the class `e
 panels: [Shop, Traffic, Cluster]
 goals:
 - goal: The Gateway `public` serves the gallery at `https://shop.example`, with the certificate in `shop-tls`.
-  feedback: "`kubectl describe gateway,httproute` shows what the controller has accepted."
+  feedback: >-
+    A listener ends TLS with its certificate, and a route must attach to that listener. `kubectl describe gateway,httproute` shows what the
+    controller has accepted.
   expect: [{traffic: {url: "https://shop.example/", gateway: shop/public}}]
   hints: ["A listener with the protocol `HTTPS` names the Secret under `tls.certificateRefs`. An HTTPRoute leads from there to `web`."]
 - goal: It redirects `http://shop.example` and `http://photos.example` there, with the status 301.
   after: [1]
+  feedback: A route attaches to every listener unless it names one, and a redirect has the status 302 by default.
   expect:
   - traffic: {url: "http://shop.example/", gateway: shop/public, status: 301, location: "https://shop.example/"}
   - traffic: {url: "http://photos.example/", gateway: shop/public, status: 301, location: "https://shop.example/"}

@@ -4,7 +4,9 @@ minutes: 10
 task: The photo printer has been moved to the node `gpu-1`, which is reserved for that work. Move `worker` there too. Nobody has tidied the nodes' labels since then, so compare them before you choose one.
 goals:
 - goal: "`worker` can run on `gpu-1`, which stays reserved, and prints orders there."
-  feedback: "`kubectl describe node gpu-1` shows its labels and taints."
+  feedback: >-
+    A Pod needs a toleration for each taint of a node, and the node needs every label of the Pod's node selector. `kubectl describe node
+    gpu-1` shows both.
   test: Order a print
   do:
   - kubectl: cordon n1 n2 n3 control-plane
@@ -19,6 +21,9 @@ goals:
   hints: ["The Pod template needs a toleration for the node's taint."]
 - goal: If that node is unavailable, orders wait, and `worker` does not run elsewhere.
   after: [1]
+  feedback: >-
+    A toleration does not keep a Pod off other nodes. A node selector does, but only if no other node has its labels. Compare `kubectl get
+    nodes --show-labels`.
   test: Close gpu-1
   do:
   - kubectl: cordon gpu-1

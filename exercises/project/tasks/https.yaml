@@ -4,7 +4,7 @@ minutes: 10
 task: The staff's password crosses the internet unencrypted. The Secret `shop-tls` has a certificate for `shop.example`. You have also bought the name `photos.example`.
 goals:
 - goal: "`https://shop.example` shows the gallery with that certificate, and HTTP redirects to it."
-  feedback: "`kubectl describe ingress` shows which Secret terminates TLS for which host."
+  feedback: An Ingress uses a certificate only for the hosts that are listed with its Secret, which `kubectl describe ingress` shows.
   do:
   - kubectl: "get ingress -n shop -o jsonpath={..secretName}"
   - check: [{output: {contains: shop-tls}}]
@@ -15,6 +15,7 @@ goals:
   - output: {contains: "Pictures: alps"}
   hints: ["Read `kubectl explain ingress.spec.tls`. With that field, ingress-nginx redirects HTTP by itself."]
 - goal: Every page of `http://photos.example` redirects permanently to `https://shop.example/`.
+  feedback: An annotation applies to every host of its Ingress, but only to requests that match one of its paths.
   do:
   - kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -i http://photos.example/", may_fail: true}
   - check: [&permanent {output: {matches: '(?s)HTTP/1.1 30[18] .*Location: https://shop.example.*'}}]

@@ -9,7 +9,9 @@ files:
   app/Dockerfile: ""
 goals:
 - goal: "`web`, `albums` and `worker` run your image. Visitors see the gallery, and get their prints."
-  feedback: If a container exits, read its logs and `kubectl describe pod`.
+  feedback: >-
+    The last stage has only what is copied into it, and Python finds libraries in another directory only through `PYTHONPATH`. A container's
+    `args` replace the image's `CMD`, and keep its `ENTRYPOINT`.
   test: Order a print
   do:
   - start_visitors: http://web.shop

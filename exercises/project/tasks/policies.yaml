@@ -7,7 +7,7 @@ files:
   shop/policies.yaml: ""
 goals:
 - goal: A new Pod in `shop` accepts no connections.
-  feedback: "`kubectl get networkpolicies` shows which Pods each policy selects. Would one select a Pod without labels?"
+  feedback: A Pod accepts every connection until a policy selects it, and only an empty selector matches every Pod.
   test: Start a new Pod
   do: [{kubectl: "run newcomer -n shop --image=nginx:1.27"}, {run: 10s}]
   expect:

@@ -44,7 +44,8 @@ files:
 panels: [Shop+orders, Cluster]
 goals:
 - goal: The shop accepts an order, and Redis still asks for its password.
-  feedback: Order a print, and then read `kubectl logs -l app=web`.
+  feedback: >-
+    `web` finds Redis by the name of its Service, and both need the same password. Order a print, and then read `kubectl logs -l app=web`.
   do:
   - kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}
   - check: [{output: {contains: Thank you}}]
@@ -53,7 +54,9 @@ goals:
   hints: ["The host name `redis` needs a Service.", "Copy the variable `REDIS_PASSWORD` from `shop/redis.yaml` to `shop/web.yaml`."]
 - goal: The Deployment `worker`, whose Pods have the label `app=worker`, prints it within a minute.
   after: [1]
-  feedback: Read `kubectl logs deployment/worker`.
+  feedback: >-
+    The `args` of a container choose the part of the shop that runs, and each container needs its own variables. Read `kubectl logs
+    deployment/worker`.
   test: Order a print
   do:
   - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}}

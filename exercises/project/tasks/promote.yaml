@@ -1,9 +1,11 @@
 title: Release version 2.0
 type: milestone
+earlier_versions: ["3d95f87a8323"]
 minutes: 5
 task: Visitors like the new design. `SHOP_VERSION` in `app/Dockerfile` selects it, and the **Build** button now tags your image as `my-shop:2.0`. Try to finish the release without a failed request.
 goals:
 - goal: "`web`, `albums` and `worker` run `my-shop:2.0`, and the page shows `v2`."
+  feedback: A tag is only a name. The Dockerfile decides what an image contains, and each Deployment decides which image it runs.
   do: [{kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://web.shop", may_fail: true}}]
   expect:
   - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].image", equals: "my-shop:2.0"}
@@ -13,9 +15,13 @@ goals:
   hints: ["Set `SHOP_VERSION=2.0`, build the image, and change the tag in the three Deployments."]
 - goal: "`web` answers all visitors, and your files have no canary."
   after: [1]
+  feedback: A route sends each backend its share of the requests, even if that Service no longer exists.
   expect:
   - absent: {kind: Deployment, namespace: shop, name: canary}
   - traffic: {url: "https://shop.example/", gateway: shop/public, workload: web}
+  causes:
+  - when: [{exists: {kind: Deployment, namespace: shop, name: canary}}]
+    text: Your files still have the Deployment `canary`, so applying them would start it again.
   hints: ["Change the route first. Then run `kubectl delete -f shop/canary.yaml` and `rm shop/canary.yaml`."]
 takeaway: Your shop is complete. The finale tests it with four incidents.
 solution:

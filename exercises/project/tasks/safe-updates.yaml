@@ -9,6 +9,7 @@ task: |
   Version 2.0 starts slowly, and 2.1 is broken. Prepare `shop/web.yaml` for both, but keep version 1.0 in the file. The shop reports whether it is ready at `/readyz` on port 8080.
 goals:
 - goal: No request fails during an update to the broken `photo-shop:2.1`.
+  feedback: A Pod gets requests as soon as it is ready, and only a probe of the right path can tell that a running program is broken.
   test: Release the broken version
   do:
   - start_visitors: http://web.shop
@@ -17,7 +18,9 @@ goals:
   expect: [{failed_requests: {at_most: 0}}]
   hints: ["A rollout continues as soon as a new Pod is ready. What decides that?", "Add a `readinessProbe` with `httpGet` to the container."]
 - goal: No request fails during an update to `photo-shop:2.0`.
-  feedback: Requests can fail at a Pod that is starting, and at one that is stopping.
+  feedback: >-
+    A starting Pod gets requests as soon as it counts as ready. A stopping Pod still gets them for a moment, so its program must not exit at
+    once.
   test: Release version 2.0
   do:
   - start_visitors: http://web.shop
@@ -28,6 +31,7 @@ goals:
   expect: [{failed_requests: {at_most: 0}}]
   hints: ["A deleted Pod still gets requests for a moment, so it must not stop at once.", "Add `lifecycle: {preStop: {sleep: {seconds: 5}}}` to the container."]
 - goal: The container has a CPU request and a memory limit, and the file does not release version 2.0.
+  feedback: A request reserves room on a node, and a limit caps what a container may use. Both belong to the container.
   expect:
   - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].resources.requests.cpu", matches: ".+"}
   - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].resources.limits.memory", matches: ".+"}

@@ -7,7 +7,7 @@ task: |
   `curl -sS -u staff:sesame http://shop.example/staff`
 goals:
 - goal: Strangers get `403 Forbidden` for the staff page, even with an address inside the cluster, and still get the gallery.
-  feedback: An annotation applies to every path of its Ingress, but a host can have several Ingresses. `kubectl describe ingress` shows yours.
+  feedback: The controller ignores an annotation that it does not know. One that it knows applies to every path of its Ingress, but a host can have several Ingresses. `kubectl describe ingress` shows yours.
   causes:
   - when: [{traffic: {url: "http://shop.example/", status: 403}}]
     text: Strangers are turned away from the gallery too.
@@ -24,7 +24,7 @@ goals:
   # A rule without a host is a second way to the same page.
   - traffic: {url: "http://shop.example/staff", headers: {Host: other.example}, status: 401, percent: 0}
   hints:
-  - An annotation applies to every path of its Ingress, and the gallery must stay public.
+  - The gallery must stay public, so its Ingress cannot have the allowlist.
   - Add a second Ingress to `shop/routes.yaml`, with the same host and the path `/staff`. Give only this one the annotation.
 - goal: The staff can still log in there, from every address of the office and from no other.
   after: [1]

@@ -27,14 +27,14 @@ goals:
   - "The shop runs as the user 10001. `fsGroup: 10001` in the Pod's `securityContext` lets it write to a new volume."
 - goal: Pods on several nodes can use the claim `pictures` at once, so that `albums` can have a second replica.
   after: [1]
-  feedback: Compare `ACCESS MODES` in `kubectl get pvc` with what two nodes need.
+  feedback: The access mode of a claim says on how many nodes it can be mounted, and its class must provide storage that can do this.
   expect:
   - field: {kind: PersistentVolumeClaim, namespace: shop, name: pictures, path: status.accessModes, includes: ReadWriteMany}
   hints:
   - A disk is attached to one node at a time. Which class provides something else?
   - "Use the class `shared` and the access mode `ReadWriteMany`. To change the claim in your own cluster, select **Undo** until it is gone."
 - goal: The orders survive an update that moves Redis to another node.
-  feedback: Redis needs a claim at `/data`, and its old Pod must let go of the disk.
+  feedback: Redis needs a claim at `/data`, and its old Pod must let go of the disk. A rolling update keeps that Pod until the new one is ready.
   test: Move Redis
   do:
   - start_visitors: http://web.shop
@@ -56,7 +56,7 @@ goals:
 - goal: Redis uses the claim `orders`, which has an SSD.
   after: [3]
   do: [{kubectl: "get pods -n shop -l app=redis -o jsonpath={..claimName}"}]
-  feedback: No class in this cluster provides disks yet, so write one.
+  feedback: A claim gets the type of disk that its class asks the driver for. No class in this cluster provides disks until you write one.
   expect:
   - field: {kind: PersistentVolumeClaim, namespace: shop, name: orders, path: "metadata.annotations['volume.kubernetes.io/storage-provisioner']", equals: ebs.csi.aws.com}
   - output: {contains: orders}
@@ -64,7 +64,7 @@ goals:
   hints: ["Write a StorageClass with the provisioner `ebs.csi.aws.com` and the `type` `gp3`, and name it in the claim."]
 - goal: That disk would survive the deletion of its claim.
   after: [4]
-  feedback: Look at `RECLAIM POLICY` in `kubectl get pv`.
+  feedback: A volume gets its reclaim policy from its class, and the default is to delete the disk with the claim.
   do:
   - shell: kubectl get pv $(kubectl get pvc -n shop orders -o jsonpath='{.spec.volumeName}') -o jsonpath='{.spec.persistentVolumeReclaimPolicy}'
   expect: [{output: {stdout: Retain}}]

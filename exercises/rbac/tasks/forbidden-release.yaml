@@ -84,7 +84,7 @@ rules:
   - {kind: Pod}
 goals:
 - goal: The pipeline can release version 2.0, and visitors see it.
-  feedback: Read the error. Then follow the chain from the Pod to its account, to the binding, and to the rule.
+  feedback: A Pod's request is allowed only if a binding names its ServiceAccount, and the bound role has a matching rule. Read the error, and follow that chain.
   test: Run the pipeline
   do:
   - shell: kubectl set image deployment/web photo-shop=photo-shop:1.0; sleep 40

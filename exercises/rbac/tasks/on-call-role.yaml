@@ -1,5 +1,5 @@
 title: On call, and locked out
-type: practice
+type: discovery
 variables:
   user: [ben, mia, omar]
 task: >-
@@ -17,7 +17,7 @@ rules:
 goals:
 - goal: After a bad release, `$(user)` can bring the gallery back with a rollback.
   feedback: >-
-    One command sends several requests, and each needs a rule with its API group, resource and verb. Try `kubectl rollout undo deployment/web
+    One command sends several requests, and each needs a rule with its API group, its verb, and its resource in the plural. Try `kubectl rollout undo deployment/web
     --as=$(user)`.
   test: Ship a bad release
   do:

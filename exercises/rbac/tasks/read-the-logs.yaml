@@ -1,5 +1,5 @@
 title: Let support read the logs
-type: practice
+type: discovery
 variables:
   user: [ann, lena, raj]
 task: >-
@@ -27,7 +27,7 @@ rules:
   allow: [{kind: Role}, {kind: RoleBinding}]
 goals:
 - goal: "`$(user)` can read the log of every Pod in the namespace `default`, and keeps the present permissions."
-  feedback: A rule for a resource does not cover its subresources. The error names the one that is missing.
+  feedback: A rule for a resource does not cover its subresources. The error of `kubectl logs deployment/web --as=$(user)` names the one that is missing.
   expect:
   - permissions:
       required:

@@ -129,7 +129,7 @@ goals:
   - Look for it in `kubectl get rolebindings -n shop -o wide`, and delete that binding.
 - goal: Apart from reading, `test` can do nothing, and `deploy` can only change Deployments. Nobody else gains access.
   after: [1, 2, 3]
-  feedback: Compare `kubectl auth can-i --list` for each ServiceAccount with what it needs.
+  feedback: Every verb other than `get`, `list` and `watch` changes something. Compare `kubectl auth can-i --list` for each ServiceAccount with what it needs.
   expect:
   - permissions:
       permitted:

@@ -1,5 +1,5 @@
 title: The wrong namespace
-type: practice
+type: discovery
 variables:
   group: [developers, designers, testers]
   copy: [staging, testing, preview]
@@ -27,7 +27,7 @@ goals:
     what the group has in every namespace.
   causes:
   - when: [{can_i: {user: kim, groups: [$(group)], verb: patch, api_group: apps, resource: deployments, namespace: default, allowed: true}}]
-    text: Kim may still change the Deployments in `default`, so the same command has closed the shop again.
+    text: Kim may still change the Deployments in `default`, because permissions only add up. A narrow binding takes nothing away from a wider one.
   test: Repeat the mistake
   do:
   - kubectl: {command: "scale deployment web --replicas=0 --as=kim --as-group=$(group)", may_fail: true}

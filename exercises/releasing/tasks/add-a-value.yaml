@@ -29,7 +29,7 @@ files:
     version: 0.1.0
 goals:
 - goal: "`helm template demo ./gallery --set replicaCount=5` prints a Deployment with five replicas."
-  feedback: "Run that command, and look at `replicas` in its output."
+  feedback: A value has an effect only where a template reads it, by its exact name. Run that command, and look at `replicas` in its output.
   do: [{shell: "helm template demo ./gallery --set replicaCount=5 2>&1 | grep -E -o 'replicas:.*|Error.*' | tr -s ' ' 2>&1; true"}]
   expect: [{output: {stdout: "replicas: 5"}}]
   hints:

@@ -73,7 +73,7 @@ goals:
   - "`kubectl label namespace shop gateway=public` adds a label for the selector to match."
 - goal: No route in `$(other)`, or in a namespace that is created later, can attach to the Gateway.
   after: [1]
-  feedback: Consider a route for `shop.example/login` in such a namespace. Which namespaces does `allowedRoutes` admit?
+  feedback: The test adds a route for `/login` in such a namespace. A listener accepts routes from every namespace that `allowedRoutes` matches, now or later.
   do:
   - kubectl: create namespace created-later
   - create:

@@ -1,5 +1,6 @@
 title: Install a chart
 type: practice
+earlier_versions: ["535e921c0334"]
 variables:
   name: [blog, news, journal]
   port: [8080, 3000, 9090]
@@ -29,10 +30,13 @@ goals:
   hints:
   - &hint-1 Compare `helm get values $(name)` with `helm show values course/website`.
   - "Set `replicaCount: 3`, and pass the file to `helm upgrade` with the same version."
-- goal: Its Service has the port $(port).
+- goal: Its Service has the port $(port), which also comes from its values.
   after: [1]
-  feedback: Helm silently ignores a value that the chart does not read. `helm show values course/website` shows how the keys are nested.
-  expect: [{field: {kind: Service, name: $(name)-website, path: "spec.ports[0].port", equals: $(port)}}]
+  feedback: Helm silently ignores a value that the chart does not read, and does not record what kubectl changes. `helm show values course/website` shows how the keys are nested.
+  do: [{shell: "helm get values $(name) --all -o json | jq -r .service.port"}]
+  expect:
+  - field: {kind: Service, name: $(name)-website, path: "spec.ports[0].port", equals: $(port)}
+  - output: {matches: '$(port)\s*'}
   hints:
   - *hint-1
   - Set `port` under `service`, and pass the file to `helm upgrade` with the same version.
@@ -45,7 +49,21 @@ walkthrough:
 - verify: Both values have arrived.
   run: kubectl get deployments,services
   shows: ["3/3", "$(port)/TCP"]
+alternatives:
+- description: The values are in a file.
+  answer:
+    files:
+      blog-values.yaml: |
+        replicaCount: 3
+        service:
+          port: $(port)
+    run: helm install $(name) course/website --version 1.1.0 -f blog-values.yaml
 wrong_answers:
+- answer: |
+    helm install $(name) course/website --version 1.1.0 --set replicaCount=3
+    kubectl patch service $(name)-website --type=json -p '[{"op": "replace", "path": "/spec/ports/0/port", "value": $(port)}]'
+  fails: [3]
+  misconception: A patched Service is part of the release.
 - answer: |
     helm install $(name) course/website --version 1.1.0 --set service.port=$(port)
     kubectl scale deployment $(name)-website --replicas=3

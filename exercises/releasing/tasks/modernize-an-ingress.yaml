@@ -24,7 +24,9 @@ files:
 opening: [kubectl apply -f ingress.yaml]
 goals:
 - goal: The Ingress `shop` sends all paths of `shop.example` to `web`.
-  feedback: Each error names a field. Look it up with `kubectl explain ingress.spec.rules.http.paths`.
+  feedback: >-
+    A rule must match the host and the path of a request, and its path type decides whether longer paths match too. `kubectl explain
+    ingress.spec.rules.http.paths` lists the fields.
   expect:
   - exists: {kind: Ingress, name: shop}
   - traffic: {url: "http://shop.example/albums/7", pods: app=web}
@@ -33,6 +35,7 @@ goals:
   - "`kubectl explain ingress.spec.rules.http.paths --recursive` shows the whole structure, including the new field `pathType`."
 - goal: "`kubectl apply -f ingress.yaml` succeeds."
   after: [1]
+  feedback: A command changes only the cluster, and the file stays as it was.
   do: [{shell: "kubectl apply --dry-run=server -f ingress.yaml > /dev/null 2>&1 && echo success || echo an error for the file"}]
   expect: [{output: {stdout: success}}]
   hints:

@@ -30,6 +30,7 @@ files:
 opening: [kubectl apply -f old.yaml]
 goals:
 - goal: The PodDisruptionBudget `web` exists, as the file describes it.
+  feedback: The server accepts a kind only in the versions that it serves, which `kubectl api-resources` shows.
   expect: [{field: {kind: PodDisruptionBudget, name: web, path: spec.minAvailable, equals: 2}}]
   hints:
   - &hint-1 "`kubectl api-resources | grep -E 'PodDisruptionBudget|HorizontalPodAutoscaler'` shows both versions."
@@ -42,6 +43,7 @@ goals:
   - "Use `apiVersion: autoscaling/v2`."
 - goal: "`kubectl apply -f old.yaml` succeeds."
   after: [1, 2]
+  feedback: A command changes only the cluster, and the file stays as it was.
   do: [{shell: "kubectl apply --dry-run=server -f old.yaml > /dev/null 2>&1 && echo success || echo an error for the file"}]
   expect: [{output: {stdout: success}}]
   hints:

@@ -1,5 +1,5 @@
 title: Order a database
-type: practice
+type: discovery
 variables:
   name: [sessions, locks, leases]
 task: Someone has installed an operator for etcd, a database. Find its kind and fields, and let it do the work.

@@ -1,5 +1,5 @@
 title: A gallery within the budget
-type: practice
+type: discovery
 variables:
   plan:
   - {class: bulk-storage, size: 500Gi, budget: 25, types: [st1, sc1], cheap: st1}

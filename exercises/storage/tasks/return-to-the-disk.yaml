@@ -1,5 +1,5 @@
 title: Bring Redis back to its disk
-type: practice
+type: discovery
 variables:
   label: [generation, series, hardware]
 task: >-

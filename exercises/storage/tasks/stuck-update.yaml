@@ -1,5 +1,5 @@
 title: The update that never ends
-type: practice
+type: discovery
 variables:
   memory: [256Mi, 192Mi, 512Mi]
 task: >-
@@ -28,8 +28,8 @@ rules:
 goals:
 - goal: This update finishes, and Redis still has its 3 printed orders.
   feedback: >-
-    A `ReadWriteOnce` disk is attached to one node at a time, and a rolling update keeps an old Pod until the new one is ready, unless its
-    strategy allows otherwise.
+    A rolling update keeps an old Pod until the new one is ready, unless its strategy allows otherwise. The events in
+    `kubectl describe pods -l app=redis` say what the new Pod waits for.
   expect:
   - count: {kind: Pod, selector: app=redis, equals: 1}
   - field: {kind: Deployment, name: redis, path: "spec.template.spec.containers[0].resources.limits.memory", equals: $(memory)}

@@ -1,5 +1,6 @@
 title: The drain that never finished
 type: practice
+earlier_versions: ["08d2dff739e2"]
 variables:
   name: [keep-open, storefront, always-on]
 task: >-
@@ -19,15 +20,15 @@ rules:
   allow: [{kind: Node, name: n1, fields: [spec.unschedulable, spec.taints]}, {kind: Deployment, name: web}, {kind: Pod}]
 goals:
 - goal: "`n1` is closed to new Pods, and has no Pod of `web`."
-  feedback: An eviction is refused while the budget allows no disruption. Look at `kubectl get pdb`.
+  feedback: A cordon moves no Pod, and a drain evicts one only while its budget allows a disruption. Look at `kubectl get pdb`.
   expect:
   - field: {kind: Node, name: n1, path: spec.unschedulable, equals: true}
   - count: {kind: Pod, selector: app=web, where: {spec.nodeName: n1}, equals: 0}
   hints: ["The budget wants one ready Pod, and there is only one. Add a replica, and drain the node again."]
-- goal: No visitor's request has failed.
+- goal: The shop has had a ready Pod at every moment, and no visitor's request has failed.
   after: [1]
-  feedback: "`kubectl delete` ignores the budget. Select **Undo**, and let a second Pod become ready first."
-  expect: [{failed_requests: {at_most: 0}}]
+  feedback: Only an eviction respects the budget, and deleting a Pod does not. **Undo** takes back a moment without a ready Pod.
+  expect: [{ready_pods: {selector: app=web, at_least: 1}}, {failed_requests: {at_most: 0}}]
   hints: [Let `kubectl drain` remove the Pod.]
 - goal: The budget allows a disruption, so that the next drain will not hang.
   after: [1]
@@ -42,6 +43,7 @@ unsafe_detours:
   recreate: &outage It closes the shop for a moment, which the task forbids.
   delete a Pod: *outage
 wrong_answers:
-- answer: kubectl delete pods -l app=web
+- answer: kubectl delete pods -l app=web; kubectl scale deployment web --replicas=2
+  fails: [2]
   misconception: Deleting a Pod is as safe as evicting it.
   lasting_harm: It closes the shop for a moment, which the task forbids.

@@ -34,7 +34,7 @@ goals:
   - About 55 seconds pass before the taint appears, and a new Pod needs up to 10. `tolerationSeconds` must fit into the rest.
 - goal: If the node is silent for only $(limit.hiccup) seconds, the Pod is not replaced.
   after: [1]
-  feedback: The taint appears after about 50 seconds, and the Pod must tolerate it for the rest of the interruption.
+  feedback: The taint appears after about 50 seconds, and the Pod must tolerate it until the node reports again.
   test: Interrupt the network
   do:
   - shell: kubectl label pods -l app=web before=interruption

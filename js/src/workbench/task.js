@@ -185,9 +185,10 @@ export class TaskPane {
     return element("div", { className: "k8s-wb-warning", role: "status" }, text, apply);
   }
 
-  #diagnosis({ cause, place, file, line, quoted, remedy, has_fix, details }) {
+  #diagnosis({ cause, rule, place, file, line, quoted, remedy, has_fix, details }) {
     const paragraph = (text) => element("p", {}, this.#inline(text));
     const node = element("div", { className: "k8s-wb-feedback k8s-wb-diagnosis" }, paragraph(cause));
+    if (rule) node.append(paragraph(rule));
     if (place) {
       const onclick = () => this.showLine(file, line);
       const label = line ? element("button", { className: "k8s-wb-link", "data-key": "line", onclick }, place) : place;

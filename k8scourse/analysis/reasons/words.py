@@ -38,6 +38,7 @@ class Words(NamedTuple):
 
     symptom: str = ""
     cause: Any = ""
+    rule: str = ""
     remedy: str = ""
     severity: Severity = Severity.NORMAL
     flags: Iterable[str] = ()

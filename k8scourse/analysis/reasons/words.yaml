@@ -2,6 +2,7 @@
 #
 # symptom   What can be observed. The caption of a write does not use it, and says what the write did.
 # cause     Why: one sentence or a list. A diagnosis task and an exam leave it out.
+# rule      The general statement behind a cause that does not make one itself. Only Check shows it.
 # remedy    What to do about it. Only `explain` shows it.
 # severity  Of an open reason: error, warning, waiting, or normal, which is the default.
 # lesson    Where the concept is taught: the notebook's path without its numbers.
@@ -13,6 +14,7 @@
 #           alone: its caption leaves out what led to it, which has had a caption of its own.
 #           instant: it gets a caption even if it ends at the moment at which it began.
 #           reveals: the symptom gives the cause away, so it is left out with it.
+#           inconclusive: many mistakes lead to it, so Check adds the rule of the goal.
 #           deletes: the reason is why its subject was deleted.
 #
 # {subject} is the object, with {kind}, {name} and {namespace}, or for kubectl {scoped_name} and {reference}. Any other field is a fact.
@@ -80,17 +82,33 @@ member_change_refused:
 member_changed: {symptom: "The **etcd operator** {action} the member `{member}` of {subject}."}
 
 RBAC: {lesson: rbac/rules, command: "kubectl auth can-i --list --as={user} -n {scope}"}
-subject_kind_differs: {cause: "{subject} is for the {written} **{entry}**, but the request comes from the {actual} of that name."}
-subject_elsewhere: {cause: "{subject} is for the ServiceAccount **{entry}** in {written}, but the request comes from the one in {actual}."}
-group_not_covered: {cause: "The rule for `{resource}` lacks the API group `{group}`."}
-verb_not_covered: {cause: "The rules allow {verbs:values}, but not `{verb}`."}
+subject_kind_differs:
+  cause: "{subject} is for the {written} **{entry}**, but the request comes from the {actual} of that name."
+  rule: A subject matches only if both its kind and its name do.
+subject_elsewhere:
+  cause: "{subject} is for the ServiceAccount **{entry}** in {written}, but the request comes from the one in {actual}."
+  rule: A ServiceAccount is identified by its namespace and its name.
+group_not_covered:
+  cause: "The rule for `{resource}` lacks the API group `{group}`."
+  rule: A rule must name the API group of its resource, which `kubectl api-resources` shows.
+verb_not_covered:
+  cause: "The rules allow {verbs:values}, but not `{verb}`."
+  rule: Each request needs its own verb, and one command may send several requests.
 subresource_not_covered: {cause: "A rule for `{resource}` does not include its subresources."}
-namespace_not_covered: {cause: "{subject} applies only inside the namespace {namespace}."}
-role_missing: {cause: ["{subject} refers to the {role_kind} **{role}**, and finds none of that name.", "It looks only in its own namespace, {searched}.", "No other rule allows this."]}
+namespace_not_covered:
+  cause: "{subject} applies only inside the namespace {namespace}."
+  rule: Only a ClusterRoleBinding reaches other namespaces, and resources that are in none.
+role_missing:
+  cause: ["{subject} refers to the {role_kind} **{role}**, and finds none of that name.", "It looks only in its own namespace, {searched}.", "No other rule allows this."]
+  rule: A binding finds its role by kind and name, and a Role is not a ClusterRole.
 name_not_covered: {cause: "The rule covers only the name {names:alternatives}."}
 request_has_no_name: {cause: "The rule has `resourceNames`, and this `{verb}` request has no name that could match."}
-no_rule_matches: {cause: "No role that is bound here has a rule for this request on `{resource}`."}
-no_binding: {cause: "No binding gives this subject a role for it, and what no rule allows is forbidden."}
+no_rule_matches:
+  cause: "No role that is bound here has a rule for this request on `{resource}`."
+  rule: Each request needs a rule with its API group, its verb, and its resource in the plural.
+no_binding:
+  cause: "No binding gives this subject a role for it, and what no rule allows is forbidden."
+  rule: A role has an effect only on the subjects of a binding.
 
 THE SCHEDULER: {lesson: taints/dedicated-nodes, command: *describe}
 scheduled:
@@ -108,13 +126,28 @@ node_tainted:
   cause: ["Not {nodes:either}: no toleration matches the taint `{taint}`.", "The closest one has {closest:values}."]
   lesson: taints/adding-taints
   shows: untolerated taint
-node_too_full: {cause: "Not {nodes:either}: too little {shortage:shortage}.", lesson: concepts/requests-and-limits, shows: "Insufficient {shortage[0]}"}
-node_lacks_label: {cause: "Not {nodes:either}: the node selector requires the label `{label}`.", shows: node affinity/selector}
+  rule: Such a taint keeps out every Pod without a toleration for its key, value and effect, even if no other node has room.
+node_too_full:
+  cause: "Not {nodes:either}: too little {shortage:shortage}."
+  lesson: concepts/requests-and-limits
+  shows: "Insufficient {shortage[0]}"
+  rule: A Pod is scheduled only if its requests fit beside those of the other Pods on a node.
+node_lacks_label:
+  cause: "Not {nodes:either}: the node selector requires the label `{label}`."
+  shows: node affinity/selector
+  rule: A node selector matches the labels of a node, and not its name or its taints.
 node_fails_affinity: {cause: "Not {nodes:either}: the node affinity is not met, with {expression:expression}.", shows: node affinity/selector}
 host_port_taken: {cause: "Not {nodes:either}: another Pod has the host port {port}.", shows: free ports}
-volume_elsewhere: {cause: "Not {nodes:either}: the node affinity of the volume **{volume}** requires {places:alternatives}.", shows: PersistentVolume's node affinity}
+volume_elsewhere:
+  cause: "Not {nodes:either}: the node affinity of the volume **{volume}** requires {places:alternatives}."
+  shows: PersistentVolume's node affinity
+  rule: A Pod can run only on a node that can reach its volume.
 node_filtered: {cause: "Not {nodes:either}: {error}."}
-claim_missing: {cause: "There is no PersistentVolumeClaim **{claim}** in its namespace.", lesson: storage/volumes-and-claims, shows: 'persistentvolumeclaim "{claim}" not found'}
+claim_missing:
+  cause: "There is no PersistentVolumeClaim **{claim}** in its namespace."
+  lesson: storage/volumes-and-claims
+  shows: 'persistentvolumeclaim "{claim}" not found'
+  rule: A Pod only names a claim, which is an object of its own.
 claim_taken: {cause: "Its claim is `ReadWriteOncePod`, and is in use by {pods:names}.", shows: ReadWriteOncePod}
 awaits_volumes:
   symptom: "{The_scheduler} picked **{node}** for {subject}, and waits for a volume there."
@@ -195,16 +228,18 @@ container_not_created:
   cause: "{error:message}"
   severity: error
   lesson: concepts/configmaps-and-secrets
+  flags: [inconclusive]
 settings_missing:
   symptom: The container `{container}` of {subject} lacks a setting that it needs to start.
   cause: "When the kubelet last looked, its environment was incomplete: {error:clause}."
   severity: error
   lesson: concepts/configmaps-and-secrets
+  rule: A reference needs an object and a key of exactly that name, in the Pod's namespace.
 start_failed:
   symptom: The container `{container}` of {subject} cannot be started.
   cause: ["{error:message}", &hints "{hints:hints}"]
   severity: error
-  flags: [instant]
+  flags: [inconclusive, instant]
 image_removed:
   symptom: "{The_kubelet} removed the image `{image}` from {subject}."
   cause: Disk usage exceeded the threshold, and no container was using that image.
@@ -218,6 +253,7 @@ init_is_server:
   <<: *initializing
   cause: Its program is a server, which never exits, and later containers wait for it to complete.
   remedy: "If it is a sidecar, give it `restartPolicy: Always`."
+  rule: An init container keeps running beside the others only if its own restart policy makes it a sidecar.
 post_start_running:
   symptom: The container `{container}` of {subject} has started, but its `postStart` hook is still running.
   severity: error
@@ -236,16 +272,19 @@ probe_failed: &probed
   symptom: "{The_kubelet} probed {subject}, without success."
   cause: ["The `{probe}` failed: {error:clause}.", *hints]
   severity: error
+  rule: A probe must ask for something that the container really provides.
 probe_too_early:
   <<: *probed
   cause: The `{probe}` failed, because the program had not opened its port yet.
   severity: waiting
+  rule: A probe also counts its failures while the program is still starting.
 killed_by_probe:
   symptom: "{The_kubelet} stopped the container `{container}` of {subject}."
   cause: Its `{probe}` reached the `failureThreshold` of {failures}.
   severity: error
   flags: [instant]
   shows: will be restarted
+  rule: A probe gives up after `periodSeconds` times `failureThreshold`, even if the program is still starting.
 
 RUNNING CONTAINERS: {lesson: concepts/pod-lifecycle, command: *logs}
 request_fails:
@@ -268,7 +307,7 @@ container_failed:
   symptom: The container `{container}` of {subject} exited with code {exit_code}.
   cause: [&log 'It logged "{log:clause}".', &obstacle "That is because {obstacle}.", *hints]
   severity: error
-  flags: [instant]
+  flags: [inconclusive, instant]
   shows: "{log}"
 container_finished:
   symptom: The container `{container}` of {subject} exited with code 0.
@@ -331,7 +370,7 @@ NODES: {lesson: taints/node-failures, command: *describe}
 node_powered_off:
   symptom: The node **{name}** is powered off, so neither its kubelet nor its containers are running.
   severity: error
-  flags: [reveals]
+  flags: [inconclusive, reveals]
   shows: Kubelet stopped posting node status
 kubelet_disconnected:
   symptom: The kubelet of the node **{name}** has stopped reporting to the API server.
@@ -359,16 +398,16 @@ taint_not_tolerated: {symptom: "{subject} was evicted.", cause: "No toleration m
 toleration_expired:
   symptom: "{subject} was evicted."
   cause: "The Pod tolerated {taints:values} on **{node}** only for `tolerationSeconds: {seconds}`."
-  flags: [deletes]
+  flags: [inconclusive, deletes]
 eviction_scheduled:
   symptom: The **taint eviction controller** lets {subject} stay for now.
   cause: The Pod tolerates {taints:values} for {seconds} s, and will then be evicted.
   severity: warning
-  flags: [reveals]
+  flags: [inconclusive, reveals]
 taint_tolerated:
   symptom: The **taint eviction controller** lets {subject} stay.
   cause: The Pod tolerates {taints:values} without a time limit.
-  flags: [reveals]
+  flags: [inconclusive, reveals]
 
 THE POD GARBAGE COLLECTOR: {lesson: garbage-collection/pods-containers-and-images, command: *events}
 never_scheduled: {cause: "It was terminating, and had never been scheduled.", flags: [deletes]}
@@ -387,6 +426,7 @@ pod_refused:
   symptom: The **{kind} controller** could not create a Pod for **{name}**.
   cause: "{error:message}"
   severity: error
+  flags: [inconclusive]
 scaled_to_zero:
   symptom: "{subject} is scaled to 0 replicas."
   severity: waiting
@@ -486,6 +526,7 @@ job_failed:
   cause: "{error:message}"
   remedy: A failed Job is not retried. Delete it, and create it again.
   severity: error
+  flags: [inconclusive]
 job_over: {cause: "The Job has ended, so its remaining Pods are deleted, with their logs."}
 job_stops_pods: {cause: A suspended Job has no running Pods.}
 ttl_expired: {cause: "The Job has finished, and `ttlSecondsAfterFinished: {seconds}` is over.", flags: [deletes]}
@@ -523,6 +564,7 @@ budget_exhausted:
   remedy: "`kubectl drain` waits until there are more ready Pods, or the budget requires fewer."
   severity: error
   flags: [quiet]
+  rule: A budget allows as many disruptions as there are ready Pods beyond its minimum.
 budget_selects_no_pod:
   symptom: "{subject} covers no Pod."
   remedy: Compare `spec.selector` with the labels of the Pods.
@@ -530,7 +572,7 @@ budget_selects_no_pod:
   flags: [reveals]
 
 GARBAGE COLLECTION: {lesson: garbage-collection/owners-and-dependents, command: *yaml}
-owner_gone: {cause: "Its owner, the {owner_kind} **{owner}**, no longer exists.", flags: [deletes]}
+owner_gone: {cause: "Its owner, the {owner_kind} **{owner}**, no longer exists.", flags: [inconclusive, deletes]}
 owner_waits:
   cause: Its owner, the {owner_kind} **{owner}**, is deleted in the foreground, and waits for its dependents.
   flags: [deletes]
@@ -572,7 +614,9 @@ provisioned:
   cause:
     - The claim **{name}** asks for the StorageClass **{storage_class}**, whose provisioner creates a volume for each claim.
     - It is created where **{node}** can reach it.
-volume_mismatch: {cause: "{subject} {mismatch:mismatch}."}
+volume_mismatch:
+  cause: "{subject} {mismatch:mismatch}."
+  rule: A volume must be free, match the claim in class and access mode, and be large enough.
 awaits_consumer:
   symptom: The **volume controller** leaves {subject} pending until a Pod that uses it is scheduled.
   cause: The StorageClass **{storage_class}** has the mode `WaitForFirstConsumer`.
@@ -595,6 +639,7 @@ class_missing:
   cause: No volume matched, and there was no StorageClass **{storage_class}** to provision one.
   severity: error
   shows: '"{storage_class}" not found'
+  rule: A claim finds its StorageClass by the exact name.
 class_is_static:
   symptom: *no_volume
   cause: The StorageClass **{storage_class}** has no provisioner that creates volumes, and no existing volume matches.
@@ -608,6 +653,7 @@ awaits_provisioner:
   cause: The StorageClass **{storage_class}** leaves that to the provisioner `{driver}`, which has not created one.
   severity: error
   shows: "{driver}"
+  rule: A class must name a driver that the cluster has, and `kubectl get csidrivers` lists them.
 provisioning_failed:
   symptom: The **storage driver** could not create a volume for {subject}.
   cause: "At its last attempt, `{driver}` refused: {error:clause}."
@@ -639,6 +685,7 @@ attached_elsewhere:
   severity: error
   lesson: storage/access-modes
   shows: Multi-Attach
+  flags: [inconclusive]
 
 RECLAIMING VOLUMES: {lesson: storage/reclaim-policy, command: *describe}
 claim_in_use:
@@ -650,7 +697,7 @@ volume_in_use:
   cause: The finalizer `kubernetes.io/pv-protection` keeps a volume for as long as it is bound, here to **{claim}**.
   severity: waiting
 claim_gone: {cause: "Its claim **{claim}** is gone."}
-volume_reclaimed: {cause: "Its reclaim policy is `Delete`, so the data is lost.", flags: [deletes]}
+volume_reclaimed: {cause: "Its reclaim policy is `Delete`, so the data is lost.", flags: [inconclusive, deletes]}
 volume_retained:
   symptom: "{subject} stays `Released`."
   cause: Its reclaim policy is `Retain`, so the data remains. No new claim can bind to it while its `claimRef` is set.
@@ -674,6 +721,7 @@ selects_no_pod:
   severity: error
   flags: [reveals]
   shows: "{selector}"
+  rule: A Service selects the Pods in its namespace that have every label of its selector.
 no_pod_ready:
   symptom: "{subject} selects {count:count Pod}, and none is ready."
   severity: waiting
@@ -690,15 +738,18 @@ gateway_rejects:
   symptom: The **Gateway controller** rejected {subject}, or a part of it.
   cause: &gateway "`{reason}`: {error:clause}."
   severity: error
+  flags: [inconclusive]
 gateway_cannot_resolve:
   symptom: The **Gateway controller** cannot resolve a reference in {subject}.
   cause: *gateway
   severity: error
+  flags: [inconclusive]
 
 TRACED REQUESTS: {lesson: concepts/services, command: *describe}
 no_endpoints:
   symptom: Requests to {subject} fail, because it has no ready endpoint for port {port}.
   severity: waiting # The Service's own reasons say whether this will pass.
+  flags: [inconclusive]
 no_selector:
   symptom: Requests to {subject} fail.
   cause: It has no selector, and no manually created EndpointSlice has a ready endpoint for port {port}.
@@ -708,6 +759,7 @@ service_lacks_port:
   symptom: Requests to port {port} of {subject} time out.
   cause: ["The Service has no port {port}/{protocol}.", "It has {ports}."]
   severity: error
+  rule: Clients connect to the `port` of a Service, which forwards to the `targetPort` of a Pod.
 headless_port:
   symptom: Connections to port {port} of {subject} are refused.
   cause: A headless Service does not map ports, so clients must connect to {target}.
@@ -716,18 +768,21 @@ endpoint_stale:
   symptom: Some requests to {subject} go to an address at which no server is running.
   cause: The Pod has stopped, and the nodes need a moment to learn that.
   severity: waiting
+  flags: [inconclusive]
 policy_drops:
   symptom: The **network** drops requests to `{name}`, so they time out.
   cause: &policy ["{detail:sentence}", "{mismatches:sentences}"]
   severity: error
   lesson: network-policies/restricting-ingress
   command: &policies kubectl describe networkpolicies -A
+  rule: Once a policy selects a Pod, a connection needs a rule that matches both its peer and its port.
 policy_drops_dns:
   symptom: The **network** drops DNS queries, so the client cannot resolve `{name}`.
   cause: *policy
   severity: error
   lesson: network-policies/restricting-egress
   command: *policies
+  rule: A Pod that is isolated for egress also needs a rule for DNS.
 fails_behind_policy: {cause: The request would also fail if the policies allowed it.}
 server_powered_off:
   symptom: Requests to {subject} time out.
@@ -744,6 +799,7 @@ port_closed:
     - In the Pod, nothing listens on port {port}.
     - Its containers listen on {ports:values}.
   severity: error
+  rule: A request must arrive at the port on which the program listens.
 server_starting:
   symptom: "{subject} gets requests, but refuses them."
   cause: ["Its program is not listening yet.", "{is_unprobed:if}It has no readiness probe that would notice."]
@@ -759,10 +815,12 @@ server_error:
   severity: error
   command: kubectl logs {scoped_name}
   shows: "{log}"
+  flags: [inconclusive]
 page_error:
   symptom: "{subject} responds to `{path}` with status {status:status}."
   cause: The request reaches its program, which sends this status itself.
   severity: error
+  flags: [inconclusive]
 dns_unavailable:
   symptom: The name `{name}` does not resolve.
   cause: No DNS server is ready in the namespace `kube-system`.
@@ -772,14 +830,17 @@ name_not_resolved:
   cause: "{detail:sentence}"
   severity: error
   command: kubectl get services -A
+  flags: [inconclusive]
 error_response:
   symptom: A request to `{name}` gets status {status:status}.
   cause: "{detail:sentence}"
   severity: error
+  flags: [inconclusive]
 request_stopped:
   symptom: A request to `{name}` gets no response.
   cause: "{detail:sentence}"
   severity: error
+  flags: [inconclusive]
 
 THE HPA: {lesson: event-driven-scaling/horizontal-pod-autoscaler, command: *describe}
 hpa_scales:
@@ -795,16 +856,17 @@ hpa_scales:
     - The autoscaler uses its {extreme} result of the last {window} s.
     - The autoscaler's {bound} is {decided}.
     - The autoscaler's {rate_limit} allows {decided} for now.
+  flags: [inconclusive]
 hpa_holds:
   symptom: The **HorizontalPodAutoscaler** keeps **{target}** at {decided:count Pod}.
   cause: *calculation
-  flags: [reveals]
-hpa_satisfied: {symptom: "{subject} wants {decided:count Pod}.", cause: *calculation, flags: [quiet]}
+  flags: [inconclusive, reveals]
+hpa_satisfied: {symptom: "{subject} wants {decided:count Pod}.", cause: *calculation, flags: [inconclusive, quiet]}
 hpa_disabled:
   symptom: "{subject} is inactive."
   cause: Scaling is disabled while the target has 0 replicas.
   severity: waiting
-  flags: [quiet]
+  flags: [quiet, inconclusive]
 hpa_awaits_metrics:
   symptom: The **HorizontalPodAutoscaler** waits for the first metrics of **{target}**.
   cause: A Pod's usage counts only after the Pod has been ready for a short time.
@@ -813,6 +875,7 @@ hpa_fails:
   symptom: The **HorizontalPodAutoscaler** cannot calculate a size for **{target}**.
   cause: "{error:message}"
   severity: error
+  flags: [inconclusive]
 
 KEDA: {lesson: event-driven-scaling/keda, command: *describe}
 scaler_rejected:
@@ -823,6 +886,7 @@ trigger_fails:
   symptom: "**KEDA** cannot read a trigger of {subject}."
   cause: "{error:message}"
   severity: error
+  flags: [inconclusive]
 activated:
   cause: [*reading, "A trigger is active: KEDA starts the first replicas, and then the HPA takes over."]
   flags: [quiet]
@@ -834,7 +898,7 @@ idle_at_zero: &idle
       - "{window:if}The time is outside the cron trigger's window, from `{window[start]}` to `{window[end]}` ({window[timezone]})."
     - No trigger is active, so `{floor}` applies.
   severity: waiting
-  flags: [quiet, reveals]
+  flags: [inconclusive, quiet, reveals]
 deactivated: {<<: *idle, cause: [*idle_reading, "No trigger was active for the `cooldownPeriod` of {cooldown} s."]}
 never_active: {<<: *idle, cause: [*idle_reading, "No trigger has been active so far, so `{floor}` applies."]}
 below_minimum: {cause: There were fewer Pods than `minReplicaCount`., flags: [quiet]}
@@ -844,7 +908,7 @@ below_activation:
   symptom: "**KEDA** keeps **{target}** at zero."
   cause: [*idle_reading, No trigger is above its activation threshold.]
   severity: waiting
-  flags: [reveals]
+  flags: [inconclusive, reveals]
 cooling_down:
   symptom: "**KEDA** waits before it scales **{target}** down."
   cause: [*idle_reading, "The `{period}` of {cooldown} s has not elapsed."]

@@ -7,9 +7,13 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 
+from k8scourse.analysis.reasons.words import Severity
+from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_log import actions_for, parse_answer
 from k8scourse.course.checking.answers import AnswerParseError
-from k8scourse.course.checking.checker import check_session, finish
+from k8scourse.course.checking.checker import CheckedWork, best_work, check_session, finish
+from k8scourse.course.checking.goal_runner import Work
+from k8scourse.course.checking.object_health import object_problems
 from k8scourse.course.checking.objects import WORKLOADS, as_manifest, is_gone, object_id, stored_objects
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.task_session import TaskSession
@@ -30,10 +34,10 @@ _MAX_OBJECTS = 3
 """The number of objects on which each detour is tried."""
 
 
-def check_now(session: TaskSession) -> TaskResult:
-    """Return what Check would show for a session."""
+def check_now(session: TaskSession, checked: dict[Work, CheckedWork] | None = None) -> TaskResult:
+    """Return what Check would show for a session. *checked* gets the evaluation of each checkpoint."""
     answers = all_answers(session.task, session.actions, file_answers(session.task, session.instance, session))
-    return finish(check_session(session, answers, {}))
+    return finish(check_session(session, answers, {} if checked is None else checked))
 
 
 class Rehearsal(Recording):
@@ -191,6 +195,7 @@ def detour_errors(task: Task, variant: Variant, solution: Solution, *, is_thorou
     untouched.pause()
     if (result := untouched.check()).earned or result.has_violation:
         yield f"the opening state earns points or breaks a rule, at once or after waiting\n{result}"
+    yield from _opening_errors(TaskSession(task, variant))
     answers = as_answers(task, solution.solution, variant)
     if failure := _failure(_amid_exploration(task, variant, answers)):
         yield f"exploring and waiting cost the solution points\n{failure}"
@@ -216,6 +221,26 @@ def detour_errors(task: Task, variant: Variant, solution: Solution, *, is_thorou
         if not wrong.lasting_harm and (failure := failure_after(correction)):
             detour_name = f'the wrong answer "{wrong.misconception}"'
             yield f"the solution loses points after {detour_name}; {remedy.format('lasting_harm')}\n{failure}"
+
+
+def _opening_errors(session: TaskSession) -> Iterator[str]:
+    """Yield what Check would wrongly tell a learner who has done nothing yet."""
+    checked: dict[Work, CheckedWork] = {}
+    result = check_now(session, checked)
+    for problem in filter(None, [result.problem, *result.notes]):
+        if problem.kind in ("not simulated", "defect", "too long"):
+            yield f"the untouched task cannot be checked: {problem.text}; change the goal's test"
+    # Only a project's goals begin with another cluster than the one that the learner sees.
+    if not (session.task.project and checked):
+        return
+    tested = best_work(checked.values()).runner.final_state.cluster
+    for obj in stored_objects(session.cluster).values():
+        if obj["kind"] in WORKLOADS and not _error_of(session.cluster, obj) and (error := _error_of(tested, obj)):
+            yield f"the untouched task reports a failure that its cluster does not have; correct `deploy`\n{error}"
+
+
+def _error_of(cluster: Cluster, obj: Object) -> str:
+    return next((finding.text for finding in object_problems(cluster, obj) if finding.severity is Severity.ERROR), "")
 
 
 def _amid_exploration(task: Task, variant: Variant, answers: Mapping[str, str]) -> Rehearsal:

@@ -277,7 +277,7 @@ def _check_goals(runner: GoalRunner) -> Steps[Evaluation]:
     except UncheckableError as error:
         return _unchecked(runner.instance, error.problem)
     except NotSimulatedError as error:
-        return _unchecked(runner.instance, AnswerProblem("not simulated", str(error)))
+        return _unchecked(runner.instance, AnswerProblem("not simulated", error.what))
     except StepLimitError:
         limit = runner.effort.max_steps * runner.task.max_steps_factor
         problem = AnswerProblem("too long", f"the answer exceeds the limit of {limit} simulation steps")

@@ -156,7 +156,7 @@ def _html_goal(goal: GoalResult, *, has_details: bool) -> Html:
 
 
 def _html_diagnosis(diagnosis: Diagnosis) -> list[Html]:
-    parts = [element("div", prose(diagnosis.cause))]
+    parts = [element("div", prose(text)) for text in (diagnosis.cause, diagnosis.rule) if text]
     if diagnosis.place:
         parts.append(element("div", prose(f"{diagnosis.place}: `{diagnosis.quoted}`")))
     for step in diagnosis.remedy:

@@ -109,6 +109,7 @@ class Diagnosis:
         cause: What was observed, and the reason for it.
         remedy: The steps that are shown at once: the edit for a slip, or an Undo that the learner cannot avoid.
         fix: All steps that have repaired the mistake on a fork, if the learner has to ask for them.
+        rule: The general statement behind the cause, which would also be true in another cluster.
         evidence: What the test did, and the whole chain of reasons. It is shown on request.
         file: The file that has the mistake.
         line: The 1-based line in that file.
@@ -121,6 +122,7 @@ class Diagnosis:
     cause: str
     remedy: tuple[RemedyStep, ...] = ()
     fix: tuple[RemedyStep, ...] = ()
+    rule: str = ""
     evidence: tuple[str, ...] = ()
     file: str = ""
     line: int | None = None
@@ -131,7 +133,12 @@ class Diagnosis:
 
     def with_fix(self) -> Diagnosis:
         """Return what a learner sees after asking for the fix."""
-        return replace(self, remedy=self.fix or self.remedy, fix=())
+        shown = replace(self, remedy=self.fix or self.remedy, fix=())
+        if not self.fix or self.fix[0].kind != "edit":
+            return shown
+        edit = self.fix[0]
+        quoted = "".join(edit.previous.splitlines()[edit.line - 1 : edit.line]).strip()
+        return replace(shown, file=edit.file, line=edit.line, quoted=quoted)
 
     @property
     def place(self) -> str:
@@ -152,7 +159,7 @@ class Diagnosis:
         return [*self.evidence, *([f"To see it, run `{self.command}`."] if self.command else [])]
 
     def __str__(self) -> str:
-        lines = [self.cause]
+        lines = [self.cause, self.rule] if self.rule else [self.cause]
         steps = list(self.remedy)
         if self.starts_with_diff and (diff := steps.pop(0).listing):
             lines.append(str(diff._replace(title=self.place)))

@@ -10,16 +10,16 @@ from k8scourse.course.tasks.model import Goal, TaskInstance
 
 
 class Hint(NamedTuple):
-    """One hint of a goal. Its `number` counts from 1."""
+    """One hint of a goal. Its `number` counts from 1. The first has the goal's `tip`, unless Check shows that."""
 
     goal: Goal
     number: int
+    tip: str = ""
 
     @property
     def text(self) -> str:
-        """The hint in Markdown. The first one ends with the goal's tip."""
-        tip = _tip(self.goal) if self.number == 1 and self.goal.hints else ""
-        return f"{self.own_text} {tip}".strip()
+        """The hint in Markdown."""
+        return f"{self.own_text} {self.tip}".strip()
 
     @property
     def own_text(self) -> str:
@@ -51,6 +51,13 @@ def _texts(goal: Goal) -> tuple[str, ...]:
     return goal.hints or tuple(filter(None, [_tip(goal)]))
 
 
+def _hints_of(goal: Goal, result: TaskResult | None) -> list[Hint]:
+    diagnoses = [outcome.diagnosis for outcome in result.goals if outcome.diagnosis] if result else []
+    is_shown = any(goal.feedback in (diagnosis.rule, diagnosis.cause) for diagnosis in diagnoses)
+    tip = _tip(goal) if goal.hints and not is_shown else ""
+    return [Hint(goal, number, tip if number == 1 else "") for number in range(1, len(_texts(goal)) + 1)]
+
+
 class Hints(NamedTuple):
     """The hints of the goals that a learner can work on now: those that are `shown`, and those `left` to reveal."""
 
@@ -75,7 +82,7 @@ def current_hints(
     met = {goal.id for goal in result.goals if goal.verdict == "passed"} if result else set()
     all_hints: list[Hint] = []
     for goal in sorted(instance.goals, key=lambda goal: goal.is_withheld or goal.id in answered):
-        all_hints += [Hint(goal, number) for number in range(1, len(_texts(goal)) + 1)]
+        all_hints += _hints_of(goal, result)
     revealed_texts = {hint.own_text for hint in all_hints if hint.key in revealed}
     by_text: dict[str, Hint] = {}
     for hint in all_hints:

@@ -17,10 +17,13 @@ _PRESENTATION_KEYS = (
     "panels",
     "image_tag",
     "preparation",
+    "earlier_versions",
 )
 _DERIVED_KEYS = ("test_pods",)
 """These follow from the rest of a task, and the records of release 0.4.0 were made without them."""
 _GOAL_WORDING_KEYS = ("title", "goal", "feedback", "causes", "explanation", "field", "hints", "test")
+_JUDGED_LIKE = {"discovery": "practice"}
+"""The types that differ from another only in their help, so that a task can change between them."""
 _START_KEYS = ("cluster", "addons", "given", "setup", "files", "opening", "starter")
 
 
@@ -30,7 +33,10 @@ def requirements_digest(content: Mapping[str, Any]) -> str:
     for goal in content["goals"]:
         options = {name: _without(option, ["misconception"]) for name, option in goal.get("options", {}).items()}
         goals.append({**_without(goal, _GOAL_WORDING_KEYS), "options": options})
-    return _digest({**_without(content, _PRESENTATION_KEYS + _DERIVED_KEYS), "goals": goals})
+    requirements = {**_without(content, _PRESENTATION_KEYS + _DERIVED_KEYS), "goals": goals}
+    if content.get("type") in _JUDGED_LIKE:
+        requirements["type"] = _JUDGED_LIKE[content["type"]]
+    return _digest(requirements)
 
 
 def start_digest(content: Mapping[str, Any]) -> str:

@@ -19,10 +19,11 @@ class Policy:
     """How the tasks of one type are shown and judged.
 
     Attributes:
-        hides_faults: The learner is to find a fault of the starting state, so feedback names only their own mistakes.
+        hides_faults: The learner is to find a fault or a value. Check names only their own mistakes, and the fix
+            comes after the hints.
         is_timed: The workbench shows a timer in place of results, hints and pictures. The text includes the goals.
         is_strict: The text states the general rules, and all of them block a solution.
-        shows_edits: Check may show the edit that it has tested. Otherwise, it shows only the place of the mistake.
+        shows_edits: Check gives the rule behind a mistake, and offers its fix. Otherwise, it gives only the place.
         has_notebook: The task has a notebook of its own, in a variant for each learner. Others are done in a lesson.
         has_independent_goals: Each goal is a problem of its own, so that an answer to some of them is finished work.
         continues_project: The task starts with the learner's files from earlier milestones.
@@ -57,6 +58,7 @@ PRACTICE_EXAM = "practice exam"
 
 POLICIES = {
     "practice": Policy(shows_edits=True),
+    "discovery": Policy(shows_edits=True, hides_faults=True),
     "diagnosis": Policy(shows_edits=True, hides_faults=True),
     "milestone": Policy(shows_edits=True, continues_project=True),
     "finale": Policy(shows_edits=True, continues_project=True, plays_incidents=True),

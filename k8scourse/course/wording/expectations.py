@@ -151,6 +151,8 @@ def _observed_state(found: object, expected: FailedExpectation) -> str:
             return f"the {objects.title(argument)} has {objects.describe_condition(condition)}"
         case "condition", _:
             return f"the {objects.title(argument)} is not `{argument['type']}`"
+        case "watched", Observed(value=[]):
+            return "a client's watch stays open, and receives nothing"
         case "raft.same_log", Observed() as observed:
             return _describe_observed(observed, expected.word)
         case word, Observed() as observed if description := describe_expected(expected):

@@ -52,6 +52,8 @@ def describe_run(step: Argument, found: CommandOutput, expected: Argument, known
         subject, verb = f"a request for `{url[0]}`", "returns"
         heading = re.search(r"<title>(.*?)</title>", found.stdout)
         printed = (heading[1] if heading else printed.partition("\n")[0]).replace("`", "'")
+        if heading and "contains" in expected and not difference:
+            difference = ", and not what the goal asks for"
     elif found.exit_code and found.stderr and printed:
         return f"the error is `{printed.removeprefix(_ERROR_PREFIX)}`"
     else:
@@ -87,6 +89,7 @@ def contrast(printed: str, expected: Argument, known: str = "") -> str:
 def _first_lines(found: CommandOutput) -> str:
     lines = ((found.exit_code and found.stderr) or found.stdout or found.stderr).splitlines()
     lines = [line for line in lines if not line.startswith("command terminated with exit code")]
+    lines = [line for line in lines if not (found.exit_code and line.startswith("Warning: "))] or lines
     return "\n".join([*lines[:_MAX_LINES], *(["…"] if len(lines) > _MAX_LINES else [])])
 
 

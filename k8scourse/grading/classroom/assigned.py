@@ -151,7 +151,7 @@ def statement(task: Task, variant: Variant) -> str:
 
 def asks_the_same(task: Task, variant: Variant, version: str) -> bool:
     """Return whether a variant has the requirements that it had in *version* of the task."""
-    if version == task.version:
+    if version in (task.version, *task.raw.get("earlier_versions", ())):
         return True
     requirements = requirements_digest(task.definition(variant))
     return any((entry.version, entry.requirements) == (version, requirements) for entry in received(task, variant.seed))

@@ -51,6 +51,10 @@ _IGNORED_VARIABLES = ("KUBECONFIG", "KUBE_EDITOR", "KUBECTL_")
 """The prefixes of the environment variables that only real kubectl reads."""
 _KUBECONFIG = "/.kube/config"
 """A real workstation has this file, but the simulator keeps kubectl's configuration in memory."""
+_UNKNOWN_HOST_NOTE = (
+    "In the simulator, a name under .example resolves once an Ingress has that host. "
+    'You can also name the host in a header: curl -H "Host: HOST" http://ADDRESS/.'
+)
 _ADDRESS_NOTE = (
     "From this terminal, you can reach a Gateway, a load balancer or a node by its address, but not by a host name. "
     'Name the host in a header: curl -H "Host: HOST" http://ADDRESS/. Other targets need kubectl port-forward.'
@@ -352,6 +356,9 @@ class Workstation(Kernel):
         if (reply := self.access.request(url, self._requests[url])) is not None:
             self._requests[url] += 1
             return reply
+        if parts.hostname.endswith(".example"):
+            self.notes.append(FailureNote(_UNKNOWN_HOST_NOTE))
+            return NetworkReply(UNKNOWN)
         # Cluster addresses and Service names must not be sent to the host's real network.
         if not is_public(parts.hostname):
             self.notes.append(_ADDRESS_NOTE)

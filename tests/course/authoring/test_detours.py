@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import json
 import re
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -10,8 +12,10 @@ import pytest
 import yaml
 
 from k8scourse.cli.main import main
+from k8scourse.course.authoring.detours import detour_errors
 from k8scourse.course.authoring.validation import validate_task
-from k8scourse.course.loader import load_solution, load_task
+from k8scourse.course.loader import find_task, load_solution, load_task
+from k8scourse.course.tasks.variants import SELF_STUDY
 
 REFERENCE = (Path(__file__).parents[3] / "docs" / "tasks.md").read_text("utf-8")
 DOCUMENTED = yaml.safe_load(re.findall(r"```yaml\n(title: .*?)```", REFERENCE, re.DOTALL)[0])
@@ -72,3 +76,18 @@ def test_leftover_pods_are_not_counted_and_do_not_block_a_goals_own_pod(tmp_path
 def test_a_pod_whose_name_is_left_to_the_learner_counts(tmp_path: Path) -> None:
     goals = goal("count: {kind: Pod, selector: app=cache, equals: 1}")
     assert errors(tmp_path, goals=goals, solution="kubectl run mine --image=redis -l app=cache") == ""
+
+
+def test_a_goal_that_is_not_simulated_before_the_solution_is_an_error(tmp_path: Path) -> None:
+    test = {"do": [{"shell": "kubectl get configmap mine || kubectl plugin list"}]}
+    goals = [goal("exists: {kind: ConfigMap, name: mine}")[0] | test]
+    assert "the untouched task" in errors(tmp_path, goals=goals, solution="kubectl create configmap mine")
+
+
+@pytest.mark.slow
+def test_a_failure_that_only_the_goals_of_a_milestone_have_is_an_error() -> None:
+    task = find_task("project/promote")
+    parts = json.loads(json.dumps(task.raw["parts"]).replace("-t my-shop:1.0 ", ""))
+    broken = replace(task, raw={**task.raw, "parts": parts})
+    found = detour_errors(broken, broken.variant(SELF_STUDY), load_solution(task), is_thorough=False)
+    assert "my-shop:1.0" in next(found)

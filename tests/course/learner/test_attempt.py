@@ -124,7 +124,7 @@ def test_explain_uses_the_current_namespace_and_lists_decisions_on_request(attem
 @pytest.mark.slow
 def test_an_exam_offers_no_help_in_the_terminal(tmp_path: Path) -> None:
     attempt = Attempt.open("on-call/exam-1", tmp_path)
-    for command in ("check", "hint", "solution", "explain node/gpu-1"):
+    for command in ("check", "hint", "fix", "solution", "explain node/gpu-1"):
         assert "not available in an exam" in attempt.run(f"course {command}").stdout
 
 

@@ -53,3 +53,38 @@ def test_a_retake_has_other_values_and_its_own_record(tmp_path: Path) -> None:
     assert second.check().complete
     assert not second.had_help
     assert first.retake != second.key
+
+
+def test_the_edit_comes_only_on_request_and_is_help(tmp_path: Path) -> None:
+    attempt = Attempt.open("concepts/room-for-the-sale", tmp_path)
+    attempt.apply_solution()
+    attempt.run("sed -i s/400m/400/ web.yaml; kubectl replace --force -f web.yaml")
+    assert "+ cpu: 400m" not in attempt.run("course check").stdout
+    assert not attempt.had_help
+    assert "+ cpu: 400m" in attempt.run("course fix").stdout
+    assert attempt.had_help
+
+
+def test_a_slip_gets_its_edit_at_once_which_is_no_help(tmp_path: Path) -> None:
+    attempt = Attempt.open(PRACTICE, tmp_path)
+    attempt.run(f"kubectl run {attempt.variant.values['name']} --image=ngnix:1.27")
+    assert "--image=nginx:1.27" in attempt.run("course check").stdout
+    attempt.run("course fix")
+    assert not attempt.had_help
+
+
+@pytest.mark.parametrize(
+    ("name", "mistake", "sought"),
+    [
+        (DIAGNOSIS, """kubectl patch svc web -p '{"spec": {"ports": [{"port": 80, "targetPort": 81}]}}'""", "9000"),
+        ("annotations/find-the-release", "kubectl rollout undo deployment/web", "--to-revision"),
+        ("rbac/read-the-logs", "sed -i 's/pods]/pods, logs]/' support.yaml; kubectl apply -f support.yaml", "pods/log"),
+    ],
+)
+def test_what_is_to_be_found_comes_only_after_the_hints(tmp_path: Path, name: str, mistake: str, sought: str) -> None:
+    attempt = Attempt.open(name, tmp_path)
+    attempt.run(mistake)
+    assert sought not in attempt.run("course check --details; course fix").stdout
+    while attempt.next_hint():
+        pass
+    assert sought in attempt.run("course fix").stdout

@@ -69,7 +69,7 @@ def test_a_handout_has_no_hint_about_a_requirement_that_it_does_not_state() -> N
     assert "private hint" not in handout
 
 
-def test_the_tip_of_a_goal_comes_with_its_first_hint_and_not_with_check(attempt: Attempt) -> None:
+def test_the_tip_of_an_exercise_comes_with_its_first_hint_and_not_with_check(attempt: Attempt) -> None:
     tip = attempt.instance.goals[0].feedback
     assert tip not in attempt.run("course check").stdout
     assert tip in attempt.run("course hint").stdout

@@ -86,7 +86,7 @@ def test_a_mistake_is_located_even_if_only_the_file_still_has_it(tmp_path: Path)
     attempt.write("shop/web.yaml", FRONT_PAGE.replace("replicas: 2", "replicas: 1"))
     for command in ("apply -f shop/", "scale deploy/web --replicas=2"):
         assert re.search(
-            r"shop/web.yaml, line \d+:\s+- replicas: 1", attempt.run(f"kubectl {command}; course check").stdout
+            r"shop/web.yaml, line \d+: `replicas: 1", attempt.run(f"kubectl {command}; course check").stdout
         )
 
 

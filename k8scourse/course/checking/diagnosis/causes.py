@@ -35,7 +35,7 @@ from k8scourse.simulation.journal import Occasion, Reason
 
 _MAX_OBJECTS = 10
 _MAX_LENGTH = 600
-_SHOP_EXPECTATIONS = ("gallery", "page", "printed", "failed_requests")
+SHOP_EXPECTATIONS = ("gallery", "page", "printed", "failed_requests")
 """These depend on all workloads and Services of the shop."""
 _MOMENTARY_EXPECTATIONS = ("field", "replicas", "condition", "count", "names")
 """These look only at the end of a test, so a wait that is over by then does not explain them."""
@@ -49,7 +49,7 @@ _DECIDING_KINDS = {
 
 
 def why(case: Case, correction: Correction | None) -> Diagnosis:
-    """Return the reason behind a failed goal, with the command that shows it. Its cause is "" if none is known."""
+    """Return the reason behind a failed goal, its rule, and the command that shows it. The cause may be ""."""
     runner = case.runner
     for cause in case.goal.causes:
         if not run_steps(runner.task, runner.instance, runner.final_state, do=(), expect=cause.when):
@@ -59,15 +59,28 @@ def why(case: Case, correction: Correction | None) -> Diagnosis:
         return Diagnosis(sentence(f"The API server does not respond: {api_problem}"))
     # A saved file is wrong because of the command that wrote it, whatever the state of the cluster.
     for finding, obj in () if case.output_files else _current_findings(case, correction):
-        if not case.hides_faults or _is_own(case, finding, obj, correction):
-            # A test with steps of its own, or a milestone's files, are not what the learner's cluster shows.
-            is_visible = obj and object_id(obj) in case.stored and not (case.goal.do or case.answer.task.project)
-            command = inspect_command(obj, [link.subject[0] for link in finding.chain]) if obj and is_visible else ""
-            cause = _in_brief(case, finding, correction)
-            is_all_said = cause == finding.text or case.shows_test(" ".join(link.subject[2] for link in finding.chain))
-            evidence = () if is_all_said else (shorten(finding.text, _MAX_LENGTH),)
-            return Diagnosis(shorten(cause, _MAX_LENGTH), evidence=evidence, command=command)
-    return Diagnosis("")
+        if case.hides_faults and not _is_own(case, finding, obj, correction):
+            continue
+        # A test with steps of its own, or a milestone's files, are not what the learner's cluster shows.
+        is_visible = obj and object_id(obj) in case.stored and not (case.goal.do or case.answer.task.project)
+        command = inspect_command(obj, [link.subject[0] for link in finding.chain]) if obj and is_visible else ""
+        root = _root(finding, correction)
+        is_secret = _gives_away(case, finding)
+        cause = _in_brief(case, finding, root, shows_causes=not is_secret)
+        names = " ".join(link.subject[2] for link in finding.chain)
+        is_all_said = case.hides_faults or cause == finding.text or case.shows_test(names)
+        evidence = () if is_all_said else (shorten(finding.text, _MAX_LENGTH),)
+        rule = case.goal.feedback if is_secret else _rule(case, root, correction)
+        return Diagnosis(shorten(cause, _MAX_LENGTH), rule=rule, evidence=evidence, command=command)
+    return Diagnosis("", rule=case.goal.feedback)
+
+
+def _rule(case: Case, root: Reason | None, correction: Correction | None) -> str:
+    """Return the goal's rule for what the task is about, and the reason's own for a problem that the learner added."""
+    is_added = correction.is_own if correction else bool(case.objects)
+    if case.goal.feedback and (not is_added or (root and has_flag(root, "inconclusive"))):
+        return case.goal.feedback
+    return table()[root.code].rule if root else ""
 
 
 def _current_findings(case: Case, correction: Correction | None) -> Iterator[tuple[Finding, Object | None]]:
@@ -91,19 +104,25 @@ def _is_about_old_pod(case: Case, reason: Reason) -> bool:
     return len({owner["metadata"].get("annotations", {}).get(REVISION_ANNOTATION) for owner in owners} - {None}) > 1
 
 
-def _in_brief(case: Case, finding: Finding, correction: Correction | None) -> str:
-    """Word one root of a finding, with the symptom that it has. That is the root about the edit, if there is one."""
-    chain = list(finding.chain)
-    if not chain:
-        return finding.lead
+def _root(finding: Finding, correction: Correction | None) -> Reason | None:
+    """Return one root of a finding: that about the edit, if there is one."""
     edited = _edited_words(correction) if correction else set()
-    root = max(reversed(roots([finding])), key=lambda reason: len(edited & Finding(Severity.NORMAL, (reason,)).values))
+    candidates = reversed(roots([finding]))
+    return max(candidates, key=lambda root: len(edited & Finding(Severity.NORMAL, (root,)).values), default=None)
+
+
+def _in_brief(case: Case, finding: Finding, root: Reason | None, *, shows_causes: bool) -> str:
+    """Word one root of a finding, with the symptom that it has."""
+    chain = finding.chain
+    lead = finding.lead if shows_causes and not case.reveals(finding.lead) else ""
+    if root is None:
+        return lead
     end = chain.index(root)
     start = next((index for index in range(end, -1, -1) if word(chain[index]).symptom), None)
-    parts = [finding.lead] if start is None else []
+    parts = [lead] if start is None else []
     for link in chain[: end + 1] if start is None else (chain[start], root):
         subject = _without_generated_name(case, link)
-        for text in word(link, subject=subject)[:2]:
+        for text in word(link, subject=subject, shows_causes=shows_causes)[:2]:
             parts.append(sentence(text) if subject and text.startswith(subject) else text)
     return plain(" ".join(dict.fromkeys(filter(None, parts))))
 
@@ -263,7 +282,7 @@ def _serves_the_test(case: Case, obj: Object, named: Container[str]) -> bool:
     name = obj["metadata"]["name"]
     if name in named and (obj["kind"] == "Service" or pod_spec(obj)):
         return True
-    return case.expectation.word in _SHOP_EXPECTATIONS and obj["kind"] in (*WORKLOADS, "Service") and not is_system(obj)
+    return case.expectation.word in SHOP_EXPECTATIONS and obj["kind"] in (*WORKLOADS, "Service") and not is_system(obj)
 
 
 def _decisions(case: Case, correction: Correction, keys: list[str]) -> list[Reason]:
@@ -326,3 +345,10 @@ def _is_own(case: Case, finding: Finding, obj: Object | None, correction: Correc
             if value not in known and len(str(value)) > 1 and str(value) in finding.values:
                 return True
     return False
+
+
+def _gives_away(case: Case, finding: Finding) -> bool:
+    """Return whether a finding names a value that the learner has yet to find."""
+    if not finding.chain:
+        return case.hides_faults  # A check of the settings says what they should be.
+    return case.reveals(repr([list(link.facts.values()) for link in finding.chain]))

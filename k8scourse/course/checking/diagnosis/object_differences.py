@@ -28,9 +28,9 @@ from k8scourse.kube.machinery.objects import Object, controller_of
 
 NAME = ("metadata", "name")
 NAMESPACE = ("metadata", "namespace")
-MAX_REFERENCES = 4
+_MAX_REFERENCES = 4
 _MAX_OWN_VALUES = 200
-_LABEL_FIELDS = ("labels", "matchLabels", "selector", "nodeSelector")
+LABEL_FIELDS = ("labels", "matchLabels", "selector", "nodeSelector")
 _LINK_FIELDS = ("key", "value", "name")
 """Fields that often only have to agree with the same field elsewhere, as in a taint and its toleration."""
 _REFERENCE = re.compile(r"(Name|(Refs?|configMap|service|Secrets|subjects)\.name)$")
@@ -96,16 +96,18 @@ def object_guesses(case: Case, reference: Snapshot) -> list[Guess]:
 
 
 def closest_reference(case: Case) -> Snapshot | None:
-    """Return the solution, unless an alternative has more of the fields and objects that the learner chose."""
+    """Return the solution, unless an alternative has more of the fields, objects and files that the learner chose."""
     closest = None
     fewest = 0
     own_kinds = {written.latest["kind"] for written in case.objects.values()}
-    for reference in islice(case.references(), MAX_REFERENCES):
+    sources = [path for path in case.answer.changed_files if not case.answer.is_manifest(path)]
+    for reference in islice(case.references(), _MAX_REFERENCES):
         if closest is not None and not {written.latest["kind"] for written in reference.objects.values()} <= own_kinds:
             continue  # This alternative is another design.
         # An additional entry in a list is seldom another approach, but an additional field or object may be.
         surplus = [guess.changes[0].path for guess in object_guesses(case, reference) if guess.rank is Rank.SURPLUS]
         foreign = sum(not (path and isinstance(path[-1], int)) for path in surplus)
+        foreign += sum(path not in reference.changed_files for path in sources)
         if closest is None or foreign < fewest:
             closest, fewest = reference, foreign
         if not foreign:
@@ -124,7 +126,7 @@ def guesses_in_own_words(case: Case, reference: Snapshot) -> list[Guess]:
 
 def _role(path: Path) -> str:
     """Return what the value at a path has to agree with: "label", the name of its field, or "" for nothing."""
-    if len(path) > 1 and path[-2] in _LABEL_FIELDS and path[-1] not in ("matchLabels", "matchExpressions"):
+    if len(path) > 1 and path[-2] in LABEL_FIELDS and path[-1] not in ("matchLabels", "matchExpressions"):
         return "label"
     name = "".join(map(str, path[-1:]))
     return name if name in _LINK_FIELDS and path != NAME else ""
@@ -172,7 +174,7 @@ def _without_defaults(value: Any, path: Path, stated: Set[tuple[str, ...]]) -> A
         return [_without_defaults(item, path, stated) for item in value]
     if not isinstance(value, dict):
         return value
-    if path[-1:] and path[-1] in _LABEL_FIELDS:
+    if path[-1:] and path[-1] in LABEL_FIELDS:
         return value  # Its keys may be the learner's.
     kept = [key for key in value if (*field_names(path), key) in stated or key == "namespace"] or value
     return {key: _without_defaults(value[key], (*path, key), stated) for key in kept}
@@ -248,12 +250,22 @@ def field_guesses(case: Case, changes: Sequence[Change]) -> list[Guess]:
         guess = Guess(rank, (change,))
         is_unset = change.new is not MISSING and not version_of(change.target).is_own(change.path)
         if is_unset and (misplaced := next((one for one in own if _stands_for(one, change)), None)):
+            if shared := _shared_values(misplaced, change):
+                guesses[repr(shared)] = Guess(Rank.NEAR_MISS, shared)
             # Another object gets its earlier value back.
             removal = misplaced._replace(new=MISSING) if misplaced.target == change.target else misplaced
             guess = Guess(Rank.NEAR_MISS, (removal, change))
         earlier = guesses.get(key, Guess(guess.rank, ()))
         guesses[key] = Guess(min(earlier.rank, guess.rank), (*earlier.changes, *guess.changes))
     return list(guesses.values())
+
+
+def _shared_values(own: Change, needed: Change) -> tuple[Change, ...]:
+    """Return the edits that keep the learner's choice of a field, and correct only the values that both fields have."""
+    if not (isinstance(own.old, dict) and isinstance(needed.new, dict)):
+        return ()
+    changes = compare(own.target, own.old, needed.new, own.path)
+    return tuple(change for change in changes if MISSING not in (change.old, change.new))
 
 
 def _is_added_by_cluster(version: Version, change: Change) -> bool:

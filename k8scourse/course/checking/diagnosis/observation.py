@@ -8,6 +8,8 @@ from itertools import pairwise
 from typing import Any
 
 from k8scourse.analysis.reasons.words import enumeration
+from k8scourse.course.checking.diagnosis.causes import SHOP_EXPECTATIONS
+from k8scourse.course.checking.diagnosis.changes import scalars
 from k8scourse.course.checking.diagnosis.command_lines import overwritten_file
 from k8scourse.course.checking.diagnosis.snapshot import Case
 from k8scourse.course.checking.diagnosis.wording import code, sentence, shorten
@@ -38,13 +40,16 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     if case.failure is None:
         return ""
     if _would_reveal_fault(case) and not is_own_mistake:
-        return _connection_symptom(case, case.failure)
+        return _symptom(case, case.failure)
     kind = case.expectation.argument.get("kind")
     if kind in WORKLOADS and kind not in case.visible_text and case.result.source not in case.stored:
         return ""  # Choosing the kind may be the task.
     text = shorten(_found(case, case.failure), _MAX_LENGTH)
     if not text:
         return ""
+    # The tests of an incident are written to show only its symptom.
+    if not case.answer.task.policy.is_from_pool and _gives_away(case, text):
+        return _symptom(case, case.failure)
     if namespaces := _namespaces_of_namesakes(case):
         text += f", but there is one in {enumeration([code(namespace) for namespace in namespaces])}"
     return sentence(f"In the test, {text}" if case.goal.test else text)
@@ -58,9 +63,27 @@ def _would_reveal_fault(case: Case) -> bool:
     return case.hides_faults and case.expectation.word in _REVEALING and is_given and not is_symptom
 
 
-def _connection_symptom(case: Case, failure: Failure) -> str:
-    """Say whether the client of a goal can connect, without the policy that decides it. Other goals get ""."""
+def _gives_away(case: Case, text: str) -> bool:
+    """Return whether an observation has a value that the learner is to find out."""
+    if case.expectation.word not in SHOP_EXPECTATIONS:
+        return case.reveals(text)
+    # What happens to visitors is a symptom, apart from the text that their page should have.
+    wanted = [str(value) for _, value in scalars(case.expectation.argument.get("contains", ""))]
+    return case.hides_faults and any(part in text and part not in case.visible_text for part in wanted)
+
+
+def _symptom(case: Case, failure: Failure) -> str:
+    """Say how the test went, without the names and values that decide it. Some kinds of test get ""."""
     found = failure.found
+    if isinstance(found, ActionResponse | CommandOutput) and found.exit_code:
+        return "The command of the test fails."
+    if case.expectation.word == "absent":
+        return f"There is still one {case.expectation.argument['kind']} too many."
+    if case.expectation.word == "page":
+        return "Visitors do not get the page that the goal asks for."
+    if case.expectation.word == "can_i":
+        outcome = "denied" if case.expectation.argument["allowed"] else "allowed"
+        return f"A request of {code(case.expectation.argument['user'])} is still {outcome}."
     if case.expectation.word != "connect" or not isinstance(found, ConnectionResult) or found.allowed is None:
         return ""
     outcome = network.connect({**case.expectation.argument, "allowed": found.allowed})

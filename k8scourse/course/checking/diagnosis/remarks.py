@@ -1,41 +1,76 @@
-"""Sentences about an edit: what its diff alone would not tell, and what is missing where no diff is shown."""
+"""Sentences about a mistake. Only that about a slip says what to write, because other answers may work too."""
 
 from __future__ import annotations
 
-import re
 from base64 import b64decode
-from collections.abc import Sequence
-from functools import partial
 from typing import Any
 
-from k8scourse.analysis.reasons.words import enumeration
-from k8scourse.course.checking.diagnosis.changes import Change, Guess, field_names, is_misspelling, scalars
+from k8scourse.course.checking.diagnosis.changes import Change, Guess, is_misspelling
 from k8scourse.course.checking.diagnosis.command_lines import command_name, flag_and_value, is_wait
 from k8scourse.course.checking.diagnosis.object_commands import is_restart
-from k8scourse.course.checking.diagnosis.object_differences import NAME, NAMESPACE
+from k8scourse.course.checking.diagnosis.object_differences import LABEL_FIELDS, NAME, NAMESPACE
 from k8scourse.course.checking.diagnosis.snapshot import Case, documents_of
 from k8scourse.course.checking.diagnosis.wording import code, metadata_noun, place, section, sentence, setting, title
 from k8scourse.course.checking.objects import object_id
 from k8scourse.kube.machinery.fieldpath import MISSING, get_path
 
-_MAX_OMISSIONS = 2
+
+def slip_in(case: Case, guess: Guess) -> str:
+    """Describe a misspelled word or a misplaced field. Any other mistake gets ""."""
+    change = guess.changes[0]
+    if not (guess.is_own and change.path) or change.old is MISSING or change.target.kind == "lines":
+        return ""
+    if change.target.kind == "command":
+        old, new = (flag_and_value(word or "")[1] for word in (change.old, change.new))
+        return _about_spelling(case, old.partition("=")[0], new.partition("=")[0]) or _about_spelling(case, old, new)
+    needed = _destination(guess)
+    if needed is None:
+        return _about_spelling(case, _readable(case, change, change.old), _readable(case, change, change.new))
+    if needed.target != change.target or metadata_noun(change.path) != metadata_noun(needed.path):
+        return ""
+    if change.path[:-1] == needed.path[:-1]:
+        return _about_spelling(case, change.path[-1], needed.path[-1])
+    is_moved = (change.path[-1], change.old) == (needed.path[-1], needed.new)
+    if is_moved and place(change.path) != place(needed.path) and not case.hides_faults:
+        return sentence(f"{setting(change.path, change.old)} is {place(change.path)}, but belongs {place(needed.path)}")
+    return ""
+
+
+def _about_spelling(case: Case, old: Any, new: Any) -> str:
+    if not (is_misspelling(old, new) and (case.is_guided or new in case.stated_words)):
+        return ""
+    if old.lower() == new.lower():
+        return f"Uppercase and lowercase differ: you wrote {code(old)}, and not {code(new)}."
+    return f"Check the spelling: you wrote {code(old)}, and not {code(new)}."
+
+
+def _destination(guess: Guess) -> Change | None:
+    """Return the change that puts a value of the learner under another key or in another place, if there is one."""
+    surplus, needed = guess.changes[0], guess.changes[:2][-1]
+    return needed if needed.new is not MISSING and surplus.new in (MISSING, needed.old) else None
 
 
 def remark_on(case: Case, guess: Guess) -> str:
-    """Return the kind of mistake that an edit corrects, or "" if the edit says it all."""
+    """Return what the learner has done, if its place alone would not tell."""
     change = guess.changes[0]
     kind = change.target.kind
+    if not guess.is_own or kind == "lines":
+        return ""
     if kind == "before":
         return _about_next_command(case, change.new)
     if kind == "file":
         return f"An earlier version of {code(change.target.key)} has caused this, and its effect remains."
+    needed = _destination(guess)
     if kind == "command":
-        return _about_command(case, guess)
-    if kind == "lines" or not change.path:
-        return state_of(case, change) if guess.restores_object else ""
-    if len(guess.changes) > 1 and guess.changes[1].new is not MISSING and change.new in (MISSING, guess.changes[1].old):
-        return _about_move(case, change, guess.changes[1])
-    return _about_value(case, change)
+        following = case.answer.command_at(needed.target.key) if needed else None
+        return _about_order(change.old, following.text) if following else ""
+    if not change.path:
+        return f"You have deleted the {title(change.new)}." if guess.restores_object else ""
+    return "" if needed else _about_value(case, change)
+
+
+def _about_order(late: str, early: str) -> str:
+    return f"You ran {code(command_name(late))} after {code(command_name(early))}, which was too late."
 
 
 def _about_next_command(case: Case, text: str) -> str:
@@ -44,27 +79,9 @@ def _about_next_command(case: Case, text: str) -> str:
     name = command_name(text)
     commands = case.answer.commands
     if earlier := next((command for command in commands[:-1] if command.text == text), None):
-        state = "failed" if earlier.has_failed else "ran too early, before your later changes"
+        state = "failed, but would succeed now" if earlier.has_failed else "ran too early, before your later changes"
         return f"Your {code(name)} command {state}."
     return "The running Pods were started before you changed their settings."
-
-
-def _about_command(case: Case, guess: Guess) -> str:
-    change = guess.changes[0]
-    if not change.path:
-        following = case.answer.command_at(guess.changes[-1].target.key) if len(guess.changes) > 1 else None
-        name = code(command_name(change.old))
-        return f"You ran {name} after {code(command_name(following.text))}, which was too late." if following else ""
-    if change.old is MISSING:
-        flag = flag_and_value(change.new)[0]
-        return f"Your command has no {code(flag)}." if flag and case.answer.task.policy.shows_edits else ""
-    if change.new is MISSING:
-        return ""
-    flag, old = flag_and_value(change.old)
-    wanted, new = flag_and_value(change.new)
-    if flag != wanted:
-        return f"You wrote {code(flag)} instead of {code(wanted)}." if case.answer.task.policy.shows_edits else ""
-    return _about_spelling(case, old.partition("=")[0], new.partition("=")[0]) or _about_spelling(case, old, new)
 
 
 def _about_value(case: Case, change: Change) -> str:
@@ -73,27 +90,16 @@ def _about_value(case: Case, change: Change) -> str:
         return f"The {title(version.value)} is in the namespace {code(change.old)}."
     if change.path == NAME and change.target.kind == "object" and (clash := _name_clash(case, change.target.key)):
         return clash
-    old = _readable(version.value, change, change.old)
-    new = _readable(version.value, change, change.new)
+    old = _readable(case, change, change.old)
+    new = _readable(case, change, change.new)
     if change.target.kind == "object" and new == case.answer.built_image:
         return f"You have built {code(new)}, but the {title(version.value)} uses {code(old)}."
-    if old == f"{new}\n":
-        return f"The value of {code(change.path[-1])} ends with a newline."
-    return _about_spelling(case, old, new)
+    return f"The value of {code(change.path[-1])} ends with a newline." if old == f"{new}\n" else ""
 
 
-def _readable(obj: Any, change: Change, value: Any) -> Any:
-    is_encoded = get_path(obj, "kind") == "Secret" and change.path[0] == "data" and isinstance(value, str)
-    return b64decode(value).decode(errors="replace") if is_encoded else value
-
-
-def _about_spelling(case: Case, old: Any, new: Any) -> str:
-    may_show = case.answer.task.policy.shows_edits or new in case.stated_words
-    if not (may_show and is_misspelling(old, new)):
-        return ""
-    if old.lower() == new.lower():
-        return f"Uppercase and lowercase differ: you wrote {code(old)}, and not {code(new)}."
-    return f"You wrote {code(old)} instead of {code(new)}."
+def _readable(case: Case, change: Change, value: Any) -> Any:
+    is_secret = change.path[0] == "data" and get_path(case.version(change.target).value, "kind") == "Secret"
+    return b64decode(value).decode(errors="replace") if is_secret and isinstance(value, str) else value
 
 
 def _name_clash(case: Case, key: str) -> str:
@@ -109,112 +115,55 @@ def _name_clash(case: Case, key: str) -> str:
     return ""
 
 
-def _about_move(case: Case, surplus: Change, needed: Change) -> str:
-    """Describe a value that the learner wrote under another key, or in another place."""
-    quoted = setting(surplus.path, get_path(case.version(surplus.target).stated, surplus.path))
-    key, wanted = surplus.path[-1], needed.path[-1]
+def _about_move(surplus: Change, needed: Change) -> str:
+    """Describe a value that the learner wrote in another object, group or entry."""
+    quoted = setting(surplus.path, surplus.old)
     if surplus.target != needed.target:
         return f"You set {quoted} on the wrong object."
     nouns = metadata_noun(surplus.path), metadata_noun(needed.path)
     if all(nouns) and nouns[0] != nouns[1]:
-        return sentence(f"{quoted} has no effect as {'an' if nouns[0] == 'annotation' else 'a'} {nouns[0]}")
-    if surplus.path[:-1] == needed.path[:-1] and isinstance(key, str):
-        may_show = case.answer.task.policy.shows_edits or (is_misspelling(key, wanted) and wanted in case.stated_words)
-        return f"You wrote {code(key)} instead of {code(wanted)}." if may_show else ""
+        return f"You set {quoted}. A label and an annotation cannot stand in for each other."
     depth = next((depth for depth, part in enumerate(surplus.path) if (part,) != needed.path[depth : depth + 1]), 0)
-    if isinstance(surplus.path[depth], int) or (isinstance(wanted, int) and needed.path[:-1] == surplus.path[:depth]):
+    is_new_entry = isinstance(needed.path[-1], int) and needed.path[:-1] == surplus.path[:depth]
+    if isinstance(surplus.path[depth], int) or is_new_entry:
         return f"In {section(surplus.path[:depth])}, each hyphen starts a separate entry."
-    if key == wanted:
-        return sentence(f"{quoted} is {place(surplus.path)}, but belongs {place(needed.path)}")
     return ""
 
 
-# What is there, and what is not
-
-
-def omissions(case: Case, guesses: Sequence[Guess]) -> str:
-    """Name the objects and fields, or the commands, that the learner has not turned to yet. This gives no values."""
-    changes = [guess.changes[0] for guess in guesses]
-    edits = [change for change in changes if change.target.kind != "before"]
-    if edits:
-        # A field that only has to go is seldom what is missing.
-        edits = sorted(filter(partial(is_news, case), edits), key=lambda change: change.new is MISSING)
-        sentences = dict.fromkeys(filter(None, (state_of(case, change) for change in edits)))
-        return " ".join(list(sentences)[:_MAX_OMISSIONS])
-    # A command may follow the variables that it needs.
-    names = [command_name(change.new.rpartition("; ")[2]) for change in changes if not is_wait(change.new)]
-    names = [code(name) for name in dict.fromkeys(names) if name not in ("", "kubectl apply")]
-    return f"What remains can be done with {enumeration(names)}." if names else ""
-
-
-def is_news(case: Case, change: Change) -> bool:
-    """Return whether the state at a change is not what the goal's test has observed already."""
-    return bool(change.path) or case.expectation.word != "absent" or change.target.key != case.result.source
-
-
-def state_of(case: Case, change: Change) -> str:
-    """Say what an object or a file has at the place of a change, without the value that it needs."""
+def state_at(case: Case, guess: Guess, *, is_shown: bool) -> str:
+    """Say what is missing at the place of a mistake, or what is there, unless that value *is_shown* already."""
+    change = guess.changes[0]
     kind, key = change.target
-    if kind == "lines":
-        return _state_of_line(key, change)
-    if kind == "command":
-        return _state_of_command(change)
-    if kind not in ("object", "documents"):
+    if not (change.path and (guess.is_own or case.is_guided)):
         return ""
-    if not change.path:
-        return _state_of_object(case, change)
+    if kind == "command":
+        return f"Look at {code(_replaced_part(change))} in your command." if change.old and not is_shown else ""
+    if kind == "lines":
+        return f"{code(key)} needs another line." if change.old is MISSING else ""
+    if (needed := _destination(guess)) and (move := _about_move(change, needed)):
+        return move
     holder = f"The {title(case.written(key).latest)}" if kind == "object" else code(key)
     if is_restart(change):
         return f"{holder} still runs its earlier Pods."
-    version = case.version(change.target)
-    stated = get_path(version.stated, change.path)
+    stated = get_path(case.version(change.target).stated, change.path)
     if change.old is not MISSING and stated is not MISSING:
-        return f"{holder} has {setting(change.path, _readable(version.value, change, stated))}."
-    return f"{holder} has no {_missing_field(case, change)}."
+        return "" if is_shown else f"{holder} has {setting(change.path, _readable(case, change, stated))}."
+    return f"{holder} {_lack(case, guess)} {place(change.path)}."
 
 
-def _missing_field(case: Case, change: Change) -> str:
-    path = change.path
-    if noun := metadata_noun(path):
-        return f"{noun} {code(path[-1])}" + (" in its Pod template" if "template" in path else "")
-    if isinstance(path[-1], int):
-        names = [value for _, value in scalars(change.new) if value in case.stated_words]
-        topic = names[0] if names else get_path(change.new, "name")
-        return f"entry for {code(topic)} in {section(path)}" if topic else f"suitable entry in {section(path)}"
-    is_plain = field_names(path[:-1]) in ((), ("spec",))
-    return code(path[-1]) if is_plain else f"{code(path[-1])} {place(path)}"
+def _lack(case: Case, guess: Guess) -> str:
+    change = guess.changes[0]
+    # Choosing a field for work that is not begun, or finding a label, is left to the learner.
+    is_field = isinstance(change.path[-1], str) and set(change.path[-2:-1]).isdisjoint(LABEL_FIELDS)
+    if guess.is_own and is_field and case.is_guided:
+        return f"has no {code(change.path[-1])}"
+    noun = metadata_noun(change.path) or ("field" if is_field else "entry")
+    return f"needs another {noun}"
 
 
-def _state_of_object(case: Case, change: Change) -> str:
-    if change.old is not MISSING:
-        is_new = case.written(change.target.key).is_new
-        return f"You have created the {title(change.old)}." if is_new else f"The {title(change.old)} still exists."
-    if case.written(change.target.key).given:
-        return f"You have deleted the {title(change.new)}."
-    # The task may use the same name for another object, such as the workload that a policy protects.
-    is_kind_required = title(change.new) in case.visible_text or change.new["kind"] in case.goal_words
-    if change.new["metadata"]["name"] in case.stated_words and is_kind_required:
-        return f"There is no {title(change.new)} yet."
-    return f"You have not created the {change.new['kind']} for this yet."
-
-
-def _state_of_command(change: Change) -> str:
-    if not change.path:
-        return f"Your {code(command_name(change.old))} command has caused this."
-    if change.old is MISSING:
-        return ""
-    kept = flag_and_value(change.new)[1].split(",") if change.new else []
-    parts = flag_and_value(change.old)[1].split(",")
-    replaced = [part for part in parts if part.partition("=")[0] in (other.partition("=")[0] for other in kept)]
-    return f"Your command has {code(replaced[0] if len(parts) > 1 and len(replaced) == 1 else change.old)}."
-
-
-def _state_of_line(file: str, change: Change) -> str:
-    if change.old is not MISSING:
-        words = change.old.split()
-        added = [word for word in str(change.new).split() if word not in words]
-        is_extended = change.new is not MISSING and set(words) < set(change.new.split())
-        option = added[0].partition("=")[0] if is_extended and re.match(r"-|\w+=", added[0]) else ""
-        return f"{code(file)} has {code(change.old.strip())}" + (f", without {code(option)}." if option else ".")
-    instruction = change.new.split()[0]
-    return f"{code(file)} lacks {f'an instruction {code(instruction)}' if instruction.isupper() else 'a line'}."
+def _replaced_part(change: Change) -> str:
+    """Return a word of a command, or its only KEY=VALUE pair whose key the correction keeps."""
+    kept = {part.partition("=")[0] for part in flag_and_value(change.new or "")[1].split(",")}
+    pairs = [part for part in flag_and_value(change.old)[1].split(",") if "=" in part]
+    replaced = [pair for pair in pairs if pair.partition("=")[0] in kept]
+    return replaced[0] if len(replaced) == 1 else change.old

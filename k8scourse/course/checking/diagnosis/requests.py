@@ -48,6 +48,8 @@ _NOISE = re.compile(
 )
 _ATTACHING_FLAG = re.compile(r"-[qt]*i[qt]*|--stdin|--attach")
 """With this, `kubectl run` fails if the program in its Pod does."""
+_REFUSALS = ("Forbidden", "Conflict", "TooManyRequests")
+"""A request that gets one of these is well formed, so its sender has missed a rule, and has made no slip."""
 _SCHEMA_ERRORS = (None, HTTPStatus.BAD_REQUEST, HTTPStatus.UNPROCESSABLE_ENTITY, HTTPStatus.INTERNAL_SERVER_ERROR)
 
 
@@ -242,7 +244,7 @@ def _misnamed(case: Case, path: str) -> Diagnosis | None:
 def _unapplied(case: Case, trials: Trials, path: str) -> Diagnosis | None:
     answer = case.answer
     use = answer.file_commands[path][0]
-    is_needed = case.reference is not None and case.reference.last_use(path) is not None
+    is_needed = any(reference.last_use(path) for reference in case.references())
     is_read_by_goal = path in case.goal_words or not case.runner.work.checkpoint.stages
     writer = answer.command_at(answer.saved_at.get(path))
     is_export = writer is not None and command_name(writer.text) in ("kubectl get", *FIELD_EDITORS)
@@ -267,17 +269,20 @@ def _unapplied(case: Case, trials: Trials, path: str) -> Diagnosis | None:
 def _failed_commands(case: Case, trials: Trials) -> Iterator[Obstacle]:
     """Yield the commands that were meant to meet this goal and changed nothing, unless they would succeed by now."""
     commands = [command for command in case.answer.commands[-MAX_ENTRIES:] if not only_reads(command.text)]
+    rule = case.goal.feedback if case.answer.task.policy.shows_edits else ""
     for index, command in enumerate(commands):
         later = commands[index + 1 :]
         if _is_given_up(case, command, later) or not _is_about_the_task(case, command):
             continue
         if not command.has_failed:
             if cause := _ignored_part(case, command, is_last=not later):
-                yield Obstacle(at_command(command, cause), is_latest=False, command=command)
+                yield Obstacle(replace(at_command(command, cause), rule=rule), is_latest=False, command=command)
         elif (repeated := trials.repeat(command) if later else command).has_failed:
             is_last_try = all(other.has_failed or other.used_files for other in later) and not command.used_files
             is_latest = (is_last_try or not case.objects) and not _is_experiment(case, command)
-            yield Obstacle(at_command(command, _command_error(case, repeated)), is_latest, command)
+            diagnosis = at_command(command, _command_error(case, repeated))
+            is_refused = get_path(repeated.result.status, "reason") in _REFUSALS
+            yield Obstacle(replace(diagnosis, rule=rule if is_refused else ""), is_latest, command)
 
 
 def _is_given_up(case: Case, command: CommandRecord, later: Sequence[CommandRecord]) -> bool:

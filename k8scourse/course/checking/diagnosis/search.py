@@ -1,10 +1,10 @@
 """The diagnosis of a failed goal, which is the same for every task.
 
-    one cause: what was observed (`observation.py`), and why (`causes.py`)
-    one place, and the tested steps (`advice.py`)
+    what was observed (`observation.py`), why, and the rule behind that (`causes.py`)
+    the place of one mistake, and its tested fix (`advice.py`)
 
 Differences from the task's words and from the reference solution only suggest where to look (`strategies.py`). An edit
-is shown if it helps once it is made on a fork (`trials.py`). Work that never reached the cluster comes before all of
+counts if it helps once it is made on a fork (`trials.py`). Work that never reached the cluster comes before all of
 this (`requests.py`).
 """
 
@@ -14,12 +14,12 @@ import warnings
 from collections.abc import Sequence
 from dataclasses import replace
 
-from k8scourse.analysis.manifests.lineage import lineage
-from k8scourse.course.checking.diagnosis.advice import Advice, advise
+from k8scourse.course.checking.diagnosis.advice import advise, needed_undo, one_mistake
 from k8scourse.course.checking.diagnosis.causes import blamed_values, why
 from k8scourse.course.checking.diagnosis.changes import Guess, Rank, Target
-from k8scourse.course.checking.diagnosis.command_lines import command_name, only_reads
+from k8scourse.course.checking.diagnosis.command_lines import command_name, flag_and_value, only_reads
 from k8scourse.course.checking.diagnosis.observation import captions_of_test, observation
+from k8scourse.course.checking.diagnosis.remarks import state_at
 from k8scourse.course.checking.diagnosis.requests import Obstacle, mentions, obstacles
 from k8scourse.course.checking.diagnosis.snapshot import Case
 from k8scourse.course.checking.diagnosis.strategies import (
@@ -32,16 +32,13 @@ from k8scourse.course.checking.diagnosis.strategies import (
 )
 from k8scourse.course.checking.diagnosis.text_differences import command_guesses, file_guesses
 from k8scourse.course.checking.diagnosis.trials import Correction, Trials
-from k8scourse.course.checking.diagnosis.wording import at_command, title
 from k8scourse.course.checking.goal_runner import Steps
-from k8scourse.course.checking.objects import object_id
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.task_session import CommandRecord
 from k8scourse.course.wording import permissions
-from k8scourse.kube.machinery.objects import controller_of
 
 UNKNOWN = "This goal is not met yet."
-_MAX_WORDS = 35
+_MAX_WORDS = 30
 """A longer message leaves its observation to the evidence, because a reason begins with its own symptom."""
 
 
@@ -70,12 +67,19 @@ def _diagnose(case: Case, trials: Trials) -> Steps[Diagnosis]:
     if _has_work(case):
         strategies = FOR_INDEPENDENT_GOALS if policy.has_independent_goals else STRATEGIES
         correction = yield from first_correction(case, trials, strategies)
+    mistake = None
+    advice = Diagnosis("")
     if correction:
         correction = (yield from _repetition(case, trials, correction)) or correction
-    advice = yield from advise(case, trials, correction)
-    if earlier := _still_in_the_way(blocked, advice):
-        return (yield from _with_mistake(case, trials, earlier))
-    return _explained(case, advice)
+        mistake = yield from one_mistake(case, trials, correction)
+        advice = advise(case, mistake) if mistake else needed_undo(correction)
+    is_own = bool(advice.remedy or (mistake and mistake.is_own))
+    for obstacle in blocked:
+        # An earlier obstacle is still in the way, unless the goal fails because of a mistake elsewhere.
+        is_same_command = obstacle.command is not None and obstacle.diagnosis.quoted == advice.quoted
+        if is_same_command or not (is_own or _is_unrelated(obstacle.command, correction)):
+            return (yield from _with_mistake(case, trials, obstacle))
+    return _explained(case, advice, mistake, why(case, mistake or correction))
 
 
 def _has_work(case: Case) -> bool:
@@ -86,15 +90,6 @@ def _has_work(case: Case) -> bool:
 
 
 # Work that never reached the cluster
-
-
-def _still_in_the_way(blocked: Sequence[Obstacle], advice: Advice) -> Obstacle | None:
-    """Return the first of the earlier obstacles, unless the goal fails because of a mistake elsewhere."""
-    for obstacle in blocked:
-        is_same_command = obstacle.command is not None and obstacle.diagnosis.quoted == advice.diagnosis.quoted
-        if is_same_command or not (advice.is_about_own_work or _is_unrelated(obstacle.command, advice.correction)):
-            return obstacle
-    return None
 
 
 def _is_unrelated(command: CommandRecord | None, correction: Correction | None) -> bool:
@@ -119,16 +114,22 @@ def _with_mistake(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagn
         return diagnosis
     compare = file_guesses if diagnosis.file else command_guesses
     correction = yield from trials.smallest(compare(case, case.reference))
-    if correction is None:
+    mistake = (yield from one_mistake(case, trials, correction)) if correction else None
+    if mistake is None:
         return diagnosis
-    # A mistake in another command is another fault.
-    failed = Target("command", obstacle.command.start)
-    targets = {guess.changes[0].target for guess in correction.guesses}
-    advice = yield from advise(case, trials, correction)
-    is_about_the_file = diagnosis.file and (advice.is_about_own_work or advice.diagnosis.file == diagnosis.file)
-    if is_about_the_file or (advice.is_about_own_work and failed in targets):
-        return replace(advice.diagnosis, cause=f"{diagnosis.cause} {advice.diagnosis.cause}".strip())
+    advice = advise(case, mistake)
+    if diagnosis.file or all(_corrects(guess, obstacle.command) for guess in mistake.guesses):
+        cause = f"{diagnosis.cause} {advice.cause}".strip()
+        return replace(advice if advice.quoted else diagnosis, cause=cause, remedy=advice.remedy, fix=advice.fix)
     return diagnosis
+
+
+def _corrects(guess: Guess, command: CommandRecord) -> bool:
+    """Return whether a guess is about a flag or a slip in a command. With other arguments, it is another command."""
+    change = guess.changes[0]
+    if change.target != Target("command", command.start):
+        return False
+    return guess.rank is Rank.NEAR_MISS or bool(flag_and_value(change.old or change.new)[0])
 
 
 # Locating the mistake
@@ -190,51 +191,38 @@ def _repetition(case: Case, trials: Trials, correction: Correction) -> Steps[Cor
 # The message
 
 
-def _explained(case: Case, advice: Advice) -> Diagnosis:
-    reason = why(case, advice.correction)
-    observed = observation(case, is_own_mistake=advice.correction is not None and advice.correction.is_all_own)
-    diagnosis = advice.diagnosis
-    if not advice.is_about_own_work:
-        diagnosis = _overruled(case, advice.correction) or diagnosis
-    is_state_shown = case.expectation.word == "field" or any(step.kind == "edit" for step in diagnosis.remedy)
-    state = "" if observed and is_state_shown else advice.state
-    explanation = " ".join(filter(None, [reason.cause, diagnosis.cause])) or state
+def _explained(case: Case, advice: Diagnosis, mistake: Correction | None, reason: Diagnosis) -> Diagnosis:
+    observed = observation(case, is_own_mistake=mistake is not None and mistake.is_all_own)
+    remark = advice.cause or _state(case, mistake, advice, reason, observed)
+    explanation = f"{reason.cause} {remark}".strip()
     cause = f"{observed} {explanation}".strip()
-    is_folded = bool(reason.cause) and len(str(replace(diagnosis, cause=cause)).split()) > _MAX_WORDS
+    is_folded = bool(reason.cause) and len(cause.split()) > _MAX_WORDS
     if is_folded or (reason.cause and not observed):
         cause = _in_the_test(explanation) if case.goal.test else explanation
+    # A mistake that has a name, such as a slip, does not come from a misunderstood rule.
+    shows_rule = not cause or (case.answer.task.policy.shows_edits and not advice.cause)
+    rule = reason.rule if shows_rule else ""
+    command = permissions.review_command(case.expectation) or reason.command
     evidence = [*captions_of_test(case), observed if is_folded else "", *reason.evidence]
     return replace(
-        diagnosis,
-        # The goal's tip is the same for every answer, so it stands here only if nothing is known about this one.
-        cause=cause or case.goal.feedback or UNKNOWN,
+        advice,
+        cause=cause or rule or UNKNOWN,
+        rule=rule if cause else "",
         evidence=tuple(filter(None, evidence)),
-        command=permissions.review_command(case.expectation) or reason.command,
+        command="" if case.reveals(command) else command,
     )
+
+
+def _state(case: Case, mistake: Correction | None, advice: Diagnosis, reason: Diagnosis, observed: str) -> str:
+    """Describe the place of a single edit, without repeating a value that the rest of the message has."""
+    if mistake is None or len(mistake.guesses) > 1:
+        return ""
+    is_observed = observed and case.expectation.word in ("field", "replicas")
+    is_shown = advice.line or (reason.cause and not case.hides_faults) or is_observed
+    return state_at(case, mistake.guesses[0], is_shown=bool(is_shown))
 
 
 def _in_the_test(cause: str) -> str:
     """Say that a cause is from the goal's test, because the learner's own cluster may look fine."""
     article, _, rest = cause.partition(" ")
     return f"In the test, {article.lower()} {rest}" if article in ("The", "A") else cause
-
-
-def _overruled(case: Case, correction: Correction | None) -> Diagnosis | None:
-    """Point to the learner's last command if it has changed only a dependent, which its owner restores."""
-    uids = {obj["metadata"].get("uid") for obj in case.stored.values()}
-    # The solution may change a dependent too, although under another generated name.
-    solved = case.reference.objects.values() if case.reference else ()
-    uids -= {owner["uid"] for written in solved if (owner := controller_of(written.latest))}
-    targets = [guess.changes[0].target for guess in correction.guesses] if correction else []
-    edited = {target.key for target in targets if target.kind == "object"}
-    changing = [command for command in case.answer.commands if not only_reads(command.text)]
-    for key, written in reversed(case.objects.items()):
-        owner = controller_of(written.latest)
-        command = case.command_for(key)
-        if not (owner and owner["uid"] in uids and command in changing[-1:]):
-            continue
-        workload = lineage(case.cluster, written.latest)[-1]
-        if object_id(workload) not in case.objects and (not edited or object_id(workload) in edited):
-            owned = f"The {title(written.latest)} belongs to the {title(workload)}"
-            return at_command(command, f"{owned}, which you have not changed.")
-    return None

@@ -29,6 +29,7 @@ from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Goal
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 from k8scourse.scenario.findings import FailedExpectation
 from k8scourse.scenario.outcome import Failure
@@ -236,6 +237,11 @@ class Case:
         """Whether the learner is to find what is wrong with the starting state."""
         return self.runner.task.policy.hides_faults
 
+    @property
+    def is_guided(self) -> bool:
+        """Whether Check may also speak of what the learner has not written."""
+        return self.runner.task.policy.shows_edits and not self.hides_faults
+
     @cached_property
     def expectation(self) -> FailedExpectation:
         """The expectation that failed. Its argument is a mapping, which is empty if nothing is known."""
@@ -332,6 +338,16 @@ class Case:
         return not self.test_names.isdisjoint(re.findall(_NAME, text))
 
     @cached_property
+    def _sought_words(self) -> set[str]:
+        """The names and values that the solution writes, unless the task or the learner has written them too."""
+        known = {"default", *_words(self.visible_text), *_words_set_in(self.objects.values())}
+        return _words_set_in(self.reference.objects.values()) - known if self.reference else set()
+
+    def reveals(self, text: str) -> bool:
+        """Return whether a text has a value that the learner is to find out."""
+        return self.hides_faults and not self._sought_words.isdisjoint(_words(text))
+
+    @cached_property
     def output_files(self) -> list[str]:
         """The files that the goal reads, and in which the learner is to save something."""
         scripts = " ".join(str(step.value.get("shell", "")) for step in self.goal.do)
@@ -360,6 +376,21 @@ class Case:
             if obj and object_id(obj) == key:
                 return self.answer.command_at(edit.step_of(path) if path else edit.writes[-1].step)
         return None
+
+
+def _words(text: str) -> set[str]:
+    """Return the words of a text. A path such as `pods/log` counts as a whole and in its parts."""
+    return {*re.findall(r"\w[\w.-]*\w", text), *re.findall(r"\w[\w./-]*\w", text)}
+
+
+def _words_set_in(objects: Iterable[WrittenObject]) -> set[str]:
+    values = []
+    for written in objects:
+        values += subject_of(written.latest)[1:]
+        settings = scalars([change.old for change in written.reversal])
+        # The kind in a reference, such as `User`, is also a word of ordinary sentences.
+        values += [str(value) for path, value in settings if "kind" not in path]
+    return _words(" ".join(values))
 
 
 def _names_in(objects: Iterable[Object]) -> set[str]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import shlex
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence, Set
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -119,6 +119,8 @@ class Trial:
 
     def use(self, path: str, text: str) -> None:
         """Run the command that applies a file, and replace its objects if they cannot be updated."""
+        if any(command_name(one.text) == "helm install" and not one.has_failed for one in self.session.commands):
+            text = text.replace("helm install", "helm upgrade --install", 1)
         if self.run(text).needs_replace:
             self.run(f"kubectl replace --force -f {shlex.quote(self.session.relative_path(path))}")
             self.has_deleted = True
@@ -339,8 +341,6 @@ class Trials:
     def _run_again(self, trial: Trial, command: CommandRecord, text: str) -> None:
         """Run a command in a corrected form, after removing what it has created."""
         name = command_name(command.text)
-        if name == "helm install" and not command.has_failed:
-            text = text.replace("helm install", "helm upgrade --install", 1)
         for edit in self._case.answer.edits if creates(name) else ():
             if edit.is_created and edit.remaining and edit.writes[0].step == command.start:
                 trial.delete(edit.remaining)
@@ -352,20 +352,30 @@ class Trials:
         if not commands or answer.task.project or not self._case.runner.work.checkpoint.stages:
             return None
         trial = self.replay(commands[0])
-        by_start = {command.start: command for command in answer.commands}
-        skipped_until = 0
-        for index in range(commands[0].start, len(answer.actions) + 1):
-            for text in edits.insertions.get(index, ()):
-                trial.run(text)
-            command = next((command for command in commands if command.start == index), None)
-            if command and self._repeat(trial, edits, command):
-                skipped_until = command.end
-            for action in answer.actions[index : index + 1] if index >= skipped_until else ():
-                trial.redo(action, by_start.get(index))
+        self._redo(trial, edits, commands)
         written = {key for command in commands for key in edits.written_by(command)}
         for key in edits.objects.keys() - written:
             trial.put(key, edits.objects[key])
         return trial
+
+    def _redo(self, trial: Trial, edits: _Edits, commands: Sequence[CommandRecord]) -> None:
+        """Repeat the log from the first of the affected *commands*, which take their corrected form."""
+        answer = self._case.answer
+        by_start = {command.start: command for command in answer.commands}
+        skipped_until = 0
+        applied: set[str] = set()
+        for index in range(commands[0].start, len(answer.actions) + 1):
+            for text in edits.insertions.get(index, ()):
+                trial.run(text)
+            command = by_start.get(index)
+            if command and edits.is_about(command, applied):
+                skipped_until = command.end  # The corrected file replaces all the learner's attempts at it.
+            elif command and command in commands and self._repeat(trial, edits, command):
+                skipped_until = command.end
+                applied |= edits.files.keys() & command.used_files.keys()
+            for action in answer.actions[index : index + 1] if index >= skipped_until else ():
+                if not (action.kind == "write" and action.target in edits.files):
+                    trial.redo(action, command)
 
     def _repeat(self, trial: Trial, edits: _Edits, command: CommandRecord) -> bool:
         """Do in a corrected form what a command did. Return False if it is to be run as it is."""
@@ -489,6 +499,14 @@ class _Edits:
                 if write.step == command.start:
                     written[object_id(write.new or write.old or {})] = MISSING if is_gone(write.new) else write.new
         return written
+
+    def is_about(self, command: CommandRecord, paths: Set[str]) -> bool:
+        """Return whether a command has only used some of the edited files, or deleted their objects."""
+        if command.used_files:
+            return command.used_files.keys() <= paths
+        written = self.written_by(command)
+        sources = [self._case.written(key).source if obj is MISSING else None for key, obj in written.items()]
+        return bool(sources) and all(source and source.file in paths for source in sources)
 
     def affect(self, command: CommandRecord) -> bool:
         """Return whether one of the learner's commands would have had another effect with these edits."""

@@ -1,15 +1,23 @@
-"""A learner who does exactly what Check prints."""
+"""A learner who asks for the fix, and does exactly what it says."""
 
 from __future__ import annotations
 
 from k8scourse.course import Attempt
 from k8scourse.course.checking.result import Diagnosis
+from k8scourse.course.tasks.model import Task
+
+
+def gives_advice(task: Task) -> bool:
+    policy = task.policy
+    return bool(task.solution) and not (
+        task.has_only_questions or policy.has_independent_goals or policy.plays_incidents
+    )
 
 
 def advice_for(attempt: Attempt) -> Diagnosis:
-    """Return the diagnosis of the first goal that fails."""
+    """Return the diagnosis of the first goal that fails, with its fix."""
     [diagnosis] = [goal.diagnosis for goal in attempt.check(diagnoses=True).goals if goal.diagnosis]
-    return diagnosis
+    return diagnosis.with_fix()
 
 
 def follow(attempt: Attempt, diagnosis: Diagnosis) -> None:

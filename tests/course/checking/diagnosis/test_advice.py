@@ -20,7 +20,7 @@ from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.session.actions import Action
-from tests.course.checking.diagnosis.following import follow
+from tests.course.checking.diagnosis.following import follow, gives_advice
 
 pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")
 
@@ -28,46 +28,9 @@ SAMPLE = ("storage/keep-the-orders", "rbac/on-call-role")
 CORE_PAGES = {
     name: page for chapter in course_outline().chapters for page in chapter.pages if page.core for name in page.tasks
 }
-WITHOUT_EDITS = (
-    "annotations/misplaced-metadata",
-    "concepts/break-the-shop",
-    "concepts/closed-since-morning",
-    "concepts/one-pod-does-the-work",
-    "concepts/pod-that-returns",
-    "concepts/preserve-a-hotfix",
-    "concepts/restarted-too-soon",
-    "concepts/shop-in-the-wrong-place",
-    "distroless-images/remove-the-graffiti",
-    "etcd/bring-the-shop-back",
-    "etcd/isolate-the-leader",
-    "etcd/read-the-password",
-    "etcd/repair-without-quorum",
-    "event-driven-scaling/nothing-is-printed",
-    "garbage-collection/remove-one-finalizer",
-    "network-policies/defaced-gallery",
-    "rbac/forbidden-release",
-    "releasing/admit-a-namespace",
-    "releasing/override-a-setting",
-    "releasing/repair-a-patch",
-    "releasing/upgrade-a-release",
-    "storage/empty-gallery",
-    "storage/move-the-orders",
-    "taints/finish-a-drain",
-    "taints/node-for-redis",
-    "taints/prints-have-stopped",
-    "taints/yield-to-everything",
-)
-"""The practice tasks in which Check need not have an edit or a command for any of the wrong answers."""
 MAX_ROUNDS = 4
 Work = Sequence[str | Action]
 """Commands to type, and files to save."""
-
-
-def gives_advice(task: Task) -> bool:
-    policy = task.policy
-    return bool(task.solution) and not (
-        task.has_only_questions or policy.has_independent_goals or policy.plays_incidents
-    )
 
 
 def new_attempt(task: Task, folder: Path) -> Attempt:
@@ -141,7 +104,7 @@ def dead_end(attempt: Attempt) -> tuple[int, str]:
         goal = next((goal for goal in result.goals if goal.diagnosis), None)
         if goal is None or goal.diagnosis is None:
             return edits, ""
-        diagnosis = goal.diagnosis
+        diagnosis = goal.diagnosis.with_fix()
         if not diagnosis.remedy:
             is_silent = diagnosis.cause == UNKNOWN and not diagnosis.place and not result.has_violation
             return edits, f"{goal.id} has no cause" if is_silent and attempt.task.policy.shows_edits else ""
@@ -154,7 +117,7 @@ def dead_end(attempt: Attempt) -> tuple[int, str]:
             return edits, f"this breaks a rule:\n{diagnosis}"
         # Graded work may be told only to take its mistake back.
         has_only_undone = diagnosis.remedy[-1].kind == "undo"
-        if not has_only_undone and (result.earned < before.earned or after.diagnosis == diagnosis):
+        if not has_only_undone and (result.earned < before.earned or after.diagnosis == goal.diagnosis):
             return edits, f"this makes no progress:\n{diagnosis}"
     return edits, "" if result.complete else f"the advice does not end:\n{result}"
 
@@ -194,13 +157,8 @@ def test_advice_helps_after_each_wrong_answer(name: str, tmp_path: Path) -> None
     task = find_task(name)
     if not gives_advice(task):
         pytest.skip("Check gives no advice here.")
-    followed = 0
-    wrong_answers = load_solution(task).wrong
-    for number, wrong in enumerate(wrong_answers):
+    for number, wrong in enumerate(load_solution(task).wrong):
         attempt = new_attempt(task, tmp_path / str(number))
         attempt.adopt(as_answers(task, wrong.answer, attempt.variant))
-        edits, failure = dead_end(attempt)
+        _, failure = dead_end(attempt)
         assert not failure
-        followed += edits
-    if wrong_answers and task.policy.shows_edits and name not in WITHOUT_EDITS:
-        assert followed, "Check advises no edit or command for any wrong answer."

@@ -59,7 +59,11 @@ def diagnosis_of(result: TaskResult) -> Diagnosis:
 def said(diagnosis: Diagnosis) -> str:
     """Return the cause of a diagnosis, and what its edits change."""
     edits = [
-        line.text for step in diagnosis.remedy if step.listing for line in step.listing.lines if line.role != "plain"
+        line.text
+        for step in diagnosis.with_fix().remedy
+        if step.listing
+        for line in step.listing.lines
+        if line.role != "plain"
     ]
     return " ".join([diagnosis.cause, *edits])
 
@@ -79,9 +83,9 @@ def diagnose(task: Task, answer: str) -> Diagnosis:
         ("taints/node-for-redis", "pool: database", 'hardened: "true"', "hardened"),
         ("concepts/ready-but-refused", "9000", "9090", "9090"),
         ("concepts/save-filtered-output", " > failing.txt", "", "`>`"),
-        ("concepts/turn-into-a-sidecar", "restartPolicy: Always", "", "restartPolicy"),
+        ("concepts/turn-into-a-sidecar", "restartPolicy: Always", "", "restart policy"),
         ("concepts/turn-into-a-sidecar", "replace --force", "apply", "replace --force"),
-        ("distroless-images/build-a-static-binary", "CGO_ENABLED=0 ", "", "CGO_ENABLED"),
+        ("distroless-images/build-a-static-binary", "CGO_ENABLED=0 ", "", "RUN go build"),
         ("etcd/recover-from-nospace", "etcdctl defrag", "", "space exceeded"),
         ("annotations/build-in-the-heading", "metadata.annotations[", "metadata.labels[", "no label"),
         ("etcd/hourly-backups", "48h", "2d", "ttl: 2d"),
@@ -124,6 +128,30 @@ def test_the_pods_of_an_earlier_revision_are_not_blamed(
     assert corrected in said(diagnosis)
 
 
+def test_a_probe_of_another_type_is_kept_if_only_its_port_is_wrong(tmp_path: Path) -> None:
+    attempt = Attempt.open("concepts/restarted-too-soon", tmp_path)
+    probe = "startupProbe: {tcpSocket: {port: 5432}, periodSeconds: 5, failureThreshold: 12}\n          livenessProbe:"
+    attempt.write("web.yaml", attempt.run("cat web.yaml").stdout.replace("livenessProbe:", probe))
+    attempt.run("kubectl apply -f web.yaml")
+    text = said(diagnosis_of(attempt.check(diagnoses=True)))
+    assert "tcpSocket: {port: 8080}" in text
+    assert "httpGet" not in text
+
+
+def test_the_fix_repairs_only_the_first_of_two_mistakes() -> None:
+    task = find_task("concepts/from-pod-to-deployment")
+    answer = solution_of(task).replace("app: storefront", "app: web").replace("SHOP_TITLE", "HEADING")
+    text = said(diagnose(task, answer))
+    assert "storefront" in text
+    assert "SHOP_TITLE" not in text
+
+
+def test_a_failed_command_is_not_replaced_by_that_of_the_solution() -> None:
+    text = said(diagnose(find_task("concepts/one-pod-does-the-work"), "kubectl label pod web-3 app=broken"))
+    assert "--overwrite" in text
+    assert "tier-" not in text
+
+
 def test_the_binding_that_has_the_rule_is_blamed_for_its_namespace() -> None:
     task = find_task("rbac/wrong-namespace")
     answer = solution_of(task).replace("clusterrolebinding node-readers", "rolebinding watchers")
@@ -138,10 +166,10 @@ def test_graded_work_gets_the_place_but_not_the_edit() -> None:
     assert not diagnosis.remedy
 
 
-def test_a_step_that_is_not_begun_is_named_without_its_edit() -> None:
+def test_a_step_that_is_to_be_found_gets_only_its_rule() -> None:
     diagnosis = diagnose(find_task("concepts/one-pod-does-the-work"), "kubectl label pod web-3 tier-")
-    assert "`web-2` has no label `tier`" in diagnosis.cause
-    assert not diagnosis.remedy
+    assert diagnosis.rule and diagnosis.fix
+    assert "web-2" not in str(diagnosis)
 
 
 def test_a_label_of_the_test_is_not_shown() -> None:
@@ -423,7 +451,7 @@ def test_failed_requests_are_explained_by_their_most_frequent_reason(tmp_path: P
 
 def test_a_step_of_the_test_that_fails_is_explained_by_its_request() -> None:
     task = find_task("network-policies/protect-the-orders")
-    assert "6379" in diagnose(task, solution_of(task).replace("port: 6379", "port: 80")).cause
+    assert "drops requests to `redis`" in diagnose(task, solution_of(task).replace("port: 6379", "port: 80")).cause
 
 
 def test_a_release_is_corrected_with_helm_and_not_by_editing_its_objects() -> None:

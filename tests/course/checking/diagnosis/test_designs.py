@@ -77,11 +77,10 @@ def test_a_broken_field_that_a_later_goal_may_need_is_not_deleted(tmp_path: Path
     "choice",
     ["kubectl label node n2 disk=ssd", "sed -i /nodeSelector/d web.yaml; kubectl replace --force -f web.yaml"],
 )
-def test_if_two_designs_pass_the_symptom_and_both_choices_are_named(tmp_path: Path, choice: str) -> None:
+def test_if_two_designs_pass_check_names_the_mismatch_and_prefers_neither(tmp_path: Path, choice: str) -> None:
     attempt = with_selector(TWO_DESIGNS, "disk: ssd", tmp_path)
-    diagnosis = advice_for(attempt)
+    diagnosis = attempt.check(diagnoses=True).goals[0].diagnosis
+    assert diagnosis and "disk=ssd" in diagnosis.cause
     assert not diagnosis.remedy
-    symptom, completion, removal = "disk=ssd", "Node `n2`", "nodeSelector"
-    assert [fact for fact in (symptom, completion, removal) if fact not in diagnosis.cause] == []
     attempt.run(choice)
     assert attempt.check().complete

@@ -104,6 +104,7 @@ def test_replacing_an_object_is_not_advised_if_that_leaves_its_effect(tmp_path: 
     diagnosis = advice_for(attempt)
     assert needs_undo(diagnosis)
     assert "replace" not in str(diagnosis)
+    assert str(diagnosis).count("$ kubectl apply") == 1
 
 
 def test_a_copied_claim_needs_a_new_name_and_must_not_replace_the_original(claim_attempt: Attempt) -> None:
@@ -121,7 +122,7 @@ def test_a_corrected_secret_needs_the_suggested_restart(tmp_path: Path) -> None:
     create = "kubectl create secret generic passwords --from-literal=staff="
     attempt.run(f"{create}hunter2; sleep 60")
     attempt.run(f"kubectl delete secret passwords; {create}sesame")
-    [restart] = re.findall("kubectl rollout restart .*", attempt.run("course check").stdout)
+    [restart] = re.findall("kubectl rollout restart .*", str(advice_for(attempt)))
     attempt.run(restart)
     assert attempt.check().complete
 
@@ -311,8 +312,7 @@ def test_a_selector_for_a_label_that_no_node_has_is_kept(tmp_path: Path) -> None
     attempt.write("redis.yaml", attempt.session.files.texts()["redis.yaml"].replace("    spec:\n", placement))
     attempt.run("kubectl apply -f redis.yaml")
     diagnosis = advice_for(attempt)
-    assert "Node `db-1` has no label `dedicated`" in diagnosis.cause
-    assert not diagnosis.remedy
+    assert [step.text for step in diagnosis.remedy] == ["kubectl label node db-1 dedicated=db"]
 
 
 def test_trying_the_work_as_the_task_says_does_not_hide_the_mistake(tmp_path: Path) -> None:
@@ -330,7 +330,7 @@ def test_an_apply_that_does_not_help_is_not_advised_for_a_refused_file(tmp_path:
     attempt.run("kubectl delete deployment web -n testing; kubectl apply -n default -f web.yaml")
     diagnosis = advice_for(attempt)
     assert "namespace: testing" in diagnosis.quoted
-    assert not diagnosis.remedy
+    assert diagnosis.remedy[0].kind == "edit"
 
 
 def test_a_correct_command_is_not_undone_to_make_room_for_the_solution(tmp_path: Path) -> None:

@@ -1,0 +1,51 @@
+"""Stores what Check says about each task, untouched and after each wrong answer, so that a person reads every change.
+
+After a change, run this file with `UPDATE_TEXTS=1`, and read `git diff` as a learner would.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+from pathlib import Path
+from textwrap import indent
+
+import pytest
+
+from k8scourse.course import Attempt
+from k8scourse.course.content import content_dir
+from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
+from k8scourse.course.tasks.answer_cells import as_answers
+from tests.course.checking.diagnosis.following import gives_advice
+from tests.effort import sampled
+
+pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")
+
+NAMES = [name for name in (*task_ids(), *exercise_ids(content_dir("exercises"))) if gives_advice(find_task(name))]
+GENERATED = re.compile(r"(-[bcdfghjklmnpqrstvwxz2456789]{5,10}){1,2}\b|[0-9a-f]{8}-[0-9a-f-]{27}")
+"""The end of a generated name, or a UID."""
+
+
+def text_of(attempt: Attempt) -> str:
+    """Return what Check says, followed by the fix."""
+    result = attempt.check(diagnoses=True)
+    assert result.problem is None or result.problem.kind not in ("not simulated", "defect"), result
+    lines = [note.text for note in (result.problem, *result.notes) if note and note.kind not in ("missing", "remark")]
+    for diagnosis in (goal.diagnosis for goal in result.goals if goal.diagnosis):
+        lines += [str(diagnosis), *(indent(str(step), "    fix: ") for step in diagnosis.fix)]
+    return GENERATED.sub("…", "\n".join(lines))
+
+
+@pytest.mark.parametrize("name", sampled(NAMES, 6))
+def test_check_says_what_is_stored(name: str, tmp_path: Path) -> None:
+    sections = [f"# Untouched\n{text_of(Attempt.open(name, tmp_path))}\n"]
+    for number, wrong in enumerate(load_solution(find_task(name)).wrong):
+        attempt = Attempt.open(name, tmp_path / str(number))
+        attempt.adopt(as_answers(attempt.task, wrong.answer, attempt.variant))
+        sections.append(f"# {wrong.misconception}\n{text_of(attempt)}\n")
+    text = "\n".join(sections)
+    path = Path(__file__).with_name("texts") / f"{name}.txt"
+    if os.environ.get("UPDATE_TEXTS"):
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text, encoding="utf-8")
+    assert text == path.read_text(encoding="utf-8"), "Run this test with UPDATE_TEXTS=1, and read the difference."
