@@ -184,7 +184,8 @@ class Applications:
                 self._engine.call_at(state.works_until, "kubelet", "work", *_timer_arguments(target))
                 return
             state.work_item = None
-        if state.has_received_sigterm:
+        is_killed_at_start = state.ending is not None and not state.ending.after
+        if state.has_received_sigterm or is_killed_at_start:
             return
         host = ContainerHost(self._processes, target, [])
         state.work_item, seconds = worker.take(host)

@@ -22,6 +22,7 @@ from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.policy import INCIDENT
 from k8scourse.course.tasks.solution import as_text
 from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.views.live.shop import count_orders
 from tests.course.on_call.designs import DESIGNS, design, mounted_settings
 
 FAULTS = all_faults()
@@ -52,7 +53,7 @@ def objections(incident: Incident, script: str) -> list[str]:
     return [*unmet, *(note.text for note in result.notes if note.kind != "missing")]
 
 
-@each_fault_with_sample("memory-limit", *{(fault.topic, fault.symptom): fault.id for fault in FAULTS}.values())
+@each_fault_with_sample(*{(fault.topic, fault.symptom): fault.id for fault in FAULTS}.values())
 def test_a_fault_works_in_the_first_shop_that_can_have_it(fault: ShopFault) -> None:
     incident = incident_with(fault.id, reference_shop(max(fault.chapters)))
     variant = incident.variant(SELF_STUDY)
@@ -98,6 +99,14 @@ def test_a_report_that_the_cluster_contradicts_fails_verification() -> None:
 def test_a_debrief_has_the_reason_of_the_scheduler_or_the_policy(fault: str, detail: str) -> None:
     [debrief] = debriefs_of(incident_with(fault, reference_shop(5)), SELF_STUDY)
     assert detail in debrief.chain[1]
+
+
+@pytest.mark.slow
+def test_orders_wait_while_the_worker_has_too_little_memory_to_start() -> None:
+    incident = incident_with("memory-limit", reference_shop(1))
+    cluster = prepare(incident, incident.variant(SELF_STUDY)).cluster
+    cluster.run("10m")
+    assert count_orders(cluster) == (2, 0)
 
 
 def test_neither_the_length_nor_the_words_of_the_options_tell_the_cause() -> None:
