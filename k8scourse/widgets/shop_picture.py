@@ -12,6 +12,7 @@ from k8scourse.course.checking.finale.incident import Incident
 from k8scourse.course.checking.finale.play import Figure, Incidents, Play
 from k8scourse.course.checking.finale_report import play_of, reference_files, stated_incidents
 from k8scourse.course.checking.starting_state import deployed_state
+from k8scourse.course.learner.present_goals import is_program_online
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.simulation.engine import gc_paused
@@ -29,8 +30,7 @@ if TYPE_CHECKING:
 
 _MS_PER_CHARACTER = 38
 """Each step stays long enough to read its caption."""
-_NOTICEABLE = 1.1
-"""A figure is marked if it is this many times the reference's."""
+_REPORT_MS = 4000
 
 
 class ShopPicture(LivePicture):
@@ -137,23 +137,38 @@ class _OpeningPicture(ShopPicture):
 
 
 class FinalePicture(ShopPicture):
-    """Plays the incidents, and ends with the report. It does not follow the learner's cluster."""
+    """Plays the incidents, and ends with the report or, after that, with the program that the learner has shipped."""
 
     def __init__(self, cluster: Cluster, finale: Finale, *, starts_playing: bool) -> None:
         self._finale = finale
         self._starts_playing = starts_playing
+        self._recording: list[Message] = []
         super().__init__(cluster, has_history=False)
 
     def refresh(self, marks: Marks | None = None) -> None:
         incidents = self._finale.incidents
-        story = list(self.story)[:-1] or self._incident_steps(incidents)
+        self._recording = self._recording or self._incident_steps(incidents)
         self._heading_html = _program(self._finale.play, incidents, "Report")
         report = {"scene": _report(self._finale), "traffic": None, "flows": [], "heading": self._heading_html}
         caption = f"This is how your {self._finale.play.subject} did. Select an incident to see it again."
-        self._step_count = len(story)
+        self._step_count = len(self._recording)
+        story = [*self._recording, self._numbered(report, News(caption)) | {"duration": _REPORT_MS}]
+        running = self._running_frame()
+        if running:
+            story.append(self._numbered(running, News("**Your program is online,** and its visitors get their page.")))
         with self.hold_sync():
-            self.story = [*story, self._numbered(report, News(caption))]
-            self.present = {**report, "is_recording": True, "starts_playing": self._starts_playing}
+            self.story = story
+            self.present = {**(running or report), "is_recording": True, "starts_playing": self._starts_playing}
+
+    def _running_frame(self) -> Message | None:
+        """Return the learner's own cluster, if their program has passed every incident and serves visitors there."""
+        incidents = self._finale.incidents
+        if any(incident.problems for incident in incidents.values()) or not is_program_online(self.cluster):
+            return None
+        objects = self._stage.objects_of(self.cluster)
+        frame = self._present_frame(self._scene_of(objects, self.cluster.now), objects)
+        del frame["met"]  # As beside the report, the card shows the results of the incidents.
+        return frame | {"heading": _program(self._finale.play, incidents, "")}
 
     def _incident_steps(self, incidents: Incidents) -> list[Message]:
         steps = []
@@ -196,7 +211,7 @@ def _program(play: Play, incidents: Incidents, current: str) -> Html:
     for title in (*play.titles, "Report"):
         is_past = is_past and title != current
         result = None
-        if is_past:
+        if is_past and title in incidents and not incidents[title].has_problem("not_online"):
             result = "failed" if incidents[title].problems else "passed"
         button = element(
             "button",
@@ -204,6 +219,7 @@ def _program(play: Play, incidents: Incidents, current: str) -> Html:
             type="button",
             disabled=None if incidents else "disabled",
             data_step=str(first_step),
+            data_stays=None if title in play.titles else "true",
             data_result=result,
             title=result,
             aria_current="step" if title == current else None,
@@ -221,11 +237,8 @@ def _report(finale: Finale) -> Html:
         headings.append("Last play")
     rows = [element("tr", [element("th", heading, scope="col") for heading in headings])]
     for name, figure in finale.play.figures(finale.incidents).items():
-        reference = finale.reference.get(name, Figure("…", None))
-        is_worse = None
-        if figure.cost is not None and reference.cost is not None:
-            is_worse = str(figure.cost > reference.cost * _NOTICEABLE).lower()
-        cells = [element("td", figure.text, data_worse=is_worse)]
+        reference = finale.reference.get(name, Figure("…"))
+        cells = [element("td", figure.text, data_missed=str(figure.is_missed).lower())]
         if finale.has_reference:
             cells.append(element("td", reference.text))
         if finale.previous:

@@ -12,6 +12,7 @@ from k8scourse.cluster.base import BaseCluster
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.learner.present_goals import (
     holding_goals,
+    is_program_online,
     observable_goals,
     seconds_in,
     shows_expected_page,
@@ -123,6 +124,7 @@ class TaskStory:
         panels.show_live(self._attempt.cluster)
         self._fast_forward(panels)
         self._run_preparation()
+        self._launch_program()
         self.look()
         unseen = self._unseen()
         on_copy = self._only_on_copy(unseen)
@@ -179,6 +181,18 @@ class TaskStory:
             fork.shell(command)
             if pages.isdisjoint(visit.page for visit in fork.view.visits(attempt.cluster.now)):
                 attempt.run(command)
+
+    def _launch_program(self) -> None:
+        """Deploy a shipped program in the learner's own cluster, if it has run only on the checker's."""
+        attempt = self._attempt
+        program = attempt.cluster.view.config.program
+        if program is None or is_program_online(attempt.cluster) or not attempt.session.terminal.idle:
+            return
+        for command in ("cd /", *program.deploy_script(attempt.session.files.texts()).splitlines()):
+            attempt.run(command)
+        attempt.do(Action("wait", seconds=seconds_in(attempt.instance.do[-1:])))
+        attempt.run("kubectl get pods")
+        attempt.check()  # A result from before these commands would no longer be shown.
 
     def _record(self, goal: Goal) -> PlayedTest | None:
         runner = self._attempt.runner

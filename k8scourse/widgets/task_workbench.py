@@ -5,15 +5,19 @@ from __future__ import annotations
 import posixpath
 import shlex
 import time
+from base64 import b64encode
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import asdict
+from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING
 
 from k8scourse.course.checking.checker import Steps
 from k8scourse.course.checking.result import Diagnosis, TaskResult
 from k8scourse.course.learner.attempt import EXAM_SETTINGS, Attempt
 from k8scourse.course.learner.goals import GoalView, goals_of, problems_of
+from k8scourse.course.learner.project_files import export
 from k8scourse.course.learner.walkthrough import INTRODUCTION
 from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
@@ -142,6 +146,7 @@ class TaskWorkbench(BaseWorkbench):
             **shared,
             "check": self._start_finale if self._finale else self._check,
             "test": self._test,
+            "export": self._export,
             "hint": self._hint,
             "fix": self._reveal_fix,
             "solution": self._reveal_solution,
@@ -385,6 +390,14 @@ class TaskWorkbench(BaseWorkbench):
         if steps := self.attempt.reveal_solution():
             self._solution = {"introduction": INTRODUCTION, "steps": [asdict(step) for step in steps]}
 
+    def _export(self, _message: Message) -> Message:
+        """Return what `course export` saves, as a ZIP file for the browser to download."""
+        files = self.attempt.session.files.texts()
+        with TemporaryDirectory() as parent:
+            folder = export(self.attempt.task, files, Path(parent), self.cluster.view.config.program)
+            archive = folder.with_suffix(".zip")
+            return {"download": {"name": archive.name, "content": b64encode(archive.read_bytes()).decode()}}
+
     def _remove(self, message: Message) -> None:
         for violation in self.attempt.session.violations:
             if violation.step == message["step"] and (step := self.attempt.session.step_of(violation)):
@@ -499,7 +512,12 @@ class TaskWorkbench(BaseWorkbench):
         """Return one goal for each incident. Other goals appear only if they fail."""
         incidents = finale.goal_ids.values()
         goals = [goal for goal in task["goals"] if goal["id"] in incidents or goal["verdict"] == "failed"]
-        return {"goals": goals, "status": finale.progress if self._live_check else "", "subject": _FILES_COUNT}
+        return {
+            "goals": goals,
+            "status": finale.progress if self._live_check else "",
+            "subject": _FILES_COUNT,
+            "export_label": f"Download your {finale.play.subject}",
+        }
 
     def _exam(self) -> Message:
         attempt = self.attempt

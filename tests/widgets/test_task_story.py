@@ -4,13 +4,17 @@ from __future__ import annotations
 
 import html
 import re
+from base64 import b64decode
+from io import BytesIO
 from pathlib import Path
 from typing import Any
+from zipfile import ZipFile
 
 import pytest
 
 from k8scourse.course.checking.answer_log import TypedManifest, actions_for, parse_answer
 from k8scourse.course.checking.answers import AnswerParseError
+from k8scourse.course.checking.finale_report import reference_files
 from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
 from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.answer_cells import as_answers
@@ -330,3 +334,18 @@ def test_the_test_of_a_diagnosis_does_not_show_where_the_pictures_are(tmp_path: 
     scenes = [frame["scene"] for frame in picture_of(view).test["steps"]]
     assert scenes
     assert "7 pictures" not in "".join(scenes)
+
+
+def test_a_program_that_is_shipped_with_check_alone_ends_online_and_can_be_downloaded(tmp_path: Path) -> None:
+    view = open_task("capstone/ship-it", tmp_path)
+    attempt = view.workbench.attempt
+    files = reference_files(attempt.task, attempt.variant)
+    for path, text in files.items():
+        attempt.write(path, text)
+    view.send("check")
+    task = view.wait_until_current()
+    assert task["solved"]
+    assert SOLVED in task["met"]
+    assert picture_of(view).present["traffic"]["is_answered"]
+    archive = ZipFile(BytesIO(b64decode(view.send("export")["download"]["content"])))
+    assert archive.read("guestbook/k8s/app.yaml").decode() == files["k8s/app.yaml"]

@@ -219,7 +219,7 @@ goals:
   hints:
   - A new Pod must get no requests before it listens, and an old one must go on listening until no more arrive.
   - Use a readiness probe for `$(health)`, and a `preStop` hook with `sleep`. The old and the new Pod run at the same time, so they must be able to share their storage.
-takeaway: You have shipped a program from its source alone. `course export` saves it as a folder for a real cluster.
+takeaway: You have shipped a program from its source alone. It keeps its data, guards its password, and stays online during a release.
 solution:
   files:
     app/Dockerfile: |

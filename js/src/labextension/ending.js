@@ -44,6 +44,8 @@ export function ending(course, step, navigator) {
     total > 0 && h("ul", {}, rows),
     progressBar(overall),
     h("p", {}, `${course.pathName}: ${progressText(overall)}`),
-    next ? mainButton(`Next: ${next.title}`, movesOn) : h("p", {}, "This is the last page of your path."),
+    next
+      ? mainButton(`Next: ${next.title}`, movesOn)
+      : h("p", {}, "The Course menu has more lessons, exercises and incidents for you."),
   ];
 }

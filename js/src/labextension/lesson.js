@@ -224,7 +224,9 @@ export class Lesson {
       (cell, at) => at > index && !cell.hasClass("k8s-still-cell") && cell.model.sharedModel.source.trim(),
     );
     if (this.#page.exercise || index < 0 || following < 0) return false;
-    this.docks.leaveTask();
+    // The course ends beside what the learner has built.
+    const hasMoreToRun = cells.slice(following).some((cell) => cell.model.type === "code");
+    if (hasMoreToRun || this.#course.stepAfter(this.path)) this.docks.leaveTask();
     this.#host.reveal(this.panel);
     const { content } = this.panel;
     content.mode = "command"; // In edit mode, selecting a Markdown cell shows its source.

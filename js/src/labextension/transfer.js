@@ -1,6 +1,7 @@
 import { Dialog, Notification, showDialog, showErrorMessage } from "@jupyterlab/apputils";
 import { PathExt } from "@jupyterlab/coreutils";
 import { Widget } from "@lumino/widgets";
+import { saveFile } from "../download.js";
 import { pageEdits } from "../edits.js";
 import { askForId, confirmHandIn } from "./assignment-dialogs.js";
 import { BrowserFiles, toBase64 } from "./browser-files.js";
@@ -252,13 +253,6 @@ function chooseFile(accept, verb, use) {
   };
   const input = h("input", { type: "file", accept, onchange });
   input.click();
-}
-
-function saveFile(name, encoded) {
-  const bytes = Uint8Array.from(atob(encoded), (character) => character.charCodeAt(0));
-  const href = URL.createObjectURL(new Blob([bytes], { type: "application/zip" }));
-  h("a", { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60000);
 }
 
 /** Returns the edits that are still queued, on this page or another. */

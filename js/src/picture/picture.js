@@ -83,8 +83,9 @@ export class Picture {
       this.stage.emphasize(/** @type {Element} */ (target).closest("button")?.dataset.key ?? this.#selected);
     this.details.onclick = ({ target }) => this.#runCommandOf(target) && this.#closeDetails();
     this.heading.onclick = ({ target }) => {
-      const step = /** @type {Element} */ (target).closest("button")?.dataset.step;
-      if (step) this.#playFrom(Number(step));
+      const { step, stays } = /** @type {Element} */ (target).closest("button")?.dataset ?? {};
+      if (stays) this.playback.goTo(Number(step));
+      else if (step) this.#playFrom(Number(step));
     };
     root.onkeydown = (event) => this.#onKey(event);
     this.update = () => this.#update();
@@ -185,7 +186,7 @@ export class Picture {
     this.forward.ariaDisabled = String(index === steps.length - 1);
     this.#drawScene(frame, isPreview); // It gets the room that the rest has left.
     // Looking back takes no tick away.
-    const { met } = this.playback.detour === "past" ? present : frame;
+    const { met } = this.playback.detour === "past" && !present.is_recording ? present : frame;
     const detail = { ...frame, met, isPresent: isPreview || !step };
     this.root.dispatchEvent(new CustomEvent("k8scourse:frame", { detail, bubbles: true }));
   }

@@ -1,4 +1,5 @@
 import { button, element } from "../dom.js";
+import { saveFile } from "../download.js";
 import { ExamView, primary } from "./exam.js";
 import { debriefView, followUpView, reportView } from "./incident.js";
 import { listing, WalkthroughView } from "./walkthrough.js";
@@ -103,10 +104,11 @@ export class TaskPane {
   }
 
   #helpButtons() {
-    const { solved, has_hint, can_show_solution, retake } = this.#task;
+    const { solved, has_hint, can_show_solution, retake, export_label } = this.#task;
     const buttons = [];
     if (has_hint && !solved) buttons.push(button("Hint", () => this.#hint()));
     if (retake && solved) buttons.push(button("Try it again", () => this.#retake(retake)));
+    if (export_label && solved) buttons.push(button(export_label, () => this.#export()));
     if (can_show_solution) {
       const toggle = button("Solution", () => this.#toggleSolution());
       toggle.setAttribute("aria-expanded", String(this.#showsSolution));
@@ -269,6 +271,11 @@ export class TaskPane {
     await this.send("fix");
     this.#drawAndScroll(".k8s-wb-diagnosis");
     this.body.focus({ preventScroll: true }); // The button is gone.
+  }
+
+  async #export() {
+    const response = await this.send("export");
+    if (response?.download) saveFile(response.download.name, response.download.content);
   }
 
   #retake(task) {

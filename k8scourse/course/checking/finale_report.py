@@ -63,15 +63,17 @@ def figures(incidents: Incidents) -> dict[str, Figure]:
     failed = sum(incident.failed_requests for incident in incidents.values())
     failed_in_releases = incidents["Releases"].failed_requests
     lost_orders = sale.unprinted_orders + failure.unprinted_orders
+    is_down = failure.has_problem("down_without_pods", "down_with_pods")
+    has_dropped_requests = incidents["Releases"].has_problem("broken_release_served", "update_drops_requests")
     return {
-        "Requests answered": Figure(f"{answered / (answered + failed):.1%}", failed),
-        "Failed requests, node failure": Figure(str(failure.failed_requests), failure.failed_requests),
-        "Failed requests, releases": Figure(str(failed_in_releases), failed_in_releases),
-        "Orders lost": Figure(f"{lost_orders} of {sale.orders + failure.orders}", lost_orders),
-        "Pictures lost": Figure(str(failure.lost_pictures), failure.lost_pictures),
-        "Average wait in the sale": Figure(f"{sale.mean_wait} s", sale.mean_wait),
-        "Pod hours in the sale": Figure(str(sale.pod_hours), sale.pod_hours),
-        "The intruder reached": Figure(", ".join(reached) or "nothing", len(reached)),
+        "Requests answered": Figure(f"{answered / (answered + failed):.1%}"),
+        "Failed requests, node failure": Figure(str(failure.failed_requests), is_down),
+        "Failed requests, releases": Figure(str(failed_in_releases), has_dropped_requests),
+        "Orders lost": Figure(f"{lost_orders} of {sale.orders + failure.orders}", lost_orders > 0),
+        "Pictures lost": Figure(str(failure.lost_pictures), failure.lost_pictures > 0),
+        "Average wait in the sale": Figure(f"{sale.mean_wait} s", sale.has_problem("sale_slow")),
+        "Pod hours in the sale": Figure(str(sale.pod_hours), sale.has_problem("sale_costly")),
+        "The intruder reached": Figure(", ".join(reached) or "nothing", bool(reached)),
     }
 
 

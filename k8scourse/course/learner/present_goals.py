@@ -10,6 +10,7 @@ from collections.abc import Iterable, Sequence
 from datetime import timedelta
 from itertools import pairwise
 
+from k8scourse.cluster.base import BaseCluster
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.starting_state import first_answer_index, is_answer, run_steps
 from k8scourse.course.checking.task_session import TaskSession
@@ -49,6 +50,12 @@ def holding_goals(session: TaskSession, goals: Iterable[Goal]) -> set[str]:
 def shows_expected_page(session: TaskSession, goal: Goal) -> bool:
     """Return whether visitors get the page now that a goal expects after its test. It may expect none."""
     return not goal.page_expectations or _holds(session, session.fork_backend(), (), goal.page_expectations)
+
+
+def is_program_online(cluster: BaseCluster) -> bool:
+    """Return whether a cluster is meant for a program that the learner ships, and all its visitors get a page."""
+    visits = cluster.view.visits(cluster.now) if cluster.view.config.program else []
+    return bool(visits) and all(visit.is_answered for visit in visits)
 
 
 def waits_for(session: TaskSession, goals: Sequence[Goal], judged_at: int) -> list[int]:

@@ -56,15 +56,13 @@ def reference():
 
 
 @pytest.mark.parametrize("setting", WEAKENED)
-def test_removing_a_protective_setting_fails_its_incident_and_worsens_the_report(reference, setting):
+def test_removing_a_protective_setting_fails_its_incident_and_marks_its_row(reference, setting):
     files, title, row = WEAKENED[setting]
     incident = play_of(FINALE).run(deployed_state(FINALE, FILES | files).cluster, title)
     assert incident.problems
     assert not reference[title].problems
-    cost, usual = (figures(incidents)[row].cost for incidents in (reference | {title: incident}, reference))
-    assert cost is not None
-    assert usual is not None
-    assert cost > 1.5 * usual
+    assert figures(reference | {title: incident})[row].is_missed
+    assert not any(figure.is_missed for figure in figures(reference).values())
 
 
 def test_a_hook_that_cannot_run_in_the_distroless_image_is_named():

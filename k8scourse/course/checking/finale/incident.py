@@ -67,6 +67,10 @@ class Incident(PodMeter):
         self.problems.append(problem)
         self.show(str(problem), keys)
 
+    def has_problem(self, *codes: str) -> bool:
+        """Return whether one of the problems has one of the given codes."""
+        return any(problem.code in codes for problem in self.problems)
+
     def run(self, seconds: int) -> None:
         """Let time pass. The present Pods and unprinted orders count for all of it, so keep busy steps short."""
         self.waiting_seconds += seconds * self.unprinted_orders

@@ -12,10 +12,10 @@ Incidents = Mapping[str, Incident]
 
 
 class Figure(NamedTuple):
-    """A result as text, and as a number of which less is better. The number is None if nothing was measured."""
+    """A result as text, and whether it is the reason for a missed goal."""
 
     text: str
-    cost: float | None
+    is_missed: bool = False
 
 
 class Play(NamedTuple):

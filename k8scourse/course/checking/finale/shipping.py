@@ -274,13 +274,13 @@ def figures(incidents: Incidents) -> dict[str, Figure]:
     release = incidents["Release"]
     rows = {
         "Data kept": Figure("yes" if has_data else "no", not has_data),
-        "Failed requests, maintenance": Figure(str(data.failed_requests), data.failed_requests),
-        "Failed requests, release": Figure(str(release.failed_requests), release.failed_requests),
-        "Duration of the release": Figure(f"{release.seconds} s", 0),
-        "A stranger got": Figure(", ".join(reached) or "nothing", len(reached)),
+        "Failed requests, maintenance": Figure(str(data.failed_requests)),
+        "Failed requests, release": Figure(str(release.failed_requests), release.failed_requests > 0),
+        "Duration of the release": Figure(f"{release.seconds} s", release.has_problem("release_unfinished")),
+        "A stranger got": Figure(", ".join(reached) or "nothing", bool(reached)),
     }
     if not is_online:
-        rows = dict.fromkeys(rows, Figure("not tested", None))
+        rows = dict.fromkeys(rows, Figure("not tested"))
     return {"Online": Figure("yes" if is_online else "no", not is_online), **rows}
 
 
