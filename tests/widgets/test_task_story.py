@@ -38,6 +38,9 @@ def core_tasks() -> list[str]:
     return [name for page in pages if page and page.core for name in page.tasks]
 
 
+LESSON_TASKS = [name for name in core_tasks() if not name.startswith(("project/", "capstone/"))]
+
+
 def enter(view: View, answer: Any, *, prefers_buttons: bool = True) -> None:
     """Type an answer, with the editor's buttons where it has them, while the picture follows."""
     attempt = view.workbench.attempt
@@ -137,7 +140,7 @@ def test_a_solution_ends_with_solved_beside_the_recovered_shop(name: str, tmp_pa
     view.workbench.close()
 
 
-@pytest.mark.parametrize("name", [name for name in core_tasks() if not name.startswith(("project/", "capstone/"))])
+@pytest.mark.parametrize("name", LESSON_TASKS)
 def test_the_first_wrong_answer_shows_no_more_than_it_achieves(name: str, tmp_path: Path) -> None:
     for wrong in load_solution(find_task(name)).wrong[:1]:
         check_wrong_answer(name, wrong.answer, tmp_path)
@@ -250,12 +253,12 @@ def test_a_standard_goal_of_a_milestone_appears_only_when_it_fails(tmp_path: Pat
     assert not view.check()["goals"][-1]["is_folded"]
 
 
-@pytest.mark.parametrize("name", [name for name in core_tasks() if not name.startswith(("project/", "capstone/"))])
+@pytest.mark.parametrize("name", [*LESSON_TASKS, "project/policies", "project/autoscaling"])
 def test_each_object_in_a_picture_offers_commands_that_run(name: str, tmp_path: Path) -> None:
     view = open_task(name, tmp_path)
     attempt = view.workbench.attempt
     attempt.apply_solution()
-    attempt.run("sleep 30")
+    attempt.run("kubectl apply -f shop/; sleep 30" if attempt.task.project else "sleep 30")
     commands = set()
     for title in view.state["panels"]["titles"]:
         view.send("panel", title=title)

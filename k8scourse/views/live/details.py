@@ -45,7 +45,9 @@ def details(
     if obj is None:
         return element("p", "This object is not in the cluster now.")
     kind, namespace, name = key.split("/")
-    command = f"kubectl describe {kind.lower()} {name}" + ("" if namespace in ("", "default") else f" -n {namespace}")
+    command = f"kubectl describe {kind.lower()} {name}"
+    if namespace and not namespace == cluster.control.kube_config().namespace == "default":
+        command += f" -n {namespace}"
     texts, confirming = disclosure.explanation(lambda: _explained(cluster, obj, lesson_notes))
     shown = dict.fromkeys([command, *confirming])
     return _described(f"{kind} {name}", map(prose, texts), *shown)
