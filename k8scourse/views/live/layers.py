@@ -65,7 +65,7 @@ class LayerStage(Stage):
                 if 0 < len(paths) <= _MAX_FILES:
                     cause = f"It holds {', '.join(sorted(paths))}."
             if follows_cached and not done.cached:
-                cause = f"{cause} {statement('cache_missed')}".lstrip()
+                cause = " ".join([cause, statement("cache_missed")]).lstrip()
             follows_cached = done.cached
             yield News(caption, [_key(done.layer.step.line)], cause=cause)
         self._steps_done = len(build.steps) + 1

@@ -9,7 +9,7 @@ from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.images.behavior import REGISTRY, is_in_registry
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.simulation.state_log import Moment
+from k8scourse.simulation.state_log import Moment, StateLog
 from k8scourse.views.live.diagram import Arrow, Box, Row, diagram_scene
 from k8scourse.views.live.scene import News, Note, Objects, Scene, Stage, key_of, label_of, pod_state, pod_status_text
 
@@ -33,7 +33,7 @@ class RegistryStage(Stage):
     _next_name = 0
 
     def recorded_news(self, cluster: BaseCluster) -> Iterator[tuple[Moment, News]]:
-        history = cluster.control.image_builder.name_history
+        history = _name_history(cluster)
         for moment, before, after in history.changes(self._next_name):
             for name, is_published in after.items():
                 if name not in before:
@@ -43,7 +43,7 @@ class RegistryStage(Stage):
         self._next_name = history.end
 
     def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:
-        names = cluster.control.image_builder.name_history.at(self.moment)
+        names = _name_history(cluster).at(self.moment)
         pushed = [name for name, is_published in names.items() if is_published and is_in_registry(name)]
         pods = [obj for obj in objects.values() if obj["kind"] == "Pod" and not is_system(obj) and not is_terminal(obj)]
         pods = sorted(pods, key=lambda pod: pod["metadata"]["creationTimestamp"])[-_MAX_PODS:]
@@ -60,6 +60,11 @@ class RegistryStage(Stage):
             Box("//cluster", "Cluster", "cluster", shape="workers", members=list(map(_pod_box, pods))),
         ]
         return diagram_scene("registry", parts)
+
+
+def _name_history(cluster: BaseCluster) -> StateLog[dict[str, bool]]:
+    # Asking for the builder would create it.
+    return cluster.control.image_builder.name_history if cluster.view.images_revision else StateLog({})
 
 
 def _pod_box(pod: Object) -> Box:
