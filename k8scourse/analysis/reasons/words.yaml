@@ -132,6 +132,7 @@ node_too_full:
   lesson: concepts/requests-and-limits
   shows: "Insufficient {shortage[0]}"
   rule: A Pod is scheduled only if its requests fit beside those of the other Pods on a node.
+  flags: [inconclusive]
 node_lacks_label:
   cause: "Not {nodes:either}: the node selector requires the label `{label}`."
   shows: node affinity/selector
