@@ -80,7 +80,7 @@ class LayerStage(Stage):
         columns = [[self._stage(build, stage, largest)] for stage in stages]
         legend = {"size": "size of the layer"} if columns else {}
         if self._previous and build.error is None and self._steps_done > len(build.steps):
-            old, new = (size_text(_total_size(one)) for one in (self._previous, build))
+            old, new = map(_total_size, (self._previous, build))
             legend["total"] = f"whole image: {old} before, {new} now"
         return Scene(levels=columns, legend=legend, hint="The build failed before its first step.", style="layers")
 
@@ -170,12 +170,14 @@ def _private_files(done: CompletedStep) -> list[str]:
     return [path for path, node in walk(done.layer.files) if isinstance(node, File) and path.endswith(_PRIVATE)]
 
 
-def _total_size(build: Build) -> int:
-    """Return the bytes of a finished build's image, with the download of its base."""
+def _total_size(build: Build) -> str:
+    """Return the size of a finished build's image, with the download of its base."""
     stage = build.plan.target
     while stage and stage.parent:
         stage = stage.parent
-    return build.size + (stage.base.size if stage else 0)
+    if stage and not stage.base.size and stage.reference != "scratch":
+        return f"its base and {size_text(build.size)}"
+    return size_text(build.size + (stage.base.size if stage else 0))
 
 
 def _stages(build: Build) -> list[BuildStage]:
