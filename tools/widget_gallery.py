@@ -20,7 +20,7 @@ from k8scourse import widgets
 WIDGETS = (
     "ManifestEditor", "LivePicture", "PolicyGraph", "RoleGraph", "StorageMap", "ObjectGraph", "MetadataView",
     "TrafficSplit", "LayerStack", "RaftVisualizer", "MatchTable", "WhoCan", "EscalationGraph",
-    "AccessMatrix", "ScalingTimeline", "EtcdPerformance", "AttackSurface", "CommandExplorer",
+    "AccessMatrix", "ScalingTimeline", "EtcdPerformance",
 )  # fmt: skip
 PAGE_WIDTH = 880
 """At this width of the window, a widget is as wide as the documentation's text, so its picture is not reduced."""
@@ -48,6 +48,21 @@ Errors are underlined in red. A selector that matches nothing, or a change that 
 warning. Edits are saved to the file; pass `cluster.fork()` to keep them in memory. `panels=["Storage", "Cluster"]`
 chooses other pictures. For an autoscaler, a comment such as `# orders: 07:00 2/s, 22:00 0` sets the load, and
 `# fixed Pods: 40, 2` adds numbers of Pods to compare with.
+
+**Controls** let a reader change a manifest before they can write one. Moving a control edits and highlights its lines,
+and editing the text moves the control. They are standard ipywidgets:
+
+```python
+from k8scourse.widgets import Control
+
+ManifestEditor(cluster, "policy.yaml", controls=[
+    Control("Protected app", "spec.podSelector.matchLabels.app", ["web", "api", "db"]),
+    Control("Ports", "spec.ingress[0].ports", {"all": None, "only 80": [{"port": 80}]}),
+])
+```
+
+`None` removes the field, and three or more numbers get a slider. In a file with several objects, `of="Service"` names
+the kind or the name of one. For another type of file, `lines="^USER .*"` replaces the last match of a pattern.
 """
 
 

@@ -8,9 +8,8 @@ from typing import TYPE_CHECKING
 from k8scourse._lazy import lazy_exports
 
 if TYPE_CHECKING:
+    from k8scourse.course.learner.controls import Control
     from k8scourse.widgets.access_matrix import AccessMatrix
-    from k8scourse.widgets.attack_surface import AttackSurface
-    from k8scourse.widgets.command_explorer import CommandExplorer
     from k8scourse.widgets.escalation_graph import EscalationGraph
     from k8scourse.widgets.etcd_performance import EtcdPerformance
     from k8scourse.widgets.layer_stack import LayerStack
@@ -28,8 +27,7 @@ if TYPE_CHECKING:
 
 __all__ = [
     "AccessMatrix",
-    "AttackSurface",
-    "CommandExplorer",
+    "Control",
     "EscalationGraph",
     "EtcdPerformance",
     "LayerStack",
@@ -52,9 +50,8 @@ __all__ = [
 
 _EXPORTS = {
     "AccessMatrix": "k8scourse.widgets.access_matrix",
-    "AttackSurface": "k8scourse.widgets.attack_surface",
     "LivePicture": "k8scourse.widgets.live_picture",
-    "CommandExplorer": "k8scourse.widgets.command_explorer",
+    "Control": "k8scourse.course.learner.controls",
     "EscalationGraph": "k8scourse.widgets.escalation_graph",
     "EtcdPerformance": "k8scourse.widgets.etcd_performance",
     "TaskWorkbench": "k8scourse.widgets.task_workbench",

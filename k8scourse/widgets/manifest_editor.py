@@ -7,12 +7,14 @@ from itertools import chain, count
 from textwrap import dedent
 
 from k8scourse.api import Cluster
+from k8scourse.course.learner.controls import Control
 from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import element
 from k8scourse.widgets.base import Message
+from k8scourse.widgets.controls import ControlWidgets
 from k8scourse.widgets.panels import PANELS_FOR_KIND
-from k8scourse.widgets.workbench import Workbench
+from k8scourse.widgets.workbench import Handler, Workbench
 
 
 class ManifestEditor(Workbench):
@@ -26,9 +28,10 @@ class ManifestEditor(Workbench):
         path: A file in the cluster's workspace. A missing file is created when it is first edited. Text of several
             lines is taken for the manifest itself, and is saved as `manifest.yaml`, or under a free name like it.
         panels: The titles of the pictures, such as `["Storage", "Cluster"]`. By default, they fit the file's kinds.
+        controls: Sliders and buttons above the text, such as `[Control("Copies", "spec.replicas", [1, 2, 3])]`.
 
     Raises:
-        ValueError: If there is no picture with one of the titles.
+        ValueError: If there is no picture with one of the titles, or a control finds nothing to edit.
 
     Example:
         >>> cluster = Cluster()
@@ -52,11 +55,19 @@ class ManifestEditor(Workbench):
         <ManifestEditor policy.yaml, 13 lines>
     """
 
-    def __init__(self, cluster: Cluster, path: str = "manifest.yaml", *, panels: Sequence[str] = ()) -> None:
+    def __init__(
+        self,
+        cluster: Cluster,
+        path: str = "manifest.yaml",
+        *,
+        panels: Sequence[str] = (),
+        controls: Sequence[Control] = (),
+    ) -> None:
         if "\n" in path or path.lstrip().startswith("{"):
             path = _save_manifest(cluster, dedent(path).lstrip("\n"))
         self.path = path
         text = cluster.workspace.read_text(path) if cluster.workspace.kind(path) == "file" else ""
+        self._controls = ControlWidgets(controls, text)
         fitting = [title for kind, titles in PANELS_FOR_KIND.items() if f"kind: {kind}" in text for title in titles]
         super().__init__(cluster, path, panels=panels or list(dict.fromkeys([*fitting, "Cluster"])))
 
@@ -81,7 +92,16 @@ class ManifestEditor(Workbench):
         return self.recording.run(self._file_command(self.path)[1])
 
     def describe_state(self, known: Mapping[str, object]) -> Message:
-        return {**super().describe_state(known), "has_small_terminal": True}
+        controls = {"path": self.path, "controls": self._controls.describe()}
+        return {**super().describe_state(known), **controls, "has_small_terminal": True}
+
+    def message_handlers(self) -> dict[str, Handler]:
+        return {**super().message_handlers(), "bind": self._controls.bind}
+
+    def close(self) -> None:
+        if hasattr(self, "_controls"):  # Also called if the constructor failed.
+            self._controls.close()
+        super().close()
 
     def static_html(self) -> str:
         return element("pre", element("code", self.text)) + super().static_html()

@@ -4,6 +4,7 @@ import { EditorView, keymap, placeholder } from "@codemirror/view";
 import { Vim, vim } from "@replit/codemirror-vim";
 import { button, element } from "../dom.js";
 import { assistance } from "../editor/assistance.js";
+import { Controls } from "../editor/controls.js";
 import { folding, openAtSpec } from "../editor/generated-fields.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
 import { DEBOUNCE_MS, recheck, withCode } from "../editor/lint.js";
@@ -115,6 +116,13 @@ export class FileEditor {
     this.#select(isOpen ? this.#active : this.#tabs.values().next().value);
   }
 
+  /** Puts sliders and buttons above the files, which edit the open file `path`. */
+  addControls(manager, { path, controls }) {
+    const bind = (text) => this.connection.ask("bind", { text });
+    this.controls = new Controls({ manager, controls, bind, view: this.#tabs.get(path).view });
+    this.dom.prepend(this.controls.dom);
+  }
+
   /** Sends pending changes, so that the next request sees them. */
   flush() {
     clearTimeout(this.#timer);
@@ -180,6 +188,7 @@ export class FileEditor {
 
   dispose() {
     clearTimeout(this.#timer);
+    this.controls?.dispose();
     for (const tab of [...this.#tabs.values(), this.#modal]) tab?.view.destroy();
   }
 

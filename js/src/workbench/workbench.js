@@ -130,6 +130,7 @@ class Workbench {
       isTyping: () => this.terminal.isTyping || this.editor.isTyping,
     });
     this.#show(initial);
+    if (initial.controls?.length) this.editor.addControls(model.widget_manager, initial);
     this.editorObserver = new ResizeObserver(() => root.offsetWidth && this.#emit("editor", this.#showsEditor));
     this.editorObserver.observe(this.editor.dom);
     this.unwatch = watchKernel(model, null, () => this.#disconnect());

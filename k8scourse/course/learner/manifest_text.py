@@ -36,12 +36,51 @@ def with_values(text: str, values: Sequence[Any]) -> str | None:
     return edited if written == [value for value in values if value is not None] else None
 
 
-class _Editor:
-    """Edits the lines of one document in place. An entry is a field of a mapping or an item of a list."""
+class Layout:
+    """Finds the lines of one document's entries. An entry is a field of a mapping or an item of a list."""
 
     def __init__(self, lines: list[str], document: Document) -> None:
         self._lines = lines
         self._positions = document.positions
+
+    def is_block(self, path: Path, value: Any) -> bool:
+        """Return whether *value* is a mapping or list whose entries begin on lines of their own."""
+        position = self._positions.value(path)
+        if position is None or not value or not isinstance(value, dict | list):
+            return False
+        return not self._line(position.line - 1).startswith(("{", "[", "&", "*"), position.column - 1)
+
+    def span(self, path: Path) -> tuple[int, int, int]:
+        """Return the first line of an entry, the line after its last, and the column of its key or dash."""
+        position = self._positions.nearest(path)
+        start = position.line - 1
+        column = position.column - 1
+        is_item = isinstance(path[-1], int)
+        if is_item:
+            if self._line(start - 1).strip() == "-":
+                start -= 1
+            column = self._line(start).rfind("-", 0, column)
+
+        end = start + 1
+        for number, line in enumerate(self._lines[end:], end):
+            content = line.lstrip()
+            if not content or content.startswith("#"):
+                continue
+            indent = len(line) - len(content)
+            # kubectl writes the dashes of a list directly below its key.
+            is_own_item = not is_item and indent == column and content.split()[0] == "-"
+            if indent <= column and not is_own_item:
+                break
+            end = number + 1
+        return start, end, column
+
+    def _line(self, number: int) -> str:
+        # With a repeated key or an alias, positions are out of order, and a line may already be gone.
+        return self._lines[number] if number < len(self._lines) else ""
+
+
+class _Editor(Layout):
+    """Edits the lines of one document in place."""
 
     def remove_document(self) -> None:
         """Remove the document with its comments and one separator."""
@@ -50,13 +89,6 @@ class _Editor:
         start = max((number for number in separators if number < first), default=0)
         end = min((number for number in separators if number > first), default=len(self._lines))
         del self._lines[start : end if start else end + 1]
-
-    def is_block(self, path: Path, value: Any) -> bool:
-        """Return whether *value* is a mapping or list whose entries begin on lines of their own."""
-        position = self._positions.value(path)
-        if position is None or not value or not isinstance(value, dict | list):
-            return False
-        return not self._line(position.line - 1).startswith(("{", "[", "&", "*"), position.column - 1)
 
     def update_entries(self, path: Path, old: Any, new: Any) -> None:
         """Turn the block *old* at *path* into *new*."""
@@ -67,12 +99,12 @@ class _Editor:
             keys = list(range(len(old)))
             additions = [[item] for item in new[len(old) :]]
 
-        _, end, column = self._span((*path, keys[-1]))
+        _, end, column = self.span((*path, keys[-1]))
         for entry in reversed(additions):
             self._lines[end:end] = _entry_lines(entry, " " * column)
         for key in reversed(keys):
             if isinstance(old, dict) and key not in new:
-                start, end, _ = self._span((*path, key))
+                start, end, _ = self.span((*path, key))
                 del self._lines[start:end]
             elif old[key] != new[key]:
                 self._update((*path, key), old[key], new[key])
@@ -81,39 +113,13 @@ class _Editor:
         if self.is_block(path, old) and _keeps_shape(path, old, new):
             self.update_entries(path, old, new)
             return
-        start, end, column = self._span(path)
+        start, end, column = self.span(path)
         entry = [new] if isinstance(path[-1], int) else {path[-1]: new}
         replacement = _entry_lines(entry, self._line(start)[:column])
         for line in self._lines[start:end]:
             if comment := _COMMENT.search(line.replace(MARK, "")):
                 replacement[0] += f"  {comment[1]}"
         self._lines[start:end] = replacement
-
-    def _span(self, path: Path) -> tuple[int, int, int]:
-        """Return the first line of an entry, the line after its last, and the column of its key or dash."""
-        position = self._positions.nearest(path)
-        start = position.line - 1
-        column = position.column - 1
-        is_item = isinstance(path[-1], int)
-        if is_item:
-            column = self._line(start).rfind("-", 0, column)
-
-        end = start + 1
-        for number, line in enumerate(self._lines[end:], end):
-            content = line.lstrip()
-            if not content or content.startswith("#"):
-                continue
-            indent = len(line) - len(content)
-            # kubectl writes the dashes of a list directly below its key.
-            is_own_item = not is_item and indent == column and content.startswith("- ")
-            if indent <= column and not is_own_item:
-                break
-            end = number + 1
-        return start, end, column
-
-    def _line(self, number: int) -> str:
-        # With a repeated key or an alias, positions are out of order, and a line may already be gone.
-        return self._lines[number] if number < len(self._lines) else ""
 
 
 def _keeps_shape(path: Path, old: Any, new: Any) -> bool:

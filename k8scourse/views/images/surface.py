@@ -15,8 +15,6 @@ from k8scourse.kube.images.builder.registry import ConfiguredRegistry
 from k8scourse.kube.images.builder.report import size_text
 from k8scourse.kube.images.reference import parse_image
 from k8scourse.kube.shell.tree import Directory, File, find, walk
-from k8scourse.views.drawing.figures import bar_chart
-from k8scourse.views.drawing.markup import Html, view
 from k8scourse.views.images.image_table import ImageTable
 
 _SHELLS = ("sh", "bash", "ash", "dash")
@@ -83,10 +81,3 @@ def _row(image: BaseImage) -> tuple[str, ...]:
         str(len(setuid)),
         size_text(image.size),
     )
-
-
-def size_chart(*images: str | Build) -> Html:
-    """Plot the sizes that `surface` lists. Unpacked sizes are not known for all images, so they are not compared."""
-    bases = [(base, _row(base)) for base in map(_base, images)]
-    bars = [(row[0], base.size / 1e6, row[-1]) for base, row in bases]
-    return view("sizes", "Image sizes", bar_chart("Download size (MB)", bars))

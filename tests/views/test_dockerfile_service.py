@@ -1,0 +1,38 @@
+"""The editor's marks, completion and help in a Dockerfile."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from k8scourse.api import Cluster
+from k8scourse.views.language_service import HANDLERS
+from tests.workspace_files import with_files
+
+NODE = 'FROM gcr.io/distroless/nodejs24-debian13\nCOPY server.js /\nCMD ["server.js"]\n'
+FILES = {"server.js": 'require("http").createServer().listen(80)', ".env": "A=1"}
+
+
+@pytest.fixture
+def cluster() -> Cluster:
+    cluster = with_files(Cluster(nodes=1), {**FILES, "Dockerfile": NODE})
+    cluster.build(NODE, FILES, tag="shop:1")
+    return cluster
+
+
+def test_the_editor_marks_the_wrong_word_and_knows_the_instructions(cluster: Cluster) -> None:
+    def ask(kind: str, text: str, line: int = 1, column: int = 1) -> dict[str, Any]:
+        return HANDLERS[kind](cluster, {"language": "dockerfile", "text": text, "line": line, "column": column})
+
+    (error,) = ask("lint", "FROM scratch\nCOYP a /")["diagnostics"]
+    assert (error["line"], error["column"], error["end_column"]) == (2, 1, 5)
+    assert "USER" in [option["label"] for option in ask("complete", "FROM a\nUS", 2, 3)["options"]]
+    assert ask("complete", "FROM a", 1, 7) == {"options": []}
+    assert "does not open" in ask("help", "expose 80", 1, 3)["html"]
+    assert ask("help", "# FROM", 1, 3) == {"html": ""}
+
+
+@pytest.mark.parametrize("text", ["", "\n", "# Write your Dockerfile here.\n"])
+def test_a_dockerfile_that_has_not_been_started_has_no_error(cluster: Cluster, text: str) -> None:
+    assert HANDLERS["lint"](cluster, {"language": "dockerfile", "text": text}) == {"diagnostics": []}
