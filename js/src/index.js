@@ -3,10 +3,12 @@ import "./styles/frame.css";
 import "./styles/figures.css";
 import "./styles/explorer.css";
 
+import { renderExperiment } from "./experiment/experiment.js";
 import { renderExplorer } from "./explorer.js";
 import { withFigures } from "./figures.js";
 import { renderView } from "./view.js";
 
+export const experiment = withFigures(renderExperiment);
 export const explorer = withFigures(renderExplorer);
 export const view = withFigures(renderView);
 export { renderPicture as picture } from "./picture/index.js";

@@ -35,6 +35,7 @@ from k8scourse.scenario.model import ScenarioFile, show_path
 EXERCISE_FILE = "exercise.yaml"
 LESSON_FOLDER = "tasks"
 STARTS_FOLDER = "lessons"
+EXPERIMENTS_FOLDER = "experiments"
 _REPLACED_FILE = "replaced.yaml"
 _START_KEYS = ("stage", "about", "changes", "prepare", "url", "cluster", "addons", "panels", "hides_causes")
 _TOPICS_REMOVED = (
@@ -121,6 +122,21 @@ def find_task(name: str, root: FilePath | None = None) -> Task:
         known += task_ids(root)
         raise TaskNotFoundError(f'there is no task "{name}"; {suggest(name, known)}')
     return load_task(top / name)
+
+
+def experiment_ids(root: FilePath | None = None) -> list[str]:
+    """Return the sorted IDs of the experiments under *root*, by default the bundled ones."""
+    paths = (root or content_dir("exercises")).glob(f"*/{EXPERIMENTS_FOLDER}/*.yaml")
+    return sorted(f"{path.parents[1].name}/{path.stem}" for path in paths)
+
+
+@lru_cache(maxsize=16)
+def find_experiment(name: str) -> Task:
+    """Load the bundled experiment with ID *name*. Raises TaskNotFoundError or InvalidScenarioFileError."""
+    if name not in experiment_ids():
+        raise TaskNotFoundError(f'there is no experiment "{name}"; {suggest(name, experiment_ids())}')
+    chapter, _, slug = name.partition("/")
+    return load_task(content_dir("exercises") / chapter / EXPERIMENTS_FOLDER / f"{slug}.yaml")
 
 
 def load_task(path: FilePath, *, strict: bool = False) -> Task:

@@ -20,6 +20,7 @@ from k8scourse.widgets.requests import REQUEST_LOCK
 
 if TYPE_CHECKING:
     from k8scourse.session.journal import Journal
+    from k8scourse.widgets.experiment import ExperimentWidget
     from k8scourse.widgets.workbench import BaseWorkbench
 
 COMM_TARGET = "k8scourse.lesson"
@@ -57,6 +58,7 @@ class LessonService:
             "follow": self._follow,
             "card": self._card,
             "workbench": self._show_workbench,
+            "experiment": self._show_experiment,
             "edit": self._save_edit,
             "save": self._save_logs,
             "assist": self._assist,
@@ -103,6 +105,17 @@ class LessonService:
             previous.close()
         self._workbenches[name] = workbench
         return workbench
+
+    def experiment(self, name: str) -> ExperimentWidget:
+        """Return a new widget for the experiment chapter/slug. Raises UsageError if there is none."""
+        from k8scourse.course.learner.experiment import Experiment
+        from k8scourse.course.loader import TaskNotFoundError, find_experiment
+        from k8scourse.widgets.experiment import ExperimentWidget
+
+        try:
+            return ExperimentWidget(Experiment(find_experiment(name)))
+        except TaskNotFoundError as error:
+            raise UsageError(str(error)) from None
 
     @property
     def _lesson_workbench(self) -> BaseWorkbench | None:
@@ -162,6 +175,10 @@ class LessonService:
         data, _ = self.workbench(request["target"])._repr_mimebundle_() or ({}, {})
         return {"data": data}
 
+    def _show_experiment(self, request: Message) -> Message:
+        data, _ = self.experiment(request["name"])._repr_mimebundle_() or ({}, {})
+        return {"data": data}
+
     def _save_edit(self, request: Message) -> Message:
         target = request["target"]
         if target in ("", "sandbox"):
@@ -203,7 +220,7 @@ class LessonService:
 
     def _warm_up(self, request: Message) -> Message:
         """Prepare a kernel that is waiting for its notebook, whose `%lesson` line has the arguments `lesson`."""
-        for module in ("sandbox_workbench", "task_workbench", "live_picture"):
+        for module in ("sandbox_workbench", "task_workbench", "live_picture", "experiment"):
             import_without_gc(f"k8scourse.widgets.{module}")
         # This loads what a lesson's first commands need.
         cluster = Cluster.from_config({"nodes": 1})

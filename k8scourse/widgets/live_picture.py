@@ -179,6 +179,16 @@ class LivePicture(CourseWidget):
             self.test = {"number": self._step_count, "steps": steps, "stays": stays, "lead": lead}
             self.show_marks(marks)
 
+    def frames_of(self, moments: Sequence[tuple[str, Cluster]]) -> list[Message]:
+        """Return a step for each caption and copy of the cluster, with its scene as `text`. Nothing is played."""
+        stage = self._stage.fork()
+        steps = []
+        for caption, cluster in moments:
+            list(stage.observe(cluster))
+            scene, frame = self._frame_of_copy(stage, cluster, Marks())
+            steps.append(self._numbered(frame, News(caption)) | {"text": to_text(scene)})
+        return steps
+
     def show_preview(self, preview: Preview | None, *, is_outdated: bool = False) -> None:
         """Show what applying a manifest would change in place of the present state.
 
@@ -292,11 +302,8 @@ class LivePicture(CourseWidget):
         for index, (caption, cluster) in enumerate(test.moments):
             is_last = index + 1 == len(test.moments)
             changes = list(self._told(stage.observe(cluster)))
-            objects = stage.objects_of(cluster)
-            traffic = self._traffic_on(cluster, objects)
             met = ticked | {test.goal.id} if is_last and test.verdict == "passed" else ticked
-            scene = self._disclosure.scene(stage.scene_at(cluster, objects, cluster.now))
-            frame = self._frame(scene, traffic, cluster.now, Marks(met))
+            scene, frame = self._frame_of_copy(stage, cluster, Marks(met))
             # The first moment differs from the present only because the copy has had time to settle.
             observed = " ".join(change.caption for change in changes) if index else ""
             ending = _PREMATURE if test.is_premature else test.failure
@@ -308,8 +315,15 @@ class LivePicture(CourseWidget):
             step["awaited"] = [] if is_last or (test.goal.id in ticked and not test.failure) else [test.goal.id]
             step["since"] = test.started // SECOND
             self._tested[step["number"]] = cluster, stage, scene
-            steps.append(step | {"banner": banner, "heading": self._heading(cluster.view.api_problem), "is_main": True})
+            steps.append(step | {"banner": banner, "is_main": True})
         return steps
+
+    def _frame_of_copy(self, stage: Stage, cluster: Cluster, marks: Marks) -> tuple[Scene, Message]:
+        """Return the scene and the frame of a copy of the cluster, which *stage* has observed."""
+        objects = stage.objects_of(cluster)
+        scene = self._disclosure.scene(stage.scene_at(cluster, objects, cluster.now))
+        frame = self._frame(scene, self._traffic_on(cluster, objects), cluster.now, marks)
+        return scene, frame | {"heading": self._heading(cluster.view.api_problem)}
 
     def _frames(self, steps: list[Step], marks: Marks) -> list[Message]:
         """Return the frames on the way to the present, which has *marks*."""

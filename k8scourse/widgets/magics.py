@@ -1,4 +1,4 @@
-"""The magics that open a workbench: %task, %exercise, %handout and %workbench.
+"""The magics that open a workbench: %task, %exercise, %handout and %workbench, and %experiment.
 
 Our JupyterLab extension shows workbenches beside the notebook. A cell that it runs shows only a card that opens one.
 In other applications, the cell shows the workbench itself, and `%lesson` shows that of the lesson's cluster.
@@ -54,6 +54,12 @@ class WorkbenchMagics(Magics):
         Without an argument, show a workbench for the notebook variable `cluster`.
         """
         display(self.service.workbench(line))
+
+    @no_var_expand
+    @line_magic
+    def experiment(self, line: str) -> None:
+        """%experiment chapter/slug: show the experiment with which a chapter opens."""
+        display(self.service.experiment(line.strip()))
 
     def _show_lesson(self) -> None:
         # Programs that run a notebook unattended, such as nbval and nbconvert, accept no input.

@@ -1,5 +1,6 @@
 // Observable Plot. The specifications come from views/drawing/figures.py.
 import { bars } from "../charts/bars.js";
+import { curves } from "../charts/curves.js";
 import { timeSeries } from "../charts/time-series.js";
 import "../styles/charts.css";
 
@@ -11,7 +12,8 @@ import "../styles/charts.css";
  * @returns {() => void} cleanup
  */
 export function draw(canvas, spec, state) {
-  const render = spec.panels ? timeSeries(canvas, spec, state) : (width) => canvas.replaceChildren(bars(spec, width));
+  const chart = spec.bars ? bars : curves;
+  const render = spec.panels ? timeSeries(canvas, spec, state) : (width) => canvas.replaceChildren(chart(spec, width));
   let width = 0;
   const resize = () => {
     if (canvas.clientWidth && canvas.clientWidth !== width) render((width = canvas.clientWidth));

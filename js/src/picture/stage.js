@@ -8,9 +8,8 @@ const MOVE_MS = 450;
 const MESSAGE_MS = 650;
 /** A scene is never scaled down, because its text would become too small. If it does not fit, it scrolls. */
 const MIN_SCALE = 1;
+/** A picture that is watched rather than read allows more with `--k8s-max-scale`. */
 const MAX_SCALE = 1.15;
-/** The finale has a stage of its own, and is watched rather than read. */
-const MAX_FINALE_SCALE = 1.6;
 const NARROW_PX = 700;
 /**
  * The ways to lay a scene out, from the most generous one: the size of its cards, the Pods in a row of a node, and
@@ -155,7 +154,7 @@ export class Stage {
     if (!offsetWidth) return;
     if (this.#arrangement.size === "dense" && !this.#canBeDense) this.#arrangement = ARRANGEMENTS[0];
     this.canvas.style.setProperty("--pane-width", `${offsetWidth}px`);
-    const maxScale = this.dom.parentElement?.querySelector(".k8s-finale-program") ? MAX_FINALE_SCALE : MAX_SCALE;
+    const maxScale = Number(getComputedStyle(this.dom).getPropertyValue("--k8s-max-scale")) || MAX_SCALE;
     const scaleWith = ({ size, columns, isBrief }) => {
       this.canvas.classList.toggle("k8s-lp-narrow", size === "narrow" || (size === "roomy" && offsetWidth < NARROW_PX));
       this.canvas.classList.toggle("k8s-lp-dense", size === "dense");

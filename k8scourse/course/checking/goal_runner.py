@@ -51,6 +51,8 @@ class Effort(NamedTuple):
     stops_at_failure: bool = False
     """Whether to skip the goals after a failed one, for callers that only ask whether the task is solved."""
     diagnoses: bool = False
+    records_requests: bool = True
+    """Whether a recorded test counts the requests of visitors whom it has not started itself."""
 
 
 class Work(NamedTuple):
@@ -76,6 +78,8 @@ class RecordedTest(NamedTuple):
     moments: Sequence[Moment]
     started: int
     failure: GoalResult | None
+    end: AnswerBackend
+    failed_step: Failure | None
 
 
 class UncheckableError(K8sCourseError):
@@ -192,14 +196,14 @@ class GoalRunner:
         view = backend.cluster.view
         if view.visitors is None:
             backend.cluster.control.set_visitors(view.config.visitors)
-        elif not view.visitors.config.is_counted:
+        elif self.effort.records_requests and not view.visitors.config.is_counted:
             backend.cluster.control.set_visitors(replace(view.visitors.config, is_counted=True))
         failures = self._run_goal_actions(backend, goal.do, goal.expect)
         end = backend.cluster
         if not moments or moments[-1].cluster.now < end.now:
             moments.append(Moment("", end))
         failure = failed_goal(self.instance, goal, failures[0], backend) if failures else None
-        return RecordedTest(moments, start.cluster.now, failure)
+        return RecordedTest(moments, start.cluster.now, failure, backend, failures[0] if failures else None)
 
     def _with_repairs(self, goal: Goal, failed: GoalResult) -> GoalResult:
         """Give a goal that is not met an equal share of its points for each fault that is repaired."""

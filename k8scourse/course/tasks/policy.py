@@ -31,6 +31,7 @@ class Policy:
         plays_incidents: The goals are played as a series of incidents, with a report.
         is_from_pool: The task is generated from the pool of faults, and has no file. A report describes its symptom.
         is_drawn: Its shop and its faults are chosen for the learner when they open it.
+        has_controls: Controls edit its file, and its tests play after each change. Nothing is saved or counted.
     """
 
     hides_faults: bool = False
@@ -44,6 +45,7 @@ class Policy:
     plays_incidents: bool = False
     is_from_pool: bool = False
     is_drawn: bool = False
+    has_controls: bool = False
 
     @property
     def pictures_hide_causes(self) -> bool:
@@ -64,6 +66,7 @@ POLICIES = {
     "finale": Policy(shows_edits=True, continues_project=True, plays_incidents=True),
     "exercise": Policy(has_notebook=True, is_strict=True),
     "capstone": Policy(has_notebook=True, ships_program=True, plays_incidents=True),
+    "experiment": Policy(has_controls=True),
     EXAM: Policy(has_notebook=True, is_strict=True, is_timed=True, has_independent_goals=True),
     INCIDENT: Policy(is_from_pool=True, is_drawn=True, hides_faults=True),
     ASSIGNED_INCIDENT: Policy(is_from_pool=True, has_notebook=True, hides_faults=True),
@@ -80,13 +83,16 @@ def type_problem(content: Mapping[str, Any], *, has_notebook: bool, is_in_projec
         has_notebook: Whether the file is an exercise.yaml.
         is_in_project: Whether the file belongs to a project.
     """
-    place = has_notebook, is_in_project, bool(get_path(content, "cluster.program"))
+    place = has_notebook, is_in_project, bool(get_path(content, "cluster.program")), "controls" in content
     fitting = []
     for name, policy in POLICIES.items():
-        if (policy.has_notebook, policy.continues_project, policy.ships_program) == place and not policy.is_from_pool:
+        needs = policy.has_notebook, policy.continues_project, policy.ships_program, policy.has_controls
+        if needs == place and not policy.is_from_pool:
             fitting.append(name)
     if content.get("type") in fitting:
         return ""
+    if not fitting and "controls" in content:
+        return "cannot have `controls` here; expected an experiment in a file of its own"
     if not fitting:
         return "cannot have `cluster.program` here; expected a capstone in a file named exercise.yaml"
     problem = "is invalid for this file" if "type" in content else "is missing"

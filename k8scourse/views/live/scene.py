@@ -650,7 +650,7 @@ class Stage:
         for port in spec.get("ports", ()) if "ports" in self.fields else ():
             ports[f"{port['port']} → {port.get('targetPort')}"] = rf"(?i)targetPort: +{port.get('targetPort')}\b"
         links = [(key, "route" if is_ready else "idle") for key, is_ready in endpoints.items()]
-        return _with_settings(replace(card, links=links), selector, ports)
+        return _with_settings(replace(card, links=links), selector, ports | self._settings(service))
 
     def _owner(self, owner: Object, pods: list[Object]) -> Card:
         links = [(key_of(pod), "owns") for pod in pods]

@@ -82,7 +82,7 @@ _BY_KIND: Mapping[str, Mapping[str, Callable[[Object], Facts]]] = {
     },
     "Node": {"node-labels": _own_labels},
     "Deployment": {"strategy": _strategy},
-    **{kind: {"annotations": _annotations} for kind in ("Gateway", "Ingress", "HTTPRoute")},
+    **{kind: {"annotations": _annotations} for kind in ("Gateway", "Ingress", "HTTPRoute", "Service")},
 }
 
 

@@ -9,15 +9,19 @@ from typing import Any
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.course.checking.answer_cluster import UNKNOWN_RESPONSE, answer_backend, cut_power
 from k8scourse.course.tasks.shop_stage import visitors_of
+from k8scourse.kube.networking.connectivity import OUTSIDE
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import NotSimulatedError, UnmetExpectation, action, expectation
 from k8scourse.scenario.shortfalls import shortfall
 
 
 @action("start_visitors")
-def start_visitors(context: ScenarioContext, url: str) -> None:
+def start_visitors(context: ScenarioContext, argument: str | Mapping[str, str]) -> None:
     """Send requests from now on, in place of any earlier visitors."""
-    _start(context, visitors_of(url))
+    if isinstance(argument, str):
+        _start(context, visitors_of(argument))
+    else:
+        _start(context, VisitorsConfig(argument["url"], f"{OUTSIDE}/{argument['from']}"))
 
 
 @action("start_customers")

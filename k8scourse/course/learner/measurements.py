@@ -1,0 +1,58 @@
+"""The quantities by which an experiment compares one try with the previous one."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import NamedTuple
+
+from k8scourse.course.checking.goal_runner import RecordedTest
+from k8scourse.kube.machinery.duration import SECOND
+from k8scourse.views.live.shop import count_orders, orders_at
+
+_QUEUE_SECONDS = 150
+
+
+class Curve(NamedTuple):
+    """A quantity at each second of a test, the second at which the test `ends`, and the `last` one of the time axis."""
+
+    label: str
+    values: Sequence[int]
+    ends: int
+    last: int
+
+
+class Measurement(NamedTuple):
+    """A result in a word or two, such as "50 s", and how it came about."""
+
+    text: str
+    curve: Curve | None = None
+
+
+def _failed_requests(test: RecordedTest) -> Measurement:
+    cluster = test.end.cluster
+    visitors = cluster.view.visitors
+    failed = visitors.counts(cluster.now)[1] - visitors.counts(test.started)[1] if visitors else 0
+    return Measurement(f"{failed} failed")
+
+
+def _time_to_empty_queue(test: RecordedTest) -> Measurement:
+    # A try that misses the goal still has a time to compare.
+    cluster = test.end.cluster.fork()
+    cluster.control.set_visitors(None)
+    while count_orders(cluster).waiting and cluster.now < test.started + _QUEUE_SECONDS * SECOND:
+        cluster.run("10s")
+    pods = cluster.view.informers.list("pods")
+    lengths = [orders_at(cluster, pods, time).waiting for time in range(test.started, cluster.now + 1, SECOND)]
+    text = f"over {_QUEUE_SECONDS} s"
+    if 0 in lengths:
+        del lengths[lengths.index(0) + 1 :]
+        text = f"{len(lengths) - 1} s"
+    duration = (test.end.cluster.now - test.started) // SECOND
+    return Measurement(text, Curve("Waiting orders", lengths, duration, _QUEUE_SECONDS))
+
+
+MEASUREMENTS: Mapping[str, Callable[[RecordedTest], Measurement]] = {
+    "failed requests": _failed_requests,
+    "time to empty the queue": _time_to_empty_queue,
+}
+"""What the key `measure` of a goal can name."""
