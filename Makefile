@@ -10,7 +10,7 @@ unexport PYTHONDONTWRITEBYTECODE
 export PATH := $(CURDIR)/build/clients/bin:$(PATH)
 # No function here has a cyclomatic complexity above 20. The simulator is exempt, because it follows upstream's branches.
 PLAIN_PACKAGES := $(addprefix k8scourse/,analysis course grading views widgets)
-BENCHMARKS := lessons opening attempts diagnosis startup nbgrader simulator picture finale slowest incident images grading reconciliation spreading editor autoscaling status
+BENCHMARKS := lessons opening attempts diagnosis startup nbgrader simulator picture finale slowest incident images grading reconciliation spreading editor experiments autoscaling status
 
 .PHONY: help lab dev check test ci nightly lessons lite lint types format figures pictures lock docs transfer parity bench clean
 
@@ -77,6 +77,7 @@ pictures: dev
 	@$(BIN)/python tools/readme_pictures.py
 	@$(BIN)/python tools/widget_gallery.py
 	@$(BIN)/python tools/lesson_stills.py
+	@$(BIN)/python tools/experiment_stills.py
 
 lock:
 	@PATH="$(BIN):$$PATH" uv pip compile pyproject.toml --all-extras --group build --group binder --universal --python-version 3.11 \

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.loader import exercise_ids, task_ids
+from k8scourse.course.loader import EXPERIMENTS_FOLDER, exercise_ids, task_ids
 from k8scourse.course.outline import course_notebooks
 from k8scourse.errors import K8sCourseError
 
@@ -44,7 +44,8 @@ class Changes:
 
     def notebooks(self) -> list[Path]:
         """Return the notebooks whose outputs may be out of date. A change to the prose cannot affect them."""
-        tasks = self.tasks()
+        experiments = [path for path in self.files if path.parent.name == EXPERIMENTS_FOLDER]
+        tasks = [*self.tasks(), *(f"{path.parents[1].name}/{path.stem}" for path in experiments)]
         changed = []
         for path in course_notebooks(self._root / "notebooks"):
             cells = _code_cells(path.read_text(encoding="utf-8"))

@@ -22,6 +22,7 @@ def _blocks(cell: Mapping[str, Any]) -> Iterator[str]:
     source = "".join(cell["source"])
     magic, _, body = source.partition("\n")
     if cell["cell_type"] == "markdown":
+        source = re.sub(r'(?s)<table class="k8s-topics">.*</table>', _topic_list, source)
         # Exercises need a kernel, so they have no page to link to.
         source = re.sub(r"\[([^\]]+)\]\((?:\.\./)+exercises/[^)]+\)", r"\1", source)
         source = re.sub(r"\]\((?:([\w./-]+)\.ipynb)?(#[^)]+)?\)", _page_link, source)
@@ -49,6 +50,12 @@ def _blocks(cell: Mapping[str, Any]) -> Iterator[str]:
 def _text(output: Mapping[str, Any]) -> str:
     text = "".join(output.get("text") or output.get("data", {}).get("text/plain") or output.get("evalue", ""))
     return f"````text\n{_ANSI_COLOR.sub('', text).rstrip()}\n````"
+
+
+def _topic_list(table: re.Match[str]) -> str:
+    """Convert the table of topics to a list, because MkDocs does not resolve the links in HTML."""
+    topics = re.findall(r'<a href="(.+?)">.*?<b>(.+?)</b><br>(.+?)</a>', table[0])
+    return "\n".join(f"- [{title}]({target}): {question}" for target, title, question in topics)
 
 
 def _page_link(link: re.Match[str]) -> str:

@@ -15,7 +15,8 @@ from typing import Any
 from execute_notebooks import LessonError, read_notebook, serialize_notebook
 from lesson_time import estimated_minutes
 
-from k8scourse.course.loader import TaskNotFoundError, find_lesson_start, find_task
+from k8scourse.analysis.reasons.words import enumeration
+from k8scourse.course.loader import TaskNotFoundError, find_experiment, find_lesson_start, find_task
 from k8scourse.course.outline import START_PAGE, Chapter, Outline, Page, read_outline
 
 PROJECT_PART = "Project"
@@ -27,6 +28,9 @@ _LESSON_TABLE = r"## .*\n\n\| Lesson \| Minutes \|.*(?:\n\|.*)*"
 _LESSON_TABLES = re.compile(rf"^{_LESSON_TABLE}(?:\n\n{_LESSON_TABLE})*", re.M)
 _CHAPTER_TABLE = re.compile(r"^\| Chapter \| Topics \|.*(?:\n\|.*)*", re.M)
 _EXERCISE_TABLE = re.compile(r"^\| Chapter \| Exercise \|.*(?:\n\|.*)*", re.M)
+_TOPICS = re.compile(r'<table class="k8s-topics">.*?</table>', re.S)
+_PREREQUISITES = re.compile(r"^\*\*What you need:\*\*.*", re.M)
+_ESSENTIAL_MINUTES = re.compile(r"\*\*essentials\*\* take about \w+ minutes")
 _CORE_HOURS = re.compile(r"\*\*core path\*\* takes about \w+ hours")
 _ALL_HOURS = re.compile(r"all lessons about \w+ hours")
 _LESSON_LINE = re.compile(r"^%lesson (\S+) *$", re.M)
@@ -105,12 +109,14 @@ def _start_page(root: Path, outline: Outline) -> str:
     rows = []
     for chapter in outline.chapters:
         core_minutes = sum(page.minutes for page in chapter.pages if page.core)
-        prerequisites = _prerequisites(chapter, outline)
-        rows.append((*_chapter_columns(chapter, chapter.file), prerequisites, core_minutes, chapter.minutes))
-    table = _table(("Chapter", "Topics", "Prerequisites", "Core minutes", "All minutes"), rows)
+        rows.append((*_chapter_columns(chapter, chapter.file), core_minutes, chapter.minutes))
+    table = _table(("Chapter", "Topics", "Core minutes", "All minutes"), rows)
     notebook = read_notebook(root / "notebooks" / START_PAGE)
     if not _replace(notebook, _CHAPTER_TABLE, table):
         raise LessonError(f"notebooks/{START_PAGE} has no table of chapters. Add the line `| Chapter | Topics |`.")
+    _replace(notebook, _TOPICS, _topics(outline))
+    minutes = sum(page.minutes for page in outline.essentials)
+    _replace(notebook, _ESSENTIAL_MINUTES, f"**essentials** take about {minutes} minutes")
     _replace(notebook, _CORE_HOURS, _core_hours(outline))
     return serialize_notebook(notebook, START_PAGE)
 
@@ -119,17 +125,32 @@ def _chapter_columns(chapter: Chapter, target: str) -> tuple[str, str]:
     return f"{chapter.number}. [{chapter.title}]({target})", chapter.about[:1].upper() + chapter.about[1:]
 
 
-def _prerequisites(chapter: Chapter, outline: Outline) -> str:
-    if not chapter.prerequisites:
-        return "None"
-    if len(chapter.prerequisites) == len(outline.chapters) - 1:
-        return "All, or the core path for the finale"
-    return ", ".join(map(str, chapter.prerequisites))
+def _topics(outline: Outline) -> str:
+    """Return the picture and the question of each experiment, two in a row, as links to their chapters."""
+    cells = []
+    for chapter in outline.chapters:
+        if name := chapter.pages[0].experiment:
+            picture = f'<img src="figures/topics/{chapter.exercises}.png" alt="" width="240" loading="lazy">'
+            text = f"<b>{chapter.title}</b><br>{find_experiment(name).title}"
+            cells.append(f'<td><a href="{chapter.file}">{picture}<br>{text}</a></td>')
+    rows = [f"<tr>{''.join(cells[first : first + 2])}</tr>" for first in range(0, len(cells), 2)]
+    return "\n".join(['<table class="k8s-topics">', *rows, "</table>"])
+
+
+def _prerequisites(outline: Outline, chapter: Chapter) -> str:
+    overview = chapter.pages[0]
+    essentials = _link(overview, replace(outline.chapters[0].pages[1], title="essentials"))
+    text = "**What you need:** if you know Pods, Deployments and Services, start here."
+    text += f" Otherwise, begin with the {essentials}."
+    if links := [_link(overview, page) for page in outline.lessons_needed(chapter)]:
+        text += f" Beyond those, this chapter uses {enumeration(links)}."
+    return text
 
 
 def _chapter_page(root: Path, outline: Outline, chapter: Chapter, page: Page) -> str:
     notebook = read_notebook(root / "notebooks" / page.file)
     if page.file == chapter.file and len(chapter.pages) > 1:
+        _replace(notebook, _PREREQUISITES, _prerequisites(outline, chapter))
         tables = _lesson_tables(chapter)
         if not _replace(notebook, _LESSON_TABLES, tables):
             _append(notebook, "lessons", tables)
@@ -184,6 +205,8 @@ def _navigation(outline: Outline, chapter: Chapter, page: Page) -> str:
     text = f"---\n\nPrevious: {_link(page, previous)}"
     if position + 1 < len(pages):
         text += f" · **Next: {_link(page, pages[position + 1])}**"
+    if page in outline.essentials[-1:]:
+        text += f" · These were the essentials, so you can also [choose a topic](../{START_PAGE}#Choose-a-topic)."
     return text
 
 

@@ -79,7 +79,8 @@ def update(path: Path, shell: Any, page: Page) -> None:
     notebook = read_notebook(path)
     cells = notebook["cells"]
     index = next((index for index, cell in enumerate(cells) if _STILL.fullmatch(cell["source"])), None)
-    if index is None:
+    # experiment_stills.py takes those of the experiments, whose controls need JupyterLab.
+    if index is None or "%experiment" in cells[index - 1]["source"]:
         return
     picture = play(shell, cells[:index])
     caption = re.split(r"(?<=\.) ", cells[index]["source"][2:].partition("](")[0])[0]

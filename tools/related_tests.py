@@ -27,6 +27,7 @@ TESTED_BY = {
     "js/*/protection* js/*/keyboard* js/*/reader*": "browser/*careless_learner*",
     "js/*/glossary* js/*/ending* js/*/navigator* js/*/cell-buttons*": "browser/*a_reader_predicts*",
     "js/*/other-tabs* js/*/add-files*": "browser/test_window*sandbox*",
+    "js/*/experiment* js/*/controls* js/*/bindings* */experiments/*": "*/test_experiment*",
     "js/src/edits*": "browser/test_walk*",
     "js/src/labextension/*": "browser/test_journey* browser/test_window*",
     "js/src/editor/* js/*/files.js js/*/preview* k8scourse/widgets/*.js": "browser/test_manifest_editor*",

@@ -3,7 +3,7 @@
 A chapter is either one notebook, `notebooks/NN-name.ipynb`, or a folder `notebooks/NN-name/` with `00-overview.ipynb`
 and one notebook for each lesson, in the order of their names. The notebook metadata `k8scourse` describes them:
 
-    chapter   on the chapter's only or first notebook: number, title, about, exercises, prerequisites, minutes
+    chapter   on the chapter's only or first notebook: number, title, about, exercises, minutes
     lesson    on a lesson: minutes, core, part, needs
 
 A notebook's title is its first heading, and its tasks are its `%task CHAPTER/SLUG` cells.
@@ -26,8 +26,11 @@ from k8scourse.course.on_call.incident import is_incident_id
 from k8scourse.errors import K8sCourseError
 
 START_PAGE = "00-start.ipynb"
+ESSENTIALS = "Essentials"
+"""The part of the first chapter after which a learner may choose any topic."""
 
 _TASK = re.compile(r"^%task +(\S+)", re.M)
+_EXPERIMENT = re.compile(r"^%experiment +(\S+)", re.M)
 _EXERCISE_LINK = re.compile(r"\]\((?:\.\./)+exercises/([\w-]+/[\w-]+)/")
 _HEADING = re.compile(r"^# +(.+)$", re.M)
 _LESSON_FIELDS = (
@@ -61,6 +64,8 @@ class Page:
     """The name that its chapter has in the IDs of tasks, such as concepts."""
     exercises: tuple[str, ...] = ()
     """The IDs of the exercises to which it links."""
+    experiment: str = ""
+    """The ID of the experiment with which it opens."""
 
     @property
     def name(self) -> str:
@@ -78,8 +83,6 @@ class Chapter:
     about: str
     exercises: str
     """The name of its folder in `exercises/`."""
-    prerequisites: tuple[int, ...]
-    """The numbers of the prerequisite chapters."""
     minutes: int
     pages: tuple[Page, ...]
     """The chapter's only notebook, or its overview followed by its lessons."""
@@ -107,6 +110,18 @@ class Outline:
     """The notebooks that belong to no chapter, such as the glossary."""
     glossary: Mapping[str, str] = field(default_factory=dict)
     """The definition of each term, as it is written inside a sentence."""
+
+    @property
+    def essentials(self) -> list[Page]:
+        """The core lessons on which every chapter builds."""
+        return [page for chapter in self.chapters for page in chapter.pages if page.core and page.part == ESSENTIALS]
+
+    def lessons_needed(self, chapter: Chapter) -> list[Page]:
+        """Return the lessons of other chapters, beyond the essentials, on which a chapter's core lessons build."""
+        lessons = [page for page in chapter.pages if page.core] or chapter.pages
+        names = {name for page in lessons for name in page.needs}
+        others = [page for other in self.chapters if other != chapter for page in other.pages]
+        return [page for page in others if page.name in names and page not in self.essentials]
 
     def lesson_before(self, exercise: str) -> Page | None:
         """Return the lesson after which an exercise can be solved: the first that offers it, if any does."""
@@ -192,6 +207,8 @@ def _read_page(path: Path, file: str) -> tuple[Page, Mapping[str, Any]]:
     tasks = tuple(task for task in dict.fromkeys(_TASK.findall(_text(notebook, "code"))) if not is_incident_id(task))
     lesson = {**lesson, "needs": tuple(lesson.get("needs", ()))}
     exercises = tuple(_EXERCISE_LINK.findall(_text(notebook, "markdown")))
+    if experiment := _EXPERIMENT.search(_text(notebook, "code")):
+        lesson["experiment"] = experiment[1]
     return Page(file, heading[1].strip() if heading else path.stem, tasks, exercises=exercises, **lesson), metadata
 
 
@@ -212,7 +229,6 @@ def _chapter(metadata: Mapping[str, Any], pages: tuple[Page, ...], exercises: Pa
         title=metadata["title"],
         about=metadata["about"],
         exercises=folder,
-        prerequisites=tuple(metadata.get("prerequisites", ())),
         minutes=metadata.get("minutes", sum(page.minutes for page in pages)),
         pages=tuple(replace(page, chapter=folder) for page in pages),
         exercise_ids=tuple(name for slug in slugs if (name := f"{folder}/{slug}") not in tasks),
@@ -232,7 +248,7 @@ def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, A
 
     def page_data(page: Page) -> dict[str, Any]:
         tasks = [{"id": task, "title": find_task(task, exercises).title} for task in page.tasks]
-        facts = {"minutes": page.minutes, "core": page.core, "part": page.part}
+        facts = {"minutes": page.minutes, "core": page.core, "part": page.part, "experiment": page.experiment}
         return {"path": f"notebooks/{page.file}", "title": page.title, **facts, "tasks": tasks}
 
     def exercise_data(name: str) -> dict[str, Any]:
@@ -246,7 +262,7 @@ def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, A
             "title": chapter.title,
             "about": chapter.about,
             "topic": chapter.exercises,
-            "prerequisites": list(chapter.prerequisites),
+            "needs": [page.title for page in outline.lessons_needed(chapter)],
             "minutes": chapter.minutes,
             "pages": [page_data(page) for page in chapter.pages],
             "exercises": [exercise_data(name) for name in chapter.exercise_ids],

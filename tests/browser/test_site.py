@@ -17,6 +17,7 @@ from typing import Any, Literal
 import nbformat
 import pytest
 from execute_notebooks import serialize_notebook
+from experiment_in_browser import ExperimentPage
 from lab_in_browser import axe_findings, notebook_of
 from playwright.sync_api import BrowserContext, Page, Route, expect
 from site_in_browser import Site
@@ -238,6 +239,19 @@ def test_the_course_can_be_used_after_a_lesson_has_failed_to_load(site: Site, pa
     page.get_by_role("button", name="Course", exact=True).click()
     page.get_by_role("navigation", name="Course").get_by_role("button", name="Sandbox").click()
     expect(page.get_by_role("heading", name="Sandbox", level=1)).to_be_visible()
+
+
+def test_a_topic_of_the_start_page_opens_with_its_experiment_running(site: Site, page: Page) -> None:
+    page.goto(f"{site.first_visit('topic')}lab/index.html?path=notebooks/00-start.ipynb")
+    page.get_by_role("link", name="go straight to it").click()
+    topic = page.locator(".k8s-topics").get_by_role("link", name="Event-driven scaling")
+    topic.scroll_into_view_if_needed()
+    expect(topic.locator("img")).not_to_have_js_property("naturalWidth", 0)
+    topic.click()
+    experiment = ExperimentPage(page)
+    experiment.choose(1, 0, 0)
+    expect(experiment.verdicts).to_have_text(["Yes", "Yes"])
+    expect(experiment.root.get_by_role("img", name="Waiting orders")).to_be_visible()
 
 
 def test_a_link_in_a_lesson_opens_in_a_new_tab_or_in_place(site: Site, page: Page) -> None:

@@ -146,7 +146,7 @@ def test_every_prediction_can_be_read_and_has_one_correct_option(path: Path) -> 
 
 
 def test_no_task_file_is_overlooked() -> None:
-    places = ("*/tasks/*.yaml", "*/*/exercise.yaml", "project/project.yaml")
+    places = ("*/tasks/*.yaml", "*/experiments/*.yaml", "*/*/exercise.yaml", "project/project.yaml")
     for path in (ROOT / "exercises").rglob("*.y*ml"):
         if ".ipynb_checkpoints" not in path.parts and re.search(r"^ *goals:", path.read_text("utf-8"), re.M):
             is_found = any(path.match(f"exercises/{place}") for place in places)
@@ -161,7 +161,6 @@ def test_navigation_tables_and_sums_are_up_to_date() -> None:
 def test_the_course_index_agrees_with_the_chapter(chapter: Chapter) -> None:
     paths = [ROOT / "notebooks" / page.file for page in chapter.pages]
     assert headings(paths[0])[0] == (1, chapter.title), f"Use one title in the heading and metadata of {chapter.file}."
-    assert all(number < chapter.number for number in chapter.prerequisites), "Require only earlier chapters."
     defined = {name for name in (*exercise_ids(), *task_ids()) if name.startswith(f"{chapter.exercises}/")}
     unknown = set(chapter.task_ids) - {*defined, *task_ids(chapter="project"), "capstone/ship-it"}
     assert not unknown, f"Define {unknown} in exercises/{chapter.exercises}, or correct the %task cell or order.txt."

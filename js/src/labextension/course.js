@@ -171,7 +171,7 @@ export class Course {
     return { solved: tasks.filter(this.isSolved).length, total: tasks.length };
   }
 
-  /** Whether a step only lists a chapter's lessons. The menu leads there, but Next and Continue do not. */
+  /** Whether a step lists a chapter's lessons. Continue passes over it, and so does Next unless it has an experiment. */
   isOverview(step) {
     const pages = this.chapterOf(step)?.pages ?? [];
     return pages.length > 1 && step === pages[0];
@@ -181,7 +181,9 @@ export class Course {
   stepAfter(path) {
     const step = this.stepAt(path);
     if (!this.steps.includes(step)) return undefined;
-    const later = this.steps.slice(this.steps.indexOf(step) + 1).filter((other) => !this.isOverview(other));
+    // The start page has a task of its own to play with, and leads straight to the first lesson.
+    const isStop = (other) => !this.isOverview(other) || (other.experiment && step !== this.outline.start);
+    const later = this.steps.slice(this.steps.indexOf(step) + 1).filter(isStop);
     return this.chapterOf(step)?.exercises.includes(step) ? later[0] : later.find(this.isOnPath);
   }
 

@@ -39,11 +39,17 @@ export function ending(course, step, navigator) {
   }
   const incomplete = `Your tasks ${endsChapter ? "in this chapter" : "on this page"}`;
   const movesOn = { "data-key": "next", onclick: () => navigator.moveOn(next.path) };
+  const endsEssentials = step.part === "Essentials" && next?.part !== step.part;
+  const { start } = course.outline;
+  const toTopics = { "data-key": "topics", onclick: () => navigator.open(start.path, { fragment: "#Choose-a-topic" }) };
   return [
     total > 0 && h("h2", { "data-done": solved === total }, solved === total ? complete : incomplete),
     total > 0 && h("ul", {}, rows),
     progressBar(overall),
     h("p", {}, `${course.pathName}: ${progressText(overall)}`),
+    endsEssentials && h("p", {}, "These were the essentials. Go on with this chapter, or choose any topic."),
+    endsEssentials && mainButton("Choose a topic", toTopics),
+    endsEssentials && " ",
     next
       ? mainButton(`Next: ${next.title}`, movesOn)
       : h("p", {}, "The Course menu has more lessons, exercises and incidents for you."),

@@ -307,6 +307,7 @@ export class Lesson {
     const { task, cluster } = this.docks;
     if (!task) void cluster?.connect(protocol);
     this.#presenter.showCards(protocol);
+    void this.#presenter.experiment.connect(protocol);
     if (task) for (const dock of [task, cluster]) void dock?.connect(protocol);
     for (const resolve of this.#waiting.splice(0)) resolve(protocol);
     this.#host.showDocks();

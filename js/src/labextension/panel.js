@@ -197,12 +197,11 @@ export class CoursePanel extends Widget {
 
   /** Lists the chapter's steps that are on the learner's path, and folds the others away. */
   #chapter(chapter) {
-    const { number, pages, exercises, prerequisites } = chapter;
+    const { number, pages, exercises, needs } = chapter;
     const onPath = this.#course.pathThrough(chapter);
     const others = [...pages, ...exercises].filter((step) => !onPath.includes(step));
     const { solved, total } = this.#course.score(onPath);
     const isDone = solved > 0 && solved === total;
-    const needs = prerequisites.length > 3 ? "the earlier chapters" : `chapter ${prerequisites.join(" and ")}`;
     return this.#details(
       number,
       "k8s-course-chapter",
@@ -217,7 +216,7 @@ export class CoursePanel extends Widget {
         "p",
         {},
         `${chapter.about.charAt(0).toUpperCase()}${chapter.about.slice(1)}.`,
-        prerequisites.length > 0 && ` Requires ${needs}.`,
+        needs?.length > 0 && ` Beyond the essentials, it uses: ${needs.join("; ")}.`,
       ),
       this.#steps(chapter, onPath),
       others.length > 0 &&
@@ -236,6 +235,7 @@ export class CoursePanel extends Widget {
       if (heading && !isMilestone && !headings.has(heading)) rows.push(h("li", {}, h("h2", {}, heading)));
       headings.add(heading);
       if (isExercise) rows.push(h("li", {}, this.#row(step, step.title, step.tasks)));
+      else if (step.experiment) rows.push(this.#page(step, "Experiment and overview"));
       else if (step === chapter.pages[0])
         rows.push(this.#page(step, chapter.pages.length > 1 ? "Overview" : "Lessons"));
       else rows.push(this.#page(step));

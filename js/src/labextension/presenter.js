@@ -1,6 +1,7 @@
 import { CodeCell, MarkdownCell } from "@jupyterlab/cells";
 import { addCellButtons } from "./cell-buttons.js";
 import { h, mainButton, observe, redraw } from "./elements.js";
+import { ExperimentHost } from "./experiment.js";
 import { coverExplanations, presentPredictions } from "./predictions.js";
 import { foldRecap } from "./recap.js";
 import { isCard, isOnly, SANDBOX_LINE, sourceOf, stillOf, taskOf } from "./sources.js";
@@ -30,6 +31,7 @@ export class Presenter {
     this.#page = page;
     this.#course = course;
     this.#host = host;
+    this.experiment = new ExperimentHost(page);
     const { panel } = page;
     panel.addClass("k8s-lesson");
     panel.context.model.contentChanged.connect(() => coverExplanations(page.cells));
@@ -143,13 +145,14 @@ export class Presenter {
       if (cell instanceof CodeCell) void addCellButtons(cell, panel);
       // Beside the workbench, a wide table scrolls sideways, which must be possible with the keyboard.
       if (cell instanceof MarkdownCell && /^\|/m.test(cell.model.sharedModel.source)) cell.renderer.node.tabIndex = 0;
-      if (cell instanceof MarkdownCell && this.#course.stepAt(path)) {
+      if (cell instanceof MarkdownCell && this.#course.stepAt(path))
         this.#course.glossary?.watch(cell, this.#firstUsesOfTerms);
+      if (cell instanceof MarkdownCell && (this.#course.stepAt(path) || this.experiment.cell))
         cell.toggleClass("k8s-still-cell", Boolean(stillOf(cell)));
-      }
       presentPredictions(cell, this.#host.predicted);
     }
     coverExplanations(cells);
+    void this.experiment.place();
     void this.#placeEnding();
   }
 

@@ -65,6 +65,7 @@ export const isCard = (source) => source.trim() === "%review" || (Boolean(taskOf
 const GENERATED = {
   task: /^%task [\w./+ -]+$/,
   lesson: /^(%reload_ext k8scourse\n)?%lesson [ -~]+$/,
+  experiment: /^%reload_ext k8scourse\n%experiment [\w/-]+$/,
   exercise: /^# Run this cell if the workbench is not open\.\n%reload_ext k8scourse\n%exercise [\w./+ -]+$/,
   handout: /^# Run this cell if the workbench is not open\.\n%reload_ext k8scourse\n%handout \{[ -~]+\}$/,
 };

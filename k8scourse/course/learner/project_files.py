@@ -99,7 +99,10 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
     else:
         files = reference
         if project.adds:
-            notices.append("You have solved no earlier milestone, so you start with the reference files.")
+            supplied = "; ".join(project.adds.values())
+            notices.append(
+                f"You have solved no earlier milestone, so you start with the reference files. They have: {supplied}."
+            )
     # The editor opens the first file. Those that the learner has named follow it, ahead of the course's.
     first, *others = task.raw["files"]
     own_names = [path for path in own if path not in reference]

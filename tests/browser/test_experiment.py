@@ -1,0 +1,87 @@
+"""Experiments and the controls of the manifest editor, operated with the keyboard in JupyterLab."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+
+import pytest
+from experiment_in_browser import ExperimentPage
+from lab_in_browser import TOKEN, Lab, axe_findings_in_both_themes
+from playwright.sync_api import Page, expect
+
+Run = Callable[[Sequence[str]], Page]
+
+EDITOR = """
+from k8scourse import Cluster
+from k8scourse.widgets import Control, ManifestEditor
+cluster = Cluster(nodes=1).fork()
+text = cluster.kubectl("create deployment web --image=nginx --dry-run=client -o yaml").stdout
+ManifestEditor(cluster, text, controls=[Control("Copies", "spec.replicas", [1, 2, 3])])
+"""
+OCCUPY_KERNEL = """() => {
+    window.kernel = jupyterapp.shell.currentWidget.sessionContext.session.kernel;
+    const code = 'from k8scourse.widgets.requests import REQUEST_LOCK\\nwith REQUEST_LOCK: input()';
+    return new Promise((resolve) => {
+        kernel.requestExecute({ code, allow_stdin: true }).onStdin = ({ header }) => resolve(window.asked = header);
+    });
+}"""
+
+
+def test_a_visitor_chooses_a_topic_and_plays_without_running_anything(course_lab: Lab, page: Page) -> None:
+    page.set_viewport_size({"width": 1366, "height": 768})
+    page.goto(f"{course_lab.url}/lab/tree/notebooks/00-start.ipynb?token={TOKEN}")
+    page.get_by_role("link", name="go straight to it").click()
+    page.locator(".k8s-topics").get_by_role("link", name="Core concepts").click()
+    experiment = ExperimentPage(page)
+    expect(experiment.verdicts).to_have_text(["No", "No"])
+    expect(experiment.root).to_be_in_viewport(ratio=1)
+
+    slider = experiment.control(0).get_by_role("slider", name="Copies of the shop")
+    page.evaluate(OCCUPY_KERNEL)
+    slider.press("End")
+    expect(experiment.edited_lines).to_have_text("replicas: 4")
+    expect(experiment.root).to_have_attribute("data-state", "computing")
+    page.evaluate("kernel.sendInputReply({ status: 'ok', value: '' }, asked)")
+    expect(experiment.verdicts).to_have_text(["Yes", "No"])
+
+    health_check = experiment.control(1).get_by_role("button", name="after a health check")
+    health_check.press("Enter")
+    expect(experiment.root).to_have_attribute("data-state", "solved")
+    expect(experiment.root.locator(".k8s-ex-before i")).to_have_text(["Yes", "No"])
+    expect(experiment.goals.nth(1)).to_have_attribute("aria-current", "true")
+    expect(health_check).to_be_focused()
+    expect(health_check).to_contain_class("mod-active")
+    expect(experiment.picture).to_have_attribute("data-playing", "false")
+    assert axe_findings_in_both_themes(page, experiment.root) == []
+
+    experiment.root.get_by_role("button", name="Edit the whole file").press("Enter")
+    for key in ("Control+Home", *["ArrowDown"] * 5, "End", "Backspace", "x"):
+        page.keyboard.press(key)
+    expect(slider).to_have_attribute("aria-valuetext", "custom")
+    expect(experiment.root).to_have_attribute("data-state", "rejected")
+    experiment.root.get_by_role("button", name="Reset").press("Enter")
+    expect(experiment.verdicts).to_have_text(["No", "No"])
+    expect(health_check).to_have_attribute("aria-pressed", "false")
+    assert not list(course_lab.work.glob("my-work/*/stay-open*"))
+
+
+def test_a_control_and_the_text_of_a_manifest_editor_follow_each_other(run_notebook: Run) -> None:
+    page = run_notebook([EDITOR])
+    slider = page.get_by_role("slider", name="Copies")
+    expect(slider).to_have_attribute("aria-valuetext", "1")
+    slider.press("End")
+    line = page.locator(".k8s-edited-line")
+    expect(line).to_have_text("replicas: 3")
+    expect(page.locator(".k8s-lp-previewing button.k8s-lp-pod")).to_have_count(3)
+    line.click()
+    for key in ("End", "Backspace", "2"):
+        page.keyboard.press(key)
+    expect(slider).to_have_attribute("aria-valuetext", "2")
+
+
+@pytest.mark.long
+def test_an_experiment_with_a_chart_plays_in_the_output_of_any_notebook(run_notebook: Run) -> None:
+    experiment = ExperimentPage(run_notebook(["%reload_ext k8scourse", "%experiment event-driven-scaling/the-sale"]))
+    experiment.choose(1, 0, 0)
+    expect(experiment.verdicts).to_have_text(["Yes", "Yes"])
+    expect(experiment.root.get_by_role("img", name="Waiting orders")).to_contain_text("last try")

@@ -1,0 +1,45 @@
+"""Operates an experiment in a browser, for tests, benchmarks and screenshots."""
+
+from __future__ import annotations
+
+import re
+
+from playwright.sync_api import Locator, Page, expect
+
+
+class ExperimentPage:
+    """The experiment that is visible on a page."""
+
+    def __init__(self, page: Page) -> None:
+        self.root = page.locator(".k8s-experiment:visible")
+        self.picture = self.root.locator(".k8s-live")
+        self.goals = self.root.locator(".k8s-ex-outcomes > button")
+        self.verdicts = self.root.locator(".k8s-ex-verdict:not(.k8s-ex-before) i")
+        self.edited_lines = self.root.locator(".k8s-edited-line:visible")
+
+    def control(self, number: int) -> Locator:
+        """Return a control, counted from 0, once it can be used."""
+        control = self.root.locator(".k8s-control").nth(number)
+        control.locator("[aria-pressed], [role=slider][aria-label]").first.wait_for()
+        return control
+
+    def choose(self, *options: int) -> None:
+        """Move each control to an option, counted from 0, with the keyboard, and wait for the result."""
+        for number, option in enumerate(options):
+            control = self.control(number)
+            slider = control.get_by_role("slider")
+            if slider.count():
+                for key in ("Home", *["ArrowRight"] * option):
+                    slider.press(key)
+            else:
+                control.get_by_role("button").nth(option).press("Enter")
+        self.wait_for_result()
+
+    def wait_for_result(self) -> None:
+        """Wait until the outcomes belong to the present text."""
+        expect(self.root).to_have_attribute("data-state", re.compile("played|solved|rejected"))
+
+    def watch(self, goal: int) -> None:
+        """Play the test of a goal, counted from 0, to its end."""
+        self.goals.nth(goal).press("Enter")
+        expect(self.picture).to_have_attribute("data-playing", "false")
