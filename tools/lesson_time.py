@@ -18,7 +18,7 @@ MINUTES_PER_TASK = 3
 MINUTES_PER_GOAL = 3
 ROUNDING = 5
 
-_NOT_READ = re.compile(r"---\n\nPrevious: |<details><summary>What is running|\*\*More practice|!\[[^\]]*\]\([^)]*\)$")
+_NOT_READ = re.compile(r"<details><summary>What is running|\*\*More practice|!\[[^\]]*\]\([^)]*\)$")
 """The cells that are generated, collapsed, or replaced by the live picture."""
 
 
@@ -42,7 +42,7 @@ def estimated_minutes(cells: Sequence[Mapping[str, Any]], exercises: Path) -> in
 def _reading_minutes(text: str) -> float:
     if _NOT_READ.match(text):
         return 0
-    words = re.findall(r"\w\S*", re.sub(r"\]\([^)]*\)|<[^>]*>", " ", text))
+    words = re.findall(r"\w\S*", re.sub(r"---\n\nPrevious: .*|\]\([^)]*\)|<[^>]*>", " ", text))
     return len(words) / PROSE_WORDS_PER_MINUTE + MINUTES_PER_PREDICTION * text.count("**Predict:**")
 
 

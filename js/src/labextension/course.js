@@ -18,7 +18,7 @@ export const PATH_NAMES = { core: "Core path", complete: "Complete course" };
 /** The course outline and the learner's progress. A step is a page or an exercise. */
 export class Course {
   changed = new Signal(this);
-  /** @type {Record<string, {best?: number, points?: number, solved?: boolean, answered?: boolean, opened?: string, due?: string}>} */
+  /** @type {Record<string, {best?: number, points?: number, solved?: boolean, helped?: boolean, answered?: boolean, opened?: string, due?: string}>} */
   progress = {};
   /** The content of course.json. @type {any} */
   outline = null;
