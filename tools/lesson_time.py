@@ -34,7 +34,7 @@ def estimated_minutes(cells: Sequence[Mapping[str, Any]], exercises: Path) -> in
             # A second card for a task offers another variant, which is optional.
             minutes += 0 if task[1] in seen else _task_minutes(task[1], exercises)
             seen.add(task[1])
-        elif not source.startswith("%reload_ext"):
+        elif source.strip() and not source.startswith("%reload_ext"):
             minutes += MINUTES_PER_CELL + len(source.split()) / CODE_WORDS_PER_MINUTE
     return max(ROUNDING, ROUNDING * round(minutes / ROUNDING))
 
