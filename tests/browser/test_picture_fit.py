@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 from IPython.core.interactiveshell import InteractiveShell
@@ -25,7 +24,7 @@ from tests.widgets.test_workbench import open_task
 pytestmark = pytest.mark.long
 
 LESSONS = [page for chapter in course_outline().chapters for page in chapter.pages[1:] if page.core]
-TASKS = [task for lesson in LESSONS for task in lesson.tasks]
+TASKS = [task for lesson in (course_outline().start, *LESSONS) for task in lesson.tasks]
 TASK_WITH_EDITOR = "storage/keep-the-orders"
 LOAD = """async (script) => {
     window.renderers = await import(URL.createObjectURL(new Blob([script], { type: "text/javascript" })));
@@ -81,9 +80,8 @@ def easel(browser: BrowserContext) -> Iterator[Page]:
         yield page
 
 
-@pytest.fixture
-def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[InteractiveShell]:
-    monkeypatch.chdir(tmp_path)
+@pytest.fixture(scope="module")
+def shell() -> Iterator[InteractiveShell]:
     shell = InteractiveShell.instance()
     k8scourse.load_ipython_extension(shell)
     yield shell
@@ -125,9 +123,12 @@ def test_a_task_fits_at_the_start_after_a_failed_check_and_when_it_is_solved(nam
 
 
 @pytest.mark.parametrize("file", [lesson.file for lesson in LESSONS])
-def test_a_lesson_fits_after_each_cell(file: str, panes, easel, shell) -> None:
+def test_a_lesson_fits_after_each_cell(file: str, panes, easel, shell, tmp_path, monkeypatch) -> None:
     cells = json.loads((content_dir("notebooks") / file).read_text(encoding="utf-8"))["cells"]
+    monkeypatch.chdir(tmp_path)
+    shell.user_ns.pop("cluster", None)
     pictures = {}
+    checked = {}
     for cell in cells:
         source = "".join(cell["source"])
         if cell["cell_type"] != "code" or source.startswith("%task"):
@@ -142,7 +143,11 @@ def test_a_lesson_fits_after_each_cell(file: str, panes, easel, shell) -> None:
                 if isinstance(panel, LivePanel)
             }
         for title, picture in pictures.items():
-            assert problems_of(picture, easel, panes["reading"]) == [], (source, title)
+            picture.stop_updates()
+            picture.refresh()
+            if checked.get(title) != (picture.story, picture.present):
+                assert problems_of(picture, easel, panes["reading"]) == [], (source, title)
+            checked[title] = picture.story, picture.present
     for picture in pictures.values():
         picture.close()
 
