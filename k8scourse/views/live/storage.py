@@ -79,15 +79,16 @@ def stores_of(cluster: BaseCluster) -> dict[str, Store]:
 
 def _stores_on(disks: Disks, objects: Iterable[Object]) -> dict[str, Store]:
     owners = []
-    contents = disks.contents()
     for obj in objects:
         if obj["kind"] == _VOLUME:
             owners.append((obj, disks.read(disk_of(obj["spec"], "") or "")))
         elif obj["kind"] == "Pod":
             files: dict[str, str] = {}
-            for name in contents:
-                if name.startswith(pod_disk_prefix(uid_of(obj))):
-                    files |= contents[name]
+            # The files of a container that has been replaced are out of the program's reach.
+            names = [status.get("containerID") for status in get_path(obj, "status.containerStatuses") or ()]
+            names += [volume["name"] for volume in obj["spec"].get("volumes") or ()]
+            for name in names:
+                files |= disks.read(f"{pod_disk_prefix(uid_of(obj))}{name}")
             owners.append((obj, files))
     stores = [Store(owner, holdings_of(files), pictures_in(files)) for owner, files in owners]
     return {uid_of(store.owner): store for store in stores if store.holdings}
@@ -121,11 +122,13 @@ class StorageStage(DeletionStage):
     _told: Mapping[str, Store] = {}
     """The stores that have had their captions."""
     _lost: Mapping[str, Store] = {}
+    _once_filled: frozenset[str] = frozenset()
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         if kubelet := cluster.view.find_component(Kubelet):
             kubelet.tools.processes.disks.keep_history(lambda: kubelet.engine.moment)
         before = self._stores
+        self._once_filled |= frozenset(before)
         self._stores = stores_of(cluster)
         lost = {uid: store for uid, store in before.items() if not _exists(cluster, store.owner)}
         self._lost = {**self._lost, **lost}
@@ -234,6 +237,8 @@ class StorageStage(DeletionStage):
         node = pod["spec"].get("nodeName", "")
         status = ASSUMED if self._is_assumed(pod) else pod_status_text(pod)
         rows: list[Line] = [Row(f"{status} · {node or 'no node'}", style="status"), *self._contents(pod)]
+        if uid_of(pod) in self._once_filled and not self._contents(pod):
+            rows.append(Row("its data is gone", style="loss"))
         if len(set(zones.values()) - {""}) > 1:
             rows += _rows(zones.get(node, ""))
         claims = ", ".join(chain.claim.name for chain in used if chain.claim and not chain.claim.is_finding)

@@ -36,6 +36,14 @@ def test_pictures_in_a_pod_go_with_it(picture):
     assert sorted(pods) == ["Ready · n1", "deleted with its data, 6 pictures"]
 
 
+@pytest.mark.parametrize("lesson", ["storage/volumes-and-claims"])
+def test_pictures_in_a_container_go_with_it(picture):
+    assert picture.present["scene"].count("<img") == 6
+    play(picture, "kubectl set image pod -l app=albums '*=photo-shop:2.0'; sleep 30")
+    assert "<img" not in picture.present["scene"]
+    assert "its data is gone" in picture.describe()
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("lesson", ["storage/reclaim-policy"])
 def test_many_claims_fit_and_the_disk_with_data_stays(picture):
