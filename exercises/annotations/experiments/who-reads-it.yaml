@@ -2,7 +2,7 @@ title: Can a note keep strangers out?
 type: experiment
 task: >-
   An **annotation** is a note with a name and a value. You can attach any note to anything in Kubernetes. Requests for the shop's secret preview
-  pass the **Ingress**, its front door, and then the **Service**, which picks a **Pod**, a running copy of the shop. Only the office, with the
+  pass the **Ingress**, a front door that the program **nginx** guards, and then the **Service**, which picks a **Pod**, a running copy of the shop. Only the office, with the
   addresses `192.0.2.0/24`, should get in.
 stage: preview
 changes:
@@ -69,14 +69,14 @@ goals:
   - run: 30s
   - show: "**Strangers** ask for the preview."
   expect: [{page: {status: 403}}]
-  explanation: nginx, the program behind the Ingress, looks there for a note with exactly this name, and admits only the addresses in it.
+  explanation: nginx looks on the Ingress for a note with exactly this name, and admits only the addresses in it.
   causes:
   - when: [{field: {kind: Service, name: web, path: "metadata.annotations['nginx.ingress.kubernetes.io/allowlist-source-range']", equals: 192.0.2.0/24}}]
-    text: The note on the Service has the right name, but nothing reads it there. nginx, the program at the front door, reads the Ingress.
+    text: The note on the Service has the right name, but nothing reads it there. nginx reads only the Ingress.
   - when: [{field: {kind: Ingress, name: preview, path: "metadata.annotations['nginx.ingress.kubernetes.io/allow-list-source-range']", equals: 192.0.2.0/24}}]
-    text: nginx, the program behind the Ingress, knows no note with this spelling. It ignores the note, and nothing reports an error.
+    text: nginx knows no note with this spelling. It ignores the note, and nothing reports an error.
   - when: &denied [{field: {kind: Ingress, name: preview, path: "metadata.annotations['nginx.ingress.kubernetes.io/denylist-source-range']", equals: 192.0.2.0/24}}]
-    text: nginx, the program behind the Ingress, reads this note. But a denylist admits everyone who is not on it.
+    text: nginx reads this note. But a denylist admits everyone who is not on it.
   - when: [{field: {kind: Ingress, name: preview, path: metadata.annotations.note, equals: Office only!}}]
     text: People can read the remark on the Ingress, but no program looks for it. Kubernetes only stores it.
 - goal: Does the office still see the preview?
@@ -87,7 +87,7 @@ goals:
   - run: 30s
   - show: People in **the office** ask for the preview.
   expect: [{page: {status: 200}}]
-  explanation: No note on the Ingress tells nginx to refuse the office, and notes on the Service are not read.
+  explanation: No note on the Ingress tells nginx to refuse the office.
   causes:
   - when: *denied
     text: nginx does exactly what the note on the Ingress says, and refuses the addresses of the office.

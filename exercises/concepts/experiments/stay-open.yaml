@@ -45,7 +45,7 @@ goals:
   - start_visitors: http://web
   - run: 10s
   - show: Visitors browse the shop.
-  - shell: kubectl delete --wait=false $(kubectl get pods -o name | head -n 1)
+  - shell: kubectl delete --wait=false $(kubectl get pods -o name | head -n 1) || true
   - run: 1s
   - show: Somebody **deletes a Pod**. Kubernetes starts another one.
   - run: 8s

@@ -7,13 +7,15 @@ task: >-
 stage: built-front-page
 cluster: {nodes: 1}
 panels: [Pod+files]
-image_tag: my-shop:2.0
+image_tag: my-shop:1.1
 setup: [{kubectl: delete deployment web}, {run: 10s}]
 files:
   app/Dockerfile: |
+    # A build stage. Only what you copy from it is shipped.
     FROM python:3.13-slim AS build
     RUN pip install --target /libs cheroot redis
 
+    # The image
     FROM python:3.13-slim
     RUN pip install --target /libs cheroot redis
     ENV PYTHONPATH=/libs
@@ -25,20 +27,20 @@ controls:
 - label: Base image
   lines: ^FROM .*
   options:
-    Debian: FROM python:3.13-slim
-    Alpine: FROM python:3.13-alpine
+    Debian Linux: FROM python:3.13-slim
+    Alpine Linux: FROM python:3.13-alpine
     distroless: FROM gcr.io/distroless/python3-debian13
 - label: Libraries are
   lines: ^(RUN|COPY) .*/libs.*
   options:
-    installed here: RUN pip install --target /libs cheroot redis
-    built apart and copied: COPY --from=build /libs /libs
+    installed in the image: RUN pip install --target /libs cheroot redis
+    copied in: COPY --from=build /libs /libs
 - label: The shop runs as
   lines: ^USER .*
   options: {administrator: USER root, ordinary user: USER 10001}
 parts:
 - type: shell
-  then: [{kubectl: "create deployment web --image=my-shop:2.0"}]
+  then: [{kubectl: "create deployment web --image=my-shop:1.1"}]
 wait: 10s
 goals:
 - goal: Does the image build, and does the shop run?
@@ -48,11 +50,11 @@ goals:
   explanation: The image has Python, the libraries and the shop, which is all that the shop needs.
   causes:
   - when: &not-built [{count: {kind: Pod, where: {status.phase: Pending}, equals: 1}}]
-    text: "`RUN` needs a shell, and a distroless image has none. The libraries must be installed somewhere else."
+    text: "`RUN` needs a shell, and a distroless image has none. The libraries must come from the build stage."
 - goal: Is the intruder left without a shell?
   do:
   - &running {show: "This is the container in the shop's **Pod**, where Kubernetes runs the image."}
-  - shell: kubectl exec deployment/web -- sh -c 'echo evil > /tmp/miner' || true
+  - shell: kubectl exec deployment/web -- sh -c 'echo evil > /tmp/malware' || true
   - show: The **intruder** tries to start the shell `sh`, and to install a program.
   expect: [{gallery: 6}, {intruder: {selector: app=web, finds_no: [shell]}}]
   explanation: A **distroless** image has Python, but no shell and no tool that installs programs.
@@ -63,8 +65,7 @@ goals:
 - goal: Is the shop's code safe from being overwritten?
   do:
   - *running
-  - shell: kubectl exec deployment/web -- sh -c 'echo evil > /app/backdoor.py' || true
-  - show: The **intruder** looks for a way to write in `/app`, which has the shop's code.
+  - show: Through Python, the **intruder** can change any **writable** folder. The code is in `/app`.
   expect: [{gallery: 6}, {intruder: {selector: app=web, cannot_write: /app/evil.py}}]
   explanation: The files belong to `root`, the administrator. An ordinary user may only read them.
   causes:

@@ -1,8 +1,9 @@
 title: Can you empty the queue in a minute, with no idle worker at night?
 type: experiment
 task: >-
-  At night, nobody orders prints, and a running worker only costs money. Then a sale begins, and 60 orders arrive at once. **KEDA** looks at the queue,
-  or **polls** it, and starts the first worker. The autoscaler, or **HPA**, then adds more. Each worker is a **Pod**, and prints an order in 3 seconds.
+  At night, nobody orders prints, and a running worker only costs money. Then a sale begins, and 60 orders arrive at once. **KEDA** (Kubernetes Event-driven Autoscaling) looks at the queue,
+  or **polls** it, and starts the first worker. The **HPA** (Horizontal Pod Autoscaler) then adds more. Each worker is a **Pod**, and prints an
+  order in 3 seconds. Idle workers stay for a **cooldown** of five minutes. The settings are in a **ScaledObject**.
 stage: prints
 addons: [keda]
 cluster: {nodes: 1}

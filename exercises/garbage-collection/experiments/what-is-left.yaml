@@ -6,7 +6,7 @@ task: >-
   collector** deletes what it owned.
 stage: address
 cluster: {nodes: 1}
-panels: [Owners+revisions]
+panels: [Owners]
 files:
   cleanup.yaml: |
     apiVersion: batch/v1
@@ -52,7 +52,7 @@ controls:
 - {label: Old versions (revisions), of: Deployment, field: spec.revisionHistoryLimit, options: [0, 1, 2, 10]}
 wait: 10s
 goals:
-- goal: Can you read the latest report, with at most two Jobs left?
+- goal: Are only the latest one or two reports left?
   do:
   - run: 59m45s
   - show: "**1:00.** The first Job starts."
@@ -61,25 +61,25 @@ goals:
   - run: 1h
   - show: "**3:00.** The third Job starts."
   - run: 30m
-  - show: "**3:30.** You want to read what the Pod of 3:00 has printed."
+  - show: "**3:30.** Three Jobs have run. A report can be read as long as its Pod exists."
   - shell: kubectl logs -l job-name 2>/dev/null | wc -l
   expect: [{output: {matches: "[12]"}}]
-  explanation: The oldest Job has run out of time, and its Pod was collected with it. The Job of 3:00 is still there.
+  explanation: A Job is deleted when its time to live is over, and its Pod is collected with it. The latest is still there.
   causes:
   - when: [{count: {kind: Job, equals: 0}}]
-    text: The Job of 3:00 is already deleted. The garbage collector took its Pod too, and with it the report.
+    text: Even the latest Job is already deleted. The garbage collector took its Pod too, and with it the report.
   - when: [{count: {kind: Job, equals: 3}}]
     text: All three Jobs are still there with their Pods, and each hour adds another.
-- goal: Can you undo a broken update, with at most two old versions left?
+- goal: Are only one or two old versions left to go back to?
   do:
   - shell: kubectl set env deployment/web VERSION=2; sleep 10
-  - show: The shop is updated to its **second** version.
+  - show: A small update creates **revision 2**.
   - shell: kubectl set env deployment/web VERSION=3; sleep 10
-  - show: The **third** version follows.
+  - show: Another one creates **revision 3**.
   - shell: kubectl set image deployment/web '*=photo-shop:2.1'; sleep 10
-  - show: The **fourth** version is broken.
+  - show: "**Revision 4** is broken."
   - shell: kubectl rollout undo deployment/web; sleep 10
-  - show: The fourth version was broken, and you have tried to **go back**.
+  - show: You **go back** from the broken revision 4. If 3 is still there, it becomes 5.
   - shell: kubectl get replicasets -o name | wc -l
   expect:
   - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].image", equals: "photo-shop:1.0"}
@@ -89,5 +89,5 @@ goals:
   - when: [{count: {kind: ReplicaSet, equals: 1}}]
     text: There is nothing to go back to. An old ReplicaSet is the Deployment's only record of an old version.
   - when: [{count: {kind: ReplicaSet, equals: 4}}]
-    text: Going back works, but all three old ReplicaSets are left, and each update adds another.
-takeaway: You decide how long an owner stays, and what it owns goes with it. Leftovers are also your way back.
+    text: Three old ReplicaSets are left, and each update adds another, up to the limit.
+takeaway: You decide how long an owner stays, and what it owns goes with it.

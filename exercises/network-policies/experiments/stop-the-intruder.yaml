@@ -2,7 +2,7 @@ title: Can you stop the intruder, and not the visitors?
 type: experiment
 task: >-
   Visitors call the program `web`, which fetches the pictures from `albums`. An intruder controls the old `blog`, and has hidden code in `web`.
-  A **NetworkPolicy** puts a wall around a program, with a door for each call that it allows in (**ingress**) or out (**egress**).
+  A **NetworkPolicy** **isolates** a program behind a wall, which has a door for each call that it allows in (**ingress**) or out (**egress**).
 stage: gallery-and-blog
 cluster: {nodes: 1}
 changes:
@@ -85,4 +85,4 @@ goals:
     text: "`web` cannot find `albums`. Asking **DNS**, the name server, for its address is a call too, and has no door."
   - when: [{field: {kind: NetworkPolicy, name: albums-policy, path: spec.ingress, absent: true}}]
     text: The call may leave `web`, but `albums` lets nobody in. Both sides must allow a call.
-takeaway: A policy lists what is allowed. Everything else is dropped, even a name lookup.
+takeaway: A policy lists what is allowed. Everything else is dropped, even a name lookup. It does not look into an allowed call, so the code in `web` can still reach `albums`.

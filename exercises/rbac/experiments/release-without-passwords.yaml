@@ -1,8 +1,9 @@
 title: Can Ann update the shop, and nothing else?
 type: experiment
 task: >-
-  A **role** lists what may be done, and a **binding** gives it to a person. Each team has its own area, a **namespace**. In it, **Deployments**
-  run the team's programs, and **Secrets** hold its passwords. Ann is new in the shop's team.
+  In **role-based access control (RBAC)**, a **role** lists actions (**verbs**) on kinds of things (**resources**, which belong to **API groups**).
+  A **binding** gives it to a person, in one team's area, a **namespace**, or in the whole **cluster**. **Deployments** run a team's programs, and
+  **Secrets** hold its passwords. Ann is new in the shop's team.
 cluster: {nodes: 1}
 panels: [Roles]
 setup:
@@ -66,7 +67,7 @@ goals:
     text: Her binding is in `billing`, so the role counts for nothing in `shop`.
   - when: [{field: {kind: ClusterRole, name: developer, path: "rules[0].verbs", excludes: patch}}]
     text: Her role does not list `patch`, and whatever is not listed is forbidden.
-- goal: Are the shop's passwords hidden from her?
+- goal: Is she refused when she asks for the shop's passwords?
   do:
   - shell: kubectl get secret passwords -n shop --as=ann || true
   - show: Ann tries to **read** (`get`) the Secret with the passwords.
@@ -92,4 +93,5 @@ goals:
     text: A RoleBinding gives her the role in its own namespace, and this one is in `billing`.
   - when: [{exists: {kind: ClusterRoleBinding, name: ann}}]
     text: A ClusterRoleBinding gives her the role in every namespace.
-takeaway: The role says what, and the binding says who and where. Everything else is forbidden.
+takeaway: >-
+  The role says what, and the binding says who and where. You must still trust Ann: her update could make the shop print its passwords.

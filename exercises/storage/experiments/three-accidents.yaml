@@ -1,8 +1,8 @@
 title: Which accidents do the pictures survive?
 type: experiment
 task: >-
-  The program `albums` keeps the shop's six pictures. It runs in a **container**, inside a **Pod**, and Kubernetes replaces both freely.
-  A Pod can also use a disk, a **volume**, which it asks for with a **claim**. A **StorageClass** says how such disks are made and removed.
+  The program `albums` keeps the shop's six pictures. It runs in a **container**, inside a **Pod** on the machine `n1`, and Kubernetes replaces both freely.
+  A Pod can also use a disk, a **volume**, which it asks for with a **claim** (PVC). A **StorageClass** says how such disks are made and removed.
 stage: gallery
 cluster: {nodes: 1}
 panels: [Storage]

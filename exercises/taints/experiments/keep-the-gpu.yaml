@@ -55,8 +55,8 @@ controls:
   field: spec.taints
   options:
     none: null
-    no new Pods: [{key: printing, effect: NoSchedule}]
-    no Pods at all: [{key: printing, effect: NoExecute}]
+    blocks new Pods: [{key: printing, effect: NoSchedule}]
+    also evicts: [{key: printing, effect: NoExecute}]
 - label: printer tolerates the taint
   of: printer
   field: spec.template.spec.tolerations
@@ -72,11 +72,12 @@ goals:
   - show: "`web` has one Pod on each node when your settings arrive."
   - run: 5s
   - kubectl: scale deployment web --replicas=5
-  - show: More visitors come, and `web` gets **three more Pods**.
+  - kubectl: scale deployment printer --replicas=1
+  - show: Customers arrive. `web` gets **three more Pods**, and `printer` its first.
   - run: 5s
-  - show: Kubernetes has found a node for each of the **five Pods** of `web`.
+  - show: "`web` has grown from one Pod on each node to **five Pods**."
   expect: [{count: {kind: Pod, selector: app=web, where: {spec.nodeName: gpu}, equals: 0}}]
-  explanation: "`web` has no toleration. `NoExecute` keeps its new Pods away, and also removes the Pod that was already there."
+  explanation: "`web` has no toleration. `NoExecute` keeps its new Pods away, and also **evicts**, or removes, the Pod that was already there."
   causes:
   - when: &untainted [{field: {kind: Node, name: gpu, path: spec.taints, absent: true}}]
     text: Without a taint, `gpu` is a node like any other, and Kubernetes spreads `web` over both.
@@ -96,9 +97,9 @@ goals:
   - when: [{count: {kind: Pod, selector: app=printer, where: {spec.nodeName: null}, equals: 1}}]
     text: It waits forever. It accepts only `gpu`, and without a toleration, the taint keeps it away from there.
   - when: [{field: {kind: Deployment, name: printer, path: spec.template.spec.tolerations, includes: {key: printing}}}]
-    text: A toleration permits a node, and does not ask for it. Kubernetes chose the other node, which has more room.
+    text: A toleration permits a node, and does not ask for it. Kubernetes chose the other node, which is far larger.
   - when: *untainted
-    text: Nothing says that it needs a GPU, so Kubernetes chose the node with more room.
+    text: Nothing says that it needs a GPU, so Kubernetes chose the other node, which is far larger.
   - when: [{count: {kind: Pod, selector: app=printer, where: {spec.nodeName: ordinary}, equals: 1}}]
     text: The taint keeps away every Pod without a toleration, even this one.
 takeaway: The taint keeps others out, the toleration lets `printer` in, and the `nodeSelector` sends it there.

@@ -25,7 +25,7 @@ export function curves({ curve, previous }, width) {
       Plot.areaY(curve.values, { ...along, fill: "var(--k8s-focus)", fillOpacity: 0.1 }),
       Plot.line(curve.values, { ...along, stroke: "var(--k8s-focus)", strokeWidth: 2.5 }),
       previous && name(previous, "last try", 0.7, { fill: "var(--k8s-muted)" }),
-      name(curve, "now", 0.3, { fill: "var(--k8s-focus)", fontWeight: 650 }),
+      name(curve, "this try", 0.3, { fill: "var(--k8s-focus)", fontWeight: 650 }),
     ],
   });
 }

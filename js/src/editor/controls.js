@@ -115,9 +115,10 @@ class ControlRow {
   constructor(control, onChoose) {
     this.#control = control;
     this.#onMove = () => this.#model.get("index") !== null && onChoose(this.#model.get("index"));
+    this.name = element("span", {}, control.label);
     this.value = element("b", { "aria-hidden": "true" });
     const properties = { className: "k8s-control", role: "group", "aria-label": control.label };
-    this.dom = element("div", properties, element("span", {}, control.label), this.value);
+    this.dom = element("div", properties, this.name, this.value);
   }
 
   async mount(manager) {
@@ -151,7 +152,8 @@ class ControlRow {
     const { label, labels } = this.#control;
     const { handle } = this;
     const text = selected === null ? "custom" : labels[selected];
-    this.value.textContent = handle || selected === null ? text : "";
+    this.value.textContent = handle ? text : "";
+    this.name.textContent = selected === null && !handle ? `${label} (custom)` : label;
     this.dom.toggleAttribute("data-custom", selected === null);
     handle?.setAttribute("aria-label", label);
     handle?.setAttribute("aria-valuetext", text);

@@ -146,7 +146,7 @@ class Experiment {
     if (result.text !== this.#text) return;
     if (result.problem) {
       this.root.dataset.state = "rejected";
-      this.conclusion.replaceChildren(element("b", {}, "This file was not played. "), result.problem);
+      this.conclusion.replaceChildren(element("b", {}, "Correct the file, or select Reset. "), result.problem);
       return;
     }
     const { outcomes } = result;
@@ -168,6 +168,7 @@ class Experiment {
     const steps = timed(this.#result.outcomes[goal].steps);
     this.#recording.present = { ...steps.at(-1), is_recording: true };
     this.#recording.test = { number: this.#recording.test.number + 1, steps, stays: true };
+    this.picture.stage.forgetArrangement();
     this.picture.update();
     this.description.textContent = steps.at(-1).text;
     this.outcomes.markWatched(goal);

@@ -202,9 +202,10 @@ export class Course {
     return Boolean(this.outline?.reference.some((page) => page.path === path));
   }
 
-  /** Records that the learner is at `path`, unless that is the start page, which opens on every visit. */
+  /** Records that the learner is at `path`, unless that is the start page or an experiment, where they only look. */
   visit(path) {
-    if (this.stepAt(path) && path !== this.outline.start?.path) remember("visit", { path, time: Date.now() });
+    const step = this.stepAt(path);
+    if (step && !step.experiment && path !== this.outline.start?.path) remember("visit", { path, time: Date.now() });
   }
 
   /** Returns the path's first unfinished step from the learner's latest one on, or undefined if all are done. */

@@ -96,6 +96,11 @@ export class Stage {
     }
   }
 
+  /** Lets the next scene choose its layout from the beginning, because it does not continue this one. */
+  forgetArrangement() {
+    this.#arrangement = ARRANGEMENTS[0];
+  }
+
   /** Dims the lines that do not touch an object. With "" or an object that has no lines, it shows all of them. */
   emphasize(key) {
     const paths = this.wires.selectAll("path");

@@ -16,7 +16,7 @@ RULES: dict[str, Callable[..., list[bool]]] = {
     "concepts/stay-open": lambda copies, served: [copies != "1", served != "at once"],
     "annotations/who-reads-it": lambda ingress, _service: [ingress == "allowlist", ingress != "denylist"],
     "taints/keep-the-gpu": lambda taint, tolerates, insists: [
-        taint == "no Pods at all",
+        taint == "also evicts",
         insists == "yes" and (taint == "none" or tolerates == "yes"),
     ],
     "storage/three-accidents": lambda place, disk: [
@@ -41,7 +41,7 @@ RULES: dict[str, Callable[..., list[bool]]] = {
     ],
     "etcd/how-many-may-fail": lambda size, _leader: [int(size) - failed > int(size) / 2 for failed in (1, 2)],
     "distroless-images/what-an-intruder-finds": lambda base, libraries, user: [
-        builds := (base, libraries) != ("distroless", "installed here"),
+        builds := (base, libraries) != ("distroless", "installed in the image"),
         builds and base == "distroless",
         builds and user == "ordinary user",
     ],
