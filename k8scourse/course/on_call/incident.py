@@ -200,7 +200,7 @@ class _Writer:
     seed: str
 
     def content(self) -> dict[str, Any]:
-        content = {
+        content: dict[str, Any] = {
             **shared("task"),
             "rules": self._shared("rules"),
             "type": self.kind,
@@ -210,8 +210,12 @@ class _Writer:
             "setup": self._setup(),
         }
         if POLICIES[self.kind].is_timed:
-            return content | {**shared("exam"), "goals": self._exam_goals()}
-        return content | {"parts": _PARTS, "reports": list(map(self._report, self.faults)), "goals": self._goals()}
+            content |= {**shared("exam"), "goals": self._exam_goals()}
+        else:
+            content |= {"parts": _PARTS, "reports": list(map(self._report, self.faults)), "goals": self._goals()}
+        if not self._earlier:
+            content["task"] = " ".join([content["task"], *self.shop.up_to_now(shared("notes"))])
+        return content
 
     @cached_property
     def _earlier(self) -> Data:

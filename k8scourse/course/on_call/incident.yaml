@@ -43,7 +43,6 @@ rules:
   - {kind: Pod}
   - {kind: PodDisruptionBudget}
   - {kind: ReplicaSet}
-  - {kind: ResourceQuota}
   - {kind: Role}
   - {kind: RoleBinding}
   - {kind: ScaledObject}
@@ -51,6 +50,9 @@ rules:
   - {kind: Service}
   - {kind: ServiceAccount}
   - {kind: StatefulSet}
+  limits:
+  - {says: Quotas are not yours to change, kind: ResourceQuota, name: objects}
+  - {says: Quotas are not yours to change, kind: ResourceQuota, name: running}
 
 exam:
   title: Practice exam
@@ -60,6 +62,11 @@ exam:
     The shop has three faults, each with its own report. One fault can hide another.
     The files in `shop/` are what was last deployed, but Mira and Theo can change the cluster too.
     Repair each fault without a workaround.
+
+# These sentences end the task whatever its fault is, so that they do not point to one.
+notes:
+  7: [Quotas are not yours to change.]
+  9: [Your terminal is on the control plane node.]
 
 addons:
   1: [ingress-nginx]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections import Counter, defaultdict
 from dataclasses import replace
 from functools import partial
@@ -71,6 +72,33 @@ def test_other_repairs_are_accepted_without_remarks_and_workarounds_are_refused(
     refusing_goal = "symptom-1" if fault.id == "controllers-left-out" else LASTING
     for mask in incident.pool[fault.id].masks:
         assert objections(incident, mask)[:1] == [refusing_goal], mask
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("setting", ["initialDelaySeconds", "periodSeconds", "timeoutSeconds", "failureThreshold"])
+def test_a_repaired_probe_may_be_tuned_but_must_still_act(setting: str) -> None:
+    incident = incident_with("liveness-on-another-path", reference_shop(1))
+    for value, expected in ((30, []), (86400, [LASTING])):
+        probe = {"httpGet": {"path": "/healthz", "port": 8080}, setting: value}
+        patch = [{"op": "replace", "path": "/spec/template/spec/containers/0/livenessProbe", "value": probe}]
+        repair = f"kubectl patch deployment web --type=json -p '{json.dumps(patch)}'"
+        assert objections(incident, repair)[:1] == expected
+
+
+@pytest.mark.slow
+def test_a_repair_must_leave_the_administrators_quota_as_it_was() -> None:
+    incident = incident_with("jobs-in-the-quota", reference_shop(7))
+    variant = incident.variant(SELF_STUDY)
+    [answer] = incident.correct_answers(variant)
+
+    def is_accepted_after(*commands: str) -> bool:
+        repair = "\n".join([*commands, answer["repair"]])
+        return check_answer(incident, variant, {**answer, "repair": repair}, phases=PHASES[:1]).complete
+
+    raise_quota = """kubectl patch quota objects -p '{"spec":{"hard":{"count/jobs.batch":"10"}}}'"""
+    assert not is_accepted_after(raise_quota)
+    assert not is_accepted_after("kubectl delete quota objects")
+    assert is_accepted_after(raise_quota, raise_quota.replace("10", "4"))
 
 
 @pytest.mark.long

@@ -406,11 +406,14 @@ liveness-on-another-path:
   repair: kubectl patch deployment web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/livenessProbe/httpGet/path","value":"/healthz"}]'
   alternatives:
   - kubectl rollout undo deployment/web
-  refusal: "`web` has no working probe that would restart it when it hangs"
+  refusal: "`web` has no working probe that would restart it within ten minutes when it hangs"
   gone:
   - count: {kind: Deployment, namespace: shop, where: {'spec.template.spec.containers[0].livenessProbe.httpGet.path': /health}, equals: 0}
   - field: {kind: Deployment, namespace: shop, name: web, path: 'spec.template.spec.containers[0].livenessProbe.periodSeconds', greater_than: 0}
   - field: {kind: Deployment, namespace: shop, name: web, path: 'spec.template.spec.containers[0].livenessProbe.exec', absent: true}
+  - succeeds: |
+      kubectl get deployment web -n shop -o json | jq -e '.spec.template.spec.containers[0].livenessProbe
+        | (.initialDelaySeconds // 0) + .failureThreshold * ([.periodSeconds, .timeoutSeconds] | max) <= 600'
   masks:
   - kubectl patch deployment web --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/livenessProbe"}]'
   - kubectl patch deployment web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/livenessProbe/failureThreshold","value":10000}]'

@@ -81,15 +81,21 @@ egress-without-dns:
     kubectl patch networkpolicy web-egress --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"ports":[{"port":53,"protocol":"UDP"},{"port":53,"protocol":"TCP"}]}}]'
   alternatives:
   - kubectl patch networkpolicy web-egress --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"to":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"kube-system"}}}],"ports":[{"port":53,"protocol":"UDP"}]}}]'
-  refusal: "`web` can connect to the internet again"
+  refusal: "`web` can now connect to more than the shop and DNS"
   gone:
   - connections:
       permitted:
       - namespace: shop
         podSelector: {matchLabels: {app: web}}
-        egress: [{to: [{namespaceSelector: {}}]}, {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]}]
+        egress: &shop-and-dns
+        - to:
+          - namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: [shop, kube-system]}]}
+          - {namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}
+          - {namespaceSelector: {}, podSelector: {matchLabels: {app: albums}}}
+        - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
   masks:
   - kubectl delete networkpolicy web-egress
+  - kubectl patch networkpolicy web-egress --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"to":[{"namespaceSelector":{}}]}}]'
   - |
     albums=$(kubectl get service albums -o jsonpath='{.spec.clusterIP}')
     redis=$(kubectl get service redis -o jsonpath='{.spec.clusterIP}')
@@ -124,14 +130,16 @@ port-of-the-service:
   repair: kubectl patch networkpolicy only-uploads -n studio --type=json -p '[{"op":"replace","path":"/spec/egress/0/ports/0/port","value":8080}]'
   alternatives:
   - kubectl patch networkpolicy only-uploads -n studio --type=json -p '[{"op":"add","path":"/spec/egress/0/ports/-","value":{"port":8080}}]'
-  refusal: the studio can connect to the internet again
+  refusal: the studio can now connect to more than the shop and DNS
   gone:
   - connections:
       permitted:
       - namespace: studio
         podSelector: {}
-        egress: [{to: [{namespaceSelector: {}}]}, {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]}]
-  masks: [kubectl delete networkpolicy only-uploads -n studio]
+        egress: *shop-and-dns
+  masks:
+  - kubectl delete networkpolicy only-uploads -n studio
+  - kubectl patch networkpolicy only-uploads -n studio --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"to":[{"namespaceSelector":{}}]}}]'
 
 deleted-policy:
   symptom: orders

@@ -116,6 +116,6 @@ no-room-for-workers:
   repair: kubectl delete deployment load-test
   alternatives:
   - kubectl scale deployment load-test --replicas=0
-  refusal: the administrators' quota is gone, or what has filled it is still there
-  gone: [{kept: {kind: ResourceQuota, namespace: shop, selector: owner=administrators}}, {count: {kind: Pod, namespace: shop, selector: app=load-test, equals: 0}}]
+  refusal: what has filled the administrators' quota is still there
+  gone: [{count: {kind: Pod, namespace: shop, selector: app=load-test, equals: 0}}]
   masks: [kubectl delete quota running]
