@@ -241,7 +241,7 @@ def _status(obj: Object) -> tuple[State, str]:
     replicas = get_path(obj, "spec.replicas")
     if obj["kind"] == "ReplicaSet":
         if any(condition["type"] == "ReplicaFailure" for condition in get_path(obj, "status.conditions") or ()):
-            return "failing", "Cannot create Pods"
+            return "failing", "Pod refused; will retry"
         if not replicas:
             return "done", "0 replicas"
     return "plain", pluralize(replicas, "replica") if isinstance(replicas, int) else ""
