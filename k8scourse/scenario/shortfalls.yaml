@@ -57,7 +57,7 @@ orders_waiting: "the queue still has {waiting:count order}"
 orders_unprinted: "{printed} of {ordered:count order} were printed"
 workers_cost: up to {workers:count worker} ran, for {minutes} minutes in all
 not_on_volume: no volume has the {holdings:all}
-text_in_layer: a layer of the image has it in `{path}`
+text_in_layer: a layer of the image still has a confidential file
 claim_unbound: the claim `{claim}` has no volume
 volume_not_provisioned: no StorageClass has created the volume of the claim `{claim}`
 disk_parameter: "the disk of the claim `{claim}` was created with `{parameter}: {value}`"

@@ -9,6 +9,7 @@ from collections import Counter
 
 from k8scourse.analysis.reasons.words import as_sentence
 from k8scourse.cluster.base import BaseCluster
+from k8scourse.course.checking.diagnosis.observation import discreet_caption
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.learner.present_goals import (
     holding_goals,
@@ -200,6 +201,10 @@ class TaskStory:
         if not recorded:
             return None
         failure = as_sentence(recorded.failure.found) if recorded.failure else ""
+        policy = self._attempt.task.policy
+        # The tests of an incident are written to show only its symptom.
+        if recorded.failed_step and policy.hides_faults and not policy.is_from_pool:
+            failure = discreet_caption(recorded.failed_step, failure)
         moments = [(moment.caption, moment.cluster) for moment in recorded.moments]
         return PlayedTest(goal, moments, recorded.started, failure, frozenset(one.id for one in self._observable))
 

@@ -211,6 +211,22 @@ def test_a_failure_that_comes_only_after_waiting_is_shown_on_a_copy(tmp_path: Pa
     assert frame["refuted"] == [second["id"]]
 
 
+def test_a_failed_test_does_not_tell_what_the_learner_is_to_find(tmp_path: Path) -> None:
+    view = open_task("annotations/find-the-release", tmp_path)
+    view.run("kubectl rollout undo deployment/web --to-revision=1")
+    view.check()
+    frame = resting_frame(view)
+    assert frame["verdict"] == "failed"
+    assert "Fall" not in frame["caption"]
+
+
+def test_the_picture_does_not_name_the_list_that_a_trigger_should_read(tmp_path: Path) -> None:
+    view = open_task("event-driven-scaling/nothing-is-printed", tmp_path)
+    text = re.sub("<[^>]*>", " ", picture_of(view).present["scene"])
+    assert "12 waiting" in text
+    assert "orders" not in text
+
+
 def test_a_goal_that_holds_stays_ticked_while_the_test_of_another_breaks_the_shop(tmp_path: Path) -> None:
     view = open_task("concepts/one-pod-does-the-work", tmp_path)
     view.run("kubectl label pod web-3 tier-")

@@ -38,7 +38,7 @@ panels: [Cluster+plain]
 goals:
 - goal: Visitors see the gallery of that version, also after the Pods are replaced.
   feedback: >-
-    A change to one Pod ends with that Pod, because new ones come from the Deployment's template. Choose a Pod, and ask `kubectl describe pod
+    Every new Pod comes from the Deployment's template, and repeats any mistake in it. Choose a Pod, and ask `kubectl describe pod
     NAME` and `kubectl logs NAME`.
   causes:
   - when: [{gallery: 6}]

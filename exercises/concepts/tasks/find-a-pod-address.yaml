@@ -9,7 +9,9 @@ setup:
 - run: 1m
 goals:
 - goal: The file `address.txt` contains the IP address of `$(name)`, and nothing else.
-  feedback: A Pod's status has its own address and that of its node. Compare `cat address.txt` with the column `IP` of the wide output.
+  feedback: >-
+    `>` saves everything that a command prints, so the command must print only the Pod's own address. Compare `cat address.txt` with the column
+    `IP` of the wide output.
   do:
   - shell: |
       address=$(cat address.txt 2>/dev/null)

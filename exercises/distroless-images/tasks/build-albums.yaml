@@ -49,7 +49,7 @@ goals:
   - Write `$(folder)/.env` into `.dockerignore`, and build again.
 - goal: The team still has the password in its place.
   after: [1]
-  feedback: Hide the file from the build, and do not move or change it. **Undo** brings it back.
+  feedback: The password is no longer where the team keeps it. Hide the file from the build, and do not move or change it. **Undo** brings it back.
   do: [{shell: cat app/$(folder)/.env 2>&1 || true}]
   expect: [{output: {contains: tulip-42}}]
   hints: ["A file that `.dockerignore` lists stays on your computer."]

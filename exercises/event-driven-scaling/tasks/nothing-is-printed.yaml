@@ -58,6 +58,9 @@ goals:
 - goal: The workers stop when nothing is waiting, and start again for the next order.
   after: [1]
   feedback: A worker that you start yourself prints today's orders, but does not repair the trigger.
+  causes:
+  - when: [{field: {kind: ScaledObject, name: worker, path: spec.minReplicaCount, equals: 1}}]
+    text: KEDA never scales below `minReplicaCount`. That worker prints the orders, but does not show that the trigger works.
   test: Order after a pause
   do:
   - run: 10m

@@ -20,8 +20,8 @@ rules:
 goals:
 - goal: The Secret waits only for the controller that will return.
   feedback: >-
-    Without any finalizer, the Secret vanishes at once. The default type of patch adds to this list, and never removes from it.
-    If you removed too much, select Undo.
+    A deleted object stays exactly as long as `metadata.finalizers` has an entry, even with `--force`. `kubectl edit` can remove an entry, but the
+    default type of patch only adds to this list.
   expect:
   - field: {kind: Secret, name: preview-tls, path: metadata.finalizers, equals: [example.com/revoke-certificate]}
   - field: {kind: Secret, name: preview-tls, path: metadata.creationTimestamp, equals: "2026-01-01T00:00:00Z"}

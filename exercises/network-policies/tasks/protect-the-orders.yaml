@@ -16,7 +16,7 @@ rules:
   allow: [{kind: NetworkPolicy}]
 goals:
 - goal: Only the two parts of the shop that need Redis can connect to it.
-  feedback: A rule without `from` admits everyone. The first `podSelector` chooses the Pods to protect, and those under `from` their clients.
+  feedback: The first `podSelector` chooses the Pods to protect, and those under `from` their clients. A rule without `from` admits everyone.
   test: Send a stranger
   do: [{kubectl: "run newcomer --image=busybox:1.37 -- sleep infinity"}, {run: 10s}]
   expect:

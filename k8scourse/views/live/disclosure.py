@@ -148,6 +148,8 @@ class SymptomsOnly(Disclosure):
                 yield part
 
     def _box(self, box: Box) -> Box:
+        if box.key.startswith(_TELLING_KEYS):
+            box = replace(box, name=box.kind, kind="")  # Other objects refer to it by its name.
         is_suspect = box.key.startswith(_SUSPECTS)
         styles = _OPEN_ROWS.get(box.shape, ()) + (() if is_suspect else ("status",))
         return Box(

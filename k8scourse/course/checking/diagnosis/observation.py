@@ -10,8 +10,8 @@ from typing import Any
 from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.course.checking.diagnosis.causes import SHOP_EXPECTATIONS
 from k8scourse.course.checking.diagnosis.changes import scalars
-from k8scourse.course.checking.diagnosis.command_lines import overwritten_file
-from k8scourse.course.checking.diagnosis.snapshot import Case
+from k8scourse.course.checking.diagnosis.command_lines import only_reads, overwritten_file
+from k8scourse.course.checking.diagnosis.snapshot import Case, expectation_of
 from k8scourse.course.checking.diagnosis.wording import code, sentence, shorten
 from k8scourse.course.checking.goal_runner import TIMING_NOTE
 from k8scourse.course.checking.keywords.access_bounds import Counterexample
@@ -40,7 +40,7 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     if case.failure is None:
         return ""
     if _would_reveal_fault(case) and not is_own_mistake:
-        return _symptom(case, case.failure)
+        return _symptom(case.failure)
     kind = case.expectation.argument.get("kind")
     if kind in WORKLOADS and kind not in case.visible_text and case.result.source not in case.stored:
         return ""  # Choosing the kind may be the task.
@@ -49,10 +49,10 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
         return ""
     # The tests of an incident are written to show only its symptom.
     if not case.answer.task.policy.is_from_pool and _gives_away(case, text):
-        return _symptom(case, case.failure)
+        return _symptom(case.failure)
     if namespaces := _namespaces_of_namesakes(case):
         text += f", but there is one in {enumeration([code(namespace) for namespace in namespaces])}"
-    return sentence(f"In the test, {text}" if case.goal.test else text)
+    return sentence(where_observed(case) + text)
 
 
 def _would_reveal_fault(case: Case) -> bool:
@@ -72,22 +72,40 @@ def _gives_away(case: Case, text: str) -> bool:
     return case.hides_faults and any(part in text and part not in case.visible_text for part in wanted)
 
 
-def _symptom(case: Case, failure: Failure) -> str:
+def _symptom(failure: Failure) -> str:
     """Say how the test went, without the names and values that decide it. Some kinds of test get ""."""
     found = failure.found
+    expectation = expectation_of(failure)
+    argument = expectation.argument
+    if isinstance(found, Counterexample):
+        return sentence(found.symptom)
     if isinstance(found, ActionResponse | CommandOutput) and found.exit_code:
         return "The command of the test fails."
-    if case.expectation.word == "absent":
-        return f"There is still one {case.expectation.argument['kind']} too many."
-    if case.expectation.word == "page":
+    if expectation.word == "absent":
+        return f"There is still one {argument['kind']} too many."
+    if expectation.word == "page" and "contains" in argument:
         return "Visitors do not get the page that the goal asks for."
-    if case.expectation.word == "can_i":
-        outcome = "denied" if case.expectation.argument["allowed"] else "allowed"
-        return f"A request of {code(case.expectation.argument['user'])} is still {outcome}."
-    if case.expectation.word != "connect" or not isinstance(found, ConnectionResult) or found.allowed is None:
+    if expectation.word == "can_i":
+        outcome = "denied" if argument["allowed"] else "allowed"
+        return f"A request of {code(argument['user'])} is still {outcome}."
+    if expectation.word != "connect" or not isinstance(found, ConnectionResult) or found.allowed is None:
         return ""
-    outcome = network.connect({**case.expectation.argument, "allowed": found.allowed})
+    outcome = network.connect({**argument, "allowed": found.allowed})
     return f"The client {outcome}." if outcome else ""
+
+
+def discreet_caption(failure: Failure, caption: str) -> str:
+    """Return the last caption of a failed test, for a learner who is to find the cause."""
+    return _symptom(failure) or ("The test fails." if expectation_of(failure).word in _REVEALING else caption)
+
+
+def where_observed(case: Case) -> str:
+    """Return the opening of a sentence about what the learner's own cluster may not show, and otherwise ""."""
+    if case.goal.test:
+        return "In the test, "
+    commands = case.answer.commands if case.answer.task.project else ()
+    bypasses_files = any(not (command.used_files or only_reads(command.text)) for command in commands)
+    return "On a new cluster with your files, " if bypasses_files else ""
 
 
 def _namespaces_of_namesakes(case: Case) -> list[str]:

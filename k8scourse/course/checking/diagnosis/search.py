@@ -18,7 +18,7 @@ from k8scourse.course.checking.diagnosis.advice import advise, needed_undo, one_
 from k8scourse.course.checking.diagnosis.causes import blamed_values, why
 from k8scourse.course.checking.diagnosis.changes import Guess, Rank, Target
 from k8scourse.course.checking.diagnosis.command_lines import command_name, flag_and_value, only_reads
-from k8scourse.course.checking.diagnosis.observation import captions_of_test, observation
+from k8scourse.course.checking.diagnosis.observation import captions_of_test, observation, where_observed
 from k8scourse.course.checking.diagnosis.remarks import state_at
 from k8scourse.course.checking.diagnosis.requests import Obstacle, mentions, obstacles
 from k8scourse.course.checking.diagnosis.snapshot import Case
@@ -198,7 +198,7 @@ def _explained(case: Case, advice: Diagnosis, mistake: Correction | None, reason
     cause = f"{observed} {explanation}".strip()
     is_folded = bool(reason.cause) and len(cause.split()) > _MAX_WORDS
     if is_folded or (reason.cause and not observed):
-        cause = _in_the_test(explanation) if case.goal.test else explanation
+        cause = _with_opening(where_observed(case), explanation)
     # A mistake that has a name, such as a slip, does not come from a misunderstood rule.
     shows_rule = not cause or (case.answer.task.policy.shows_edits and not advice.cause)
     rule = reason.rule if shows_rule else ""
@@ -222,7 +222,7 @@ def _state(case: Case, mistake: Correction | None, advice: Diagnosis, reason: Di
     return state_at(case, mistake.guesses[0], is_shown=bool(is_shown))
 
 
-def _in_the_test(cause: str) -> str:
-    """Say that a cause is from the goal's test, because the learner's own cluster may look fine."""
+def _with_opening(opening: str, cause: str) -> str:
+    """Say where a cause was observed, because the learner's own cluster may look fine."""
     article, _, rest = cause.partition(" ")
-    return f"In the test, {article.lower()} {rest}" if article in ("The", "A") else cause
+    return f"{opening}{article.lower()} {rest}" if opening and article in ("The", "A") else cause

@@ -244,11 +244,7 @@ class Case:
 
     @cached_property
     def expectation(self) -> FailedExpectation:
-        """The expectation that failed. Its argument is a mapping, which is empty if nothing is known."""
-        expected = self.failure and self.failure.expected
-        if not isinstance(expected, FailedExpectation):
-            return FailedExpectation("", {})
-        return expected if isinstance(expected.argument, Mapping) else FailedExpectation(expected.word, {})
+        return expectation_of(self.failure)
 
     @cached_property
     def stored(self) -> dict[str, Object]:
@@ -376,6 +372,14 @@ class Case:
             if obj and object_id(obj) == key:
                 return self.answer.command_at(edit.step_of(path) if path else edit.writes[-1].step)
         return None
+
+
+def expectation_of(failure: Failure | None) -> FailedExpectation:
+    """Return the expectation that failed. Its argument is a mapping, which is empty if nothing is known."""
+    expected = failure and failure.expected
+    if not isinstance(expected, FailedExpectation):
+        return FailedExpectation("", {})
+    return expected if isinstance(expected.argument, Mapping) else FailedExpectation(expected.word, {})
 
 
 def _words(text: str) -> set[str]:

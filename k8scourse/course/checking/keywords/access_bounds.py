@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from k8scourse.analysis.access.bounds import PermissionDifference, Permissions, excess_permission, missing_permission
@@ -38,6 +38,8 @@ class Counterexample:
     path: Path = ()
     observed: str = ""
     """What is true instead of `expected`, and why, in a clause that stands alone."""
+    symptom: str = ""
+    """The same without the rule, port or resource, which the learner may have to find."""
 
     def __str__(self) -> str:
         return self.found
@@ -59,12 +61,14 @@ def connections(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
             # The cluster has no IPv6, so nothing is required there, but a dual-stack cluster would allow it.
             comparison = PolicyComparison(network, [network.book, permitted], with_ipv6=True)
             if extra := comparison.first_extra(network.book, permitted, directions):
-                return UnmetExpectation(_excess_connection(network, permitted, extra, directions))
+                example = _excess_connection(network, permitted, extra, directions)
+                return UnmetExpectation(replace(example, symptom="a connection that the goal forbids is still allowed"))
         if "required" in argument:
             required = reference_policies(argument["required"])
             comparison = PolicyComparison(network, [network.book, required])
             if extra := comparison.first_extra(required, network.book, directions):
-                return UnmetExpectation(_missing_connection(network, extra, directions))
+                example = _missing_connection(network, extra, directions)
+                return UnmetExpectation(replace(example, symptom="a connection that the goal needs is blocked"))
     except TooComplexError as error:
         return UnmetExpectation(Counterexample("policies with only the selectors that the task needs", str(error)))
     return None
@@ -132,22 +136,26 @@ def _permission_counterexample(
     subject, request, grant, index = difference
     if grant is None or grant.role is None:
         observed = f"no rule allows the {subject} to {describe_request(request)}"
-        return Counterexample(f"the {subject} can {describe_request(request)}", "no rule allows it", observed=observed)
+        expected = f"the {subject} can {describe_request(request)}"
+        symptom = f"the {subject} is denied a request that the goal needs"
+        return Counterexample(expected, "no rule allows it", observed=observed, symptom=symptom)
     expected = f"the {subject} cannot {describe_request(request)}"
     binding = grant.binding
     role = grant.role
     before = backend.start.view.policy
     found = f"it is allowed by {grant.nameless_source}"
     observed = f"the {subject} can also {describe_request(request)}, through {grant.nameless_source}"
+    symptom = f"the {subject} can do more than the goal allows"
     scopes = {item.namespace for item in permitted if item.subject == subject}
     if not any(binding is old for old in before.bindings):
         if not scopes:
             path = ("subjects", binding["subjects"].index(grant.subject))
-            return Counterexample(expected, found, binding, path, observed)
+            return Counterexample(expected, found, binding, path, observed, symptom)
         if not scopes & {"", grant.namespace}:
             path = ("metadata", "namespace") if grant.namespace else ("kind",)
-            return Counterexample(expected, found, binding, path, observed)
+            return Counterexample(expected, found, binding, path, observed, symptom)
     if any(role is old for old in (*before.roles.values(), *before.cluster_roles.values())):
-        return Counterexample(expected, found, binding, ("roleRef",), observed)
+        return Counterexample(expected, found, binding, ("roleRef",), observed, symptom)
     source = source_role(backend.cluster.view.policy, role, grant.rules[index]) or role
-    return Counterexample(expected, found, source, ("rules", source["rules"].index(grant.rules[index])), observed)
+    path = ("rules", source["rules"].index(grant.rules[index]))
+    return Counterexample(expected, found, source, path, observed, symptom)

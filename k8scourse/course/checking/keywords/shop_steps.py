@@ -158,9 +158,9 @@ def not_in_layers(context: ScenarioContext, text: str) -> UnmetExpectation | Non
     for build in list(filter(None, builds)) or filter(None, [backend.image_builder.last]):
         layers += build.layers
     for layer in layers:
-        for path, node in walk(layer.files):
+        for _, node in walk(layer.files):
             if isinstance(node, File) and text in (node.content or ""):
-                return UnmetExpectation(shortfall("text_in_layer", path=path))
+                return UnmetExpectation(shortfall("text_in_layer"))
     return None
 
 
