@@ -16,6 +16,7 @@ from k8scourse.course.authoring.help_validation import fault_variants
 from k8scourse.course.loader import find_task, task_ids
 from k8scourse.kube.machinery.fieldpath import all_fields, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.views.live.disclosure import SymptomsOnly
 from k8scourse.views.live.scene import key_of
 from k8scourse.widgets.panels import FIELDS, PANELS, LivePanel, find_panels
 
@@ -88,7 +89,8 @@ def leaks(attempt: Attempt, *, hides_causes: bool) -> set[tuple[str, str]]:
         cause.replace("`", "") for cause in (*causes, *recorded_causes(broken)) if cause not in attempt.instance.text
     }
     found = set()
-    for title, text in shown.items():
+    for title, picture in shown.items():
+        text = picture.replace(SymptomsOnly.remark, "")  # It is the same for every fault.
         found |= {(title, cause) for cause in causes if re.search(rf"(?<!\w){re.escape(cause)}(?!\w)", text)}
     return found
 
