@@ -9,7 +9,7 @@ task: >-
   in the editor, and select **Build**. After each build, delete the Pod of `albums`, so that a new one tries your image.
 stage: built-gallery
 cluster: {nodes: 1, images: {my-albums: {pull: fails}}}
-panels: [Layers, Cluster]
+panels: [Cluster, Layers]  # Layers names the file with the password, which the learner is to find.
 image_tag: my-albums:$(tag)
 changes:
   app/$(folder)/.env: "STAFF_PASSWORD=tulip-42\n"

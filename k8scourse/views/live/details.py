@@ -56,7 +56,7 @@ def details(
 def _described(title: str, texts: Iterable[str], *lines: str) -> Html:
     """Return the details, with a button for each of the command *lines*."""
     offers = []
-    for line in lines:
+    for line in filter(None, lines):
         run = element("button", "Run", type="button", class_="k8s-button", data_command=line, aria_label=f"Run {line}")
         offers.append(element("div", element("code", line), run, class_="k8s-lp-command"))
     return fragment(element("b", title), paragraphs(texts), offers)

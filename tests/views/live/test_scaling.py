@@ -37,3 +37,10 @@ def test_a_poll_that_changes_nothing_is_told_unless_causes_are_hidden(hides_caus
     play(picture, apply("keda.sh/v1alpha1", "ScaledObject", spec) + "; sleep 60")
     picture.cluster.set_metric(kind="ScaledObject", name="work", value=37)
     assert ("reads 37" in play(picture, "sleep 60")) != hides_causes
+
+
+def test_the_name_of_the_queue_is_a_cause_also_when_it_is_selected(hides_causes):
+    picture = scaling_picture(hides_causes)
+    play(picture, "kubectl create deployment redis --image=redis:8; sleep 10")
+    details = picture.message_handlers()["details"]({"key": "Queue//orders"}) or {}
+    assert ("orders" in details["html"]) != hides_causes
