@@ -15,6 +15,7 @@ text:
     kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
   03-taints-and-tolerations:
     kubectl drain n2: A real kubectl evicts concurrently, so either Pod can go first, and it retries by the wall clock.
+    kubectl rollout restart: A real kubectl writes the wall clock into the Pod template, so the new Pods get other names.
   06-rbac:
     kubectl exec deploy/web --as=ann: kubectl 1.34 starts the error with "Error from server (Forbidden)".
   07-garbage-collection:
