@@ -17,7 +17,7 @@ from k8scourse.course.checking.diagnosis.trials import Correction, Trials
 from k8scourse.course.checking.diagnosis.wording import at_command, at_field, at_line
 from k8scourse.course.checking.goal_runner import Steps
 from k8scourse.course.checking.result import Diagnosis
-from k8scourse.kube.machinery.fieldpath import MISSING
+from k8scourse.kube.machinery.fieldpath import MISSING, get_path
 
 _MAX_EDITS = 3
 """More edits than these are the solution's design, and not a correction of the learner's."""
@@ -29,6 +29,8 @@ def one_mistake(case: Case, trials: Trials, correction: Correction) -> Steps[Cor
     edits = _edits(correction)
     if len(edits) == 1:
         return correction if _is_begun(edits[0]) else None
+    if _fill_one_block(case, edits):
+        return correction
     own = [guess for guess in edits if guess.is_own]
     for guess in own[:_MAX_EDITS] or filter(_is_begun, edits[:1]):
         part = yield from trials.make([guess], undoes=correction.trial.undone is not None)
@@ -38,6 +40,13 @@ def one_mistake(case: Case, trials: Trials, correction: Correction) -> Steps[Cor
     places = {place.file or place.quoted for place in located}
     is_one_edit = len(places) == 1 and all(places) and len(edits) <= _MAX_EDITS
     return correction if is_one_edit and all(map(_is_begun, edits)) else None
+
+
+def _fill_one_block(case: Case, edits: list[Guess]) -> bool:
+    """Return whether edits are the fields of one missing block, which the API server stores as an empty one."""
+    (target, block), *others = {(change.target, change.path[:-1]) for guess in edits for change in guess.changes}
+    written = case.objects.get(target.key)
+    return not others and written is not None and get_path(written.latest, block) == {}
 
 
 def _edits(correction: Correction) -> list[Guess]:
