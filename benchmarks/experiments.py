@@ -15,6 +15,7 @@ from experiment_in_browser import ExperimentPage
 from lab_in_browser import TOKEN, running_browser, running_course
 
 from benchmarks.measure import Measurement, best_of, report
+from benchmarks.opening import CLOSE_NOTEBOOKS, open_start_page
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.learner.experiment import Experiment
 from k8scourse.course.loader import experiment_ids, find_experiment
@@ -22,6 +23,7 @@ from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.widgets.experiment import ExperimentWidget
 
+_OPEN = "(path) => void jupyterapp.commands.execute('docmanager:open', { path })"
 _ROUND_TRIP = """async () => {
     const { kernel } = jupyterapp.shell.currentWidget.sessionContext.session;
     const start = performance.now();
@@ -59,15 +61,16 @@ def measure_browser(folder: Path) -> list[Measurement]:
     results = []
     round_trips = []
     with running_course(folder) as lab, running_browser(folder) as browser:
-        page = browser.new_page()
+        page = open_start_page(browser, f"{lab.url}/?token={TOKEN}")
         experiment = ExperimentPage(page)
         prompt = page.locator(".k8s-dock .xterm-rows", has_text="$")
         for chapter in course_outline().chapters:
             if not chapter.pages[0].experiment:
                 continue
             for file, sign in ((chapter.pages[1].file, prompt), (chapter.file, experiment.verdicts)):
+                page.evaluate(CLOSE_NOTEBOOKS)
                 start = time.perf_counter()
-                page.goto(f"{lab.url}/lab/tree/notebooks/{file}?token={TOKEN}")
+                page.evaluate(_OPEN, f"notebooks/{file}")
                 sign.first.wait_for()
                 openings.append(time.perf_counter() - start)
             page.wait_for_timeout(5000)  # The reader watches the first try, and the spare kernel starts.

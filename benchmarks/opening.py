@@ -37,7 +37,7 @@ _FIRST_LESSON = """async (chapter) => {
     const outline = typeof content === 'string' ? JSON.parse(content) : content;
     return outline.chapters[chapter - 1].pages[1].path;
 }"""
-_CLOSE = """async () => {
+CLOSE_NOTEBOOKS = """async () => {
     for (const widget of [...jupyterapp.shell.widgets('main')].filter(({ context }) => context)) {
         await widget.context.save();
         widget.dispose();
@@ -73,7 +73,7 @@ def walk(page: Page, chapter: int) -> list[float]:
     task = page.evaluate(_UNTIL_TERMINAL, "Start")
     time.sleep(3)
     following = page.evaluate(_UNTIL_TERMINAL, "Next:")
-    page.evaluate(_CLOSE)
+    page.evaluate(CLOSE_NOTEBOOKS)
     return [lesson, task, following]
 
 
@@ -82,7 +82,7 @@ def open_start_page(browser: BrowserContext, url: str) -> Page:
     page = browser.new_page()
     page.goto(url)
     start_first_task(page)
-    page.evaluate(_CLOSE)
+    page.evaluate(CLOSE_NOTEBOOKS)
     return page
 
 
@@ -127,12 +127,12 @@ def measure_site(browser: BrowserContext, folder: Path) -> list[Measurement]:
     with served_site(built_site(folder)) as site, browser.new_page() as page:
         page.goto(f"{site.url}lab/index.html?path=notebooks/00-start.ipynb")
         start_first_task(page)
-        page.evaluate(_CLOSE)
+        page.evaluate(CLOSE_NOTEBOOKS)
         save_reference(page)
         for chapter in CHAPTERS[:3]:
             next_times.append(walk(page, chapter)[-1])
             bare_times.append(waiting_time(page, REFERENCE, reads_first=False))
-            page.evaluate(_CLOSE)
+            page.evaluate(CLOSE_NOTEBOOKS)
     name = "from Next to the terminal on the static site"
     return [Measurement(name, median(next_times), 0.5, "1 + 1", median(bare_times), limit=1)]
 
