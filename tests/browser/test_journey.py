@@ -251,7 +251,9 @@ def test_a_learner_solves_tasks_loses_the_kernel_and_continues_on_a_new_server(p
         learner.expect_terminal("before-the-break")
         learner.look("11-continued")
         learner.next.click()
-        learner.expect_notebook(course_outline().chapters[1].pages[1].title)  # Next skips the overview.
+        expect(learner.notebook.get_by_role("group", name="Experiment")).to_be_visible()
+        learner.notebook.get_by_role("link", name="start the chapter").click()
+        learner.expect_notebook(course_outline().chapters[1].pages[1].title)
 
 
 @pytest.mark.usefixtures("short_course")
