@@ -21,6 +21,7 @@ import k8scourse
 from k8scourse.course.content import content_dir
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.model import Task
+from k8scourse.grading.audit import GradeAudit
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.assigned import with_record, write_record
 from k8scourse.grading.classroom.course import Assignment, Course
@@ -32,7 +33,6 @@ from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.workers import Worker
 from k8scourse.grading.lms.gradescope import SYSTEM, results
 from k8scourse.grading.lms.layout import SingleSubmissionLayout
-from k8scourse.grading.reconciliation import Reconciliation
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.scores.final_grades import compute_final_grades
 from k8scourse.grading.scores.grades import LearnerGrades
@@ -200,15 +200,15 @@ def grade_submission(home: Path) -> dict[str, Any]:
         record = grader.grade(entry, worker)
     finally:
         worker.close()
-    return results(_reconciled(record, entry, assignment), {task.id: task for task in assignment.exercises})
+    return results(_audited(record, entry, assignment), {task.id: task for task in assignment.exercises})
 
 
-def _reconciled(record: LearnerGrades, entry: GradingEntry, assignment: Assignment) -> LearnerGrades:
+def _audited(record: LearnerGrades, entry: GradingEntry, assignment: Assignment) -> LearnerGrades:
     """Return the grades, with those made pending whose lost points have no reason."""
     hand_ins = find_hand_ins(entry.submission, assignment.name) if entry.submission else []
     attempts = {grade.exercise: record.attempts(grade) for grade in record.grades}
     final = compute_final_grades(entry.learner, attempts, {}, assignment.policy.for_tasks(assignment.exercises))
-    final = Reconciliation(assignment, {entry.learner.id: hand_ins}).review(entry.learner, record, final, {})
+    final = GradeAudit(assignment, {entry.learner.id: hand_ins}).review(entry.learner, record, final, {})
     grades = []
     for grade, mark in zip(record.grades, final.marks, strict=True):
         if mark.earned is None and grade.earned is not None:

@@ -18,6 +18,7 @@ from typing import TextIO
 from k8scourse.course.loader import TaskNotFoundError
 from k8scourse.course.tasks.assignment_file import AssignmentError
 from k8scourse.errors import K8sCourseError
+from k8scourse.grading.audit import GradeAudit
 from k8scourse.grading.classroom.course import OVERRIDES_FILE, SUBMISSIONS_FOLDER, Assignment, Course, check_worksheet
 from k8scourse.grading.classroom.csv_tables import UnreadableTableError, read_table
 from k8scourse.grading.classroom.policy import (
@@ -40,7 +41,6 @@ from k8scourse.grading.lms.detection import FOLDERS, SYSTEMS, UnknownLayoutError
 from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.nbgrader import check_release
 from k8scourse.grading.lms.timestamps import normalize_timestamp
-from k8scourse.grading.reconciliation import Reconciliation
 from k8scourse.grading.reports.console import (
     attention_lines,
     print_attention,
@@ -268,8 +268,8 @@ def _grade_entries(
         hand_ins = {
             one.learner.id: find_hand_ins(one.submission, job.assignment.name) for one in entries if one.submission
         }
-        reconciliation = Reconciliation(job.assignment, hand_ins)
-        changes = gradebook.write(*update, review=reconciliation.review, dry_run=args.dry_run)
+        audit = GradeAudit(job.assignment, hand_ins)
+        changes = gradebook.write(*update, review=audit.review, dry_run=args.dry_run)
         if args.dry_run:
             print_changes(changes, outputs.people, out)
             print("nothing was changed; to apply the changes, rerun without --dry-run", file=out)
@@ -282,8 +282,8 @@ def _grade_entries(
             outputs.write_run_attention(attention)
             save_hand_ins(job.out / HAND_INS, hand_ins)
             attention |= grading_warnings(outputs.scores_and_grades())
-            attention |= loss_warnings(outputs.scores_and_grades(), outputs.people, job.assignment, reconciliation)
-            _write_outputs(job, outputs, reconciliation, attention, out)
+            attention |= loss_warnings(outputs.scores_and_grades(), outputs.people, job.assignment, audit)
+            _write_outputs(job, outputs, audit, attention, out)
             if any(change.before for change in changes):
                 print_changes(changes, outputs.people, out, is_brief=True)
                 print(f"each changed grade is listed in {outputs.write_changes(changes)}", file=out)
@@ -372,15 +372,13 @@ def _watch(args: argparse.Namespace, job: GradingJob, out: TextIO, *, rounds: in
     return 0
 
 
-def _write_outputs(
-    job: GradingJob, outputs: Outputs, reconciliation: Reconciliation, attention: Attention, out: TextIO
-) -> None:
+def _write_outputs(job: GradingJob, outputs: Outputs, audit: GradeAudit, attention: Attention, out: TextIO) -> None:
     digest = outputs.write()
-    write_losses(job.out / LOSSES, reconciliation)
+    write_losses(job.out / LOSSES, audit)
     with atomic_write(job.out / ALL_ATTENTION) as file:
         file.writelines(f"{line}\n" for line in attention_lines(attention))
     print_class(outputs.marks(), outputs.people, outputs.statistics, out)
-    print(summarize_losses(reconciliation), file=out)
+    print(summarize_losses(audit), file=out)
     print_attention(attention, out, ALL_ATTENTION)
     counts = pluralize(len(outputs.people), "learner"), pluralize(len(outputs.exercises), "exercise")
     print(f"{', '.join(counts)}; digest {digest[:16]}", file=out)

@@ -24,13 +24,13 @@ from k8scourse.course.learner import archive
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks import model
+from k8scourse.grading.audit import GradeAudit
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.classroom.scaffold import create_course
 from k8scourse.grading.execution import request_handlers
 from k8scourse.grading.execution.grader import Grader
 from k8scourse.grading.execution.journal import GradeJournal
-from k8scourse.grading.reconciliation import Reconciliation
 from k8scourse.grading.scores.final_grades import compute_final_grades
 from tests.effort import examples
 from tests.grading.conftest import HereWorkers
@@ -312,7 +312,7 @@ def test_the_model_notices_a_fault_in_grading(fault: str, monkeypatch: pytest.Mo
         run_terms(100, derandomize=True, phases=[Phase.generate], report_multiple_bugs=False)
 
 
-# Reconciliation must catch what scoring gets wrong, without knowing how.
+# The audit must catch what scoring gets wrong, without knowing how.
 
 EVALUATE = Grader.evaluate
 DEADLINE = GradingPolicy.deadline
@@ -357,7 +357,7 @@ SCORING_FAULTS = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("fault", SCORING_FAULTS)
-def test_reconciliation_holds_back_a_grade_that_a_fault_in_scoring_has_lowered(fault: str) -> None:
+def test_the_audit_holds_back_a_grade_that_a_fault_in_scoring_has_lowered(fault: str) -> None:
     term = Term()
     try:
         term.course.assignment["tasks"] = [MILESTONE]
@@ -365,7 +365,7 @@ def test_reconciliation_holds_back_a_grade_that_a_fault_in_scoring_has_lowered(f
         term.hand_in("bob", [], is_next_day=False, is_graded=False)
         term.hand_in("ada", ["wrong"], is_next_day=False, is_graded=fault == "the journal is stale")
         term.hand_in("ada", ["right"], is_next_day=False, is_graded=False)
-        # The test of the answer key would catch some of these faults before reconciliation sees them.
+        # The test of the answer key would catch some of these faults before the audit sees them.
         term.patch.setattr("k8scourse.grading.execution.grader._Grading._doubt_about_key", lambda *_: "")
         target, replacement = SCORING_FAULTS[fault]
         term.patch.setattr(f"k8scourse.{target}", replacement)
@@ -373,9 +373,9 @@ def test_reconciliation_holds_back_a_grade_that_a_fault_in_scoring_has_lowered(f
         assert term.course.column("canvas-grades.csv", "ID", "Homework (9)")["201"] == ""
         assert "ada, " in term.course.attention
         # Nothing else would have noticed.
-        term.patch.setattr(Reconciliation, "review", lambda _self, _learner, _record, final, _decisions: final)
-        unreconciled = term.course.grade()["ada"]
-        assert unreconciled != "10" or fault == "two scores are swapped"
-        assert unreconciled != "" or fault == "a log is overlooked"
+        term.patch.setattr(GradeAudit, "review", lambda _self, _learner, _record, final, _decisions: final)
+        unaudited = term.course.grade()["ada"]
+        assert unaudited != "10" or fault == "two scores are swapped"
+        assert unaudited != "" or fault == "a log is overlooked"
     finally:
         term.teardown()

@@ -10,21 +10,21 @@ from pathlib import Path
 from k8scourse.course.exam.model import Exam
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.receipt import Claim
-from k8scourse.grading.classroom.assigned import received, statement
-from k8scourse.grading.classroom.course import Assignment
-from k8scourse.grading.classroom.policy import GradingPolicy
-from k8scourse.grading.gradebook.history import GradebookChange
-from k8scourse.grading.lms.grade_entry import format_number
-from k8scourse.grading.reconciliation import (
+from k8scourse.grading.audit import (
     DECISION,
     HIDDEN_GOAL,
     LATE,
     NOT_COMPARED,
     NOT_SUBMITTED,
     UNSEEN_RULE,
+    GradeAudit,
     Reasons,
-    Reconciliation,
 )
+from k8scourse.grading.classroom.assigned import received, statement
+from k8scourse.grading.classroom.course import Assignment
+from k8scourse.grading.classroom.policy import GradingPolicy
+from k8scourse.grading.gradebook.history import GradebookChange
+from k8scourse.grading.lms.grade_entry import format_number
 from k8scourse.grading.reports.exports import People, write_csv
 from k8scourse.grading.reports.output_folder import LOSSES
 from k8scourse.grading.reports.sanity_checks import Attention
@@ -36,18 +36,18 @@ _ALMOST_EVERYONE = 0.8
 _MIN_LEARNERS = 2
 
 
-def write_losses(path: Path, reconciliation: Reconciliation) -> None:
+def write_losses(path: Path, audit: GradeAudit) -> None:
     """Write one row for each final grade and reason. Raises OSError."""
     rows = []
-    for (learner, task), reasons in sorted(reconciliation.losses.items()):
+    for (learner, task), reasons in sorted(audit.losses.items()):
         rows += [[learner, task, format_number(points), reason] for reason, points in reasons.items()]
     write_csv(path, ["learner", "exercise", "points", "reason"], rows)
 
 
-def summarize_losses(reconciliation: Reconciliation) -> str:
+def summarize_losses(audit: GradeAudit) -> str:
     """Return the lost points of the class by reason, as one line."""
     totals: defaultdict[str, float] = defaultdict(float)
-    for reasons in reconciliation.losses.values():
+    for reasons in audit.losses.values():
         for reason, points in reasons.items():
             totals[reason] += points
     parts = [f"{reason} {format_number(points)}" for reason, points in sorted(totals.items(), key=lambda one: -one[1])]
@@ -58,20 +58,20 @@ def loss_warnings(
     marked: Iterable[tuple[LearnerGrades, FinalGrades]],
     people: People,
     assignment: Assignment,
-    reconciliation: Reconciliation,
+    audit: GradeAudit,
 ) -> Attention:
     """Return the late penalties, the tasks that almost everyone failed, and the losses that Check does not confirm."""
     marked = list(marked)
     late: list[str] = []
     doubts: defaultdict[str, list[str]] = defaultdict(list)
-    absent = [learner for (learner, _), reasons in reconciliation.losses.items() if NOT_SUBMITTED in reasons]
+    absent = [learner for (learner, _), reasons in audit.losses.items() if NOT_SUBMITTED in reasons]
     teams: defaultdict[tuple[str, ...], list[FinalGrades]] = defaultdict(list)
     for record, final in marked:
         due = assignment.policy.deadline(people[record.learner], record.standing.extension).due
         late += _late_penalties(final, due, assignment.policy) if due else []
         if due and assignment.policy.general.late is None and _has_late_work(record, due):
             doubts["late, but not penalized, because course.yaml has no `late` rule"].append(record.learner)
-        for problem, item in _doubts(record, final, assignment, reconciliation):
+        for problem, item in _doubts(record, final, assignment, audit):
             doubts[problem].append(item)
         if team := people[record.learner].team:
             teams[team].append(final)
@@ -80,7 +80,7 @@ def loss_warnings(
             *(f"{name} is not graded" for name in assignment.unissued),
             *(f"{name} is still graded" for name in assignment.unlisted),
         ],
-        "learners received this, but it is not graded (assign it again, or use `drop`)": reconciliation.removed(),
+        "learners received this, but it is not graded (assign it again, or use `drop`)": audit.removed(),
         "almost everyone lost these points (is the task right?)": _common_failures(record for record, _ in marked),
         "late penalty": late,
         "less than a teammate (to share a file, submit it under the group's name)": [
@@ -115,17 +115,17 @@ def fallen_grades(changes: Sequence[GradebookChange]) -> Attention:
 
 
 def _doubts(
-    record: LearnerGrades, final: FinalGrades, assignment: Assignment, reconciliation: Reconciliation
+    record: LearnerGrades, final: FinalGrades, assignment: Assignment, audit: GradeAudit
 ) -> Iterator[tuple[str, str]]:
     """Yield the problem and the place of each loss that has a reason, but may still be unfair."""
     earned = {mark.exercise: mark.earned or 0 for mark in final.marks}
     tasks = {task.id: task for task in assignment.exercises}
     for grade in record.grades:
-        reasons = reconciliation.losses.get((record.learner, grade.exercise))
+        reasons = audit.losses.get((record.learner, grade.exercise))
         if not reasons:
             continue
         place = f"{record.learner}, {grade.exercise}"
-        claims = reconciliation.claims(record.learner, grade.exercise)
+        claims = audit.claims(record.learner, grade.exercise)
         if higher := _higher_score(record, grade, earned[grade.exercise], reasons, claims):
             problem, evidence = higher
             yield problem, f"{place}: {evidence}"

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from k8scourse.course.tasks.receipt import Check
 from k8scourse.errors import K8sCourseError
+from k8scourse.grading.audit import GradeAudit, Reasons
 from k8scourse.grading.classroom.course import Assignment
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
@@ -21,7 +22,6 @@ from k8scourse.grading.execution.lock import grading_lock
 from k8scourse.grading.gradebook.book import Gradebook, shared_deductions
 from k8scourse.grading.gradebook.history import Author
 from k8scourse.grading.gradebook.overrides_file import Overrides
-from k8scourse.grading.reconciliation import Reasons, Reconciliation
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.item_analysis import ExerciseStatistics, class_statistics
 from k8scourse.grading.reports.losses import loss_warnings
@@ -125,7 +125,7 @@ class AssignmentReview:
         self._journal: GradeJournal | None = None
         self._overrides: Overrides = {}
         self._run_attention: Attention = {}
-        self._reconciliation = Reconciliation(settings.assignment, {})
+        self._audit = GradeAudit(settings.assignment, {})
         self._signature: object = None
 
     def close(self) -> None:
@@ -153,7 +153,7 @@ class AssignmentReview:
                 self.people = {learner.id: learner for learner in roster if learner.id in graded}
                 for record in journal.read(list(self.people)):
                     self.logs.add(record)
-                self._reconciliation = Reconciliation(settings.assignment, load_hand_ins(settings.out / HAND_INS))
+                self._audit = GradeAudit(settings.assignment, load_hand_ins(settings.out / HAND_INS))
                 self._compute(gradebook, list(self.people))
                 self._run_attention = _read_attention(settings.out / RUN_ATTENTION)
         self._signature = self._file_signature()
@@ -172,7 +172,7 @@ class AssignmentReview:
         self.unwritten = {place for place in self.unwritten if place.learner not in written}
         settings = self.settings
         records = map(self.record, learners)
-        review = self._reconciliation.review
+        review = self._audit.review
         for final in gradebook.preview(records, self.people, settings.items, settings.rules, self._overrides, review):
             self.finals[final.learner] = final
             changed = (mark for mark in final.marks if mark not in written[final.learner])
@@ -241,15 +241,15 @@ class AssignmentReview:
         new += [task for task in self.items if task not in graded]
         attention = {"added since the latest run, so not graded yet": new} if new else {}
         attention |= self._run_attention | grading_warnings(marked)
-        return attention | loss_warnings(marked, self.people, self.settings.assignment, self._reconciliation)
+        return attention | loss_warnings(marked, self.people, self.settings.assignment, self._audit)
 
     def losses(self, place: Place) -> Reasons:
         """Return why a final grade has lost points."""
-        return self._reconciliation.losses.get(place, {})
+        return self._audit.losses.get(place, {})
 
     def own_check(self, place: Place) -> Check | None:
         """Return what the learner's Check showed according to their latest hand-in."""
-        claims = self._reconciliation.claims(*place)
+        claims = self._audit.claims(*place)
         return claims[-1].check if claims else None
 
     def deductions(self, task: str) -> dict[str, float]:

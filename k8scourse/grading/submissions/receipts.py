@@ -9,8 +9,8 @@ from pathlib import Path
 
 from k8scourse.course.tasks.assignment_file import MANIFEST, MAX_BYTES, Item
 from k8scourse.course.tasks.receipt import Check, Claim, Receipt, read_receipt
+from k8scourse.grading.audit import HandedIn
 from k8scourse.grading.lms.layout import SubmissionTime, read_metadata
-from k8scourse.grading.reconciliation import HandedIn
 from k8scourse.grading.submissions.discovery import Submission
 from k8scourse.host.atomic import atomic_write
 

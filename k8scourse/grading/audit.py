@@ -52,7 +52,7 @@ class _UnexplainedError(Exception):
     """The lists disagree. The message says how, and what to do."""
 
 
-class Reconciliation:
+class GradeAudit:
     """Holds back the grades of an assignment whose lost points have no reason.
 
     Args:

@@ -1,4 +1,4 @@
-"""What reconciliation adds to grading a class: python -m benchmarks.reconciliation
+"""What the audit of lost points adds to grading a class: python -m benchmarks.grade_audit
 
 Each learner hands in a log for their own variant. Half of them lose points, and a third are late.
 """
@@ -25,16 +25,16 @@ from k8scourse.cli.main import main as run_command
 from k8scourse.course.learner.archive import hand_in, open_assignment
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.tasks.handout import parse_handout
+from k8scourse.grading.audit import GradeAudit
 from k8scourse.grading.classroom.scaffold import create_course
 from k8scourse.grading.gradebook import history
-from k8scourse.grading.reconciliation import Reconciliation
 
 CLASS_SIZE = 300
 
 _PARTS = (
     *((grade, name) for name in ("find_hand_ins", "save_hand_ins", "fallen_grades", "loss_warnings")),
     *((grade, name) for name in ("write_losses", "summarize_losses")),
-    *((Reconciliation, name) for name in ("__init__", "review")),
+    *((GradeAudit, name) for name in ("__init__", "review")),
 )
 
 
@@ -57,7 +57,7 @@ def write_class() -> None:
 
 
 def grade_class() -> tuple[float, float]:
-    """Grade the class, and return the CPU seconds of reconciliation and of everything else."""
+    """Grade the class, and return the CPU seconds of the audit and of everything else."""
     seconds: list[float] = []
 
     def timed(function: Callable[..., Any]) -> Callable[..., Any]:
@@ -70,7 +70,7 @@ def grade_class() -> tuple[float, float]:
         return call
 
     with ExitStack() as stack:
-        # Before the deadline, no points are lost, so there would be nothing to reconcile.
+        # Before the deadline, no points are lost, so there would be nothing to audit.
         stack.enter_context(patch.object(history, "clock", lambda: datetime(2031, 1, 1, tzinfo=UTC)))
         for owner, name in _PARTS:
             stack.enter_context(patch.object(owner, name, timed(getattr(owner, name))))
@@ -85,10 +85,8 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as folder, chdir(folder), redirect_stdout(io.StringIO()):
         create_course(Path())
         write_class()
-        reconciling, grading = grade_class()
-    return report(
-        [Measurement(f"reconciling {CLASS_SIZE} learners", reconciling, 0.05, "grading", grading, limit=0.05)]
-    )
+        auditing, grading = grade_class()
+    return report([Measurement(f"auditing {CLASS_SIZE} learners", auditing, 0.05, "grading", grading, limit=0.05)])
 
 
 if __name__ == "__main__":

@@ -11,7 +11,7 @@ import pytest
 
 from k8scourse.course.learner.archive import hand_in, pack_work
 from k8scourse.course.learner.attempt import Attempt
-from k8scourse.grading import reconciliation
+from k8scourse.grading import audit
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.roster import variant_for
@@ -66,12 +66,12 @@ def test_each_lost_point_has_one_reason(course: Course) -> None:
         "eve": "0",
     }
     assert losses() == {
-        ("ada", PLACE_ID, "1", reconciliation.FAILED_GOAL),
-        ("ada", PLACE_ID, "2", reconciliation.HIDDEN_GOAL),
-        ("bob", PLACE_ID, "2", reconciliation.RULE),
-        ("bob", PLACE_ID, "0.3", reconciliation.LATE),
-        ("cyd", PLACE_ID, "3", reconciliation.NOT_STARTED),
-        ("eve", PLACE_ID, "3", reconciliation.NOT_SUBMITTED),
+        ("ada", PLACE_ID, "1", audit.FAILED_GOAL),
+        ("ada", PLACE_ID, "2", audit.HIDDEN_GOAL),
+        ("bob", PLACE_ID, "2", audit.RULE),
+        ("bob", PLACE_ID, "0.3", audit.LATE),
+        ("cyd", PLACE_ID, "3", audit.NOT_STARTED),
+        ("eve", PLACE_ID, "3", audit.NOT_SUBMITTED),
     }
     assert "nothing was submitted: eve" in Path("grades/homework/attention.txt").read_text("utf-8")
 
@@ -249,14 +249,14 @@ def test_points_that_were_set_are_listed_when_the_answer_scores_more(course: Cou
         assert "it scores 3" in course.attention
 
 
-def test_a_download_of_all_work_is_reconciled_too(course: Course) -> None:
+def test_a_download_of_all_work_is_audited_too(course: Course) -> None:
     course.hand_out()
     answer(course, "ada", 1)
     course.submit({"ada/work.zip": pack_work(Path("ada"))[0], "bob/a.ipynb": course.notebook("bob", 1)})
     course.grade()
     assert {
-        ("ada", PLACE_ID, "2", reconciliation.FAILED_GOAL),
-        ("bob", PLACE_ID, "2", reconciliation.NOT_COMPARED),
+        ("ada", PLACE_ID, "2", audit.FAILED_GOAL),
+        ("bob", PLACE_ID, "2", audit.NOT_COMPARED),
     } < losses()
     assert "bob" in course.attention and "ada" not in course.attention
 
