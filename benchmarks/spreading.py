@@ -26,8 +26,8 @@ from k8scourse.course.loader import exercise_ids, find_task
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.execution.batch import grade_class
 from k8scourse.grading.execution.dask_pool import DaskPool
+from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import Grader, GradingEntry
-from k8scourse.grading.execution.journal import GradeJournal
 
 LEARNERS = int(os.environ.get("LEARNERS", "40"))
 GOAL = 0.8
@@ -61,15 +61,15 @@ def run(folder: Path, exercises: list[Task], workers: int, *, kill: bool = False
     with cluster, Client(cluster) as client:
         crew = DaskPool(cluster.scheduler_address, workers)
 
-        def graded(own: Personalizer, journal: GradeJournal) -> Iterator[GradingEntry]:
+        def graded(own: Personalizer, grade_log: GradeLog) -> Iterator[GradingEntry]:
             entries = list(write_class(folder, exercises, LEARNERS, SECRET, own))
-            return grade_class(grader, entries, journal, crew, 2 * workers, keep=True)
+            return grade_class(grader, entries, grade_log, crew, 2 * workers, keep=True)
 
-        first, journal = (GradeJournal(folder / name) for name in ("first", "journal"))
+        first, grade_log = (GradeLog(folder / name) for name in ("first", "grade-log"))
         for _ in graded(with_unique_comment, first):
             pass
         before, begin, here = run_on_workers(client, time.process_time), time.perf_counter(), time.process_time()
-        for done, _ in enumerate(graded(with_unique_request, journal), start=1):
+        for done, _ in enumerate(graded(with_unique_request, grade_log), start=1):
             if kill and done == LEARNERS // 4:
                 os.kill(int(next(iter(run_on_workers(client, os.getpid).values()))), signal.SIGKILL)
         wall, here = time.perf_counter() - begin, time.process_time() - here
@@ -78,8 +78,8 @@ def run(folder: Path, exercises: list[Task], workers: int, *, kill: bool = False
         )
         crew.close()
     first.close()
-    journal.close()
-    return GradingRun(wall, used, here, tuple(sorted((folder / "journal").read_bytes().splitlines())))
+    grade_log.close()
+    return GradingRun(wall, used, here, tuple(sorted((folder / "grade-log").read_bytes().splitlines())))
 
 
 def print_timings(name: str, found: GradingRun) -> GradingRun:

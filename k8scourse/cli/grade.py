@@ -29,8 +29,8 @@ from k8scourse.grading.classroom.roster import InvalidRosterError, Learner
 from k8scourse.grading.execution.batch import GradingPool, entries_of, grade_class
 from k8scourse.grading.execution.cache import FILE as RESULTS
 from k8scourse.grading.execution.cache import SqliteResultCache
+from k8scourse.grading.execution.grade_log import FILE, GradeLog
 from k8scourse.grading.execution.grader import Grader, GradingEntry
-from k8scourse.grading.execution.journal import FILE, GradeJournal
 from k8scourse.grading.execution.lock import GradingLockError, grading_lock
 from k8scourse.grading.execution.workers import WorkerClosedError, WorkerPool, WorkerStartError
 from k8scourse.grading.gradebook.book import Gradebook
@@ -244,15 +244,15 @@ def _grade_entries(
     results = SqliteResultCache(job.out / RESULTS)
     job = replace(job, grader=replace(job.grader, results=results, memory=job.out / RESULTS))
     gradebook = Gradebook(job.gradebook, job.overrides)
-    journal = GradeJournal(job.out / FILE)
+    grade_log = GradeLog(job.out / FILE)
     pool, jobs = _create_pool(args, len(entries))
     try:
         entries, attention = gradebook.date_uploads(entries, job.rules, received, dry_run=args.dry_run)
-        _grade_with_progress(job.grader, entries, journal, pool, jobs)
-        if shared_ids := _shared_ids(entries, journal):
+        _grade_with_progress(job.grader, entries, grade_log, pool, jobs)
+        if shared_ids := _shared_ids(entries, grade_log):
             entries = [one if one.submission else one._replace(unmatched=shared_ids) for one in entries]
-            _grade_with_progress(job.grader, entries, journal, pool, jobs)
-        outputs = Outputs(job.out, job.grader.items, entries, journal, gradebook)
+            _grade_with_progress(job.grader, entries, grade_log, pool, jobs)
+        outputs = Outputs(job.out, job.grader.items, entries, grade_log, gradebook)
         update = (
             outputs.raw_scores(),
             outputs.people,
@@ -295,7 +295,7 @@ def _grade_entries(
     finally:
         pool.close()
         results.close()
-        journal.close()
+        grade_log.close()
         gradebook.close()
     return 0
 
@@ -306,12 +306,14 @@ def _misplaced_warnings(job: GradingJob, outputs: Outputs) -> Attention:
     return {f"not graded (if it is for this assignment, move it into {job.inbox})": unread} if unread else {}
 
 
-def _shared_ids(entries: Sequence[GradingEntry], journal: GradeJournal) -> tuple[str, ...]:
+def _shared_ids(entries: Sequence[GradingEntry], grade_log: GradeLog) -> tuple[str, ...]:
     """Return the IDs whose files may include those of a learner who seems to have submitted nothing."""
     if all(entry.submission for entry in entries):
         return ()
     # An LMS knows who uploaded a file. In a plain folder, its name has only the ID that was typed.
-    records = journal.read([entry.learner.id for entry in entries if entry.submission and not entry.submission.account])
+    records = grade_log.read(
+        [entry.learner.id for entry in entries if entry.submission and not entry.submission.account]
+    )
     return tuple(record.learner for record in records if any(grade.has_unrelated_logs for grade in record.grades))
 
 
@@ -325,9 +327,9 @@ def _graded_before(job: GradingJob) -> bool:
 
 
 def _grade_with_progress(
-    grader: Grader, entries: Sequence[GradingEntry], journal: GradeJournal, pool: GradingPool, jobs: int
+    grader: Grader, entries: Sequence[GradingEntry], grade_log: GradeLog, pool: GradingPool, jobs: int
 ) -> None:
-    working = grade_class(grader, entries, journal, pool, jobs, keep=True)
+    working = grade_class(grader, entries, grade_log, pool, jobs, keep=True)
     try:
         for _ in with_progress(working, len(entries)):
             pass
@@ -351,16 +353,16 @@ def _create_pool(args: argparse.Namespace, learners: int) -> tuple[GradingPool, 
 def _watch(args: argparse.Namespace, job: GradingJob, out: TextIO, *, rounds: int | None = None) -> int:
     """Poll the submissions folder until interrupted, or for *rounds* iterations."""
     open_output(job.out).claim([FILE])
-    lab, journal = LabProgress(), GradeJournal(job.out / FILE)
+    lab, grade_log = LabProgress(), GradeLog(job.out / FILE)
     pool, shown = WorkerPool(args.jobs), ""
     print(f"watching {job.submissions}; press Ctrl-C to stop", file=out)
     try:
         for _ in itertools.count() if rounds is None else range(rounds):
             with job.entries(args.system) as entries:
                 people = {entry.learner.id: entry.learner for entry in entries}
-                for _ in grade_class(job.grader, entries, journal, pool, args.jobs, keep=True):
+                for _ in grade_class(job.grader, entries, grade_log, pool, args.jobs, keep=True):
                     pass
-            lab.update(journal.read(list(people)))
+            lab.update(grade_log.read(list(people)))
             text = "\n".join(map(printable, lines(lab, people, job.grader.exercises)))
             if text != shown:
                 print(f"\n{text}", file=out, flush=True)
@@ -368,7 +370,7 @@ def _watch(args: argparse.Namespace, job: GradingJob, out: TextIO, *, rounds: in
             time.sleep(POLL_SECONDS if rounds is None else 0)
     finally:
         pool.close()
-        journal.close()
+        grade_log.close()
     return 0
 
 

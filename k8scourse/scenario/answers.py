@@ -8,10 +8,10 @@ from typing import Any
 
 from k8scourse.scenario import values
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.findings import CommandOutput, Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.scenario.shortfalls import Shortfall, shortfall
 
 Argument = Mapping[str, Any]
 
@@ -26,7 +26,7 @@ def accepted(context: ScenarioContext, _: Any) -> UnmetExpectation | None:
 def rejected(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     answer = context.response({})
     if answer.ok:
-        return UnmetExpectation(shortfall("request_succeeded"))
+        return UnmetExpectation(failure_reason("request_succeeded"))
     status = answer.status or {}
     fits = (
         ("code" not in argument or status.get("code") == argument["code"])
@@ -56,8 +56,8 @@ def no_warning(context: ScenarioContext, _: Any) -> UnmetExpectation | None:
     return UnmetExpectation(_found_warnings(warnings)) if warnings else None
 
 
-def _found_warnings(warnings: Sequence[str]) -> Shortfall:
-    return shortfall("warnings_sent", warnings=tuple(warnings)) if warnings else shortfall("no_warning_sent")
+def _found_warnings(warnings: Sequence[str]) -> FailureReason:
+    return failure_reason("warnings_sent", warnings=tuple(warnings)) if warnings else failure_reason("no_warning_sent")
 
 
 @expectation("output", checks_response=True)

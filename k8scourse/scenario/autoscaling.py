@@ -7,11 +7,11 @@ from typing import Any
 
 from k8scourse.kube.machinery.timestamps import format_time
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
 from k8scourse.scenario.objects import read_field
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.scenario.shortfalls import shortfall
 from k8scourse.scenario.values import json_equal, nanoseconds
 
 Argument = Mapping[str, Any]
@@ -157,7 +157,7 @@ def each_job(context: ScenarioContext, argument: Argument) -> UnmetExpectation |
     """Check a field of every Job that the last sync created."""
     created = _created_jobs(context)
     if not created:
-        return UnmetExpectation(shortfall("no_job_created"))
+        return UnmetExpectation(failure_reason("no_job_created"))
     for job in created:
         found = read_field({"kind": "Job", **job}, argument["path"])
         if not json_equal(found, argument["equals"]):

@@ -12,10 +12,10 @@ from k8scourse.kube.images.reference import ImageReferenceError, default_pull_po
 from k8scourse.kube.shell.tree import Directory, File, Link, Node, find
 from k8scourse.scenario.backend import Backend
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.scenario.shortfalls import Shortfall, shortfall
 from k8scourse.scenario.values import contains_all
 
 if TYPE_CHECKING:
@@ -43,10 +43,10 @@ def build(context: ScenarioContext, argument: Argument) -> ActionResponse:
     return ActionResponse(ok=False, stdout="", stderr=str(_build_result(done)), exit_code=1)
 
 
-def _build_result(done: Build) -> Shortfall:
+def _build_result(done: Build) -> FailureReason:
     if done.error is None:
-        return shortfall("build_succeeded")
-    return shortfall("build_error", line=done.error.line or None, error=str(done.error))
+        return failure_reason("build_succeeded")
+    return failure_reason("build_error", line=done.error.line or None, error=str(done.error))
 
 
 @action("write_files", fills=False)
@@ -97,7 +97,7 @@ def build_error(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
     """Check that the last build failed with the given message and line."""
     error = _last_build(context).error
     if error is None:
-        return UnmetExpectation(shortfall("build_succeeded"))
+        return UnmetExpectation(failure_reason("build_succeeded"))
     line = error.line if error.names_line or argument.get("line") else None
     fits = argument.get("line", line or 0) == (line or 0)
     if fits and contains_all(str(error), argument.get("message_contains", [])):
@@ -138,7 +138,7 @@ def image_file(context: ScenarioContext, argument: Argument) -> UnmetExpectation
     """Check the existence and attributes of a file in the image."""
     node = find(_last_successful_build(context).root, argument["file"], follow=False)
     if node is None:
-        missing = shortfall("image_lacks_file", path=argument["file"])
+        missing = failure_reason("image_lacks_file", path=argument["file"])
         return UnmetExpectation(missing) if argument.get("exists", True) else None
     found = _file_attributes(node)
     if not argument.get("exists", True):
@@ -209,8 +209,8 @@ def _has_finding(context: ScenarioContext, argument: Argument) -> bool:
 def _lint_mismatch(context: ScenarioContext) -> UnmetExpectation:
     findings = tuple((finding.line, finding.rule) for finding in _last_build(context).findings)
     if not findings:
-        return UnmetExpectation(shortfall("no_lint_findings"))
-    return UnmetExpectation(shortfall("lint_findings", findings=findings))
+        return UnmetExpectation(failure_reason("no_lint_findings"))
+    return UnmetExpectation(failure_reason("lint_findings", findings=findings))
 
 
 @expectation("lint")
@@ -230,7 +230,7 @@ def not_pulled(context: ScenarioContext, argument: str) -> UnmetExpectation | No
     """Check that the last build did not resolve the given image. The name may contain shell wildcards."""
     pulled = _last_build(context).plan.pulled
     images = fnmatch.filter(pulled, argument)
-    return UnmetExpectation(shortfall("images_pulled", images=tuple(images))) if images else None
+    return UnmetExpectation(failure_reason("images_pulled", images=tuple(images))) if images else None
 
 
 @expectation("layer_bytes")
@@ -240,7 +240,7 @@ def layer_bytes(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
     return (
         None
         if argument.get("at_least", size) <= size <= argument.get("at_most", size)
-        else UnmetExpectation(shortfall("layer_size", size=size))
+        else UnmetExpectation(failure_reason("layer_size", size=size))
     )
 
 
@@ -264,7 +264,7 @@ def image_reference(context: ScenarioContext, argument: Argument) -> UnmetExpect
         return (
             None
             if "invalid" in argument and contains_all(str(error), argument["invalid"])
-            else UnmetExpectation(shortfall("input_invalid", error=str(error)))
+            else UnmetExpectation(failure_reason("input_invalid", error=str(error)))
         )
     found = {
         "repository": parsed.repository,

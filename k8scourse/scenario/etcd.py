@@ -30,10 +30,10 @@ from k8scourse.kube.etcd.requests import (
 from k8scourse.kube.etcd.service import Caller, Etcd, Snapshot
 from k8scourse.kube.etcd.watcher import Event, Watcher
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.scenario.shortfalls import shortfall
 from k8scourse.scenario.values import as_list, is_one_of, matches_subset, nanoseconds
 
 Argument = Mapping[str, Any]
@@ -463,7 +463,7 @@ def _with_leases(context: ScenarioContext, value: Any) -> Any:
 def response(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     answer = _referenced_response(context, argument)
     if not answer.ok:
-        return UnmetExpectation(shortfall("etcd_rejected", error=answer.message))
+        return UnmetExpectation(failure_reason("etcd_rejected", error=answer.message))
     expected = {name: value for name, value in argument.items() if name != "of"}
     for name in ("ttl", "granted_ttl"):
         if name in expected:
@@ -479,14 +479,14 @@ def response(context: ScenarioContext, argument: Argument) -> UnmetExpectation |
 @expectation("etcd.ok")
 def ok(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     answer = _referenced_response(context, argument)
-    return None if answer.ok else UnmetExpectation(shortfall("etcd_rejected", error=answer.message))
+    return None if answer.ok else UnmetExpectation(failure_reason("etcd_rejected", error=answer.message))
 
 
 @expectation("etcd.error")
 def error(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     answer = _referenced_response(context, argument)
     if answer.ok:
-        return UnmetExpectation(shortfall("request_succeeded"))
+        return UnmetExpectation(failure_reason("request_succeeded"))
     status = answer.status or {}
     fits = argument.get("code", status["code"]) == status["code"]
     if fits and ("message" not in argument or is_one_of(status["message"], argument["message"])):
@@ -511,7 +511,7 @@ def watched(context: ScenarioContext, argument: Argument) -> UnmetExpectation | 
 def watch_canceled(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     found = _watcher(context, argument["of"]).canceled_at
     if not found:
-        return UnmetExpectation(shortfall("watch_active"))
+        return UnmetExpectation(failure_reason("watch_active"))
     holds = argument.get("compact_revision", found) == found
     return None if holds else UnmetExpectation(Observed({"compact_revision": found}))
 
@@ -532,7 +532,7 @@ def alarms(context: ScenarioContext, argument: Argument) -> UnmetExpectation | N
 def _check_fields(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     answer = _referenced_response(context, argument)
     if not answer.ok:
-        return UnmetExpectation(shortfall("etcd_rejected", error=answer.message))
+        return UnmetExpectation(failure_reason("etcd_rejected", error=answer.message))
     found = {name: answer.body[name] for name in argument if name != "of"}
     return None if all(argument[name] == value for name, value in found.items()) else UnmetExpectation(Observed(found))
 
@@ -546,7 +546,9 @@ def leader_changed(context: ScenarioContext, _: Any) -> UnmetExpectation | None:
     etcd = context.backend.etcd
     if etcd.has_new_leader:
         return None
-    return UnmetExpectation(shortfall("etcd_leader", member=etcd.leader) if etcd.leader else shortfall("no_leader"))
+    return UnmetExpectation(
+        failure_reason("etcd_leader", member=etcd.leader) if etcd.leader else failure_reason("no_leader")
+    )
 
 
 @expectation("etcd.key")
@@ -556,7 +558,9 @@ def key(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None
     record = etcd.store.get(argument["key"])
     if argument.get("exists", True) != (record is not None):
         name = argument["key"]
-        return UnmetExpectation(shortfall("key_exists", key=name) if record else shortfall("key_missing", key=name))
+        return UnmetExpectation(
+            failure_reason("key_exists", key=name) if record else failure_reason("key_missing", key=name)
+        )
     if record is None:
         return None
     found: dict[str, Any] = {name: getattr(record, name) for name in ("create_revision", "mod_revision", "version")}

@@ -30,7 +30,7 @@ class UndefinedNameError(K8sCourseError, ValueError):
 class UnmetExpectation:
     """The actual value for an unmet expectation.
 
-    *found* is data, such as a finding or a `Shortfall`, and is displayed with ``str()``. *about* is the (kind,
+    *found* is data, such as a finding or a `FailureReason`, and is displayed with ``str()``. *about* is the (kind,
     namespace, name) of the object to explain. *reason* is why a traced request failed.
     """
 
@@ -40,7 +40,7 @@ class UnmetExpectation:
 
     def __post_init__(self) -> None:
         if isinstance(self.found, str):
-            raise TypeError("`found` must be a finding or a shortfall, and not a sentence")
+            raise TypeError("`found` must be a finding or a failure reason, and not a sentence")
 
 
 ActionHandler = Callable[["ScenarioContext", Any], "ActionResponse | None"]

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
-from k8scourse.scenario.shortfalls import Shortfall, shortfall
 from k8scourse.scenario.values import show
 
 Argument = Mapping[str, Any]
@@ -35,7 +35,7 @@ def connect_matrix(context: ScenarioContext, argument: Argument) -> UnmetExpecta
         found = context.backend.connect(source, target, port, protocol)
         if found.allowed == ((source, target) in denied):
             wrong.append((source, target, found.why))
-    return UnmetExpectation(shortfall("connections_differ", connections=tuple(wrong))) if wrong else None
+    return UnmetExpectation(failure_reason("connections_differ", connections=tuple(wrong))) if wrong else None
 
 
 @expectation("route")
@@ -47,7 +47,9 @@ def route(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
     if found == argument["service"]:
         return None
     url = argument["url"]
-    return UnmetExpectation(shortfall("routed", url=url, service=found) if found else shortfall("not_routed", url=url))
+    return UnmetExpectation(
+        failure_reason("routed", url=url, service=found) if found else failure_reason("not_routed", url=url)
+    )
 
 
 @expectation("dns")
@@ -65,13 +67,13 @@ def dns(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None
     return None if holds else UnmetExpectation(_resolution(argument["host"], found.addresses, found.alias))
 
 
-def _resolution(host: str, addresses: tuple[str, ...], alias: str) -> Shortfall:
+def _resolution(host: str, addresses: tuple[str, ...], alias: str) -> FailureReason:
     addresses = tuple(sorted(addresses))
     if alias:
-        return shortfall("name_is_alias", host=host, alias=alias, addresses=addresses)
+        return failure_reason("name_is_alias", host=host, alias=alias, addresses=addresses)
     if addresses:
-        return shortfall("name_resolves", host=host, addresses=addresses)
-    return shortfall("name_unknown", host=host)
+        return failure_reason("name_resolves", host=host, addresses=addresses)
+    return failure_reason("name_unknown", host=host)
 
 
 def _expected_addresses(context: ScenarioContext, expected: Argument, namespaces: list[str]) -> list[str]:

@@ -11,9 +11,9 @@ from k8scourse.kube.machinery.fieldpath import FieldPathError, get_path
 from k8scourse.scenario import values
 from k8scourse.scenario.comparisons import effective_value, satisfies
 from k8scourse.scenario.context import ScenarioContext, subject_of
+from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import FieldValue, ObjectMissing, ObjectPresent, Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
-from k8scourse.scenario.shortfalls import shortfall
 
 Argument = Mapping[str, Any]
 
@@ -118,7 +118,9 @@ def event(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
         return None
     listed = tuple((item.get("type"), item.get("reason"), item.get("message")) for item in about_it)
     subject = subject_of(argument) if "kind" in argument and "name" in argument else None
-    return UnmetExpectation(shortfall("other_events", events=listed) if listed else shortfall("no_event"), subject)
+    return UnmetExpectation(
+        failure_reason("other_events", events=listed) if listed else failure_reason("no_event"), subject
+    )
 
 
 def _is_about(involved: Mapping[str, Any], argument: Argument) -> bool:
@@ -155,6 +157,6 @@ def _check_replica_history(context: ScenarioContext, argument: Argument) -> Unme
         if (minimum and later - earlier < values.nanoseconds(minimum)) or (
             maximum and later - earlier > values.nanoseconds(maximum)
         ):
-            found = shortfall("scaling_gap", gap=format_duration(later - earlier))
+            found = failure_reason("scaling_gap", gap=format_duration(later - earlier))
             return UnmetExpectation(found, subject_of(argument))
     return None

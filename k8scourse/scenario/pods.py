@@ -8,10 +8,10 @@ from typing import Any
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.scenario import values
 from k8scourse.scenario.context import ScenarioContext, pod_subject_of
+from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import ContainerStatus, ObjectMissing, Observed, PodBound, PodUnbound
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
 from k8scourse.scenario.objects import condition_of, reason_and_message_match
-from k8scourse.scenario.shortfalls import shortfall
 
 Argument = Mapping[str, Any]
 State = tuple[str, Mapping[str, Any]]
@@ -72,7 +72,9 @@ def container(context: ScenarioContext, argument: Argument) -> UnmetExpectation 
     found = _status_of(pod, name)
     if found is None:
         phase = get_path(pod, "status.phase")
-        return UnmetExpectation(shortfall("no_container_status", container=name, phase=phase), pod_subject_of(argument))
+        return UnmetExpectation(
+            failure_reason("no_container_status", container=name, phase=phase), pod_subject_of(argument)
+        )
     if "argv" in argument:
         argv = context.backend.argv(pod, name)
         if argv != argument["argv"]:

@@ -24,9 +24,9 @@ from k8scourse.kube.etcd.raft.types import (
     Message,
 )
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.findings import Observed, RaftCommits
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
-from k8scourse.scenario.shortfalls import Shortfall, shortfall
 from k8scourse.scenario.values import as_list
 
 Argument = Mapping[str, Any]
@@ -183,11 +183,11 @@ def leader(context: ScenarioContext, argument: Any) -> UnmetExpectation | None:
     if holds:
         return None
     if found:
-        return UnmetExpectation(shortfall("raft_leader", _connectivity(context), node=found))
-    return UnmetExpectation(shortfall("no_leader", _connectivity(context)))
+        return UnmetExpectation(failure_reason("raft_leader", _connectivity(context), node=found))
+    return UnmetExpectation(failure_reason("no_leader", _connectivity(context)))
 
 
-def _connectivity(context: ScenarioContext) -> Shortfall | None:
+def _connectivity(context: ScenarioContext) -> FailureReason | None:
     """Return which nodes are down or cut off, or None if all can reach each other."""
     group = _group(context)
     running = [node for node, member in group.members.items() if member.node is not None]
@@ -195,9 +195,11 @@ def _connectivity(context: ScenarioContext) -> Shortfall | None:
     majority = total // 2 + 1
     sides = dict.fromkeys(tuple(other for other in running if group.linked(node, other)) for node in running)
     if len(sides) > 1:
-        return shortfall("raft_partitioned", running=len(running), total=total, sides=tuple(sides), majority=majority)
+        return failure_reason(
+            "raft_partitioned", running=len(running), total=total, sides=tuple(sides), majority=majority
+        )
     if len(running) < total:
-        return shortfall("raft_nodes_down", running=len(running), total=total, majority=majority)
+        return failure_reason("raft_nodes_down", running=len(running), total=total, majority=majority)
     return None
 
 
@@ -212,14 +214,14 @@ def agree(context: ScenarioContext, argument: list[int]) -> UnmetExpectation | N
     if len(known) == 1 and all(view is not None and view[1] for view in known):
         return None
     states = [_view_of(node, view) for node, view in views.items()]
-    return UnmetExpectation(shortfall("raft_disagreement", *states, _connectivity(context)))
+    return UnmetExpectation(failure_reason("raft_disagreement", *states, _connectivity(context)))
 
 
-def _view_of(node: int, view: tuple[int, int] | None) -> Shortfall:
+def _view_of(node: int, view: tuple[int, int] | None) -> FailureReason:
     if view is None:
-        return shortfall("raft_view_missing", node=node)
+        return failure_reason("raft_view_missing", node=node)
     term, leader = view
-    return shortfall("raft_view", node=node, leader=leader or "nobody", term=term)
+    return failure_reason("raft_view", node=node, leader=leader or "nobody", term=term)
 
 
 @expectation("raft.role")
@@ -229,8 +231,8 @@ def role(context: ScenarioContext, argument: Argument) -> UnmetExpectation | Non
     if found in as_list(argument["equals"]):
         return None
     if member.node is None:
-        return UnmetExpectation(shortfall("raft_node_stopped", node=member.id))
-    return UnmetExpectation(shortfall("raft_role", node=member.id, role=found))
+        return UnmetExpectation(failure_reason("raft_node_stopped", node=member.id))
+    return UnmetExpectation(failure_reason("raft_role", node=member.id, role=found))
 
 
 @expectation("raft.term")
@@ -246,7 +248,7 @@ def term(context: ScenarioContext, argument: Argument) -> UnmetExpectation | Non
         if name not in marks:
             raise UndefinedNameError(f"no term is marked as {name}")
         holds = found == marks[name] if "same_as" in argument else found > marks[name]
-    return None if holds else UnmetExpectation(shortfall("raft_term", node=argument["node"], term=found))
+    return None if holds else UnmetExpectation(failure_reason("raft_term", node=argument["node"], term=found))
 
 
 @expectation("raft.committed")

@@ -10,9 +10,9 @@ from k8scourse.kube.machinery.duration import human_duration
 from k8scourse.kube.machinery.time_zones import TimeZoneError
 from k8scourse.kube.machinery.timestamps import format_time, parse_time
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
-from k8scourse.scenario.shortfalls import shortfall
 from k8scourse.scenario.values import nanoseconds
 
 
@@ -29,7 +29,7 @@ def cron_next(_: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectati
     try:
         found = _cron_times(argument, max(len(expected), 1))
     except (CronError, TimeZoneError) as error:
-        return UnmetExpectation(shortfall("schedule_invalid", error=str(error)))
+        return UnmetExpectation(failure_reason("schedule_invalid", error=str(error)))
     return None if found == expected else UnmetExpectation(Observed(found))
 
 

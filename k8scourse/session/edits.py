@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING, Any
 from k8scourse.session.actions import Action
 
 if TYPE_CHECKING:
-    from k8scourse.session.recording import Recording
+    from k8scourse.session.event_sourcing import EventSourcedSession
 
 
 class EditReceiver:
     """Writes each edit once, although it may arrive late or several times, and never overwrites an unseen text."""
 
-    def __init__(self, recording: Recording) -> None:
-        self._recording = recording
+    def __init__(self, model: EventSourcedSession) -> None:
+        self._model = model
         self._last_numbers: dict[tuple[str, str], int] = {}
 
     def receive(self, edit: Mapping[str, Any]) -> str:
@@ -32,7 +32,7 @@ class EditReceiver:
         Raises:
             ActionError: If the edit is malformed.
         """
-        recording = self._recording
+        model = self._model
         key = str(edit["writer"]), str(edit["path"])
         number = int(edit["number"])
         if number > self._last_numbers.get(key, 0):
@@ -41,11 +41,11 @@ class EditReceiver:
             except OSError as error:
                 return str(error)
             self._last_numbers[key] = number
-        recording.journal.retry()
-        return recording.journal.error
+        model.action_log.retry()
+        return model.action_log.error
 
     def _write(self, edit: Mapping[str, Any]) -> None:
-        recording = self._recording
+        model = self._model
         write = Action.from_json(["write", edit["path"], edit["text"]])
         present = self._read(write.target)
         if present == write.text:
@@ -54,14 +54,14 @@ class EditReceiver:
             # `kubectl apply -f FOLDER` ignores this extension.
             names = (f"{write.target}.bak{number or ''}" for number in count())
             backup = next(name for name in names if self._read(name) in (None, present))
-            recording.write(backup, present)
-            recording.notices.append(
+            model.write(backup, present)
+            model.notices.append(
                 f"{write.target} was changed before your typing was saved. The other version is now {backup}."
             )
-        recording.write(write.target, write.text)
+        model.write(write.target, write.text)
 
     def _read(self, path: str) -> str | None:
-        workspace = self._recording.cluster.workspace
+        workspace = self._model.cluster.workspace
         if workspace.kind(path) != "file":
             return None
         return _as_saved(workspace.read_bytes(path).decode(errors="replace"))

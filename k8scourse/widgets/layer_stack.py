@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.machinery.text import pluralize
-from k8scourse.views.live.layers import LayerStage
+from k8scourse.views.live.layers import LayerSceneBuilder
 from k8scourse.views.live.scene import Objects
 from k8scourse.widgets.base import Message
 from k8scourse.widgets.live_picture import LivePicture
@@ -23,7 +23,7 @@ class LayerStack(LivePicture):
         <LayerStack 2 stages>
     """
 
-    _stage_type = LayerStage
+    _builder_type = LayerSceneBuilder
 
     def __repr__(self) -> str:
         return f"<LayerStack {pluralize(len(self._scene.levels), 'stage')}>"

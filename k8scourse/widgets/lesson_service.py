@@ -19,7 +19,7 @@ from k8scourse.course.learner.task_card import TaskCard
 from k8scourse.widgets.requests import REQUEST_LOCK
 
 if TYPE_CHECKING:
-    from k8scourse.session.journal import Journal
+    from k8scourse.session.action_log import ActionLog
     from k8scourse.widgets.experiment import ExperimentWidget
     from k8scourse.widgets.workbench import BaseWorkbench
 
@@ -37,7 +37,7 @@ class LessonService:
         self._cells = CellHistory()
         self._notebook: str | None = None
         self._client: str | None = None
-        self._counted_lines: tuple[Journal | None, int] = None, 0
+        self._counted_lines: tuple[ActionLog | None, int] = None, 0
         ipython.events.register("post_run_cell", self._follow_cell)
 
     def connect(self, channel: Any, _message: object) -> None:
@@ -152,11 +152,11 @@ class LessonService:
 
     def _plan(self, request: Message) -> Message:
         if (workbench := self._lesson_workbench) is not None:
-            journal = workbench.recording.journal
-            lines = workbench.recording.session.successful_lines
-            counted_journal, count = self._counted_lines
-            self._cells.add_typed(lines[count:] if journal is counted_journal else lines)
-            self._counted_lines = journal, len(lines)
+            action_log = workbench.model.action_log
+            lines = workbench.model.session.successful_lines
+            counted_action_log, count = self._counted_lines
+            self._cells.add_typed(lines[count:] if action_log is counted_action_log else lines)
+            self._counted_lines = action_log, len(lines)
         return self._cells.plan([Cell(cell["id"], cell["source"]) for cell in request["cells"]])._asdict()
 
     def _follow(self, _request: Message) -> Message:
@@ -182,17 +182,17 @@ class LessonService:
     def _save_edit(self, request: Message) -> Message:
         target = request["target"]
         if target in ("", "sandbox"):
-            recording = self.workbench(target).recording
+            model = self.workbench(target).model
         else:
-            recording = self._course.attempt(self._course.select(target))
-        return {"error": recording.edits.receive(request["edit"])}
+            model = self._course.attempt(self._course.select(target))
+        return {"error": model.edits.receive(request["edit"])}
 
     def _save_logs(self, _request: Message) -> Message:
         """Write what is only in memory, also for tasks that the learner has left. Return the `error` if that fails."""
-        recordings = [*self._course.attempts, *(workbench.recording for workbench in self._workbenches.values())]
-        for recording in recordings:
-            recording.journal.retry()
-        return {"error": next((recording.journal.error for recording in recordings if recording.journal.error), "")}
+        models = [*self._course.attempts, *(workbench.model for workbench in self._workbenches.values())]
+        for model in models:
+            model.action_log.retry()
+        return {"error": next((model.action_log.error for model in models if model.action_log.error), "")}
 
     def _assist(self, request: Message) -> Message:
         """Answer the editor of a cell. The `draft` of a manifest is previewed in the lesson's picture."""

@@ -19,11 +19,11 @@ from k8scourse.views.drawing.markup import Html, element, fragment
 from k8scourse.views.live.details import details
 from k8scourse.views.live.disclosure import Disclosure, SymptomsOnly
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
-from k8scourse.views.live.metadata import MetadataStage
-from k8scourse.views.live.owners import OwnerStage
+from k8scourse.views.live.metadata import MetadataSceneBuilder
+from k8scourse.views.live.owners import OwnerSceneBuilder
 from k8scourse.views.live.preview import Preview, preview_caption
-from k8scourse.views.live.roles import RoleStage
-from k8scourse.views.live.scene import News, Objects, Scene, Stage
+from k8scourse.views.live.roles import RoleSceneBuilder
+from k8scourse.views.live.scene import Caption, Objects, Scene, SceneBuilder
 from k8scourse.views.live.story import Step, before_last_command, objects_at, steps_since
 from k8scourse.views.live.traffic import Audience, shows_result
 from k8scourse.widgets.base import CourseWidget, Message
@@ -46,7 +46,7 @@ _PREMATURE = "Nothing goes wrong, but that proves something only when the earlie
 
 
 def unstored_state(cluster: Cluster) -> object:
-    """Return a value that changes when a picture has news although no object was written."""
+    """Return a value that changes when a picture has a caption although no object was written."""
     view = cluster.view
     kubelet = view.find_component(Kubelet)
     commands = kubelet and (kubelet.tools.processes.execs[-1:], kubelet.tools.processes.last_request)
@@ -71,7 +71,7 @@ class LivePicture(CourseWidget):
         <LivePicture 2 nodes, 3 pods>
     """
 
-    _stage_type: type[Stage] = Stage
+    _builder_type: type[SceneBuilder] = SceneBuilder
     _renderer = traitlets.Unicode("picture").tag(sync=True)
     story = traitlets.List().tag(sync=True)
     """The steps since the last command. Each has a `number`, a `caption`, the `keys` to highlight, and a frame."""
@@ -85,7 +85,7 @@ class LivePicture(CourseWidget):
     def __init__(
         self, cluster: Cluster, *, has_history: bool = True, hides_causes: bool = False, fields: Collection[str] = ()
     ) -> None:
-        self._stage = self._stage_type(fields)
+        self._builder = self._builder_type(fields)
         self._disclosure = SymptomsOnly() if hides_causes else Disclosure()
         self._time = cluster.now
         self._audience = Audience(fields)
@@ -98,7 +98,7 @@ class LivePicture(CourseWidget):
         self._has_looked = False
         self._marks = Marks()
         self._previewed: tuple[Preview, Message] | None = None
-        self._tested: dict[int, tuple[Cluster, Stage, Scene]] = {}
+        self._tested: dict[int, tuple[Cluster, SceneBuilder, Scene]] = {}
         super().__init__(cluster)
 
     def __repr__(self) -> str:
@@ -116,11 +116,13 @@ class LivePicture(CourseWidget):
         decisions = cluster.view.journal.since(self._next_decision) if is_same_store and self._has_looked else ()
         restores = [word(decision.reason) for decision in decisions if decision.reason.code == Code.ETCD_RESTORED]
         is_continued = is_same_store and cluster.revision >= self._revision and not restores
-        recorded = list(self._stage.recorded_news(cluster))
+        recorded = list(self._builder.recorded_captions(cluster))
         if not (is_continued and self._has_looked):
-            list(self._stage.observe(cluster))  # What is already there is no news.
+            list(self._builder.observe(cluster))  # What is already there gets no caption.
             recorded = [
-                (moment, news) for moment, news in recorded if self._revision < moment.revision <= cluster.revision
+                (moment, caption)
+                for moment, caption in recorded
+                if self._revision < moment.revision <= cluster.revision
             ]
         self._has_looked = True
         marks = marks or self._marks
@@ -130,17 +132,17 @@ class LivePicture(CourseWidget):
         self._revision = cluster.revision
         self._time = cluster.now
         self._next_decision = cluster.view.journal.end
-        objects = self._stage.objects_of(cluster)
+        objects = self._builder.objects_of(cluster)
         story = self._with_observations(story, objects)
         self._scene = self._scene_of(objects, cluster.now)
         present = self._present_frame(self._scene, objects)
-        for news in self._told(News(restore.symptom, cause=restore.cause) for restore in restores[:1]):
-            story.append(self._numbered(present, news))
-        story += self._news_from_visitors(present)
+        for caption in self._told(Caption(restore.symptom, cause=restore.cause) for restore in restores[:1]):
+            story.append(self._numbered(present, caption))
+        story += self._captions_from_visitors(present)
         self._heading_html = present["heading"]
         with self.hold_sync():
             self.story = story[-MAX_STORY_LENGTH:]
-            self.present = {**present, "invitation": self._stage.invitation}
+            self.present = {**present, "invitation": self._builder.invitation}
             self.html = self.static_html()
 
     def note_printed(self, outputs: Sequence[str]) -> None:
@@ -181,12 +183,12 @@ class LivePicture(CourseWidget):
 
     def frames_of(self, moments: Sequence[tuple[str, Cluster]]) -> list[Message]:
         """Return a step for each caption and copy of the cluster, with its scene as `text`. Nothing is played."""
-        stage = self._stage.fork()
+        builder = self._builder.fork()
         steps = []
         for caption, cluster in moments:
-            list(stage.observe(cluster))
-            scene, frame = self._frame_of_copy(stage, cluster, Marks())
-            steps.append(self._numbered(frame, News(caption)) | {"text": to_text(scene)})
+            list(builder.observe(cluster))
+            scene, frame = self._frame_of_copy(builder, cluster, Marks())
+            steps.append(self._numbered(frame, Caption(caption)) | {"text": to_text(scene)})
         return steps
 
     def show_preview(self, preview: Preview | None, *, is_outdated: bool = False) -> None:
@@ -196,7 +198,7 @@ class LivePicture(CourseWidget):
             preview: The effect of the manifest, or None to end the preview.
             is_outdated: Whether the manifest has been edited since, and cannot be applied now.
         """
-        if preview is None or not preview.edits or not self._stage.has_preview:
+        if preview is None or not preview.edits or not self._builder.has_preview:
             self._previewed = None
             self.preview = {}
             return
@@ -215,7 +217,7 @@ class LivePicture(CourseWidget):
         return {"details": self._details, "focus": self._focus}
 
     def _focus(self, message: Message) -> Message:
-        self._stage.focus_on(str(message["name"]))
+        self._builder.focus_on(str(message["name"]))
         self.refresh()
         if self._previewed:
             preview = self._previewed[0]
@@ -224,23 +226,23 @@ class LivePicture(CourseWidget):
         return {}
 
     def _details(self, message: Message) -> Message:
-        cluster, stage, scene = self._tested.get(message.get("step", 0), (self.cluster, self._stage, self._scene))
+        cluster, builder, scene = self._tested.get(message.get("step", 0), (self.cluster, self._builder, self._scene))
         if message.get("is_preview") and self._previewed:
             cluster = self._previewed[0].cluster
-            stage, scene, _ = self._preview_scene(cluster)
-        return {"html": details(cluster, str(message["key"]), stage, scene, lesson_notes, self._disclosure)}
+            builder, scene, _ = self._preview_scene(cluster)
+        return {"html": details(cluster, str(message["key"]), builder, scene, lesson_notes, self._disclosure)}
 
-    def _preview_scene(self, fork: BaseCluster) -> tuple[Stage, Scene, list[str]]:
-        """Return a stage and its scene for a fork, and the keys of the cards about which it has news."""
-        stage = self._stage.fork()
-        keys = [key for news in self._told(stage.observe(fork)) for key in news.keys]
-        return stage, self._disclosure.scene(stage.scene_at(fork, stage.objects_of(fork), fork.now)), keys
+    def _preview_scene(self, fork: BaseCluster) -> tuple[SceneBuilder, Scene, list[str]]:
+        """Return a scene builder and its scene for a fork, and the keys of the cards about which it has a caption."""
+        builder = self._builder.fork()
+        keys = [key for caption in self._told(builder.observe(fork)) for key in caption.keys]
+        return builder, self._disclosure.scene(builder.scene_at(fork, builder.objects_of(fork), fork.now)), keys
 
     def _preview_frame(self, preview: Preview) -> Message:
         fork = preview.cluster
-        stage, scene, affected = self._preview_scene(fork)
+        builder, scene, affected = self._preview_scene(fork)
         written = [write.key for write in preview.writes if not write.key.startswith("Node/")]
-        traffic = self._traffic_on(fork, stage.objects_of(fork))
+        traffic = self._traffic_on(fork, builder.objects_of(fork))
         return {
             "traffic": self._shown_traffic(scene, traffic),
             "scene": Drawing(is_interactive=True, previewed={*affected, *written}).html(scene),
@@ -248,18 +250,18 @@ class LivePicture(CourseWidget):
         }
 
     def _new_story(self) -> list[Message]:
-        self._stage.begin_story()
+        self._builder.begin_story()
         self._command_time = None
         return []
 
-    def _continued_story(self, marks: Marks, recorded: Sequence[tuple[Moment, News]]) -> list[Message]:
+    def _continued_story(self, marks: Marks, recorded: Sequence[tuple[Moment, Caption]]) -> list[Message]:
         """Return the story with the steps that the history has gained. A command begins a new one."""
         cluster = self.cluster
         told = [step["cause"] for step in self.story]
         steps = steps_since(
             cluster,
             self._revision,
-            self._stage,
+            self._builder,
             first_decision=self._next_decision,
             recorded=recorded,
             told=told,
@@ -268,25 +270,25 @@ class LivePicture(CourseWidget):
         is_new = not self.story or any(step.is_command for step in steps)
         story = self._new_story() if is_new else list(self.story)
         if steps:
-            self._stage.observe_first(cluster)
-        for time, observed in self._stage.moments(cluster, self._time):
-            if (news := self._disclosure.told(observed)) is None:
+            self._builder.observe_first(cluster)
+        for time, observed in self._builder.moments(cluster, self._time):
+            if (caption := self._disclosure.told(observed)) is None:
                 continue
-            objects = objects_at(cluster, self._stage, self._revision, time)
+            objects = objects_at(cluster, self._builder, self._revision, time)
             end = Moment(time, cluster.revision, cluster.view.journal.end)
-            steps.append(Step(news.caption, list(news.keys), end, objects, False, news.cause, True))
+            steps.append(Step(caption.text, list(caption.keys), end, objects, False, caption.cause, True))
         return story + self._frames(sorted(steps, key=lambda step: step.time), marks)
 
     def _with_observations(self, story: list[Message], objects: Objects) -> list[Message]:
         """Add the steps that no history holds, such as those of a build."""
         was_empty = story[-1:] != self.story[-1:] and self._scene_of(objects, self.cluster.now).is_empty
-        for news in self._told(self._stage.observe(self.cluster)):
+        for caption in self._told(self._builder.observe(self.cluster)):
             if was_empty:
                 # The new steps would play over the note that there is nothing to show.
                 story = [step for step in story if step in self.story]
                 was_empty = False
-            step = self._numbered(self._present_frame(self._scene_of(objects, self.cluster.now), objects), news)
-            story = [step] if news.is_command else [*story, step]
+            step = self._numbered(self._present_frame(self._scene_of(objects, self.cluster.now), objects), caption)
+            story = [step] if caption.is_command else [*story, step]
         return story
 
     def _present_frame(self, scene: Scene, objects: Objects) -> Message:
@@ -296,32 +298,32 @@ class LivePicture(CourseWidget):
 
     def _test_steps(self, test: PlayedTest, place: str, ticked: frozenset[str]) -> list[Message]:
         """Return the frames of a test. If it passes, the last of them adds its goal to those that are *ticked*."""
-        stage = self._stage.fork()
+        builder = self._builder.fork()
         banner = caption_html(f"**{test.goal.test or 'The result'}** · on {place}")
         steps = []
         for index, (caption, cluster) in enumerate(test.moments):
             is_last = index + 1 == len(test.moments)
-            changes = list(self._told(stage.observe(cluster)))
+            changes = list(self._told(builder.observe(cluster)))
             met = ticked | {test.goal.id} if is_last and test.verdict == "passed" else ticked
-            scene, frame = self._frame_of_copy(stage, cluster, Marks(met))
+            scene, frame = self._frame_of_copy(builder, cluster, Marks(met))
             # The first moment differs from the present only because the copy has had time to settle.
-            observed = " ".join(change.caption for change in changes) if index else ""
+            observed = " ".join(change.text for change in changes) if index else ""
             ending = _PREMATURE if test.is_premature else test.failure
             text = f"{caption} {ending if is_last else ''}".strip() or test.goal.text
-            step = self._numbered(frame, News(text, cause=observed))
+            step = self._numbered(frame, Caption(text, cause=observed))
             step["duration"] = max(_MS_PER_CHARACTER * len(text + observed), _MIN_TEST_MS)
             step["verdict"] = test.verdict if is_last else ""
             step["refuted"] = [test.goal.id] if step["verdict"] == "failed" else []
             step["awaited"] = [] if is_last or (test.goal.id in ticked and not test.failure) else [test.goal.id]
             step["since"] = test.started // SECOND
-            self._tested[step["number"]] = cluster, stage, scene
+            self._tested[step["number"]] = cluster, builder, scene
             steps.append(step | {"banner": banner, "is_main": True})
         return steps
 
-    def _frame_of_copy(self, stage: Stage, cluster: Cluster, marks: Marks) -> tuple[Scene, Message]:
-        """Return the scene and the frame of a copy of the cluster, which *stage* has observed."""
-        objects = stage.objects_of(cluster)
-        scene = self._disclosure.scene(stage.scene_at(cluster, objects, cluster.now))
+    def _frame_of_copy(self, builder: SceneBuilder, cluster: Cluster, marks: Marks) -> tuple[Scene, Message]:
+        """Return the scene and the frame of a copy of the cluster, which *builder* has observed."""
+        objects = builder.objects_of(cluster)
+        scene = self._disclosure.scene(builder.scene_at(cluster, objects, cluster.now))
         frame = self._frame(scene, self._traffic_on(cluster, objects), cluster.now, marks)
         return scene, frame | {"heading": self._heading(cluster.view.api_problem)}
 
@@ -329,9 +331,9 @@ class LivePicture(CourseWidget):
         """Return the frames on the way to the present, which has *marks*."""
         scenes = []
         for step in steps:
-            self._stage.moment = step.moment
+            self._builder.moment = step.moment
             scenes.append(self._scene_of(step.objects, step.time))
-        self._stage.moment = None
+        self._builder.moment = None
         throughout = marks._replace(met=marks.met & self._marks.met)
         earlier = steps[0].objects if steps else {}
         results = {step.time: step for step in steps}
@@ -344,13 +346,13 @@ class LivePicture(CourseWidget):
             is_present = is_last and step.time == self.cluster.now
             frame = self._frame(scenes[index], traffic, step.time, marks if is_present else throughout)
             frame["heading"] = self._heading(self.cluster.view.control_plane_states.at(step.moment).api_problem)
-            news = News(step.caption, step.keys, step.is_command, step.cause)
+            caption = Caption(step.caption, step.keys, step.is_command, step.cause)
             if step.is_command or self._command_time is None:
                 self._command_time = step.time
-            frames.append(self._numbered(frame, news, step.time - self._command_time) | {"is_main": step.is_main})
+            frames.append(self._numbered(frame, caption, step.time - self._command_time) | {"is_main": step.is_main})
             if is_result:
                 earlier = step.objects
-                frames += self._news_from_visitors(frame)
+                frames += self._captions_from_visitors(frame)
         return frames
 
     def _traffic(self, objects: Objects, time: int, *, is_result: bool) -> Message | None:
@@ -361,46 +363,46 @@ class LivePicture(CourseWidget):
         traffic = self.present["traffic"] and copy(self._audience).at(fork, objects, fork.now)
         return traffic and self._disclosure.traffic(traffic)
 
-    def _told(self, news: Iterable[News]) -> Iterator[News]:
-        return filter(None, map(self._disclosure.told, news))
+    def _told(self, captions: Iterable[Caption]) -> Iterator[Caption]:
+        return filter(None, map(self._disclosure.told, captions))
 
-    def _news_from_visitors(self, frame: Message) -> list[Message]:
+    def _captions_from_visitors(self, frame: Message) -> list[Message]:
         """Return a step for each new way in which requests fail, or one if they work again. No object shows this."""
         traffic = frame["traffic"]
         if traffic is None:
             return []
         earlier = self._trouble
         self._trouble = traffic["trouble"]
-        news = [News(caption, cause=cause) for key, (caption, cause) in self._trouble.items() if key not in earlier]
+        captions = [Caption(text, cause=cause) for key, (text, cause) in self._trouble.items() if key not in earlier]
         if earlier and not (self._trouble or traffic["error"]):
-            news = [News("The **visitors** now get the page.")]
-        return [self._numbered(frame, one) | {"is_main": True} for one in news]
+            captions = [Caption("The **visitors** now get the page.")]
+        return [self._numbered(frame, caption) | {"is_main": True} for caption in captions]
 
-    def _numbered(self, frame: Message, news: News, delay: int = 0) -> Message:
+    def _numbered(self, frame: Message, caption: Caption, delay: int = 0) -> Message:
         """Return a step of the story. *delay* is the virtual time since the command, in nanoseconds."""
         self._step_count += 1
-        cause = news.cause
-        caption = caption_html(news.caption)
+        cause = caption.cause
+        html = caption_html(caption.text)
         if cause:
-            caption = fragment(caption, " ", element("span", caption_html(cause), class_="k8s-lp-cause"))
+            html = fragment(html, " ", element("span", caption_html(cause), class_="k8s-lp-cause"))
         return {
             **frame,
             "number": self._step_count,
-            "caption": caption,
+            "caption": html,
             "cause": cause,
-            "action": caption_html(news.caption) if news.is_command else "",
-            "keys": list(news.keys),
+            "action": caption_html(caption.text) if caption.is_command else "",
+            "keys": list(caption.keys),
             "delay": f"+{human_duration(delay)}" if delay >= _NOTICEABLE_DELAY else "",
-            "is_main": news.is_command or bool(cause),
+            "is_main": caption.is_command or bool(cause),
         }
 
     def _scene_of(self, objects: Objects, time: int) -> Scene:
-        return self._disclosure.scene(self._stage.scene_at(self.cluster, objects, time))
+        return self._disclosure.scene(self._builder.scene_at(self.cluster, objects, time))
 
     def _frame(self, scene: Scene, traffic: Message | None, time: int, marks: Marks) -> Message:
         """Return everything that the window shows of one cluster at one *time*, in nanoseconds."""
         return {
-            "scene": Drawing(is_interactive=True).html(self._stage.with_room(scene)),
+            "scene": Drawing(is_interactive=True).html(self._builder.with_room(scene)),
             "traffic": self._shown_traffic(scene, traffic),
             "flows": [flow._asdict() for flow in scene.flows],
             "seconds": time // SECOND,
@@ -413,8 +415,8 @@ class LivePicture(CourseWidget):
 
     def _heading(self, problem: str) -> Html:
         """Return what stands above the scene, given why the API server is down, or ""."""
-        if problem and (outage := self._disclosure.told(News("The API server is down", cause=f": {problem}"))):
-            return element("div", element("b", outage.caption), f"{outage.cause}.", class_="k8s-lp-outage")
+        if problem and (outage := self._disclosure.told(Caption("The API server is down", cause=f": {problem}"))):
+            return element("div", element("b", outage.text), f"{outage.cause}.", class_="k8s-lp-outage")
         remark = self._disclosure.remark
         return element("div", remark, class_="k8s-lp-remark") if remark else Html("")
 
@@ -458,7 +460,7 @@ class ObjectGraph(LivePicture):
         <ObjectGraph 3 nodes, 3 pods>
     """
 
-    _stage_type = OwnerStage
+    _builder_type = OwnerSceneBuilder
 
 
 class RoleGraph(LivePicture):
@@ -473,7 +475,7 @@ class RoleGraph(LivePicture):
         <RoleGraph 3 nodes, 0 pods>
     """
 
-    _stage_type = RoleStage
+    _builder_type = RoleSceneBuilder
 
 
 class MetadataView(LivePicture):
@@ -487,4 +489,4 @@ class MetadataView(LivePicture):
         <MetadataView 3 nodes, 1 pod>
     """
 
-    _stage_type = MetadataStage
+    _builder_type = MetadataSceneBuilder

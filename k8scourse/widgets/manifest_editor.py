@@ -77,11 +77,11 @@ class ManifestEditor(Workbench):
     @property
     def text(self) -> str:
         """The manifest, as it is saved. Assigning to it edits the file."""
-        return self.recording.session.files.texts()[self.path]
+        return self.model.session.files.texts()[self.path]
 
     @text.setter
     def text(self, text: str) -> None:
-        self.recording.write(self.path, text)
+        self.model.write(self.path, text)
 
     def apply(self) -> Output:
         """Do what the Apply button does.
@@ -89,7 +89,7 @@ class ManifestEditor(Workbench):
         Returns:
             What `kubectl apply` printed, and its exit code.
         """
-        return self.recording.run(self._file_command(self.path)[1])
+        return self.model.run(self._file_command(self.path)[1])
 
     def describe_state(self, known: Mapping[str, object]) -> Message:
         controls = {"path": self.path, "controls": self._controls.describe()}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from k8scourse.views.live.connections import ConnectionStage
+from k8scourse.views.live.connections import ConnectionSceneBuilder
 from k8scourse.widgets.live_picture import LivePicture
 
 
@@ -24,7 +24,7 @@ class PolicyGraph(LivePicture):
         <PolicyGraph 2 blocked>
     """
 
-    _stage_type = ConnectionStage
+    _builder_type = ConnectionSceneBuilder
 
     def __repr__(self) -> str:
         return f"<PolicyGraph {sum(not is_allowed for is_allowed in self._scene.connections.values())} blocked>"

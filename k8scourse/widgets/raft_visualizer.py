@@ -8,7 +8,7 @@ from typing import Any
 from k8scourse.api import Cluster
 from k8scourse.views.consensus import RaftLab
 from k8scourse.views.consensus.presets import preset_lab
-from k8scourse.views.live.raft import RaftStage
+from k8scourse.views.live.raft import RaftSceneBuilder
 from k8scourse.widgets.base import Message
 from k8scourse.widgets.live_picture import ChapterPicture
 
@@ -29,7 +29,7 @@ class RaftVisualizer(ChapterPicture):
         <RaftVisualizer 5 members>
     """
 
-    _stage_type = RaftStage
+    _builder_type = RaftSceneBuilder
 
     def __init__(self, subject: Cluster | RaftLab | str = "New cluster", **options: Any) -> None:
         if not isinstance(subject, Cluster):

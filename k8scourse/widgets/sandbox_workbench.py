@@ -7,7 +7,7 @@ from collections.abc import Mapping
 
 from k8scourse.course.learner import added_files
 from k8scourse.course.learner.sandbox import add_files
-from k8scourse.session.recording import Recording
+from k8scourse.session.event_sourcing import EventSourcedSession
 from k8scourse.widgets.base import Message
 from k8scourse.widgets.panels import PANELS, find_panels
 from k8scourse.widgets.workbench import BaseWorkbench, Handler
@@ -26,8 +26,8 @@ _UPLOAD_LIMITS = {
 class SandboxWorkbench(BaseWorkbench):
     """An editor, a terminal and pictures for saved work that has no goals."""
 
-    def __init__(self, recording: Recording) -> None:
-        super().__init__(recording, find_panels(_PANEL_TITLES), "sandbox")
+    def __init__(self, model: EventSourcedSession) -> None:
+        super().__init__(model, find_panels(_PANEL_TITLES), "sandbox")
 
     def __repr__(self) -> str:
         return "<Workbench sandbox>"
@@ -45,6 +45,6 @@ class SandboxWorkbench(BaseWorkbench):
             uploads.append(added_files.Upload(str(file["path"]), int(file["size"]), content))
         self.end_preview()
         try:
-            add_files(self.recording, uploads)
+            add_files(self.model, uploads)
         except added_files.AddFilesError as error:
-            self.recording.notices.append(f"Nothing was added. {error}")
+            self.model.notices.append(f"Nothing was added. {error}")

@@ -8,9 +8,9 @@ from itertools import chain
 from typing import TYPE_CHECKING
 
 from k8scourse.course.checking.answer_cluster import Moment
-from k8scourse.course.checking.finale.incident import Incident
-from k8scourse.course.checking.finale.play import Figure, Incidents, Play
-from k8scourse.course.checking.finale_report import play_of, reference_files, stated_incidents
+from k8scourse.course.checking.finale.drill import Drill
+from k8scourse.course.checking.finale.play import Drills, Figure, Play
+from k8scourse.course.checking.finale_report import play_of, reference_files, stated_drills
 from k8scourse.course.checking.starting_state import deployed_state
 from k8scourse.course.learner.present_goals import is_program_online
 from k8scourse.course.tasks.model import Task
@@ -18,8 +18,8 @@ from k8scourse.course.tasks.variants import Variant
 from k8scourse.simulation.engine import gc_paused
 from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.live.preview import Preview
-from k8scourse.views.live.scene import News, Scene
-from k8scourse.views.live.shop import CLOSED_SHOP, OutsideStage, ShopStage
+from k8scourse.views.live.scene import Caption, Scene
+from k8scourse.views.live.shop import CLOSED_SHOP, OutsideSceneBuilder, ShopSceneBuilder
 from k8scourse.views.live.traffic import Audience
 from k8scourse.widgets.base import Message
 from k8scourse.widgets.frames import Marks, PlayedTest
@@ -36,7 +36,7 @@ _REPORT_MS = 4000
 class ShopPicture(LivePicture):
     """Shows the page that visitors get, the order queue, and the Pods of the shop."""
 
-    _stage_type = ShopStage
+    _builder_type = ShopSceneBuilder
 
     def _shown_traffic(self, scene: Scene, traffic: Message | None) -> Message | None:
         if traffic is None:
@@ -49,7 +49,7 @@ class ShopPicture(LivePicture):
 class OutsidePicture(LivePicture):
     """Shows only what people outside the cluster can see: the visitors' page and the orders."""
 
-    _stage_type = OutsideStage
+    _builder_type = OutsideSceneBuilder
 
     def _shown_traffic(self, scene: Scene, traffic: Message | None) -> Message | None:
         if traffic is None:
@@ -67,45 +67,45 @@ class Finale:
     Attributes:
         count: The number of completed plays.
         progress: What is being simulated, or "".
-        goal_ids: The ID of each incident's goal, by the incident's title.
+        goal_ids: The ID of each drill's goal, by the drill's title.
     """
 
     def __init__(self, task: Task, variant: Variant) -> None:
         self._task = task
         self._variant = variant
         self.play = play_of(task)
-        incidents = stated_incidents(task.instance(variant))
-        self.goal_ids = {title: goal_id for goal_id, (title, _) in incidents.items()}
+        drills = stated_drills(task.instance(variant))
+        self.goal_ids = {title: goal_id for goal_id, (title, _) in drills.items()}
         self._shown = 0
         self.count = 0
         self.progress = ""
-        self.incidents: Incidents = {}
+        self.drills: Drills = {}
         self.reference: dict[str, Figure] = {}
         self.previous: dict[str, str] = {}
 
     def simulate(self, files: Mapping[str, str]) -> Iterator[None]:
-        """Play all incidents, pausing before each. Raises StepLimitError or NotSimulatedError."""
-        incidents = {}
+        """Play all drills, pausing before each. Raises StepLimitError or NotSimulatedError."""
+        drills = {}
         for number, title in enumerate(self.play.titles, 1):
             self.progress = f"Simulating {number} of {len(self.play.titles)}…"
             yield
-            incidents[title] = self._play(files, title)
+            drills[title] = self._play(files, title)
         self.progress = "Playing…"
         yield
-        if self.incidents:
-            self.previous = {name: figure.text for name, figure in self.play.figures(self.incidents).items()}
-        self.incidents = incidents
+        if self.drills:
+            self.previous = {name: figure.text for name, figure in self.play.figures(self.drills).items()}
+        self.drills = drills
         self.count += 1
 
     def simulate_reference(self) -> Iterator[None]:
         """Play the reference solution, once. There is time for that while the learner watches their own shop."""
         if self.reference or not self.has_reference:
             return
-        incidents = {}
+        drills = {}
         for title in self.play.titles:
             yield
-            incidents[title] = self._play(reference_files(self._task, self._variant), title)
-        self.reference = self.play.figures(incidents)
+            drills[title] = self._play(reference_files(self._task, self._variant), title)
+        self.reference = self.play.figures(drills)
 
     @property
     def has_reference(self) -> bool:
@@ -113,11 +113,11 @@ class Finale:
         return self._task.solution is not None
 
     @gc_paused()
-    def _play(self, files: Mapping[str, str], title: str) -> Incident:
+    def _play(self, files: Mapping[str, str], title: str) -> Drill:
         return self.play.run(deployed_state(self._task, files, self._task.instance(self._variant)).cluster, title)
 
     def __call__(self, cluster: Cluster) -> LivePicture:
-        if not self.incidents:
+        if not self.drills:
             return _OpeningPicture(cluster, self.play)
         is_new = self._shown < self.count
         self._shown = self.count
@@ -129,7 +129,7 @@ class _OpeningPicture(ShopPicture):
 
     def __init__(self, cluster: Cluster, play: Play) -> None:
         self._play = play
-        self._stage_type = type("OpeningStage", (ShopStage,), {"invitation": play.invitation})
+        self._builder_type = type("OpeningSceneBuilder", (ShopSceneBuilder,), {"invitation": play.invitation})
         super().__init__(cluster, has_history=False)
 
     def _heading(self, problem: str) -> Html:
@@ -137,7 +137,7 @@ class _OpeningPicture(ShopPicture):
 
 
 class FinalePicture(ShopPicture):
-    """Plays the incidents, and ends with the report or, after that, with the program that the learner has shipped."""
+    """Plays the drills, and ends with the report or, after that, with the program that the learner has shipped."""
 
     def __init__(self, cluster: Cluster, finale: Finale, *, starts_playing: bool) -> None:
         self._finale = finale
@@ -146,78 +146,82 @@ class FinalePicture(ShopPicture):
         super().__init__(cluster, has_history=False)
 
     def refresh(self, marks: Marks | None = None) -> None:
-        incidents = self._finale.incidents
-        self._recording = self._recording or self._incident_steps(incidents)
-        self._heading_html = _program(self._finale.play, incidents, "Report")
+        drills = self._finale.drills
+        self._recording = self._recording or self._drill_steps(drills)
+        self._heading_html = _program(self._finale.play, drills, "Report")
         report = {"scene": _report(self._finale), "traffic": None, "flows": [], "heading": self._heading_html}
         caption = f"This is how your {self._finale.play.subject} did. Select an incident to see it again."
         self._step_count = len(self._recording)
-        story = [*self._recording, self._numbered(report, News(caption)) | {"duration": _REPORT_MS}]
+        story = [*self._recording, self._numbered(report, Caption(caption)) | {"duration": _REPORT_MS}]
         running = self._running_frame()
         if running:
-            story.append(self._numbered(running, News("**Your program is online,** and its visitors get their page.")))
+            story.append(
+                self._numbered(running, Caption("**Your program is online,** and its visitors get their page."))
+            )
         with self.hold_sync():
             self.story = story
             self.present = {**(running or report), "is_recording": True, "starts_playing": self._starts_playing}
 
     def _running_frame(self) -> Message | None:
-        """Return the learner's own cluster, if their program has passed every incident and serves visitors there."""
-        incidents = self._finale.incidents
-        if any(incident.problems for incident in incidents.values()) or not is_program_online(self.cluster):
+        """Return the learner's own cluster, if their program has passed every drill and serves visitors there."""
+        drills = self._finale.drills
+        if any(drill.problems for drill in drills.values()) or not is_program_online(self.cluster):
             return None
-        objects = self._stage.objects_of(self.cluster)
+        objects = self._builder.objects_of(self.cluster)
         frame = self._present_frame(self._scene_of(objects, self.cluster.now), objects)
-        del frame["met"]  # As beside the report, the card shows the results of the incidents.
-        return frame | {"heading": _program(self._finale.play, incidents, "")}
+        del frame["met"]  # As beside the report, the card shows the results of the drills.
+        return frame | {"heading": _program(self._finale.play, drills, "")}
 
-    def _incident_steps(self, incidents: Incidents) -> list[Message]:
+    def _drill_steps(self, drills: Drills) -> list[Message]:
         steps = []
         awaited = set(self._finale.goal_ids.values())
-        for title, incident in incidents.items():
-            self._stage.begin_story()
+        for title, drill in drills.items():
+            self._builder.begin_story()
             # All scenes come first, so that each node has its final size from the start.
-            scenes = [self._scene_at(moment) for moment in incident.moments]
-            for moment, scene in zip(incident.moments, scenes, strict=True):
-                heading = _program(self._finale.play, incidents, title)
+            scenes = [self._scene_at(moment) for moment in drill.moments]
+            for moment, scene in zip(drill.moments, scenes, strict=True):
+                heading = _program(self._finale.play, drills, title)
                 steps.append(self._step(moment, scene) | {"heading": heading, "awaited": sorted(awaited)})
             awaited.discard(self._finale.goal_ids.get(title, ""))
             self._scene = scenes[-1]
         return steps
 
     def play(self, tests: Sequence[PlayedTest], marks: Marks, *, stays: bool, is_on_new_cluster: bool) -> None:
-        pass  # The incidents are the tests, and the report is their result.
+        pass  # The drills are the tests, and the report is their result.
 
     def show_preview(self, preview: Preview | None, *, is_outdated: bool = False) -> None:
         pass  # The report stays in view while the learner improves a file.
 
     def _scene_at(self, moment: Moment) -> Scene:
-        list(self._stage.observe(moment.cluster))
-        scene = self._stage.scene_at(moment.cluster, self._stage.objects_of(moment.cluster), moment.cluster.now)
+        list(self._builder.observe(moment.cluster))
+        scene = self._builder.scene_at(moment.cluster, self._builder.objects_of(moment.cluster), moment.cluster.now)
         return replace(scene, flows=moment.flows)
 
     def _step(self, moment: Moment, scene: Scene) -> Message:
-        traffic = Audience().at(moment.cluster, self._stage.objects_of(moment.cluster), moment.cluster.now)
+        traffic = Audience().at(moment.cluster, self._builder.objects_of(moment.cluster), moment.cluster.now)
         marks = Marks(frozenset(self._finale.goal_ids.values()))
-        step = self._numbered(self._frame(scene, traffic, moment.cluster.now, marks), News(moment.caption, moment.keys))
+        step = self._numbered(
+            self._frame(scene, traffic, moment.cluster.now, marks), Caption(moment.caption, moment.keys)
+        )
         since = step["seconds"] - moment.seconds
         return step | {"duration": _MS_PER_CHARACTER * len(moment.caption), "since": since}
 
 
-def _program(play: Play, incidents: Incidents, current: str) -> Html:
-    """Return the row of incidents, with the result of those before *current*. Selecting one plays it."""
+def _program(play: Play, drills: Drills, current: str) -> Html:
+    """Return the row of drills, with the result of those before *current*. Selecting one plays it."""
     items = []
     first_step = 0
-    is_past = bool(incidents)
+    is_past = bool(drills)
     for title in (*play.titles, "Report"):
         is_past = is_past and title != current
         result = None
-        if is_past and title in incidents and not incidents[title].has_problem("not_online"):
-            result = "failed" if incidents[title].problems else "passed"
+        if is_past and title in drills and not drills[title].has_problem("not_online"):
+            result = "failed" if drills[title].problems else "passed"
         button = element(
             "button",
             title,
             type="button",
-            disabled=None if incidents else "disabled",
+            disabled=None if drills else "disabled",
             data_step=str(first_step),
             data_stays=None if title in play.titles else "true",
             data_result=result,
@@ -225,7 +229,7 @@ def _program(play: Play, incidents: Incidents, current: str) -> Html:
             aria_current="step" if title == current else None,
         )
         items.append(button)
-        first_step += len(incidents[title].moments) if title in incidents else 0
+        first_step += len(drills[title].moments) if title in drills else 0
     return element("div", items, class_="k8s-finale-program")
 
 
@@ -236,7 +240,7 @@ def _report(finale: Finale) -> Html:
     if finale.previous:
         headings.append("Last play")
     rows = [element("tr", [element("th", heading, scope="col") for heading in headings])]
-    for name, figure in finale.play.figures(finale.incidents).items():
+    for name, figure in finale.play.figures(finale.drills).items():
         reference = finale.reference.get(name, Figure("…"))
         cells = [element("td", figure.text, data_missed=str(figure.is_missed).lower())]
         if finale.has_reference:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.storage.well_known import CLAIMS, VOLUMES
-from k8scourse.views.live.storage import StorageStage
+from k8scourse.views.live.storage import StorageSceneBuilder
 from k8scourse.widgets.live_picture import LivePicture
 
 
@@ -40,7 +40,7 @@ class StorageMap(LivePicture):
         <StorageMap 1 claim, 1 volume>
     """
 
-    _stage_type = StorageStage
+    _builder_type = StorageSceneBuilder
 
     def __repr__(self) -> str:
         counts = [len(self.cluster.view.informers.list(resource)) for resource in (CLAIMS, VOLUMES)]

@@ -27,7 +27,7 @@ from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals, read_arrivals
 from k8scourse.kube.machinery.duration import MINUTE, parse_duration
 from k8scourse.scenario.keywords import NotSimulatedError
-from k8scourse.session.journal import has_work
+from k8scourse.session.action_log import has_work
 from k8scourse.session.session import FileUse, note
 from k8scourse.simulation.engine import StepLimitError, gc_paused
 from k8scourse.widgets.base import Message
@@ -40,7 +40,7 @@ from k8scourse.widgets.workbench import BaseWorkbench, Handler
 if TYPE_CHECKING:
     from k8scourse.widgets.shop_picture import Finale
 
-_INCIDENTS = "Incidents"
+_DRILLS = "Incidents"
 
 _IDLE_FACTOR = 5
 """While only time passes, the goals are checked again after this many times as long as the last check took."""
@@ -107,7 +107,7 @@ class TaskWorkbench(BaseWorkbench):
         # The commands that set the task up are not the learner's.
         panels = find_panels(names, hides_causes=hides_causes, has_history=False)
         if self._finale:
-            panels = {_INCIDENTS: self._finale, **panels}
+            panels = {_DRILLS: self._finale, **panels}
         self._load = _load_of(attempt.instance)
         super().__init__(attempt, panels, attempt.key, hides_causes=hides_causes)
 
@@ -295,11 +295,11 @@ class TaskWorkbench(BaseWorkbench):
 
     def _check_in_steps(self) -> Steps[TaskResult]:
         if self._finale is not None:
-            # The check below reports these errors, and otherwise finds the incidents already played.
+            # The check below reports these errors, and otherwise finds the drills already played.
             with suppress(NotSimulatedError, StepLimitError):
                 yield from self._finale.simulate(self.attempt.session.files.texts())
                 self.panels.close()
-                self.panels.select(_INCIDENTS, self.cluster)
+                self.panels.select(_DRILLS, self.cluster)
                 self.panels.update(self.cluster)
                 yield from self._finale.simulate_reference()
                 if self.panels.widget is not None:
@@ -409,14 +409,14 @@ class TaskWorkbench(BaseWorkbench):
 
     def _cell_signature(self) -> object:
         # A command that changes nothing is part of the log too.
-        entries = sum(action.kind != "wait" for action in self.attempt.journal.actions)
+        entries = sum(action.kind != "wait" for action in self.attempt.action_log.actions)
         return self._work_signature(), self.attempt.signature, entries
 
     def _update_answer(self) -> None:
         """Prepare the answer cells for the views. A cell keeps its starter until the learner does something."""
         attempt = self.attempt
         self._answer_signature = self._cell_signature()
-        if not attempt.has_answer_cells or not (has_work(attempt.journal.actions) or attempt.journal.earlier):
+        if not attempt.has_answer_cells or not (has_work(attempt.action_log.actions) or attempt.action_log.earlier):
             return
         answers = attempt.answers()
         attempt.remember_cells(answers)
@@ -509,9 +509,9 @@ class TaskWorkbench(BaseWorkbench):
         }
 
     def _finale_card(self, task: Message, finale: Finale) -> Message:
-        """Return one goal for each incident. Other goals appear only if they fail."""
-        incidents = finale.goal_ids.values()
-        goals = [goal for goal in task["goals"] if goal["id"] in incidents or goal["verdict"] == "failed"]
+        """Return one goal for each drill. Other goals appear only if they fail."""
+        drills = finale.goal_ids.values()
+        goals = [goal for goal in task["goals"] if goal["id"] in drills or goal["verdict"] == "failed"]
         return {
             "goals": goals,
             "status": finale.progress if self._live_check else "",
@@ -607,7 +607,7 @@ def _load_of(instance: TaskInstance) -> Arrivals | None:
 
 
 def _finale_of(attempt: Attempt) -> Finale | None:
-    if not attempt.task.policy.plays_incidents:
+    if not attempt.task.policy.plays_drills:
         return None
     from k8scourse.widgets.shop_picture import Finale  # Only two tasks need this.
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from k8scourse.views.live.split import SplitStage
+from k8scourse.views.live.split import SplitSceneBuilder
 from k8scourse.widgets.live_picture import ChapterPicture
 
 
@@ -42,7 +42,7 @@ class TrafficSplit(ChapterPicture):
         <TrafficSplit http://shop.example/: 90% stable, 10% canary>
     """
 
-    _stage_type = SplitStage
+    _builder_type = SplitSceneBuilder
 
     def __repr__(self) -> str:
         shares = [f"{card.label}: {card.status}" for level in self._scene.levels[:1] for card in level]

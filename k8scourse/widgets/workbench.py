@@ -1,4 +1,4 @@
-"""The workbench: a view of a recording, with an editor, a terminal and a picture of the cluster."""
+"""The workbench: a view of an event-sourced session, with an editor, a terminal and a picture of the cluster."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from k8scourse.api import Cluster
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals
 from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.session.actions import Action
-from k8scourse.session.recording import Recording, Sandbox
+from k8scourse.session.event_sourcing import EventSourcedSession, Sandbox
 from k8scourse.session.session import FileUse, note
 from k8scourse.views import language_service
 from k8scourse.views.drawing.markup import element
@@ -33,13 +33,13 @@ Handler = Callable[[Message], Message | None]
 
 
 class BaseWorkbench(CourseWidget):
-    """Shows a recording, and passes the user's actions to it. The browser keeps no state of its own.
+    """Shows an event-sourced session, and passes the user's actions to it. The browser keeps no state of its own.
 
     Each request names the versions of the files and the screen that its view shows. The response describes the
     present state, and includes the files or the screen only if the view's version is out of date.
 
     Args:
-        recording: What to show.
+        model: What to show.
         panels: The pictures of the cluster, by title.
         storage_key: Identifies the workbench in the browser, which keeps text that the kernel has not received yet.
         hides_causes: Whether the learner is to find a fault, which marks and previews must not name.
@@ -50,21 +50,21 @@ class BaseWorkbench(CourseWidget):
     """The state at creation, from which a view can be drawn without a request."""
 
     def __init__(
-        self, recording: Recording, panels: Mapping[str, Panel], storage_key: str, *, hides_causes: bool = False
+        self, model: EventSourcedSession, panels: Mapping[str, Panel], storage_key: str, *, hides_causes: bool = False
     ) -> None:
-        self.recording = recording
+        self.model = model
         self._typed: tuple[str, str] | None = None
         self.panels = PanelTabs(panels, hides_causes=hides_causes, load=self._load, marks=self._marks)
         self.panels.shows_preview = not self._has_preview_switch
         self.panels.draft = self._draft()
-        self.panels.update(recording.cluster)
+        self.panels.update(model.cluster)
         initial = {**self.describe_state({}), "storage_key": storage_key, "has_terminal": self._has_terminal}
         super().__init__(None, initial=initial, html=self.static_html())
 
     @property
     def cluster(self) -> Cluster:  # pyright: ignore[reportIncompatibleVariableOverride]
         """The cluster in its present state."""
-        return self.recording.cluster
+        return self.model.cluster
 
     def state(self) -> object:
         return None  # Views ask for the state, so that changes from other windows are found in the same way.
@@ -74,7 +74,7 @@ class BaseWorkbench(CourseWidget):
 
     def describe(self) -> str:
         """Return the terminal's content."""
-        return self.recording.session.scrollback
+        return self.model.session.scrollback
 
     def static_html(self) -> str:
         return element("p", element("em", "The workbench opens here when the notebook is running."))
@@ -90,7 +90,7 @@ class BaseWorkbench(CourseWidget):
 
     def describe_state(self, known: Mapping[str, object]) -> Message:
         """Return what a view needs, given the versions that it already has."""
-        recording, session = self.recording, self.recording.session
+        model, session = self.model, self.model.session
         terminal = session.terminal
         files = self._files()
         self.panels.draft = self._draft()
@@ -109,9 +109,9 @@ class BaseWorkbench(CourseWidget):
             "started": session.started_at // SECOND,
             "seconds": session.cluster.now // SECOND,
             "paused": self._is_paused,
-            "undo": recording.undo_title,
-            "save_error": recording.journal.error,
-            "notices": list(dict.fromkeys(recording.notices)),
+            "undo": model.undo_title,
+            "save_error": model.action_log.error,
+            "notices": list(dict.fromkeys(model.notices)),
             "panels": {**self.panels.describe(), "is_stale": is_stale},
             "preview": self.panels.shows_preview if self._has_preview_switch else None,
             "stale": is_stale,
@@ -119,7 +119,7 @@ class BaseWorkbench(CourseWidget):
         if known.get("files") != state["versions"]["files"]:
             state["files"] = files
         if known.get("screen") != state["versions"]["screen"]:
-            state["screen"] = {"text": session.scrollback, "history": recording.journal.history}
+            state["screen"] = {"text": session.scrollback, "history": model.action_log.history}
         return state
 
     def preview(self, path: str, text: str) -> Message:
@@ -162,11 +162,11 @@ class BaseWorkbench(CourseWidget):
             "complete_command": self._complete_command,
             "undo": self._undo,
             "start_over": self._start_over,
-            "pause": lambda message: self.recording.remember("paused", bool(message["paused"])),
+            "pause": lambda message: self.model.remember("paused", bool(message["paused"])),
             "panel": lambda message: self.panels.select(message["title"], self.cluster),
             "preview": self._switch_preview,
             "update": lambda _: self._update_in_background(),
-            "dismiss": lambda _: self.recording.notices.clear(),
+            "dismiss": lambda _: self.model.notices.clear(),
         }
 
     def _update_in_background(self) -> None:
@@ -177,19 +177,19 @@ class BaseWorkbench(CourseWidget):
 
     @property
     def _is_paused(self) -> bool:
-        return bool(self.recording.journal.settings.get("paused", self._is_paused_by_default()))
+        return bool(self.model.action_log.settings.get("paused", self._is_paused_by_default()))
 
     def _act(self, message: Message) -> Message:
         self._typed = None
-        return {"output": self.recording.do(Action.from_json(message["action"]))}
+        return {"output": self.model.do(Action.from_json(message["action"]))}
 
     def _save_edit(self, message: Message) -> Message:
         self._typed = None
-        return {"error": self.recording.edits.receive(message["edit"])}
+        return {"error": self.model.edits.receive(message["edit"])}
 
     def _check_draft(self, message: Message) -> Message:
         path, text = str(message["path"]), str(message["text"])
-        saved = self.recording.session.files.texts().get(path)
+        saved = self.model.session.files.texts().get(path)
         edited = self._edited_file()
         if text != saved or (edited is not None and edited[0] == path):
             return self.preview(path, text)
@@ -199,59 +199,59 @@ class BaseWorkbench(CourseWidget):
         self.panels.shows_preview = bool(message["is_on"])
 
     def _tick(self, _message: Message) -> Message | None:
-        return None if self._is_paused else {"output": self.recording.do(Action("wait", seconds=1))}
+        return None if self._is_paused else {"output": self.model.do(Action("wait", seconds=1))}
 
     def _respond(self, handler: Handler, message: Message) -> Message:
         with self.cluster.view.lock:
-            self.recording.journal.retry()
+            self.model.action_log.retry()
             known = dict(message.get("known") or {})
-            was_current = known.get("screen") == _version(self.recording.session.scrollback)
-            session = self.recording.session
+            was_current = known.get("screen") == _version(self.model.session.scrollback)
+            session = self.model.session
             try:
                 response = handler(message) or {}
             except Exception as error:
                 self.log.exception("the workbench could not handle a request")
                 response = {"output": note(f"The simulator failed, and nothing was changed: {error!r}")}
-                session = self.recording.session
+                session = self.model.session
             if "output" in response:
                 # A view prints the output itself, unless it has missed something else.
-                if was_current and session is self.recording.session:
+                if was_current and session is self.model.session:
                     known["screen"] = _version(session.scrollback)
-                elif session is self.recording.session:
+                elif session is self.model.session:
                     response["output"] = ""
                 else:
-                    self.recording.session.print(response.pop("output"))
+                    self.model.session.print(response.pop("output"))
             return {**self.describe_state(known), **response}
 
     def _ask_language_service(self, kind: str, message: Message) -> Message:
         with self.cluster.view.lock:
-            if kind == "lint" and not self.recording.session.is_manifest(str(message.get("path", ""))):
+            if kind == "lint" and not self.model.session.is_manifest(str(message.get("path", ""))):
                 return {"diagnostics": []}
             return language_service.HANDLERS[kind](self.cluster, message)
 
     def _complete_command(self, message: Message) -> Message:
-        completion = self.recording.session.terminal.complete(message["line"])
+        completion = self.model.session.terminal.complete(message["line"])
         return {"start": completion.start, "options": list(completion.candidates)}
 
     def _undo(self, _message: Message) -> None:
         self.end_preview()
-        title = self.recording.undo_title
-        if self.recording.undo():
-            self.recording.session.print(note(f"Undone: {title}"))
+        title = self.model.undo_title
+        if self.model.undo():
+            self.model.session.print(note(f"Undone: {title}"))
 
     def _start_over(self, _message: Message) -> None:
         self.end_preview()
-        self.recording.start_over()
-        self.recording.session.print(note("You have started over. Undo brings your work back."))
+        self.model.start_over()
+        self.model.session.print(note("You have started over. Undo brings your work back."))
 
     def _edited_file(self) -> tuple[str, str] | None:
         """Return the path and the text of the file that was edited after the last command."""
-        action = next((action for action in reversed(self.recording.session.actions) if action.kind != "wait"), None)
+        action = next((action for action in reversed(self.model.session.actions) if action.kind != "wait"), None)
         return self._typed or ((action.target, action.text) if action and action.kind == "write" else None)
 
     def _draft(self) -> Draft | None:
         edited = self._edited_file()
-        if edited is None or self.recording.session.file_command(edited[0])[0] is not FileUse.APPLY:
+        if edited is None or self.model.session.file_command(edited[0])[0] is not FileUse.APPLY:
             return None
         return Draft(*edited, self._companions(edited[0]))
 
@@ -261,7 +261,7 @@ class BaseWorkbench(CourseWidget):
 
     def _file_command(self, path: str) -> tuple[FileUse, str]:
         """Return the purpose and the command line of the editor's button."""
-        session = self.recording.session
+        session = self.model.session
         use, command = session.file_command(path)
         dockerfile = posixpath.join(posixpath.dirname(path), "Dockerfile")
         if not command and session.cluster.workspace.kind(dockerfile) == "file":
@@ -269,7 +269,7 @@ class BaseWorkbench(CourseWidget):
         return use, command
 
     def _files(self) -> list[Message]:
-        session = self.recording.session
+        session = self.model.session
         files: list[Message] = []
         for path, text in list(session.files.texts().items())[:MAX_LISTED_FILES]:
             use, command = self._file_command(path)
@@ -322,7 +322,7 @@ class Workbench(BaseWorkbench):
 
     def _is_paused_by_default(self) -> bool:
         waited = 0
-        for action in reversed(self.recording.session.actions):
+        for action in reversed(self.model.session.actions):
             if action.kind == "line":
                 return waited >= SECONDS_AFTER_COMMAND
             if action.kind == "wait":

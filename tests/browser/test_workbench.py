@@ -267,7 +267,7 @@ def test_an_incident_goes_from_its_report_to_its_debrief(run_notebook: Callable[
 
 
 @pytest.mark.long
-def test_the_finale_takes_the_stage_and_marks_each_goal_when_its_incident_is_over(
+def test_the_finale_fills_the_workbench_and_marks_each_goal_when_its_drill_is_over(
     run_notebook: Callable[..., Page],
 ) -> None:
     cell = "from k8scourse.widgets import TaskWorkbench\nTaskWorkbench('project/finale')"

@@ -129,7 +129,7 @@ def test_a_removed_task_that_nobody_started_is_listed(course: Course) -> None:
 @pytest.mark.parametrize("command", ["", "kubectl get pods"])
 def test_looking_at_a_corrected_exercise_keeps_its_recorded_version_and_result(course: Course, command: str) -> None:
     course.hand_out()
-    before = answer(course, "ada", 3).journal.settings
+    before = answer(course, "ada", 3).action_log.settings
     edit("disk: fast", "disk: quick")
     course.hand_out()
     opened("ada", "ada")
@@ -137,7 +137,7 @@ def test_looking_at_a_corrected_exercise_keeps_its_recorded_version_and_result(c
     if command:
         attempt.run(command)
     assert attempt.check().earned < 3
-    assert [attempt.journal.settings[name] for name in ("version", "earned")] == [before["version"], 3]
+    assert [attempt.action_log.settings[name] for name in ("version", "earned")] == [before["version"], 3]
     assert not open_attempt(Path("ada"), PLACE_ID).notices
     assert submit(course, "ada")["ada"] == ""
 
@@ -220,7 +220,7 @@ def test_a_penalty_in_an_exam_is_listed_although_the_learner_was_warned(course: 
 
 def test_work_whose_log_is_lost_is_not_a_silent_zero(course: Course) -> None:
     course.hand_out()
-    answer(course, "ada", 3).journal.path.unlink()
+    answer(course, "ada", 3).action_log.path.unlink()
     submit(course, "ada")
     assert "Check once showed 3" in course.attention
 

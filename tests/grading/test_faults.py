@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.grading.execution.journal import FILE
+from k8scourse.grading.execution.grade_log import FILE
 from tests.grading.classes import PLACE_ID, answer, notebook, place, pod, write
 from tests.grading.workshop import OUT, write_workshop
 

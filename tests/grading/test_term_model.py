@@ -29,8 +29,8 @@ from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.classroom.scaffold import create_course
 from k8scourse.grading.execution import request_handlers
+from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import Grader
-from k8scourse.grading.execution.journal import GradeJournal
 from k8scourse.grading.scores.final_grades import compute_final_grades
 from tests.effort import examples
 from tests.grading.conftest import HereWorkers
@@ -217,16 +217,16 @@ class Term(RuleBasedStateMachine):
 
     @rule()
     def kill_the_grader(self) -> None:
-        """Stop a run between the journal and the gradebook, and leave the journal's last line half written."""
+        """Stop a run between the grade log and the gradebook, and leave the grade log's last line half written."""
 
         def die(*_: object) -> None:
             raise KeyboardInterrupt
 
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(GradeJournal, "read", die)
+            patch.setattr(GradeLog, "read", die)
             self.course.grade(code=130)
-        journal = Path("grades/homework/journal.jsonl")
-        journal.write_bytes(journal.read_bytes()[:-40])
+        grade_log = Path("grades/homework/journal.jsonl")
+        grade_log.write_bytes(grade_log.read_bytes()[:-40])
 
     @rule()
     def grade(self) -> None:
@@ -345,7 +345,7 @@ SCORING_FAULTS = {
     "an answer is checked as another task": ("grading.execution.grader.Grader.evaluate", with_another_task),
     "two scores are swapped": ("grading.gradebook.book.compute_final_grades", with_swapped_scores),
     "the deadline is shifted": ("grading.classroom.policy.GradingPolicy.deadline", with_earlier_deadline),
-    "the journal is stale": ("grading.execution.journal.GradeJournal.has", lambda *_: True),
+    "the grade log is stale": ("grading.execution.grade_log.GradeLog.has", lambda *_: True),
     "the cache is stale": (
         "grading.execution.grader.Grader.evaluate",
         lambda grader, task, variant, _, call: EVALUATE(grader, task, variant, {"": "kubectl get pods"}, call),
@@ -363,7 +363,7 @@ def test_the_audit_holds_back_a_grade_that_a_fault_in_scoring_has_lowered(fault:
         term.course.assignment["tasks"] = [MILESTONE]
         term.assign(set(NUMBERS))
         term.hand_in("bob", [], is_next_day=False, is_graded=False)
-        term.hand_in("ada", ["wrong"], is_next_day=False, is_graded=fault == "the journal is stale")
+        term.hand_in("ada", ["wrong"], is_next_day=False, is_graded=fault == "the grade log is stale")
         term.hand_in("ada", ["right"], is_next_day=False, is_graded=False)
         # The test of the answer key would catch some of these faults before the audit sees them.
         term.patch.setattr("k8scourse.grading.execution.grader._Grading._doubt_about_key", lambda *_: "")

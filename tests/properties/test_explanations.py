@@ -11,7 +11,7 @@ from k8scourse.api import Cluster
 from k8scourse.scenario.cluster_backend import ClusterBackend
 from k8scourse.scenario.loader import load_file
 from k8scourse.scenario.runner import run_scenarios
-from k8scourse.views.live.scene import Stage
+from k8scourse.views.live.scene import SceneBuilder
 from k8scourse.views.live.story import MAX_STEPS, steps_since
 from tests.effort import examples
 
@@ -61,7 +61,7 @@ def test_the_history_of_every_scenario_can_be_told_without_changing_it(clusters:
     causes = set()
     for cluster in clusters:
         before = (cluster.revision, cluster.now, len(cluster.internals.journal))
-        steps = steps_since(cluster, cluster.view.initial_revision, Stage())
+        steps = steps_since(cluster, cluster.view.initial_revision, SceneBuilder())
         assert len(steps) <= MAX_STEPS
         assert (cluster.revision, cluster.now, len(cluster.internals.journal)) == before
         causes |= {step.cause for step in steps}

@@ -30,8 +30,8 @@ from k8scourse.scenario.loader import load_text
 from k8scourse.scenario.outcome import ScenarioResult
 from k8scourse.scenario.response import ActionResponse
 from k8scourse.scenario.runner import run_scenario
+from k8scourse.session.action_log import ActionLog
 from k8scourse.session.actions import Action
-from k8scourse.session.journal import Journal
 from k8scourse.session.session import Session
 from tests.grading.classes import answer, notebook, write
 from tests.security.attacks import POD, dockerfiles, etcd_commands, helm_commands, kubectl_commands, kubectl_flag
@@ -160,9 +160,9 @@ def test_other_actions_in_a_scenario_cannot_reach_the_host(tmp_path: Path) -> No
 
 
 def save_sandbox(folder: Path, actions: Iterable[Action]) -> None:
-    journal = Journal(folder / "my-work" / sandbox.LOG_FILE)
+    action_log = ActionLog(folder / "my-work" / sandbox.LOG_FILE)
     for action in actions:
-        journal.append(action.to_json())
+        action_log.append(action.to_json())
 
 
 def test_a_restored_sandbox_cannot_reach_the_host(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory) -> None:

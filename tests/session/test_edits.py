@@ -15,8 +15,8 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule
 
 from k8scourse import Cluster
-from k8scourse.session.journal import Journal
-from k8scourse.session.recording import Recording
+from k8scourse.session.action_log import ActionLog
+from k8scourse.session.event_sourcing import EventSourcedSession
 from k8scourse.session.session import Session
 from tests.effort import examples
 
@@ -28,8 +28,8 @@ def empty_cluster() -> Cluster:
     return Cluster.from_config({"nodes": 1})
 
 
-def open_recording(log: Path) -> Recording:
-    return Recording(lambda _: Session(empty_cluster().fork(), [PATH]), Journal(log))
+def open_model(log: Path) -> EventSourcedSession:
+    return EventSourcedSession(lambda _: Session(empty_cluster().fork(), [PATH]), ActionLog(log))
 
 
 def edit(number: int, text: str, *bases: str) -> dict[str, Any]:
@@ -42,7 +42,7 @@ class Typing(RuleBasedStateMachine):
     def __init__(self) -> None:
         super().__init__()
         self.log = Path(tempfile.mkdtemp(), "log.jsonl")
-        self.recording = open_recording(self.log)
+        self.model = open_model(self.log)
         self.texts = [""]
         self.in_transit: list[dict[str, Any]] = []
         self.acknowledged = ""
@@ -71,15 +71,15 @@ class Typing(RuleBasedStateMachine):
             return open_file(path, mode, **options)
 
         with mock.patch.object(Path, "open", open_unless_full):
-            error = self.recording.edits.receive(message)
+            error = self.model.edits.receive(message)
         assert is_disk_full or not error
         if not error:
             self.acknowledged = max(self.acknowledged, message["text"], key=len)
 
-    @precondition(lambda self: not self.recording.journal.error)
+    @precondition(lambda self: not self.model.action_log.error)
     @rule()
     def append_in_another_window(self) -> None:
-        other = open_recording(self.log)
+        other = open_model(self.log)
         present = other.session.files.texts()[PATH]
         if present not in self.other_texts:
             self.other_texts.append(f"{present}other {len(self.other_texts)}")
@@ -87,12 +87,12 @@ class Typing(RuleBasedStateMachine):
 
     @rule()
     def restart_the_kernel(self) -> None:
-        self.recording = open_recording(self.log)
+        self.model = open_model(self.log)
         self.in_transit = self.in_transit[-1:]  # The page sends its newest edit again.
 
     @invariant()
     def nothing_is_lost(self) -> None:
-        on_disk = open_recording(self.log).session.files.texts()
+        on_disk = open_model(self.log).session.files.texts()
         assert on_disk[PATH].startswith(self.acknowledged)
         assert set(self.other_texts) <= set(on_disk.values())
         assert len(on_disk) <= 1 + len(self.other_texts), "a copy is made only for a conflict"
@@ -103,25 +103,25 @@ TestTyping.settings = settings(max_examples=examples(15), stateful_step_count=20
 
 
 def test_a_conflict_keeps_both_texts_and_is_announced(tmp_path: Path) -> None:
-    recording = open_recording(tmp_path / "log.jsonl")
-    recording.run(f"echo theirs > {PATH}")
-    assert recording.edits.receive(edit(1, "mine", "")) == ""
-    assert recording.session.files.texts() == {PATH: "mine", f"{PATH}.bak": "theirs\n"}
-    assert len(recording.notices) == 1
+    model = open_model(tmp_path / "log.jsonl")
+    model.run(f"echo theirs > {PATH}")
+    assert model.edits.receive(edit(1, "mine", "")) == ""
+    assert model.session.files.texts() == {PATH: "mine", f"{PATH}.bak": "theirs\n"}
+    assert len(model.notices) == 1
 
 
 def test_a_repeated_edit_does_not_take_back_a_later_command(tmp_path: Path) -> None:
-    recording = open_recording(tmp_path / "log.jsonl")
-    recording.edits.receive(edit(1, "mine", ""))
-    recording.run(f"echo later > {PATH}")
-    assert recording.edits.receive(edit(1, "mine", "")) == ""
-    assert recording.session.files.texts() == {PATH: "later\n"}
+    model = open_model(tmp_path / "log.jsonl")
+    model.edits.receive(edit(1, "mine", ""))
+    model.run(f"echo later > {PATH}")
+    assert model.edits.receive(edit(1, "mine", "")) == ""
+    assert model.session.files.texts() == {PATH: "later\n"}
 
 
 def test_an_edit_that_is_refused_is_not_acknowledged(tmp_path: Path) -> None:
-    recording = open_recording(tmp_path / "log.jsonl")
-    recording.run(f"mkdir {PATH}")
-    assert recording.edits.receive(edit(1, "mine", ""))
-    recording.undo()
-    assert recording.edits.receive(edit(1, "mine", "")) == ""
-    assert recording.session.files.texts() == {PATH: "mine"}
+    model = open_model(tmp_path / "log.jsonl")
+    model.run(f"mkdir {PATH}")
+    assert model.edits.receive(edit(1, "mine", ""))
+    model.undo()
+    assert model.edits.receive(edit(1, "mine", "")) == ""
+    assert model.session.files.texts() == {PATH: "mine"}

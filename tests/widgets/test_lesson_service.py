@@ -82,7 +82,7 @@ def test_a_reloaded_page_finds_the_cells_that_ran_and_not_those_that_were_cancel
 
 def test_a_command_in_the_lessons_terminal_stands_in_for_its_cell(shell: Any, service: LessonService) -> None:
     service.perform("open", OPEN)
-    service.workbench("").recording.run("kubectl create namespace shop")
+    service.workbench("").model.run("kubectl create namespace shop")
     assert service.perform("plan", {"cells": CELLS})["missing"] == []
     assert not service.perform("follow", {})["has_new_cluster"]
     shell.run_cell(CELLS[0]["source"])
@@ -93,7 +93,7 @@ def test_a_command_that_failed_does_not_stand_in_for_its_cell(service: LessonSer
     service.perform("open", OPEN)
     command = "kubectl label namespace shop team=prints"
     cells = [*CELLS[:2], {"id": "label", "source": f"%%shell\n{command}"}, *CELLS[2:]]
-    assert not service.workbench("").recording.run(command).ok
+    assert not service.workbench("").model.run(command).ok
     assert service.perform("plan", {"cells": cells})["missing"] == ["create", "label"]
 
 
@@ -108,16 +108,16 @@ def test_the_commands_of_a_task_that_was_left_are_written_when_that_is_possible_
     service: LessonService, tmp_path: Path
 ) -> None:
     task, command = "concepts/pod-from-nothing", "kubectl create namespace kept"
-    attempt = service.workbench(task).recording
+    attempt = service.workbench(task).model
     service.workbench("concepts/rejected-manifest")
-    assert attempt.journal.path is not None
-    attempt.journal.path.unlink(missing_ok=True)
-    attempt.journal.path.symlink_to(tmp_path / "unplugged/log")
+    assert attempt.action_log.path is not None
+    attempt.action_log.path.unlink(missing_ok=True)
+    attempt.action_log.path.symlink_to(tmp_path / "unplugged/log")
     attempt.run(command)
     assert service.perform("save", {})["error"]
-    attempt.journal.path.unlink()
+    attempt.action_log.path.unlink()
     assert service.perform("save", {}) == {"error": ""}
-    assert command in Attempt.open(task, tmp_path).journal.history
+    assert command in Attempt.open(task, tmp_path).action_log.history
 
 
 def test_a_download_has_the_edits_that_could_not_be_saved(service: LessonService) -> None:

@@ -45,10 +45,10 @@ def test_every_click_works_and_looking_changes_nothing(config) -> None:
 def test_a_stopped_member_returns_with_undo() -> None:
     cluster = Cluster.from_config({"etcd": {"members": 3}})
     bench = Workbench(cluster, panels=["Raft"])
-    bench.recording.do(Action("line", "etcd stop 3"))
+    bench.model.do(Action("line", "etcd stop 3"))
     bench.panels.update(cluster)
     assert "etcd start 3" in commands(bench.panels.widget)
-    assert bench.recording.undo()
+    assert bench.model.undo()
     bench.panels.update(cluster)
     assert "etcd stop 3" in commands(bench.panels.widget)
 

@@ -102,7 +102,7 @@ def assert_one_story(view: View) -> None:
     for frame in frames_of(view):
         assert_page_agrees(view, frame)
     picture = picture_of(view)
-    if picture is None or view.workbench.attempt.task.policy.plays_incidents:
+    if picture is None or view.workbench.attempt.task.policy.plays_drills:
         return
     times = [frame["seconds"] for frame in (*picture.story, picture.present)]
     assert times == sorted(times)
@@ -126,7 +126,7 @@ def test_a_solution_ends_with_solved_beside_the_recovered_shop(name: str, tmp_pa
     assert task["solved"], task
     assert SOLVED in task["met"]
     assert_one_story(view)
-    if picture_of(view) and not attempt.task.policy.plays_incidents:
+    if picture_of(view) and not attempt.task.policy.plays_drills:
         rest, test = resting_frame(view), picture_of(view).test
         assert SOLVED in rest["met"]
         assert ticked(view, rest) == {goal["id"] for goal in task["goals"]}

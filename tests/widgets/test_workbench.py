@@ -240,7 +240,7 @@ def is_solved_by_building(name: str) -> bool:
 def press_build(view: View) -> None:
     view.send("state")
     (command,) = {file["command"] for file in view.state["files"] if file["action"] == "Build"}
-    assert view.workbench.recording.run(command).exit_code == 0
+    assert view.workbench.model.run(command).exit_code == 0
 
 
 @pytest.mark.slow

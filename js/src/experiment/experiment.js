@@ -78,7 +78,7 @@ class Experiment {
     event.append(this.description, this.chart, this.outcomes.dom, this.conclusion);
     root.append(element("div", { className: "k8s-ex-columns" }, this.#card(), event));
     this.picture = new Picture({ get: (name) => this.#recording[name], on() {}, off() {} }, live);
-    this.picture.stage.sizer.inert = true; // Its objects exist only in a recording.
+    this.picture.sceneView.sizer.inert = true; // Its objects exist only in a recording.
     this.#drawExcerpt();
     this.#show(result);
   }
@@ -168,7 +168,7 @@ class Experiment {
     const steps = timed(this.#result.outcomes[goal].steps);
     this.#recording.present = { ...steps.at(-1), is_recording: true };
     this.#recording.test = { number: this.#recording.test.number + 1, steps, stays: true };
-    this.picture.stage.forgetArrangement();
+    this.picture.sceneView.forgetArrangement();
     this.picture.update();
     this.description.textContent = steps.at(-1).text;
     this.outcomes.markWatched(goal);

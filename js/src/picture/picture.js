@@ -2,7 +2,7 @@ import { select } from "d3-selection";
 import { Channel } from "../channel.js";
 import { element, replaceHtml } from "../dom.js";
 import { Playback } from "./playback.js";
-import { Stage } from "./stage.js";
+import { SceneView } from "./scene-view.js";
 import { Visitors } from "./visitors.js";
 
 const EVENTS = ["change:story", "change:present", "change:test"];
@@ -46,7 +46,7 @@ export class Picture {
     this.root = root;
     this.channel = new Channel(model);
     this.visitors = new Visitors();
-    this.stage = new Stage(this.visitors.browser);
+    this.sceneView = new SceneView(this.visitors.browser);
     this.playback = new Playback(model.get("story"), playedTests.get(model) ?? {}, () => this.#draw());
     this.#latest = model.get("story").at(-1)?.number ?? 0;
     this.heading = element("div");
@@ -70,17 +70,17 @@ export class Picture {
     this.details = element("div", { className: "k8s-lp-details", hidden: true }, close, this.detailsText);
     const parts = [this.caption, this.listTitle, this.more, this.steps, this.list];
     const bar = element("div", { className: "k8s-lp-bar" }, ...parts);
-    root.prepend(this.banner, this.heading, this.stage.dom, this.details, this.visitors.strip, bar);
+    root.prepend(this.banner, this.heading, this.sceneView.dom, this.details, this.visitors.strip, bar);
 
-    this.stage.dom.onclick = ({ target }) => {
+    this.sceneView.dom.onclick = ({ target }) => {
       // The objects of a recording are not in the cluster, so they have no details.
       if (this.#runCommandOf(target) || model.get("present").is_recording) return;
       const { key = "", focus } = /** @type {Element} */ (target).closest("button")?.dataset ?? {};
       if (focus) void this.#focusOn(focus);
       else void this.#select(key === this.#selected ? "" : key);
     };
-    this.stage.dom.onpointerover = ({ target }) =>
-      this.stage.emphasize(/** @type {Element} */ (target).closest("button")?.dataset.key ?? this.#selected);
+    this.sceneView.dom.onpointerover = ({ target }) =>
+      this.sceneView.emphasize(/** @type {Element} */ (target).closest("button")?.dataset.key ?? this.#selected);
     this.details.onclick = ({ target }) => this.#runCommandOf(target) && this.#closeDetails();
     this.heading.onclick = ({ target }) => {
       const { step, stays } = /** @type {Element} */ (target).closest("button")?.dataset ?? {};
@@ -108,7 +108,7 @@ export class Picture {
     for (const type of ["keydown", "pointerdown"]) document.removeEventListener(type, this.skip, true);
     this.playback.dispose();
     this.visitors.stop();
-    this.stage.observer.disconnect();
+    this.sceneView.observer.disconnect();
     this.listObserver.disconnect();
     this.channel.close();
   }
@@ -194,13 +194,13 @@ export class Picture {
   #drawScene({ scene, traffic, flows, keys = [] }, isPreview) {
     const requests = (traffic?.requests ?? []).map((request) => ({ ...request, path: ["visitors", ...request.path] }));
     this.visitors.show(traffic);
-    this.stage.entrances = traffic?.entrances ?? [];
-    this.stage.show(scene, !this.playback.step);
-    this.visitors.send(isPreview ? [] : [...requests, ...flows], this.stage);
+    this.sceneView.entrances = traffic?.entrances ?? [];
+    this.sceneView.show(scene, !this.playback.step);
+    this.visitors.send(isPreview ? [] : [...requests, ...flows], this.sceneView);
     const failing = requests
       .filter((request) => !request.answered && !traffic.is_unwanted)
       .map((request) => request.path.at(-1));
-    for (const node of this.stage.objects) {
+    for (const node of this.sceneView.objects) {
       node.classList.toggle("k8s-lp-active", keys.includes(node.dataset.key));
       node.toggleAttribute("data-fails", failing.includes(node.dataset.key));
     }
@@ -209,7 +209,8 @@ export class Picture {
 
   /** Every moment other than the present has the same kind of banner, and the same way back. */
   #drawBanner(kind, frame) {
-    if (!kind && document.activeElement === this.bannerButton) this.stage.objects[0]?.focus({ preventScroll: true });
+    if (!kind && document.activeElement === this.bannerButton)
+      this.sceneView.objects[0]?.focus({ preventScroll: true });
     this.banner.hidden = !kind;
     this.banner.dataset.kind = kind;
     this.banner.dataset.verdict = frame.verdict ?? "";
@@ -268,7 +269,7 @@ export class Picture {
 
   /** All objects share one tab stop, and the arrow keys move between them. */
   #markSelection() {
-    const objects = this.stage.objects;
+    const objects = this.sceneView.objects;
     const stop = objects.find((node) => node === document.activeElement) ?? objects[0];
     for (const node of objects) {
       node.tabIndex = node === stop ? 0 : -1;
@@ -277,12 +278,12 @@ export class Picture {
   }
 
   get #selectedNode() {
-    return this.stage.objects.find((node) => node.dataset.key === this.#selected);
+    return this.sceneView.objects.find((node) => node.dataset.key === this.#selected);
   }
 
   async #select(key) {
     this.#selected = key;
-    this.stage.emphasize(key);
+    this.sceneView.emphasize(key);
     this.#markSelection();
     const is_preview = this.root.classList.contains("k8s-lp-previewing");
     const step = this.#testStep;
@@ -301,7 +302,7 @@ export class Picture {
 
   /** The first object is the one in the middle. It takes the keyboard focus, because the selected one disappears. */
   async #focusOn(name) {
-    this.stage.objects[0]?.focus({ preventScroll: true });
+    this.sceneView.objects[0]?.focus({ preventScroll: true });
     await this.#select("");
     await this.channel.ask("focus", { name });
     this.playback.showPresent();
@@ -316,7 +317,7 @@ export class Picture {
     if (event.key === "Escape") this.#closeDetails();
     if (this.details.contains(event.target)) return;
     if (["Enter", " "].includes(event.key) && this.#runCommandOf(event.target)) event.preventDefault();
-    const objects = this.stage.objects;
+    const objects = this.sceneView.objects;
     const index = objects.indexOf(event.target);
     if (index < 0 || !(event.key in MOVES)) return;
     event.preventDefault();

@@ -1,7 +1,7 @@
 import { select } from "d3-selection";
 import DOMPurify from "dompurify";
 import { element } from "../dom.js";
-import { prefersStillness } from "./stage.js";
+import { prefersStillness } from "./scene-view.js";
 
 const REQUEST_MS = 260;
 const TRAVEL_MS = 950;
@@ -77,14 +77,14 @@ export class Visitors {
       .style("--failed", (share) => `${100 * share}%`);
   }
 
-  /** Sends requests across a stage for a while, in place of the earlier ones. */
-  send(requests, stage) {
+  /** Sends requests across a scene for a while, in place of the earlier ones. */
+  send(requests, sceneView) {
     this.#requests = requests;
     // The crosses of the previous step would contradict one in which all is well.
     if (requests.every((request) => request.answered))
-      for (const dot of stage.requests.querySelectorAll(".k8s-lp-failing")) dot.remove();
+      for (const dot of sceneView.requests.querySelectorAll(".k8s-lp-failing")) dot.remove();
     this.#remaining = requests.length && !prefersStillness() ? REQUESTS_PER_FRAME : 0;
-    this.#timer ||= setInterval(() => this.#sendNext(stage), REQUEST_MS);
+    this.#timer ||= setInterval(() => this.#sendNext(sceneView), REQUEST_MS);
   }
 
   stop() {
@@ -92,18 +92,18 @@ export class Visitors {
     this.#timer = 0;
   }
 
-  #sendNext(stage) {
+  #sendNext(sceneView) {
     if (this.#remaining-- <= 0) return this.stop();
     const { path, answered } = this.#requests[this.#sent++ % this.#requests.length];
-    const route = stage.pathThrough(path);
+    const route = sceneView.pathThrough(path);
     // Failed requests would pile up at the place where they stop.
-    const isBlocked = [...stage.requests.querySelectorAll(".k8s-lp-failing")].some(
+    const isBlocked = [...sceneView.requests.querySelectorAll(".k8s-lp-failing")].some(
       (dot) => dot.dataset.route === route,
     );
     if (!route || isBlocked) return;
     const dot = element("i", { className: answered ? "" : "k8s-lp-failing", "data-route": route });
     dot.style.offsetPath = `path("${route}")`;
-    stage.requests.append(dot);
+    sceneView.requests.append(dot);
     // A failed request stays for a moment in front of the object that did not serve it.
     const stop = "calc(100% - 9px)";
     const frames = answered ? { offsetDistance: ["0%", "100%"] } : { offsetDistance: ["0%", stop, stop] };

@@ -171,10 +171,10 @@ class Workbench {
     if (!has_terminal) return grid;
     if (showsTask) grid.append(splitter(this.task.dom, "task"));
     const bar = element("div", { className: "k8s-wb-bar" }, this.panels.tabs, this.menu.dom);
-    const stage = element("div", { className: "k8s-wb-stage" });
-    stage.append(bar, this.panels.dom, splitter(this.panels.dom, "picture"), this.terminalPane);
+    const viewer = element("div", { className: "k8s-wb-viewer" });
+    viewer.append(bar, this.panels.dom, splitter(this.panels.dom, "picture"), this.terminalPane);
     const work = element("div", { className: "k8s-wb-work" });
-    work.append(this.editor.dom, splitter(this.editor.dom, "editor"), stage);
+    work.append(this.editor.dom, splitter(this.editor.dom, "editor"), viewer);
     grid.append(work);
     return grid;
   }

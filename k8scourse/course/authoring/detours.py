@@ -24,9 +24,9 @@ from k8scourse.course.tasks.solution import Solution
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.session.action_log import ActionLog
 from k8scourse.session.actions import Action
-from k8scourse.session.journal import Journal
-from k8scourse.session.recording import Recording
+from k8scourse.session.event_sourcing import EventSourcedSession
 
 PAUSE_SECONDS = 900
 """Longer than the default toleration, stabilization window, cooldown period and progress deadline."""
@@ -40,13 +40,13 @@ def check_now(session: TaskSession, checked: dict[Work, CheckedWork] | None = No
     return finish(check_session(session, answers, {} if checked is None else checked))
 
 
-class Rehearsal(Recording):
+class Rehearsal(EventSourcedSession):
     """An unsaved attempt at a task."""
 
     session: TaskSession
 
     def __init__(self, task: Task, variant: Variant) -> None:
-        super().__init__(lambda log: TaskSession(task, variant, log), Journal())
+        super().__init__(lambda log: TaskSession(task, variant, log), ActionLog())
 
     def pause(self, seconds: int = PAUSE_SECONDS) -> None:
         """Let time pass, unless the task's clock starts paused."""

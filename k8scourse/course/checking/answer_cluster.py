@@ -37,12 +37,12 @@ _Result = TypeVar("_Result", Visit, RequestTrace)
 
 
 class Moment(NamedTuple):
-    """A state in a goal's test or in an incident, with a caption in Markdown."""
+    """A state in a goal's test or in a drill, with a caption in Markdown."""
 
     caption: str
     cluster: Cluster
     seconds: int = 0
-    """The time since an incident began."""
+    """The time since a drill began."""
     keys: Sequence[str] = ()
     """The objects to highlight."""
     flows: Sequence[Flow] = ()

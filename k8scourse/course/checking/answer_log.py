@@ -25,7 +25,7 @@ from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.tasks.model import AnswerPart, Task, TaskInstance
 from k8scourse.kube.machinery.yaml import Document
 from k8scourse.session.actions import Action, ActionError, is_log, parse_log
-from k8scourse.session.recording import typing
+from k8scourse.session.event_sourcing import typing
 
 _CLIENT = re.compile(r"(kubectl|k|helm) ")
 

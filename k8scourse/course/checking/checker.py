@@ -225,7 +225,7 @@ def _cases(snapshot: Snapshot, checked: CheckedWork) -> Iterator[Case]:
     for goal, result in results:
         if result.verdict == "failed" and not goal.question:
             yield Case(snapshot, checked.runner, goal, result, met)
-            if not (snapshot.task.policy.has_independent_goals or snapshot.task.policy.plays_incidents):
+            if not (snapshot.task.policy.has_independent_goals or snapshot.task.policy.plays_drills):
                 break
 
 

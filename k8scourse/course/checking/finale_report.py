@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.finale.incident import Incident, Limits, stated_incident
-from k8scourse.course.checking.finale.play import Figure, Incidents, Play
+from k8scourse.course.checking.finale.drill import Drill, Limits, stated_drill
+from k8scourse.course.checking.finale.play import Drills, Figure, Play
 from k8scourse.course.checking.finale.scripts import play
 from k8scourse.course.checking.finale.shipping import SHIPPING
 from k8scourse.course.checking.starting_state import deployed_state
@@ -15,29 +15,29 @@ from k8scourse.course.tasks.variants import SELF_STUDY, Variant, substitute_vari
 
 
 def play_of(task: Task) -> Play:
-    """Return the incidents of a task that has some."""
+    """Return the drills of a task that has some."""
     if task.policy.ships_program:
         return SHIPPING
-    limits = dict(stated_incidents(task.instance(task.variant(SELF_STUDY))).values())
+    limits = dict(stated_drills(task.instance(task.variant(SELF_STUDY))).values())
 
-    def run(shop: Cluster, title: str) -> Incident:
+    def run(shop: Cluster, title: str) -> Drill:
         return play(shop, title, limits[title])
 
     invitation = "This is your shop on a quiet day. Select Check to play the finale."
     return Play("shop", invitation, tuple(limits), run, figures)
 
 
-def stated_incidents(instance: TaskInstance) -> dict[str, tuple[str, Limits]]:
-    """Return the title and the limits of each incident, by the ID of its goal."""
-    incidents = {}
+def stated_drills(instance: TaskInstance) -> dict[str, tuple[str, Limits]]:
+    """Return the title and the limits of each drill, by the ID of its goal."""
+    drills = {}
     for goal in instance.goals:
         if argument := goal.expect[0].value.get("survives"):
-            incidents[goal.id] = stated_incident(argument)
-    return incidents
+            drills[goal.id] = stated_drill(argument)
+    return drills
 
 
-def play_all(task: Task, files: Mapping[str, str], variant: Variant | None = None) -> Incidents:
-    """Return each incident for *files*, by title. Raises StepLimitError or NotSimulatedError."""
+def play_all(task: Task, files: Mapping[str, str], variant: Variant | None = None) -> Drills:
+    """Return each drill for *files*, by title. Raises StepLimitError or NotSimulatedError."""
     cluster = deployed_state(task, files, variant and task.instance(variant)).cluster
     series = play_of(task)
     return {title: series.run(cluster, title) for title in series.titles}
@@ -54,17 +54,17 @@ def reference_files(task: Task, variant: Variant | None = None) -> dict[str, str
     )
 
 
-def figures(incidents: Incidents) -> dict[str, Figure]:
+def figures(drills: Drills) -> dict[str, Figure]:
     """Return the rows of the finale's report."""
-    sale = incidents["Sale"]
-    failure = incidents["Node failure"]
-    reached = incidents["Intruder"].reached
-    answered = sum(incident.requests[0] for incident in incidents.values())
-    failed = sum(incident.failed_requests for incident in incidents.values())
-    failed_in_releases = incidents["Releases"].failed_requests
+    sale = drills["Sale"]
+    failure = drills["Node failure"]
+    reached = drills["Intruder"].reached
+    answered = sum(drill.requests[0] for drill in drills.values())
+    failed = sum(drill.failed_requests for drill in drills.values())
+    failed_in_releases = drills["Releases"].failed_requests
     lost_orders = sale.unprinted_orders + failure.unprinted_orders
     is_down = failure.has_problem("down_without_pods", "down_with_pods")
-    has_dropped_requests = incidents["Releases"].has_problem("broken_release_served", "update_drops_requests")
+    has_dropped_requests = drills["Releases"].has_problem("broken_release_served", "update_drops_requests")
     return {
         "Requests answered": Figure(f"{answered / (answered + failed):.1%}"),
         "Failed requests, node failure": Figure(str(failure.failed_requests), is_down),
@@ -86,6 +86,6 @@ def report_text(task: Task, variant: Variant, files: Mapping[str, str]) -> str:
     for name, figure in figures_of(own).items():
         comparison = f" (reference: {reference[name].text})" if reference else ""
         lines.append(f"{name + ':':32}{figure.text}{comparison}")
-    for title, incident in own.items():
-        lines += [f"{title}: {problem}" for problem in incident.problems]
+    for title, drill in own.items():
+        lines += [f"{title}: {problem}" for problem in drill.problems]
     return "\n".join(lines)

@@ -264,8 +264,8 @@ class GoalRunner:
         for name, namespace in self.instance.test_pods:
             backend.restore_pod(name, namespace)
         backend.settle()
-        # The session has already run what precedes its stage, but it does not build a Dockerfile.
-        start = checkpoint.stages[-1].start if checkpoint.finished else first_answer_index(self.instance)
+        # The session has already run what precedes its part group, but it does not build a Dockerfile.
+        start = checkpoint.part_groups[-1].start if checkpoint.finished else first_answer_index(self.instance)
         actions = [*filter(is_answer, self.instance.do[:start]), *self.instance.do[start:]]
         load = first_load(actions)
         self._run_task_actions(backend, actions[:load])
@@ -278,9 +278,9 @@ class GoalRunner:
                 if part.kind == "dockerfile" or self.task.is_checked_on_new_cluster:
                     self._submit(backend, part)
             elif failures := run_steps(self.task, self.instance, backend, do=[action]):
-                # What leads to the next stage need not work while the learner has not finished the present one.
-                stages = self.work.checkpoint.stages
-                if not (stages and stages[-1].until_expect):
+                # What leads to the next part group need not work while the learner has not finished the present one.
+                part_groups = self.work.checkpoint.part_groups
+                if not (part_groups and part_groups[-1].until_expect):
                     raise UncheckableError(AnswerProblem("defect", f"{failures[0].expected}: {failures[0].found}"))
 
     def _part(self, action: LocatedValue) -> AnswerPart:
@@ -298,10 +298,10 @@ class GoalRunner:
         backend.settle()
 
     def _objects(self, part: AnswerPart) -> list[Object]:
-        """Return the objects as the learner had written them at the end of the part's stage."""
+        """Return the objects as the learner had written them at the end of the part's group."""
         checkpoint = self.work.checkpoint
         for finished in checkpoint.finished:
-            if part in finished.stages[-1].parts:
+            if part in finished.part_groups[-1].parts:
                 checkpoint = finished
         objects = []
         for edit in checkpoint.evidence.edits:

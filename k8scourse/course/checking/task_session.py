@@ -18,8 +18,8 @@ from k8scourse.course.checking.rules.exemptions import command_violations
 from k8scourse.course.checking.rules.writes import Edit
 from k8scourse.course.checking.starting_state import BrokenTaskError, run_steps, starting_state, write_starting_files
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.part_groups import PartGroup, part_groups_of
 from k8scourse.course.tasks.restrictions import Restrictions, combined
-from k8scourse.course.tasks.stages import Stage, stages_of
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.kubectl.output import Output, format_note
@@ -40,7 +40,7 @@ _GROWING = (
     "course_commands",
     "saved_at",
     "unsimulated",
-    "_finished_stages",
+    "_finished_groups",
     "_read_paths",
 )
 """The collections that a session changes in place."""
@@ -88,15 +88,15 @@ class Checkpoint:
     Attributes:
         backend: A fork of the cluster.
         evidence: What the learner has done to it.
-        stages: The stages that have begun. There are none if the task has only questions or a Dockerfile.
-        finished: The checkpoint at the end of each earlier stage.
+        part_groups: The part groups that have begun. There are none if the task has only questions or a Dockerfile.
+        finished: The checkpoint at the end of each earlier part group.
         files: The files of a milestone, whose goals look at nothing else.
         actions: The log so far.
     """
 
     backend: AnswerBackend
     evidence: Evidence
-    stages: Sequence[Stage] = ()
+    part_groups: Sequence[PartGroup] = ()
     finished: Sequence[Checkpoint] = ()
     files: Mapping[str, str] = field(default_factory=dict)
     actions: Sequence[Action] = ()
@@ -110,8 +110,8 @@ class Checkpoint:
     def violations(self) -> list[Violation]:
         """The violations and remarks that are known without running the goals."""
         kinds: list[str] = []
-        for stage in self.stages:
-            for part in stage.parts:
+        for group in self.part_groups:
+            for part in group.parts:
                 kinds += part.kinds
         return command_violations(self.evidence, self.rules, kinds)
 
@@ -126,15 +126,15 @@ class Checkpoint:
         return [obj for obj in self.created if not self._is_asked_for(obj)]
 
     def _is_asked_for(self, obj: Object) -> bool:
-        for stage in self.stages:
-            for part in stage.parts:
+        for group in self.part_groups:
+            for part in group.parts:
                 if part.kind == "shell" or not part.kinds or obj["kind"] in part.kinds:
                     return True
         return any(entry.matches(obj) for entry in self.rules.allow)
 
 
 class TaskSession(Session):
-    """Runs actions under a task's rules, and moves the task from one stage to the next.
+    """Runs actions under a task's rules, and moves the task from one part group to the next.
 
     Args:
         task: The task.
@@ -183,9 +183,11 @@ class TaskSession(Session):
         self._is_watched = is_watched
         self._start = starting_state(task, self.instance)
         self._backend = self._start.fork()
-        self._stages = stages_of(task, self.instance)
-        self._finished_stages: list[Checkpoint] = []
-        self._guard = AnswerGuard(self._backend, self._stages[0].restrictions if self._stages else Restrictions())
+        self._part_groups = part_groups_of(task, self.instance)
+        self._finished_groups: list[Checkpoint] = []
+        self._guard = AnswerGuard(
+            self._backend, self._part_groups[0].restrictions if self._part_groups else Restrictions()
+        )
 
         cluster = self._backend.cluster
         terminal = self._new_terminal()
@@ -265,7 +267,7 @@ class TaskSession(Session):
         """
         if self.task.project and self._last_change.files != self.files.texts():
             self._remember_change()
-        if self.task.project or not self._stages:
+        if self.task.project or not self._part_groups:
             return [self._last_change]
         if self.activity() != self._activity_at_last_change or (self._command is not None and self._is_on_node):
             return [self._checkpoint()]
@@ -309,7 +311,7 @@ class TaskSession(Session):
         self.cluster.limit_steps(MAX_ACTION_STEPS)
         for command in self.instance.opening:
             # A replay needs only the commands whose effect the goals can see.
-            if not self._is_watched and (not self._stages or _ONLY_SHOWS.fullmatch(command)):
+            if not self._is_watched and (not self._part_groups or _ONLY_SHOWS.fullmatch(command)):
                 continue
             self.print(f"{self.terminal.prompt}{command}")
             self.print(self.terminal.feed(command))
@@ -368,32 +370,32 @@ class TaskSession(Session):
             messages.append(_CLAIM_NOTE)
         # On a node, editing a file can change the cluster without any request.
         has_changed = self.activity() != self._activity_at_last_change or self._is_on_node
-        if self._stages and has_changed and (self.keeps_last_change or len(self._stages) > 1):
+        if self._part_groups and has_changed and (self.keeps_last_change or len(self._part_groups) > 1):
             known = {violation.text for violation in self.violations} if self._is_watched else ()
             self._remember_change()
             if self._is_watched:
                 messages += [f"Warning: {broken.sentence}" for broken in self.violations if broken.text not in known]
-            messages += self._advance_stage()
+            messages += self._advance_group()
         return "".join(map(note, messages))
 
     @property
     def _is_on_node(self) -> bool:
         return "kubeadm" in self.instance.config.get("addons", ())
 
-    def _advance_stage(self) -> list[str]:
-        """Begin the next stage if the present one is complete, and return what to announce."""
-        stage, *following = self._stages[len(self._finished_stages) :]
+    def _advance_group(self) -> list[str]:
+        """Begin the next part group if the present one is complete, and return what to announce."""
+        group, *following = self._part_groups[len(self._finished_groups) :]
         if not following:
             return []
-        if run_steps(self.task, self.instance, self._backend.fork(), do=stage.until_do, expect=stage.until_expect):
+        if run_steps(self.task, self.instance, self._backend.fork(), do=group.until_do, expect=group.until_expect):
             return []
-        between = self.instance.do[stage.end : following[0].start]
+        between = self.instance.do[group.end : following[0].start]
         if failures := run_steps(self.task, self.instance, self._backend, do=between):
             raise BrokenTaskError(f"{self.task.id}: {failures[0].expected}: {failures[0].found}")
-        self._finished_stages.append(self._last_change)
+        self._finished_groups.append(self._last_change)
         self._guard.restrictions = following[0].restrictions
         self._remember_change()
-        return [stage.announcement]
+        return [group.announcement]
 
     # Checkpoints
 
@@ -412,7 +414,7 @@ class TaskSession(Session):
 
     def _checkpoint(self) -> Checkpoint:
         before = self._start.cluster
-        if not self._stages:
+        if not self._part_groups:
             # The terminal is only for exploring, so nothing that happens in it counts.
             return Checkpoint(self._start, Evidence(self.instance, (), before, before))
         starter: list[Object] = []
@@ -430,6 +432,8 @@ class TaskSession(Session):
             etcd_keys=list(self._guard.tracker.changed_etcd_keys()),
             denied_requests=list(self._guard.denied.values()),
         )
-        finished = tuple(self._finished_stages)
+        finished = tuple(self._finished_groups)
         files = self.files.texts() if self.task.project else {}
-        return Checkpoint(backend, evidence, self._stages[: len(finished) + 1], finished, files, tuple(self.actions))
+        return Checkpoint(
+            backend, evidence, self._part_groups[: len(finished) + 1], finished, files, tuple(self.actions)
+        )

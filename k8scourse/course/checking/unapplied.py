@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from k8scourse.course.checking.objects import manifest_objects
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.session.actions import Action
-from k8scourse.session.recording import typing
+from k8scourse.session.event_sourcing import typing
 from k8scourse.session.session import FileUse
 
 MAX_FILES = 5

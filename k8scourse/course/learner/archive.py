@@ -69,8 +69,8 @@ from k8scourse.course.tasks.receipt import Claim, write_receipt
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.host.filenames import is_portable
+from k8scourse.session.action_log import continues, current_actions, merge_logs
 from k8scourse.session.actions import ActionError, is_log, parse_log
-from k8scourse.session.journal import continues, current_actions, merge_logs
 
 MAX_FILES = 5000
 MAX_FILE_BYTES = 16 * 1024 * 1024
@@ -451,7 +451,7 @@ class _Merge:
         if not local:
             self.writes[name] = self._files[name]
         elif local in other or other in local:
-            # A text has no journal, so the shorter one may be the later one.
+            # A text has no action log, so the shorter one may be the later one.
             if local in other:
                 self.writes[name] = self._files[name]
             self.notes.append(f'Your answer to "{item.title}" is the longer of two versions. Read it again.')

@@ -34,8 +34,8 @@ from k8scourse.course.tasks.handout import parse_handout
 from k8scourse.course.tasks.receipt import Check, Claim, log_checksum
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.session.action_log import ActionLog, has_work
 from k8scourse.session.actions import is_log
-from k8scourse.session.journal import Journal, has_work
 
 T = TypeVar("T")
 Reader = Callable[[str], bytes | None]
@@ -80,8 +80,8 @@ def other_logs(folder: Path, item: Item) -> list[Path]:
     """Return the work on other variants of an exercise whose own has none, as after a mistyped ID or a new group."""
     own = folder / log_name(item)
     logs = sorted(own.parent.glob(f"{own.stem.partition('@')[0]}@{'?' * len(item.variant)}.jsonl"))
-    journals = {log: Journal.from_bytes(log.read_bytes()) for log in logs}
-    started = [log for log, journal in journals.items() if has_work(journal.actions) or journal.earlier]
+    action_logs = {log: ActionLog.from_bytes(log.read_bytes()) for log in logs}
+    started = [log for log, action_log in action_logs.items() if has_work(action_log.actions) or action_log.earlier]
     return [] if own in started else started
 
 
@@ -211,17 +211,17 @@ def item_claim(assignment: LearnerAssignment, item: Item, read: Reader, progress
     if item.kind == "question":
         return Claim(bool(content.strip()))
     log = read(log_name(item)) or b""
-    journal = Journal.from_bytes(log)
-    recorded = journal.settings.get("best")
+    action_log = ActionLog.from_bytes(log)
+    recorded = action_log.settings.get("best")
     # The summary shows work whose log is lost or was left out.
     best = max(recorded if isinstance(recorded, int) else 0, progress.get("best", 0))
-    claim = Claim(True, best, log_checksum(log), build=str(journal.settings.get("build", "")))
-    if item.kind == "exercise" and _has_unchecked_answer(content, item, journal):
+    claim = Claim(True, best, log_checksum(log), build=str(action_log.settings.get("build", "")))
+    if item.kind == "exercise" and _has_unchecked_answer(content, item, action_log):
         return claim
-    if not (has_work(journal.actions) or journal.earlier):
+    if not (has_work(action_log.actions) or action_log.earlier):
         return claim._replace(is_started=bool(best or progress.get("answered")))
-    if journal.settings.get("checked work") == work_digest(journal.actions):
-        return claim._replace(check=Check.from_json(journal.settings.get("check")))
+    if action_log.settings.get("checked work") == work_digest(action_log.actions):
+        return claim._replace(check=Check.from_json(action_log.settings.get("check")))
     return claim._replace(check=_check_again(item, log) if checks else None)
 
 
@@ -275,7 +275,7 @@ def _omission(attempt: Attempt, item: Item, claim: Claim) -> str:
         return f"Not applied yet: {', '.join(paths)}. Open the task to do so"
     if claim.check is None or claim.check.earned < item.points - item.hidden_points:
         return ""
-    if attempt.journal.earlier and not (session.changes or session.choices):
+    if attempt.action_log.earlier and not (session.changes or session.choices):
         return "You started over, so your earlier work does not count. Undo leads back to it"
     if unanswered := [goal for goal in attempt.instance.questions if goal.id not in session.choices]:
         return f"Not answered yet: {pluralize(len(unanswered), 'question')}. Open the task to do so"
@@ -290,13 +290,13 @@ def _replaced_status(item: Item, claim: Claim) -> ItemStatus:
     return ItemStatus(item.title, "done" if claim.best >= item.points else "started", detail)
 
 
-def _has_unchecked_answer(notebook: bytes, item: Item, journal: Journal) -> bool:
+def _has_unchecked_answer(notebook: bytes, item: Item, action_log: ActionLog) -> bool:
     answers = {}
     for _, source in cell_sources(notebook) or ():
         header, _, text = source.partition("\n")
         if header.startswith("%%answer "):
             answers["".join(header.split()[2:])] = text
     is_edited = any(cell["source"].startswith("%%answer ") for cell in _own_cells(notebook, item) or ())
-    adopted = journal.settings.get("cells")
+    adopted = action_log.settings.get("cells")
     is_in_log = any(map(is_log, answers.values())) or (isinstance(adopted, list) and answers_digest(answers) in adopted)
     return is_edited and not is_in_log

@@ -48,9 +48,9 @@ from k8scourse.course.tasks.variants import SELF_STUDY, Variant, substitute_vari
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
 from k8scourse.host.filenames import is_portable
+from k8scourse.session.action_log import START_OVER, ActionLog, has_work, setting
 from k8scourse.session.actions import Action, is_log
-from k8scourse.session.journal import START_OVER, Journal, has_work, setting
-from k8scourse.session.recording import Recording
+from k8scourse.session.event_sourcing import EventSourcedSession
 
 if TYPE_CHECKING:
     from k8scourse.session.session import Session
@@ -61,7 +61,7 @@ _HELP_SETTINGS = ("helped", "revealed", "solution", "missed")
 _EARLIER_INCIDENT_IS_KEPT = "Your score stays, and Undo brings back your earlier commands and edits."
 
 
-class Attempt(Recording):
+class Attempt(EventSourcedSession):
     """The work on one task. It is saved after every action, and replayed when the task is opened again.
 
     Use `open` for a task of the course. The constructor also accepts a handout or an exam.
@@ -97,11 +97,11 @@ class Attempt(Recording):
         self.key = name or progress_key(task.id, variant.seed)
         self.progress = Progress(None if folder is None else Path(folder))
         path = self.progress.folder / attempt_path(self.key)
-        journal = Journal(path.with_name(f"{path.name}.jsonl"))
+        action_log = ActionLog(path.with_name(f"{path.name}.jsonl"))
         self.draw: on_call.Draw | None = None
         draw_notices: list[str] = []
         if isinstance(task, Incident) and task.policy.is_drawn:
-            self.draw, task, draw_notices = self._drawn(task, journal)
+            self.draw, task, draw_notices = self._drawn(task, action_log)
             variant = task.variant(SELF_STUDY)
         self.task = task
         self.variant = variant
@@ -112,8 +112,8 @@ class Attempt(Recording):
         self._evaluations: dict[Work, CheckedWork] = {}
         self._saved_files: object = None
         self._files_path = path.with_name(f"{path.name}{FILES_SUFFIX}")
-        self._starting_files, file_notices = self._carry_files(journal)
-        super().__init__(self._new_session, journal)
+        self._starting_files, file_notices = self._carry_files(action_log)
+        super().__init__(self._new_session, action_log)
         if self._starting_files is not None:
             self.remember("files", self._starting_files)
         if self.draw is not None:
@@ -151,7 +151,7 @@ class Attempt(Recording):
 
     def do(self, action: Action) -> str:
         self.sync()
-        if has_work([action]) and not has_work(self.journal.actions):
+        if has_work([action]) and not has_work(self.action_log.actions):
             self.remember("version", self._version)
         output = super().do(action)
         for words in self._take_course_commands():
@@ -201,7 +201,7 @@ class Attempt(Recording):
         digest = answers_digest(answers)
         is_from_workbench = any(map(is_log, answers.values())) or digest in self.setting("cells", list)
         is_untouched = digest == answers_digest(starting_answers(self.task, self.instance))
-        if is_untouched or (is_from_workbench and has_work(self.journal.actions)):
+        if is_untouched or (is_from_workbench and has_work(self.action_log.actions)):
             return
         self.replace(log_of(self.task, self.variant, answers))
         self.remember("version", self._version)
@@ -216,7 +216,7 @@ class Attempt(Recording):
 
     def setting(self, name: str, kind: type) -> Any:
         """Return a value that `remember` saved, or `kind()` if there is none of that type."""
-        value = self.journal.settings.get(name)
+        value = self.action_log.settings.get(name)
         return value if isinstance(value, kind) else kind()
 
     # Help
@@ -224,7 +224,7 @@ class Attempt(Recording):
     @property
     def had_help(self) -> bool:
         """Whether a hint, a fix, the solution or the explanation of a hidden fault came before the first success."""
-        helped = self.journal.settings.get("helped")
+        helped = self.action_log.settings.get("helped")
         # Release 0.4.0 recorded only the hints.
         return helped if isinstance(helped, bool) else bool(self.setting("revealed", list))
 
@@ -324,7 +324,7 @@ class Attempt(Recording):
     def answers(self) -> dict[str, str]:
         """Return the text of the answer cells by part. `check` gives the result that a grader gives this text."""
         self.sync()
-        return all_answers(self.task, self.journal.actions, self._file_answers())
+        return all_answers(self.task, self.action_log.actions, self._file_answers())
 
     def check(self, *, diagnoses: bool = False) -> TaskResult:
         """Check the goals on forks of the present state, and record the score.
@@ -341,7 +341,7 @@ class Attempt(Recording):
         """Do the work of `check`, pausing after each goal. Actions during a pause do not affect the result."""
         answers = self.answers()
         signature = self.signature
-        work = work_digest(self.journal.actions)
+        work = work_digest(self.action_log.actions)
         diagnoses = diagnoses and not self.task.policy.is_timed
         result = yield from check_session(self.session, answers, self._evaluations, diagnoses=diagnoses)
         self.result = result
@@ -391,26 +391,26 @@ class Attempt(Recording):
     def _new_session(self, log: list[Action]) -> Session:
         return TaskSession(self.task, self.variant, log, self._starting_files)
 
-    def _drawn(self, task: Incident, journal: Journal) -> tuple[on_call.Draw, Incident, list[str]]:
+    def _drawn(self, task: Incident, action_log: ActionLog) -> tuple[on_call.Draw, Incident, list[str]]:
         """Return an incident with its shop and its faults, and notices about them. The first action fixes them."""
-        if not (has_work(journal.actions) or journal.earlier or journal.settings.get("started")):
+        if not (has_work(action_log.actions) or action_log.earlier or action_log.settings.get("started")):
             return *on_call.draw(task, self.progress), []
         try:
-            return *on_call.resume(task, journal.settings.get("draw"), journal.settings.get("options")), []
+            return *on_call.resume(task, action_log.settings.get("draw"), action_log.settings.get("options")), []
         except on_call.LostDrawError as error:
             replacement = on_call.draw(task, self.progress)
             # The commands, the help and the timer were about another fault.
-            journal.append(START_OVER)
+            action_log.append(START_OVER)
             for name in (*_HELP_SETTINGS, *EXAM_SETTINGS):
-                journal.append(setting(name, None))
+                action_log.append(setting(name, None))
             return *replacement, [f"{error} This is a new one. {_EARLIER_INCIDENT_IS_KEPT}"]
 
-    def _carry_files(self, journal: Journal) -> tuple[dict[str, str] | None, list[str]]:
+    def _carry_files(self, action_log: ActionLog) -> tuple[dict[str, str] | None, list[str]]:
         """Return the starting files of a milestone, and notices about them. The first action fixes them."""
         if not self.task.policy.continues_project:
             return None, []
-        if "files" in journal.settings and (has_work(journal.actions) or journal.earlier):
-            return project_files(self.task, valid_files(journal.settings["files"])), []
+        if "files" in action_log.settings and (has_work(action_log.actions) or action_log.earlier):
+            return project_files(self.task, valid_files(action_log.settings["files"])), []
         return carried_files(self.task, self.progress)
 
     def _replay(self) -> None:
@@ -440,7 +440,7 @@ class Attempt(Recording):
 
     def _record(self, result: TaskResult, work: str) -> None:
         """Save the result for the log with the digest *work*. Only new work on this version can lower it."""
-        if has_work(self.journal.actions):
+        if has_work(self.action_log.actions):
             is_new_work = work != self.setting("checked work", str) and self.setting("version", str) == self._version
             if is_new_work or result.earned >= self.setting("earned", int):
                 self.remember("earned", result.earned)
@@ -476,7 +476,7 @@ class Attempt(Recording):
     def _save_files(self) -> None:
         """Keep a copy of the files, for the day on which a newer course replays the log differently."""
         state = self.session, self.session.files.version
-        if state != self._saved_files and self.session.files.version and not self.journal.error:
+        if state != self._saved_files and self.session.files.version and not self.action_log.error:
             self._saved_files = state
             with suppress(OSError), atomic_write(self._files_path, durable=False) as file:
                 json.dump(self.session.files.texts(), file, indent=1)
@@ -485,7 +485,7 @@ class Attempt(Recording):
         """If the task or the simulator has changed since the log was written, keep what the replay would lose."""
         # "version" is that on which the log was begun, which tells the grader what the learner was asked.
         recorded = self.setting("opened version", str) or self.setting("version", str)
-        if recorded not in ("", self._version) and has_work(self.journal.actions):
+        if recorded not in ("", self._version) and has_work(self.action_log.actions):
             earned = self.setting("earned", int)
             message = "The course was updated since you worked on this task, so your actions were repeated on it."
             present = self.session.files.texts()

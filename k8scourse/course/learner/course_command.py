@@ -72,7 +72,7 @@ def run_course_command(attempt: OpenTask, words: list[str]) -> str:
     """Run `course` with the arguments *words*, and return its output."""
     if attempt.task.project and words == ["export"]:
         return _export(attempt)
-    if attempt.task.policy.plays_incidents and words == ["report"]:
+    if attempt.task.policy.plays_drills and words == ["report"]:
         return _report(attempt)
     if attempt.task.policy.continues_project and words in (["import"], ["import", "--reference"]):
         return _import(attempt, is_reference=len(words) > 1)

@@ -12,7 +12,7 @@ from IPython.core.magic import Magics, cell_magic, line_magic, magics_class, no_
 from k8scourse.course.learner.cluster_magics import register_cluster_magics
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.scenario.diagnostics import one_of
-from k8scourse.session.journal import has_work
+from k8scourse.session.action_log import has_work
 
 if TYPE_CHECKING:
     from k8scourse.course.checking.result import TaskResult
@@ -84,7 +84,7 @@ class CourseMagics(Magics):
         task, variant = self.task(name)
         key = name, variant.seed
         known = self._attempts.get(key)
-        if known is None or (is_opening and known.draw is not None and not has_work(known.journal.actions)):
+        if known is None or (is_opening and known.draw is not None and not has_work(known.action_log.actions)):
             self._attempts[key] = Attempt(task, variant, self._folder)
         return self._attempts[key]
 
@@ -118,8 +118,10 @@ class CourseMagics(Magics):
         for cell in cells:
             header, _, text = cell.partition("\n")
             answers["".join(header.split()[2:])] = f"{text}\n"
-        journal = attempt.journal
-        is_new = not (has_work(journal.actions) or journal.earlier or journal.history or attempt.setting("cells", list))
+        action_log = attempt.action_log
+        is_new = not (
+            has_work(action_log.actions) or action_log.earlier or action_log.history or attempt.setting("cells", list)
+        )
         if is_new and answers.keys() == {part.name for part in attempt.task.parts}:
             attempt.adopt(answers)
 

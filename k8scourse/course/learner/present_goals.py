@@ -114,7 +114,7 @@ def _changes_within(backend: AnswerBackend, seconds: int) -> bool:
 def _is_judged_on_own_cluster(task: Task, instance: TaskInstance) -> bool:
     """Return whether nothing but time lies between the learner's cluster and the one that the goals look at."""
     if task.project:
-        return not task.policy.plays_incidents  # Apply deploys the same files.
+        return not task.policy.plays_drills  # Apply deploys the same files.
     if task.is_checked_on_new_cluster or not task.is_about_cluster:
         return False
     return all("run" in action.value or is_answer(action) for action in instance.do[first_answer_index(instance) :])

@@ -23,7 +23,7 @@ from k8scourse.course.loader import TaskNotFoundError, find_task, milestone_ids
 from k8scourse.course.tasks.model import Project, Task
 from k8scourse.course.tasks.project import with_starters
 from k8scourse.host.filenames import is_portable
-from k8scourse.session.journal import Journal
+from k8scourse.session.action_log import ActionLog
 from k8scourse.shop.packages import Package
 from k8scourse.shop.repository import SHOP, program_repository, shop_repository
 
@@ -154,7 +154,7 @@ def _latest_solved(task: Task, progress: Progress) -> _Solved:
             continue
         settings = {}
         with suppress(OSError):
-            settings = Journal(progress.folder / f"{name}.jsonl").settings
+            settings = ActionLog(progress.folder / f"{name}.jsonl").settings
         release = _earlier_release(name, settings.get(SOLVED_VERSION) or settings.get("version"))
         if (place := _present_place(name, release)) in milestones:
             solved.append(_Solved(milestones.index(place) + 1, release, files))

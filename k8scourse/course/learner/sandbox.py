@@ -16,9 +16,9 @@ from k8scourse.course.learner.progress import Progress
 from k8scourse.host.workspace import MemoryWorkspace
 from k8scourse.host.workspace.base import FileInfo
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.session.action_log import ActionLog, has_work
 from k8scourse.session.actions import Action, ActionError, check_limits
-from k8scourse.session.journal import Journal, has_work
-from k8scourse.session.recording import Recording
+from k8scourse.session.event_sourcing import EventSourcedSession
 from k8scourse.session.session import Session, Step, note
 
 LOG_FILE = "sandbox.jsonl"
@@ -55,7 +55,7 @@ spec:
 """
 
 
-def open_sandbox(folder: Path | None = None) -> Recording:
+def open_sandbox(folder: Path | None = None) -> EventSourcedSession:
     """Return the sandbox in the state in which the learner left it.
 
     Saved work may come from somebody else, so the cluster has no access to the host's files or network.
@@ -66,14 +66,14 @@ def open_sandbox(folder: Path | None = None) -> Recording:
     Raises:
         OSError: If the saved work cannot be read.
     """
-    sandbox = Recording(_new_session, Journal(Progress(folder).folder / LOG_FILE))
-    if has_work(sandbox.journal.actions) and sandbox.journal.settings.get(_OPENED_VERSION) != __version__:
+    sandbox = EventSourcedSession(_new_session, ActionLog(Progress(folder).folder / LOG_FILE))
+    if has_work(sandbox.action_log.actions) and sandbox.action_log.settings.get(_OPENED_VERSION) != __version__:
         sandbox.notices.insert(0, _UPDATED)
     sandbox.remember(_OPENED_VERSION, __version__)
     return sandbox
 
 
-def add_files(sandbox: Recording, uploads: Iterable[Upload]) -> Selection:
+def add_files(sandbox: EventSourcedSession, uploads: Iterable[Upload]) -> Selection:
     """Save a project's files in the sandbox, and print what was added and what was skipped. One Undo takes them back.
 
     Args:
@@ -96,7 +96,7 @@ def add_files(sandbox: Recording, uploads: Iterable[Upload]) -> Selection:
     opening = Action("note", f"Adding {pluralize(len(selection.texts), 'file')}.")
     report = Action("note", "\n".join(_report(selection, replaced)))
     try:
-        check_limits([*sandbox.journal.actions, opening, *writes, report])
+        check_limits([*sandbox.action_log.actions, opening, *writes, report])
     except ActionError as error:
         raise AddFilesError("These files do not fit beside your earlier work. Select Start over first.") from error
     for action in (opening, *writes, report):

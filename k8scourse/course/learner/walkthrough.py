@@ -21,7 +21,7 @@ from k8scourse.course.tasks.variants import Variant, substitute_variables
 from k8scourse.course.wording.listings import Listing, command_listing, edit_listing, find_pattern
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.session.actions import Action
-from k8scourse.session.recording import typing
+from k8scourse.session.event_sourcing import typing
 
 PHASES = {"symptom": "Symptom", "diagnose": "Diagnose", "fix": "Change", "verify": "Verify"}
 """The title of a step, by the key that has its text."""

@@ -80,8 +80,8 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult
             kept.append(name)
             continue
         copy.parent.mkdir(parents=True, exist_ok=True)
-        with atomic_write_binary(copy, durable=False) as staged:
-            staged.write(content)
+        with atomic_write_binary(copy, durable=False) as output:
+            output.write(content)
         record[name] = version
     withdrawn: list[str] = []
     for copy in sorted(target.glob(pattern)):

@@ -28,7 +28,7 @@ class Policy:
         has_independent_goals: Each goal is a problem of its own, so that an answer to some of them is finished work.
         continues_project: The task starts with the learner's files from earlier milestones.
         ships_program: The learner builds and deploys the packaged program that `cluster.program` names.
-        plays_incidents: The goals are played as a series of incidents, with a report.
+        plays_drills: The goals are played as a series of drills, with a report.
         is_from_pool: The task is generated from the pool of faults, and has no file. A report describes its symptom.
         is_drawn: Its shop and its faults are chosen for the learner when they open it.
         has_controls: Controls edit its file, and its tests play after each change. Nothing is saved or counted.
@@ -42,7 +42,7 @@ class Policy:
     has_independent_goals: bool = False
     continues_project: bool = False
     ships_program: bool = False
-    plays_incidents: bool = False
+    plays_drills: bool = False
     is_from_pool: bool = False
     is_drawn: bool = False
     has_controls: bool = False
@@ -63,9 +63,9 @@ POLICIES = {
     "discovery": Policy(shows_edits=True, hides_faults=True),
     "diagnosis": Policy(shows_edits=True, hides_faults=True),
     "milestone": Policy(shows_edits=True, continues_project=True),
-    "finale": Policy(shows_edits=True, continues_project=True, plays_incidents=True),
+    "finale": Policy(shows_edits=True, continues_project=True, plays_drills=True),
     "exercise": Policy(has_notebook=True, is_strict=True),
-    "capstone": Policy(has_notebook=True, ships_program=True, plays_incidents=True),
+    "capstone": Policy(has_notebook=True, ships_program=True, plays_drills=True),
     "experiment": Policy(has_controls=True),
     EXAM: Policy(has_notebook=True, is_strict=True, is_timed=True, has_independent_goals=True),
     INCIDENT: Policy(is_from_pool=True, is_drawn=True, hides_faults=True),

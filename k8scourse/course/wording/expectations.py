@@ -10,6 +10,7 @@ from k8scourse.course.wording.fields import Argument, field_name, listed, plain
 from k8scourse.kube.machinery.fieldpath import MISSING, all_fields
 from k8scourse.scenario.backend import ConnectionResult
 from k8scourse.scenario.comparisons import COMPARISONS
+from k8scourse.scenario.failure_reasons import FailureReason
 from k8scourse.scenario.findings import (
     AccessReviewResult,
     CommandOutput,
@@ -26,7 +27,6 @@ from k8scourse.scenario.findings import (
     RaftCommits,
 )
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.scenario.shortfalls import Shortfall
 
 _MAX_LENGTH = 300
 """A longer sentence explains less than the goal does."""
@@ -111,7 +111,7 @@ def describe_observation(found: object, expected: FailedExpectation) -> str:
     """
     argument = expected.argument
     match found:
-        case Shortfall() | RaftCommits():
+        case FailureReason() | RaftCommits():
             return describe_actual(found)
         case ObjectMissing():
             return f"there is no {objects.title(argument)}"

@@ -13,8 +13,8 @@ from typing import Protocol
 from k8scourse.course.tasks.assignment_file import normalized_id
 from k8scourse.grading.classroom.accounts import Account, match_accounts, may_belong_to
 from k8scourse.grading.classroom.roster import Learner
+from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import Grader, GradingEntry
-from k8scourse.grading.execution.journal import GradeJournal
 from k8scourse.grading.execution.workers import RequestExecutor
 from k8scourse.grading.sanitize import label
 from k8scourse.grading.scores.grades import LearnerGrades
@@ -109,28 +109,28 @@ def _unlisted_learner(submission: Submission) -> Learner:
 def grade_class(
     grader: Grader,
     entries: Sequence[GradingEntry],
-    journal: GradeJournal,
+    grade_log: GradeLog,
     workers: GradingPool,
     jobs: int,
     *,
     keep: bool = False,
 ) -> Generator[GradingEntry, None, None]:
-    """Grade *entries* with *jobs* workers, write the journal, and yield each finished entry.
+    """Grade *entries* with *jobs* workers, write the grade log, and yield each finished entry.
 
-    Entries already in the journal are yielded first. The workers are stopped when the generator is closed early, and on
-    completion unless *keep* is true.
+    Entries already in the grade log are yielded first. The workers are stopped when the generator is closed early,
+    and on completion unless *keep* is true.
     """
     waiting: list[tuple[GradingEntry, str]] = []
     for entry in entries:
         key = grader.key(entry)
-        if journal.has(entry.learner.id, key):
+        if grade_log.has(entry.learner.id, key):
             yield entry
         else:
             waiting.append((entry, key))
     pool = ThreadPoolExecutor(jobs, thread_name_prefix="grading")
     keep_workers = False
     try:
-        yield from _grade_pending(grader, waiting, journal, workers, pool, jobs)
+        yield from _grade_pending(grader, waiting, grade_log, workers, pool, jobs)
         keep_workers = keep
     finally:
         if not keep_workers:
@@ -143,7 +143,7 @@ def grade_class(
 def _grade_pending(
     grader: Grader,
     waiting: Sequence[tuple[GradingEntry, str]],
-    journal: GradeJournal,
+    grade_log: GradeLog,
     workers: GradingPool,
     pool: ThreadPoolExecutor,
     jobs: int,
@@ -163,5 +163,5 @@ def _grade_pending(
         done, _ = wait(running, return_when=FIRST_COMPLETED)
         for future in done:
             entry, key = running.pop(future)
-            journal.add(future.result(), key)
+            grade_log.add(future.result(), key)
             yield entry

@@ -423,7 +423,7 @@ def _lost_goals(grade: Grade) -> set[str]:
 
 
 def _rank(graded: tuple[Grade, SubmittedAttempt]) -> tuple[object, ...]:
-    """Order attempts by time, journal and score. The rest makes the order independent of file names."""
+    """Order attempts by time, action log and score. The rest makes the order independent of file names."""
     grade, attempt = graded
     score = grade.points - 0.5 if grade.earned is None else grade.earned
     time = not grade.at and grade.late is not False, grade.at  # Work without a time may be the latest.

@@ -61,7 +61,7 @@ class SubmittedAttempt:
     log_digest: str = ""
     log_checksum: str = ""
     lineage: Sequence[str] = ()
-    """The `Journal.lineage` of a log."""
+    """The `ActionLog.lineage` of a log."""
 
     @property
     def is_practice(self) -> bool:
@@ -69,7 +69,7 @@ class SubmittedAttempt:
         return self.declared_seed == SELF_STUDY != self.variant.seed
 
     def continues(self, other: SubmittedAttempt) -> bool:
-        """Return whether this is a later copy of the same journal, which is only ever appended to."""
+        """Return whether this is a later copy of the same action log, which is only ever appended to."""
         return bool(other.lineage) and other.lineage[-1] in self.lineage[:-1]
 
     def starters(self, task: Task) -> dict[str, str]:

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from k8scourse.grading.execution import cache, journal
+from k8scourse.grading.execution import cache, grade_log
 from k8scourse.grading.lms import canvas, moodle
 from k8scourse.grading.reports.exports import ANSWERS_FILE, FINAL_GRADES_FILE, JSONL_FILE
 from k8scourse.host.output import OutputFolder
 
-STATE = (journal.FILE, cache.FILE, f"{cache.FILE}-wal", f"{cache.FILE}-shm")
+STATE = (grade_log.FILE, cache.FILE, f"{cache.FILE}-wal", f"{cache.FILE}-shm")
 RUN_ATTENTION = "attention.json"
 ALL_ATTENTION = "attention.txt"
 LOSSES = "lost-points.csv"

@@ -12,8 +12,8 @@ from pathlib import Path
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
+from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import GradingEntry
-from k8scourse.grading.execution.journal import GradeJournal
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.history import GradebookChange
 from k8scourse.grading.lms import moodle, nbgrader
@@ -49,7 +49,7 @@ class Outputs:
     folder: Path
     exercises: Sequence[GradedItem]
     entries: Sequence[GradingEntry]
-    journal: GradeJournal
+    grade_log: GradeLog
     gradebook: Gradebook
     titles: Mapping[str, GradedItem] = field(init=False)
     people: People = field(init=False)
@@ -61,7 +61,7 @@ class Outputs:
 
     def raw_scores(self) -> Iterator[LearnerGrades]:
         """Yield the raw scores of each learner."""
-        return self.journal.read(list(self.people))
+        return self.grade_log.read(list(self.people))
 
     def marks(self) -> Iterator[FinalGrades]:
         """Yield each learner's final grades, limited to the exercises of this run."""

@@ -16,8 +16,8 @@ from k8scourse.grading.classroom.course import Assignment
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
-from k8scourse.grading.execution.journal import FILE as JOURNAL
-from k8scourse.grading.execution.journal import GradeJournal
+from k8scourse.grading.execution.grade_log import FILE as GRADE_LOG
+from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.lock import grading_lock
 from k8scourse.grading.gradebook.book import Gradebook, shared_deductions
 from k8scourse.grading.gradebook.history import Author
@@ -122,7 +122,7 @@ class AssignmentReview:
         self.has_entries = False
         self.last_saved: Place | None = None
         self.messages = ""
-        self._journal: GradeJournal | None = None
+        self._grade_log: GradeLog | None = None
         self._overrides: Overrides = {}
         self._run_attention: Attention = {}
         self._audit = GradeAudit(settings.assignment, {})
@@ -130,9 +130,9 @@ class AssignmentReview:
 
     def close(self) -> None:
         """Close the files."""
-        if self._journal is not None:
-            self._journal.close()
-        self._journal = None
+        if self._grade_log is not None:
+            self._grade_log.close()
+        self._grade_log = None
         self._signature = None
 
     def refresh(self) -> None:
@@ -147,11 +147,11 @@ class AssignmentReview:
         self.logs = IdenticalLogs()
         if (settings.out / FINAL_GRADES_FILE).is_file():
             with grading_lock(settings.out), closing(self._open_gradebook()) as gradebook:
-                self._journal = journal = GradeJournal(settings.out / JOURNAL)
-                roster = settings.roster or [Learner(name) for name in journal.learners]
-                graded = {record.learner for record in journal.read([one.id for one in roster]) if record.grades}
+                self._grade_log = grade_log = GradeLog(settings.out / GRADE_LOG)
+                roster = settings.roster or [Learner(name) for name in grade_log.learners]
+                graded = {record.learner for record in grade_log.read([one.id for one in roster]) if record.grades}
                 self.people = {learner.id: learner for learner in roster if learner.id in graded}
-                for record in journal.read(list(self.people)):
+                for record in grade_log.read(list(self.people)):
                     self.logs.add(record)
                 self._audit = GradeAudit(settings.assignment, load_hand_ins(settings.out / HAND_INS))
                 self._compute(gradebook, list(self.people))
@@ -160,7 +160,7 @@ class AssignmentReview:
 
     def _file_signature(self) -> object:
         out = self.settings.out
-        paths = out / JOURNAL, out / FINAL_GRADES_FILE, self.settings.overrides
+        paths = out / GRADE_LOG, out / FINAL_GRADES_FILE, self.settings.overrides
         return [(path.stat().st_mtime_ns, path.stat().st_size) if path.exists() else None for path in paths]
 
     def _open_gradebook(self) -> Gradebook:
@@ -187,9 +187,9 @@ class AssignmentReview:
 
     def record(self, learner: str) -> LearnerGrades:
         """Return a learner's raw scores. Raises UnknownAnswerError."""
-        if self._journal is None or learner not in self.people:
+        if self._grade_log is None or learner not in self.people:
             raise UnknownAnswerError(f"{learner} has not been graded in {self.name}")
-        record, items = next(self._journal.read([learner])), self.items
+        record, items = next(self._grade_log.read([learner])), self.items
         return replace(record, grades=tuple(grade for grade in record.grades if grade.exercise in items))
 
     def answer(self, place: Place) -> Answer:

@@ -77,7 +77,7 @@ class Grade:
     has_unrelated_logs: bool = False
     """Whether the task was done twice, independently, as by two people who typed the same ID."""
     is_continued: bool = False
-    """Whether another upload has a later copy of the same journal."""
+    """Whether another upload has a later copy of the same action log."""
     is_collected: bool = True
     """False for an attempt that the gradebook remembers but the current submissions lack."""
 
@@ -98,7 +98,7 @@ class LearnerGrades:
     earlier: tuple[Grade, ...] = ()
     """The grades of the other attempts, oldest first."""
     answers: Mapping[str, Mapping[str, str]] = field(default_factory=dict, compare=False, repr=False)
-    """The graded answer parts by exercise. They are stored in the journal but omitted by `to_dict`."""
+    """The graded answer parts by exercise. They are stored in the grade log but omitted by `to_dict`."""
     excerpts: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
     """The start of each file that was not graded, if that leaves a grade pending. It is stored like `answers`."""
     standing: Standing = field(default_factory=Standing)

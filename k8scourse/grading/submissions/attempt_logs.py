@@ -23,8 +23,8 @@ from k8scourse.course.tasks.receipt import log_checksum
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
+from k8scourse.session.action_log import ActionLog, has_work
 from k8scourse.session.actions import MAX_ACTIONS, Action, ActionError, check_limits
-from k8scourse.session.journal import Journal, has_work
 from k8scourse.simulation.engine import StepLimitError
 
 MAX_DISCARDED_LOGS = 3
@@ -49,27 +49,27 @@ def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]
     Raises:
         UnreadableNotebookError: If nothing in the file is readable, or the log exceeds a limit.
     """
-    journal = Journal.from_bytes(content)
-    if not (journal.actions or journal.earlier) and (journal.damaged or not journal.settings):
+    action_log = ActionLog.from_bytes(content)
+    if not (action_log.actions or action_log.earlier) and (action_log.damaged or not action_log.settings):
         raise UnreadableNotebookError("is not the log of an attempt, or is damaged")
-    logs = [journal.actions] if has_work(journal.actions) or journal.earlier else []
+    logs = [action_log.actions] if has_work(action_log.actions) or action_log.earlier else []
     counts_best = not task.policy.has_notebook
     if counts_best and (ends := [match.start() for match in _BEST_SCORE.finditer(content)]):
         # The Course menu keeps showing a task as solved when the learner experiments or starts over.
-        best = Journal.from_bytes(content[: ends[-1]]).actions
+        best = ActionLog.from_bytes(content[: ends[-1]]).actions
         logs = [best, *logs] if has_work(best) and best not in logs else logs
-    settings = journal.settings
+    settings = action_log.settings
     recorded, cells = settings.get("best" if counts_best else "earned"), settings.get("cells")
     return {
         "answers": [_answers(task, variant, [*_carried(task, settings), *log]) for log in logs],
-        "discarded": _discarded(task, journal),
+        "discarded": _discarded(task, action_log),
         "version": printable(str(settings.get("version", "")).partition(" ")[0][:20]),
         "recorded": recorded if isinstance(recorded, int) and 0 <= recorded <= task.points else 0,
         "cells": [cell for cell in cells[-100:] if isinstance(cell, str)] if isinstance(cells, list) else [],
         "id": str(settings.get("id", ""))[:100],
         "checksum": log_checksum(content),
-        "damaged": journal.damaged,
-        "lineage": journal.lineage()[-MAX_ACTIONS:],
+        "damaged": action_log.damaged,
+        "lineage": action_log.lineage()[-MAX_ACTIONS:],
     }
 
 
@@ -89,10 +89,10 @@ def with_saved_files(
     return trials
 
 
-def _discarded(task: Task, journal: Journal) -> list[dict[str, str]]:
+def _discarded(task: Task, action_log: ActionLog) -> list[dict[str, str]]:
     if not (task.has_hidden_goals and all(part.is_about_cluster for part in task.parts)):
         return []
-    logs = list(filter(has_work, journal.earlier))
+    logs = list(filter(has_work, action_log.earlier))
     return [all_answers(task, log, {}) for log in logs[-MAX_DISCARDED_LOGS:]]
 
 

@@ -23,7 +23,7 @@ from k8scourse.kube.networking.policies.verdict import NO_RULE, RULE, DirectionV
 from k8scourse.kube.shell.machine import TIMED_OUT
 from k8scourse.views.live.diagram import Box, Row
 from k8scourse.views.live.placed import Part, placed_scene
-from k8scourse.views.live.scene import News, Note, Objects, Scene, Stage, key_of
+from k8scourse.views.live.scene import Caption, Note, Objects, Scene, SceneBuilder, key_of
 from k8scourse.views.live.story import writes_since
 from k8scourse.views.live.walls import CENTER, Lane, Side
 from k8scourse.views.policies.connection_graph import Arrow, ConnectionGraph, Peer, connection_graph
@@ -35,8 +35,8 @@ _MAX_STEPS = 4
 _GENERATED_LABELS = ("pod-template-hash", "controller-revision-hash")
 
 
-class ConnectionStage(Stage):
-    """Shows one workload between its callers and its destinations. It turns to another if only that one has news."""
+class ConnectionSceneBuilder(SceneBuilder):
+    """Shows one workload between its callers and its destinations. It turns to another if only that one changes."""
 
     kinds = ()
     _graph: ConnectionGraph | None = None
@@ -75,14 +75,14 @@ class ConnectionStage(Stage):
     def _turn_to(self, peers: Sequence[Peer]) -> None:
         workloads = [peer.id for peer in peers if _is_own(peer)]
         self._is_chosen &= not workloads
-        # Before the first scene, news is only about how the lesson was set up.
+        # Before the first scene, captions are only about how the lesson was set up.
         if workloads and self._focus not in ("", *workloads):
             self._focus = workloads[0]
 
     def begin_story(self) -> None:
         self._tried = None
 
-    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+    def observe(self, cluster: BaseCluster) -> Iterator[Caption]:
         if self._graph is self._told:
             self.observe_first(cluster)
         yield from self._changes(cluster)
@@ -94,9 +94,9 @@ class ConnectionStage(Stage):
             self._turn_to([arrow.server, arrow.client])
             result = "allowed" if arrow.allowed else "blocked"
             caption = f"**{arrow.client.name}** tried to connect to **{arrow.server.name}**, which is {result}."
-            yield News(caption)
+            yield Caption(caption)
 
-    def _changes(self, cluster: BaseCluster) -> Iterator[News]:
+    def _changes(self, cluster: BaseCluster) -> Iterator[Caption]:
         before, graph = self._told, self._graph
         self._told = graph
         policies = [policy["spec"] for policy in cluster.view.informers.list("networkpolicies.networking.k8s.io")]
@@ -108,14 +108,14 @@ class ConnectionStage(Stage):
         changed = [arrow for arrow in graph.arrows if earlier.get(_ends(arrow), True) != arrow.allowed]
         yield from self._captions_by_cause(changed)
         if is_edited and before.arrows and not changed:
-            yield News("None of these connections changes. Select a workload for the details.")
+            yield Caption("None of these connections changes. Select a workload for the details.")
         if not before.arrows and all(arrow.is_unrestricted for arrow in graph.arrows):
             if self._is_enforced:
-                yield News("No policy applies, so the **network plugin** allows every connection.")
+                yield Caption("No policy applies, so the **network plugin** allows every connection.")
             else:
-                yield News("The **network plugin** allows every connection.", cause=statement("policies_ignored"))
+                yield Caption("The **network plugin** allows every connection.", cause=statement("policies_ignored"))
 
-    def _captions_by_cause(self, changed: Sequence[Arrow]) -> Iterator[News]:
+    def _captions_by_cause(self, changed: Sequence[Arrow]) -> Iterator[Caption]:
         """Yield one caption for the connections that have changed alike, beginning with the blocked ones."""
         by_cause: dict[tuple[bool, str, bool], list[Arrow]] = {}
         has_causes = len(set(map(_cause, changed))) <= _MAX_STEPS
@@ -125,7 +125,7 @@ class ConnectionStage(Stage):
             ).append(arrow)
         for (is_allowed, cause, is_named_range), arrows in by_cause.items():
             pairs = enumeration([f"**{arrow.client.name} → {arrow.server.name}**" for arrow in arrows])
-            yield News(
+            yield Caption(
                 f"The **network plugin** now {'allows' if is_allowed else 'blocks'} {pairs}.",
                 cause=cause,
                 is_finding=is_named_range,

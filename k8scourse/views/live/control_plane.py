@@ -13,11 +13,11 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.live.diagram import Arrow, Box, Line, Members, Row, diagram_scene
 from k8scourse.views.live.scene import (
-    News,
+    Caption,
     Note,
     Objects,
     Scene,
-    Stage,
+    SceneBuilder,
     actor_key,
     key_of,
     label_of,
@@ -55,7 +55,7 @@ class _Key(NamedTuple):
     progress: str = ""
 
 
-class ControlPlaneStage(Stage):
+class ControlPlaneSceneBuilder(SceneBuilder):
     """Follows each write from its author through the API server into etcd."""
 
     has_preview = False
@@ -69,22 +69,22 @@ class ControlPlaneStage(Stage):
     def needs(self, kind: str) -> bool:
         return kind in ("Node", *_LISTED_KINDS)
 
-    def control_plane_news(self, before: ControlPlaneState, after: ControlPlaneState) -> Iterator[News]:
+    def control_plane_captions(self, before: ControlPlaneState, after: ControlPlaneState) -> Iterator[Caption]:
         if after.members and before.members != after.members:
-            yield News(_member_changes(before, after), [actor_key("etcd")])
+            yield Caption(_member_changes(before, after), [actor_key("etcd")])
         if before.inventory and after.inventory:
-            yield from self._news_from_node(before.inventory, after.inventory)
-        yield from super().control_plane_news(before, after)
+            yield from self._captions_from_node(before.inventory, after.inventory)
+        yield from super().control_plane_captions(before, after)
 
-    def _news_from_node(self, before: NodeInventory, after: NodeInventory) -> Iterator[News]:
+    def _captions_from_node(self, before: NodeInventory, after: NodeInventory) -> Iterator[Caption]:
         for path in sorted(after.snapshots.keys() - before.snapshots.keys()):
-            yield News(
+            yield Caption(
                 f"The **snapshot** `{path}` holds everything up to revision {after.snapshots[path]}.", [f"File//{path}"]
             )
         for path in sorted(after.directories - before.directories):
-            yield News(f"`{path}` is a new **data directory**.", [f"File//{path}"])
+            yield Caption(f"`{path}` is a new **data directory**.", [f"File//{path}"])
         if after.directory and after.directory != before.directory:
-            yield News(
+            yield Caption(
                 f"**etcd** has started with the data in `{after.directory}`.",
                 [f"File//{after.directory}"],
                 is_finding=True,

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Self
 
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.views.live.scene import Objects, Scene, Stage
+from k8scourse.views.live.scene import Objects, Scene, SceneBuilder
 from k8scourse.views.live.story import Write, writes_since
 
 if TYPE_CHECKING:
@@ -22,8 +22,8 @@ def uid_of(obj: Object) -> str:
     return obj["metadata"]["uid"]
 
 
-class DeletionStage(Stage):
-    """A stage that knows which objects of its earlier scenes have been deleted."""
+class DeletionSceneBuilder(SceneBuilder):
+    """A scene builder that knows which objects of its earlier scenes have been deleted."""
 
     _present: Mapping[str, Object] = {}
     _deletions: Mapping[str, Write] = {}

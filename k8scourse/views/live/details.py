@@ -15,7 +15,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.drawing.markup import Html, element, fragment, paragraphs, prose
 from k8scourse.views.live.disclosure import EVERYTHING, Disclosure, Explanation
-from k8scourse.views.live.scene import Scene, Stage
+from k8scourse.views.live.scene import Scene, SceneBuilder
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 def details(
     cluster: BaseCluster,
     key: str,
-    stage: Stage,
+    builder: SceneBuilder,
     scene: Scene,
     lesson_notes: Callable[[list[str]], list[str]],
     disclosure: Disclosure = EVERYTHING,
@@ -41,7 +41,7 @@ def details(
                 return _described(f"{card.kind} {card.label}", card.details, card.command)
     if key.startswith(("User//", "Group//")):
         return _subject_details(*key.split("//", 1))
-    obj = stage.objects_of(cluster).get(key)
+    obj = builder.objects_of(cluster).get(key)
     if obj is None:
         return element("p", "This object is not in the cluster now.")
     kind, namespace, name = key.split("/")

@@ -158,7 +158,7 @@ class Box:
         at: Its place in a diagram without a grid.
         uid: Identifies it from frame to frame, if its key does not.
         relation: What its wires mean, for those who cannot see them.
-        focus: What a click asks the stage to put in the middle, in place of showing details.
+        focus: What a click asks the scene builder to put in the middle, in place of showing details.
         is_finding: Whether it stands for something whose absence explains a failure.
     """
 

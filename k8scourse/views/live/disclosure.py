@@ -1,6 +1,6 @@
 """What a picture may show. This is the only module that hides causes from a learner who is to find them.
 
-A stage always builds its whole scene and story. Both pass through a `Disclosure` before they are drawn.
+A scene builder always builds its whole scene and story. Both pass through a `Disclosure` before they are drawn.
 `SymptomsOnly` copies what it knows to be a symptom, so a new field or style of row is hidden until it is listed here.
 """
 
@@ -13,10 +13,10 @@ from typing import Any, TypeVar
 
 from k8scourse.views.live.diagram import Arrow, Box, Dots, Line, Members, Row, Tags
 from k8scourse.views.live.placed import Part, Wire
-from k8scourse.views.live.scene import ASSUMED, BUDGET, Card, News, Note, Scene, actor_key
+from k8scourse.views.live.scene import ASSUMED, BUDGET, Caption, Card, Note, Scene, actor_key
 from k8scourse.views.live.wording import Event
 
-Told = TypeVar("Told", News, Event)
+Told = TypeVar("Told", Caption, Event)
 Explanation = tuple[Sequence[str], Sequence[str]]
 """Paragraphs about an object, and the commands that confirm them."""
 
@@ -49,9 +49,9 @@ class Disclosure:
         """Return the part of a scene that may be drawn."""
         return scene
 
-    def told(self, news: Told) -> Told | None:
+    def told(self, caption: Told) -> Told | None:
         """Return the part of a caption that may be told, if any."""
-        return news
+        return caption
 
     def traffic(self, traffic: dict[str, Any]) -> dict[str, Any]:
         """Return what may be shown of the visitors' requests."""
@@ -88,9 +88,9 @@ class SymptomsOnly(Disclosure):
             labels_pods=scene.labels_pods,
         )
 
-    def told(self, news: Told) -> Told | None:
-        is_telling = isinstance(news, Event) and news.key.startswith(_TELLING_KEYS)
-        return None if news.is_finding or is_telling else news._replace(cause="")
+    def told(self, caption: Told) -> Told | None:
+        is_telling = isinstance(caption, Event) and caption.key.startswith(_TELLING_KEYS)
+        return None if caption.is_finding or is_telling else caption._replace(cause="")
 
     def traffic(self, traffic: dict[str, Any]) -> dict[str, Any]:
         return traffic | {"trouble": {}, "blame": ""}

@@ -12,7 +12,7 @@ from k8scourse.analysis.scheduling.node_filtering import filter_reasons_by_node
 from k8scourse.kube.machinery.status import not_found
 from k8scourse.views.drawing.markup import Child, Html, element, prose, style_sheet, view
 from k8scourse.views.drawing.picture import Picture
-from k8scourse.views.live.scene import MAX_CARDS, Card, Scene, Stage, waiting_room
+from k8scourse.views.live.scene import MAX_CARDS, Card, Scene, SceneBuilder, waiting_room
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -172,8 +172,8 @@ def cluster_picture(cluster: BaseCluster, pod: str = "") -> Picture:
     Raises:
         ApiError: 404 if the Pod does not exist.
     """
-    stage = Stage(fields=("labels", "capacity", "taints", "system"))
-    scene = stage.scene_at(cluster, stage.objects_of(cluster), cluster.now)
+    builder = SceneBuilder(fields=("labels", "capacity", "taints", "system"))
+    scene = builder.scene_at(cluster, builder.objects_of(cluster), cluster.now)
     if pod:
         if (reasons := filter_reasons_by_node(cluster, pod)) is None:
             raise not_found("pods", pod.partition("/")[2])

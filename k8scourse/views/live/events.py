@@ -221,8 +221,8 @@ def _status_event(actor: str, old: Object, new: Object) -> Event | None:
     status = pod_status(new).removeprefix("Init:")
     if after == "failing":
         # The failure itself has an open reason, which gets its own caption.
-        is_news = status in _BACK_OFFS and not pod_status(old).endswith(status)
-        return about(new, f"{actor} {_BACK_OFFS[status]}", 1) if is_news else None
+        is_new = status in _BACK_OFFS and not pod_status(old).endswith(status)
+        return about(new, f"{actor} {_BACK_OFFS[status]}", 1) if is_new else None
     if _restarts(new) > _restarts(old):
         return about(new, f"{actor} restarted a container of {{}}.")
     first_init = "status.initContainerStatuses[0].state.running"

@@ -11,11 +11,11 @@ from k8scourse.analysis.reasons.words import enumeration, statement
 from k8scourse.kube.images.builder.builder import Build, CompletedStep
 from k8scourse.kube.images.builder.report import size_text
 from k8scourse.kube.images.builder.run_step import OPAQUE
-from k8scourse.kube.images.builder.stages import Stage as BuildStage
+from k8scourse.kube.images.builder.stages import BuildStage
 from k8scourse.kube.shell.tree import File, walk
 from k8scourse.views.images.layers import hidden_bytes, hidden_paths
 from k8scourse.views.images.surface import attack_tools
-from k8scourse.views.live.scene import Card, News, Objects, Scene, Stage
+from k8scourse.views.live.scene import Caption, Card, Objects, Scene, SceneBuilder
 from k8scourse.views.live.story import MAX_STEPS
 
 if TYPE_CHECKING:
@@ -26,7 +26,7 @@ _PRIVATE = ("/.env", "/.netrc", "/id_rsa", "/id_ed25519")
 """The usual names of files with passwords or private keys."""
 
 
-class LayerStage(Stage):
+class LayerSceneBuilder(SceneBuilder):
     """Shows each stage of a build as a column, in the order of the Dockerfile, with a bar for each layer's size."""
 
     kinds = ()
@@ -38,7 +38,7 @@ class LayerStage(Stage):
     def tells_about(self, kind: str, author: str) -> bool:
         return False
 
-    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+    def observe(self, cluster: BaseCluster) -> Iterator[Caption]:
         before = self._build
         self._build = build = cluster.control.image_builder.last if cluster.view.images_revision else None
         if build is None or build is before:
@@ -47,7 +47,7 @@ class LayerStage(Stage):
         self._steps_done = 0
         stages = _stages(build)
         start = f" from the base image **{stages[0].reference}**" if stages else ""
-        yield News(f"**You** started a build{start}.", is_command=True)
+        yield Caption(f"**You** started a build{start}.", is_command=True)
         follows_cached = False
         for done in build.steps[:MAX_STEPS]:
             self._steps_done += 1
@@ -67,7 +67,7 @@ class LayerStage(Stage):
             if follows_cached and not done.cached:
                 cause = " ".join([cause, statement("cache_missed")]).lstrip()
             follows_cached = done.cached
-            yield News(caption, [_key(done.layer.step.line)], cause=cause)
+            yield Caption(caption, [_key(done.layer.step.line)], cause=cause)
         self._steps_done = len(build.steps) + 1
         yield self._outcome(build)
 
@@ -77,29 +77,31 @@ class LayerStage(Stage):
             return Scene(hint="Build an image, and its layers appear here.", style="layers")
         stages = _stages(build)
         largest = max([1, *(done.layer.size for done in build.steps), *(stage.base.size for stage in stages)])
-        columns = [[self._stage(build, stage, largest)] for stage in stages]
+        columns = [[self._build_stage(build, stage, largest)] for stage in stages]
         legend = {"size": "size of the layer"} if columns else {}
         if self._previous and build.error is None and self._steps_done > len(build.steps):
             old, new = map(_total_size, (self._previous, build))
             legend["total"] = f"whole image: {old} before, {new} now"
         return Scene(levels=columns, legend=legend, hint="The build failed before its first step.", style="layers")
 
-    def _outcome(self, build: Build) -> News:
+    def _outcome(self, build: Build) -> Caption:
         if build.error is not None:
             place = f" at line {build.error.line}" if build.error.line else ""
             last_line = (build.error.log.strip() or build.error.message).splitlines()[-1]
             # Each layer of the builder puts its own words in front, so the cause is at the end.
             cause = shorten(": ".join(last_line.split(": ")[-2:]), 100, placeholder=" …").replace("`", "'")
-            return News(f"The **builder** failed{place}, so there is no new image: `{cause}`.")
+            return Caption(f"The **builder** failed{place}, so there is no new image: `{cause}`.")
         sentence = f"The image **{build.tag or 'without a name'}** adds {size_text(build.size)} to its base."
         if wasted := hidden_bytes(build):
             paths = enumeration([f"`{path}`" for path in hidden_paths(build)])
-            return News(sentence, cause=f"It still holds {paths} ({size_text(wasted)}), which later layers only hide.")
+            return Caption(
+                sentence, cause=f"It still holds {paths} ({size_text(wasted)}), which later layers only hide."
+            )
         if any(done.layer not in build.layers for done in build.steps):
-            return News(f"{sentence} Of the other stages, it has only what was copied.")
-        return News(sentence)
+            return Caption(f"{sentence} Of the other stages, it has only what was copied.")
+        return Caption(sentence)
 
-    def _stage(self, build: Build, stage: BuildStage, largest: int) -> Card:
+    def _build_stage(self, build: Build, stage: BuildStage, largest: int) -> Card:
         name = _name(build, stage)
         rows = [self._base_row(build, stage, largest), *self._step_rows(build, stage, largest)]
         if stage is not build.plan.target or build.error is not None:

@@ -18,7 +18,7 @@ from k8scourse.views.live.scene import (
     OWNERS,
     Objects,
     Scene,
-    Stage,
+    SceneBuilder,
     controller_key,
     key_of,
     label_of,
@@ -32,7 +32,7 @@ _MAX_REVISIONS = 4
 _MAX_VALUE_LENGTH = 80
 
 
-class MetadataStage(Stage):
+class MetadataSceneBuilder(SceneBuilder):
     """Lists each object's labels and annotations, and marks the annotations that the last command has changed.
 
     With the field `revisions`, it also lists what `kubectl rollout history` would.

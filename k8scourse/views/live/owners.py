@@ -17,7 +17,7 @@ from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.kube.machinery.well_known import JOB_TRACKING_FINALIZER
-from k8scourse.views.live.deletions import DeletionStage, uid_of
+from k8scourse.views.live.deletions import DeletionSceneBuilder, uid_of
 from k8scourse.views.live.diagram import Box, Line, Meter, Rect, Row
 from k8scourse.views.live.placed import FOLD, HEIGHT, LINE, WIDTH, Label, Part, Wire, folded, placed_scene
 from k8scourse.views.live.scene import (
@@ -83,7 +83,7 @@ class _Node:
         return max(1, sum(child.rows(names_pods=names_pods) for child in self.children))
 
 
-class OwnerStage(DeletionStage):
+class OwnerSceneBuilder(DeletionSceneBuilder):
     """Draws each dependent to the right of its owner, with an arrow for its owner reference."""
 
     def needs(self, kind: str) -> bool:

@@ -1,7 +1,7 @@
-"""Diagrams whose boxes depend on the cluster, so that no fixed grid suits them. Their stages compute each place.
+"""Diagrams whose boxes depend on the cluster, so that no fixed grid suits them. Their builders compute each place.
 
 All measures are CSS pixels from the top left corner. The size is fixed, and fits beside the editor together with a
-banner and a long caption. A stage that has more to show folds it into a line that can be opened.
+banner and a long caption. A scene builder that has more to show folds it into a line that can be opened.
 """
 
 from __future__ import annotations

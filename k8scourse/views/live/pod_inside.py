@@ -21,11 +21,11 @@ from k8scourse.kube.shell.machine import Machine
 from k8scourse.views.live.diagram import Arrow, Box, Row, diagram_scene
 from k8scourse.views.live.scene import (
     DATA_REFERENCES,
-    News,
+    Caption,
     Note,
     Objects,
     Scene,
-    Stage,
+    SceneBuilder,
     State,
     key_beside,
     key_of,
@@ -56,7 +56,7 @@ class _Inside(NamedTuple):
     last_words: str = ""
 
 
-class PodStage(Stage):
+class PodSceneBuilder(SceneBuilder):
     """Shows the Pod on which the learner has last run a command, or else the newest one that runs the shop.
 
     Its `fields` choose the rows: `files`, `settings`, `probes` and `log`. With `manifest`, it shows the Pod's file.
@@ -74,7 +74,7 @@ class PodStage(Stage):
     def begin_story(self) -> None:
         self._shown_before = self._shown
 
-    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+    def observe(self, cluster: BaseCluster) -> Iterator[Caption]:
         yield from super().observe(cluster)
         execs = _processes(cluster).execs
         if not execs or execs[-1] is self._last_exec:
@@ -82,7 +82,7 @@ class PodStage(Stage):
         record = self._last_exec = execs[-1]
         command = shlex.join(record.command)
         command = command if len(command) <= _MAX_COMMAND_LENGTH else record.command[0]
-        yield News(
+        yield Caption(
             f"You ran `{command}` in **{record.container}**. {_outcome(record)}",
             [_container_key(record.pod, record.container)],
             True,

@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING
 from k8scourse.views.consensus import drawing
 from k8scourse.views.consensus.narration import Recorder, narrate
 from k8scourse.views.consensus.ring import ETCD, RAFT, Data
-from k8scourse.views.live.scene import Figure, News, Objects, Scene, Stage
+from k8scourse.views.live.scene import Caption, Figure, Objects, Scene, SceneBuilder
 from k8scourse.views.live.story import MAX_STEPS
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 
-class RaftStage(Stage):
+class RaftSceneBuilder(SceneBuilder):
     """Plays each round of messages. Raft keeps no history of them, so they are recorded from the first look onward."""
 
     kinds = ()
@@ -30,7 +30,7 @@ class RaftStage(Stage):
     def tells_about(self, kind: str, author: str) -> bool:
         return False
 
-    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+    def observe(self, cluster: BaseCluster) -> Iterator[Caption]:
         group = cluster.view.consensus
         if group is None:
             self._data = None
@@ -42,7 +42,7 @@ class RaftStage(Stage):
             moments = [*recorder.since(self._seen), {**present, "messages": []}]
             for number, (caption, data) in enumerate(narrate(self._data, moments, self._terms, MAX_STEPS)):
                 self._data = data
-                yield News(caption, is_command=number == 0)
+                yield Caption(caption, is_command=number == 0)
         self._recorder = recorder
         self._seen = group.revision
         self._data = present

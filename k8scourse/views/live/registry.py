@@ -11,7 +11,17 @@ from k8scourse.kube.images.behavior import REGISTRY, is_in_registry
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.simulation.state_log import Moment, StateLog
 from k8scourse.views.live.diagram import Arrow, Box, Row, diagram_scene
-from k8scourse.views.live.scene import News, Note, Objects, Scene, Stage, key_of, label_of, pod_state, pod_status_text
+from k8scourse.views.live.scene import (
+    Caption,
+    Note,
+    Objects,
+    Scene,
+    SceneBuilder,
+    key_of,
+    label_of,
+    pod_state,
+    pod_status_text,
+)
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -24,7 +34,7 @@ _MAX_IMAGES = 3
 _MAX_PODS = 4
 
 
-class RegistryStage(Stage):
+class RegistrySceneBuilder(SceneBuilder):
     """Shows the images that the learner has built and pushed, and the Pods that ask for them."""
 
     kinds = ("Pod",)
@@ -32,14 +42,14 @@ class RegistryStage(Stage):
     invitation = "An image goes from your computer to the registry, and from there to the nodes."
     _next_name = 0
 
-    def recorded_news(self, cluster: BaseCluster) -> Iterator[tuple[Moment, News]]:
+    def recorded_captions(self, cluster: BaseCluster) -> Iterator[tuple[Moment, Caption]]:
         history = _name_history(cluster)
         for moment, before, after in history.changes(self._next_name):
             for name, is_published in after.items():
                 if name not in before:
-                    yield moment, News(f"**Your computer** has the image `{name}`.", [_COMPUTER], is_command=True)
+                    yield moment, Caption(f"**Your computer** has the image `{name}`.", [_COMPUTER], is_command=True)
                 if is_in_registry(name) and is_published and not before.get(name):
-                    yield moment, News(f"**You** pushed `{name}` to the registry.", [_REGISTRY], is_command=True)
+                    yield moment, Caption(f"**You** pushed `{name}` to the registry.", [_REGISTRY], is_command=True)
         self._next_name = history.end
 
     def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:

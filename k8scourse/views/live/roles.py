@@ -33,7 +33,7 @@ from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.live.diagram import Box, Line, Match, Rect, Row
 from k8scourse.views.live.placed import FOLD, HEIGHT, LINE, WIDTH, Part, Wire, folded, placed_scene, stacked
-from k8scourse.views.live.scene import News, Objects, Scene, Stage, key_beside, key_of, label_of
+from k8scourse.views.live.scene import Caption, Objects, Scene, SceneBuilder, key_beside, key_of, label_of
 from k8scourse.views.live.wording import cause_of, event_for
 
 if TYPE_CHECKING:
@@ -81,7 +81,7 @@ class _Chain(NamedTuple):
         return (self.role or {}).get("rules") or []
 
 
-class RoleStage(Stage):
+class RoleSceneBuilder(SceneBuilder):
     """Follows the latest request, and asks it again in each frame. Before the first, it shows who has which role."""
 
     kinds = (*_BINDINGS, *_ROLES, "ServiceAccount", "Pod")
@@ -98,7 +98,7 @@ class RoleStage(Stage):
     def tells_about(self, kind: str, author: str) -> bool:
         return kind != "Pod" and self.needs(kind)
 
-    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+    def observe(self, cluster: BaseCluster) -> Iterator[Caption]:
         checks = [check for check in cluster.view.access_checks if check not in self._seen]
         self._seen = cluster.view.access_checks
         told = set()
@@ -106,15 +106,17 @@ class RoleStage(Stage):
             self._asked = check
             # A frame has the present roles, which must not contradict the caption.
             is_current = check.policy is cluster.view.policy
-            if self._has_captions and is_current and (news := _news_of(check)).caption not in told:
-                told.add(news.caption)
-                yield news
+            if self._has_captions and is_current and (caption := _caption_of(check)).text not in told:
+                told.add(caption.text)
+                yield caption
         # Admission, and the check against escalation, can still refuse a request that RBAC allows.
         for decision in cluster.view.journal.since(self._next_decision):
             is_refusal = decision.reason.code in (Code.REQUEST_REJECTED, Code.ESCALATION_REFUSED, Code.EVICTION_REFUSED)
             if is_refusal and (event := event_for(decision.reason, {})):
                 self._asked = None
-                yield News(event.sentence.replace("{}", event.subject), cause=event.cause, is_finding=event.is_finding)
+                yield Caption(
+                    event.sentence.replace("{}", event.subject), cause=event.cause, is_finding=event.is_finding
+                )
         self._next_decision = cluster.view.journal.end
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
@@ -133,7 +135,7 @@ class RoleStage(Stage):
         return replace(placed_scene("roles", list(_overview(chains, objects))), from_outside=lambda: invitation)
 
 
-def _news_of(check: AccessCheck) -> News:
+def _caption_of(check: AccessCheck) -> Caption:
     info = check.info
     user = check.user.name.removeprefix("system:serviceaccount:")
     action = f"{info.verb} {_resource(info)}.{info.group}".removesuffix(".")
@@ -144,10 +146,12 @@ def _news_of(check: AccessCheck) -> News:
         f"The **API server** {'allows' if check.allowed else 'forbids'} {who} to `{action}` {_scope(info.namespace)}."
     )
     if not check.allowed:
-        return News(sentence, cause=cause_of(denial_reason(check.policy, check.user, info), {}))
+        return Caption(sentence, cause=cause_of(denial_reason(check.policy, check.user, info), {}))
     if (match := find_grant(check.policy, check.user, info)) is None:
-        return News(sentence)
-    return News(sentence, cause=f"The {match.grant.binding['kind']} **{label_of(match.grant.binding)}** grants that.")
+        return Caption(sentence)
+    return Caption(
+        sentence, cause=f"The {match.grant.binding['kind']} **{label_of(match.grant.binding)}** grants that."
+    )
 
 
 def _own_chains(policy: Policy) -> list[_Chain]:

@@ -25,11 +25,11 @@ from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.simulation.journal import Decision, Occasion
 from k8scourse.views.live.diagram import Arrow, Box, Dots, Meter, Row, diagram_scene
 from k8scourse.views.live.scene import (
-    News,
+    Caption,
     Note,
     Objects,
     Scene,
-    Stage,
+    SceneBuilder,
     key_of,
     pod_state,
     pod_status_text,
@@ -56,7 +56,7 @@ _LOAD_NOTE = Note("CPU usage", ["What all these Pods use together. Each dot is 5
 _METRICS_NOTE = Note("metrics-server", ["It collects the usage of all Pods from the kubelets."], "kubectl top pods")
 
 
-class ScalingStage(Stage):
+class ScalingSceneBuilder(SceneBuilder):
     """Shows one workload with its queue or its load, what measures that, and the autoscaler that decides."""
 
     has_preview = False
@@ -69,7 +69,7 @@ class ScalingStage(Stage):
         work = moment.queue() if moment.orders else moment.load()
         return diagram_scene("scaling", [*work, moment.workers(), *moment.decisions()])
 
-    def moments(self, cluster: BaseCluster, start: int) -> Iterator[tuple[int, News]]:
+    def moments(self, cluster: BaseCluster, start: int) -> Iterator[tuple[int, Caption]]:
         objects = self.objects_of(cluster)
         present = _Moment(cluster, objects, cluster.now)
         before = _Moment(cluster, objects, start).orders
@@ -78,10 +78,10 @@ class ScalingStage(Stage):
         if present.orders and before and present.orders != before and cluster.now - start >= _NOTICEABLE_WAIT:
             waiting, printed = present.orders
             caption = f"The queue has **{pluralize(waiting, 'order')}**." if waiting else "The **queue** is empty."
-            yield cluster.now, News(f"{caption} The workers have printed {printed}.", [_QUEUE])
+            yield cluster.now, Caption(f"{caption} The workers have printed {printed}.", [_QUEUE])
 
 
-def _polls(present: _Moment, start: int) -> Iterator[tuple[int, News]]:
+def _polls(present: _Moment, start: int) -> Iterator[tuple[int, Caption]]:
     """Yield some of KEDA's polls that read a new value."""
     polls = []
     previous = None
@@ -91,8 +91,10 @@ def _polls(present: _Moment, start: int) -> Iterator[tuple[int, News]]:
         # What KEDA does or waits for after a poll has a caption of its own.
         is_quiet = decision.reason.code in (Code.HPA_IN_CONTROL, Code.BELOW_ACTIVATION)
         if is_quiet and value != previous and decision.time > start:
-            news = News(f"**KEDA** polls, and reads {value:g}.", ["/".join(decision.reason.subject)], is_finding=True)
-            polls.append((decision.time, news))
+            caption = Caption(
+                f"**KEDA** polls, and reads {value:g}.", ["/".join(decision.reason.subject)], is_finding=True
+            )
+            polls.append((decision.time, caption))
         previous = value
     yield from polls if len(polls) <= _MAX_POLLS else (polls[0], polls[len(polls) // 2], polls[-1])
 

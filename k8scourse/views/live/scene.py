@@ -145,10 +145,10 @@ class Figure(NamedTuple):
     """Returns the same diagram with other boxes and lines in place of `parts`."""
 
 
-class News(NamedTuple):
+class Caption(NamedTuple):
     """A step that is not a write of an object. A command begins a new story."""
 
-    caption: str
+    text: str
     keys: Sequence[str] = ()
     is_command: bool = False
     cause: str = ""
@@ -297,7 +297,7 @@ def _queues_at(cluster: BaseCluster, objects: Objects, time: int) -> dict[str, f
 
 
 @dataclass
-class Stage:
+class SceneBuilder:
     """Builds consecutive scenes, in which Pods keep their places and colors.
 
     Attributes:
@@ -336,7 +336,7 @@ class Stage:
         """Return whether a write by the component *author*, or by a client, gets a caption."""
         return True
 
-    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+    def observe(self, cluster: BaseCluster) -> Iterator[Caption]:
         """Take in what the objects do not show, such as decisions of the network. `scene` follows each piece."""
         self.observe_first(cluster)
         kubelet = cluster.view.find_component(Kubelet)
@@ -357,13 +357,13 @@ class Stage:
         for pod in newly[:1]:
             strain = self._strained[key_of(pod)]
             caption = _STRAIN_CAPTIONS[strain].format(label_of(pod))
-            yield News(caption, [key_of(pod)], cause=statement(strain, limit=_cpu_limit(pod)), is_finding=True)
+            yield Caption(caption, [key_of(pod)], cause=statement(strain, limit=_cpu_limit(pod)), is_finding=True)
 
-    def _observe_damage(self, cluster: BaseCluster, kubelet: Kubelet) -> Iterator[News]:
+    def _observe_damage(self, cluster: BaseCluster, kubelet: Kubelet) -> Iterator[Caption]:
         request = kubelet.tools.processes.last_request
         if request is not self._request:
             self._request = request
-            yield from [News(failed_request(request))] if request and request.has_failed else []
+            yield from [Caption(failed_request(request))] if request and request.has_failed else []
         # Visitors show by themselves whether a route works.
         if cluster.view.visitors or self._routes_checked_at == cluster.revision:
             return
@@ -373,30 +373,30 @@ class Stage:
         for key, problem in self._broken_routes.items():
             if key not in before:
                 kind, _, name = key.split("/")
-                yield News(f"The {kind} **{name}** does not work.", [key], cause=problem, is_finding=True)
+                yield Caption(f"The {kind} **{name}** does not work.", [key], cause=problem, is_finding=True)
 
     def observe_first(self, cluster: BaseCluster) -> None:
         """Take in what the frames of the new writes need."""
         self._refusal = refusal_since(cluster, self._next_refusal) or self._refusal
         self._next_refusal = cluster.view.journal.end
 
-    def recorded_news(self, cluster: BaseCluster) -> Iterator[tuple[Moment, News]]:
+    def recorded_captions(self, cluster: BaseCluster) -> Iterator[tuple[Moment, Caption]]:
         """Yield the changes outside the store since the last call. They are told in order among the writes."""
         states = cluster.view.control_plane_states
         if self.tells_about("", "etcd"):
             for moment, before, after in states.changes(self._next_state):
-                for news in self.control_plane_news(before, after):
-                    yield moment, news
+                for caption in self.control_plane_captions(before, after):
+                    yield moment, caption
         self._next_state = states.end
 
-    def control_plane_news(self, before: ControlPlaneState, after: ControlPlaneState) -> Iterator[News]:
+    def control_plane_captions(self, before: ControlPlaneState, after: ControlPlaneState) -> Iterator[Caption]:
         """Yield the captions for a change to what runs in the control plane."""
         if after.api_problem and not before.api_problem:
-            yield News("The **API server** no longer answers.", cause=statement("api_down"))
+            yield Caption("The **API server** no longer answers.", cause=statement("api_down"))
         elif before.api_problem and not after.api_problem:
-            yield News("The **API server** answers again.")
+            yield Caption("The **API server** answers again.")
 
-    def moments(self, cluster: BaseCluster, start: int) -> Iterator[tuple[int, News]]:
+    def moments(self, cluster: BaseCluster, start: int) -> Iterator[tuple[int, Caption]]:
         """Yield the times after *start*, in nanoseconds, that deserve a step although no object changed."""
         return iter(())
 
@@ -404,7 +404,7 @@ class Stage:
         """Put something else in the middle, given the `focus` of the box that the learner has selected."""
 
     def fork(self) -> Self:
-        """Return a copy, whose Pods take no places or colors from this stage."""
+        """Return a copy, whose Pods take no places or colors from this scene builder."""
         clone = copy(self)
         clone._room = dict(self._room)
         clone._colors = dict(self._colors)

@@ -10,7 +10,17 @@ from k8scourse.kube.component_helpers.project_images import running_pods
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.shop.photo_shop.orders import PRINTED, WAITING
-from k8scourse.views.live.scene import Badge, Card, News, Objects, Scene, Stage, large_request, tolerated, waiting_room
+from k8scourse.views.live.scene import (
+    Badge,
+    Caption,
+    Card,
+    Objects,
+    Scene,
+    SceneBuilder,
+    large_request,
+    tolerated,
+    waiting_room,
+)
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -47,14 +57,14 @@ def orders_at(cluster: BaseCluster, pods: Iterable[Object], time: int) -> Orders
     return Orders(waiting, printed)
 
 
-class ShopStage(Stage):
+class ShopSceneBuilder(SceneBuilder):
     """Builds scenes with the Services, the order queue and the Pods of the shop."""
 
     _orders = Orders(0, 0)
     _is_shop = True
     _powered_off: frozenset[str] = frozenset()
 
-    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+    def observe(self, cluster: BaseCluster) -> Iterator[Caption]:
         self._is_shop = cluster.view.config.program is None
         return iter(())
 
@@ -109,7 +119,7 @@ class ShopStage(Stage):
         return node
 
 
-class OutsideStage(ShopStage):
+class OutsideSceneBuilder(ShopSceneBuilder):
     """Shows the shop as a closed box beside its orders. In an incident, even a Pod's state says where to look."""
 
     has_preview = False

@@ -12,7 +12,7 @@ from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.analysis.traffic import REQUESTS, destination, route_probes, send
 from k8scourse.kube.networking.objects import HTTP_ROUTES
 from k8scourse.kube.networking.request_trace import RequestTrace
-from k8scourse.views.live.scene import Badge, Card, Flow, News, Objects, Scene, Stage
+from k8scourse.views.live.scene import Badge, Caption, Card, Flow, Objects, Scene, SceneBuilder
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -34,7 +34,7 @@ class _Result(NamedTuple):
 
 
 @dataclass
-class SplitStage(Stage):
+class SplitSceneBuilder(SceneBuilder):
     """Sends a series of requests for each match of the HTTPRoutes."""
 
     kinds = ()
@@ -44,7 +44,7 @@ class SplitStage(Stage):
     def tells_about(self, kind: str, author: str) -> bool:
         return not author
 
-    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+    def observe(self, cluster: BaseCluster) -> Iterator[Caption]:
         before = self._series
         series = {}
         for probe in route_probes(cluster):
@@ -57,7 +57,9 @@ class SplitStage(Stage):
                 shares = []
                 for result, count in Counter(results).most_common():
                     shares.append(f"{count}% {'go to' if result.is_workload else 'get'} **{result.name}**")
-                yield News(f"At the **Gateway**, of the requests for `{title}`, {enumeration(shares)}.", [_key(title)])
+                yield Caption(
+                    f"At the **Gateway**, of the requests for `{title}`, {enumeration(shares)}.", [_key(title)]
+                )
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         if not self._series:

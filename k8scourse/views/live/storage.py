@@ -17,12 +17,12 @@ from k8scourse.kube.machinery.well_known import ZONE_LABEL
 from k8scourse.kube.storage.disks import Disks, disk_of
 from k8scourse.kube.storage.well_known import VOLUMES
 from k8scourse.shop.holdings import Holdings, holdings_of, pictures_in
-from k8scourse.views.live.deletions import DeletionStage, uid_of
+from k8scourse.views.live.deletions import DeletionSceneBuilder, uid_of
 from k8scourse.views.live.diagram import Box, Contents, Line, Rect, Row
 from k8scourse.views.live.placed import FOLD, HEIGHT, LINE, WIDTH, Label, Part, Wire, folded, placed_scene, stacked
 from k8scourse.views.live.scene import (
     ASSUMED,
-    News,
+    Caption,
     Objects,
     Scene,
     State,
@@ -114,7 +114,7 @@ class _Chain:
         return max(pods, disk_height if self.claim or self.volume else 0)
 
 
-class StorageStage(DeletionStage):
+class StorageSceneBuilder(DeletionSceneBuilder):
     """Shows which Pod uses which claim and volume, and where the shop's data is."""
 
     kinds = ("Node", "Pod", _CLAIM, _VOLUME, "StorageClass")
@@ -124,7 +124,7 @@ class StorageStage(DeletionStage):
     _lost: Mapping[str, Store] = {}
     _once_filled: frozenset[str] = frozenset()
 
-    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+    def observe(self, cluster: BaseCluster) -> Iterator[Caption]:
         if kubelet := cluster.view.find_component(Kubelet):
             kubelet.tools.processes.disks.keep_history(lambda: kubelet.engine.moment)
         before = self._stores
@@ -133,10 +133,10 @@ class StorageStage(DeletionStage):
         lost = {uid: store for uid, store in before.items() if not _exists(cluster, store.owner)}
         self._lost = {**self._lost, **lost}
         for store in lost.values():
-            yield News(f"The {_title(store.owner)} is gone, and with it **{store.holdings}**.", is_finding=True)
+            yield Caption(f"The {_title(store.owner)} is gone, and with it **{store.holdings}**.", is_finding=True)
         for uid, store in self._stores.items():
             if uid not in self._told:
-                yield News(
+                yield Caption(
                     f"The {_title(store.owner)} now holds **{store.holdings}**.", [key_of(store.owner)], is_finding=True
                 )
         self._told = self._stores

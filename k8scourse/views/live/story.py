@@ -16,7 +16,7 @@ from k8scourse.simulation.journal import Decision, Occasion, Reason
 from k8scourse.simulation.state_log import Moment
 from k8scourse.views.live.disclosure import EVERYTHING, Disclosure
 from k8scourse.views.live.events import event_of
-from k8scourse.views.live.scene import News, Objects, Stage, actor_key, key_of
+from k8scourse.views.live.scene import Caption, Objects, SceneBuilder, actor_key, key_of
 from k8scourse.views.live.wording import MAIN_RANK, Event, cause_of, event_for
 
 if TYPE_CHECKING:
@@ -126,10 +126,10 @@ def before_last_command(cluster: BaseCluster) -> int:
 def steps_since(
     cluster: BaseCluster,
     revision: int,
-    stage: Stage,
+    builder: SceneBuilder,
     *,
     first_decision: int = 0,
-    recorded: Sequence[tuple[Moment, News]] = (),
+    recorded: Sequence[tuple[Moment, Caption]] = (),
     told: Sequence[str] = (),
     disclosure: Disclosure = EVERYTHING,
 ) -> list[Step]:
@@ -137,9 +137,9 @@ def steps_since(
 
     Args:
         cluster: The cluster whose history is told.
-        revision: The last revision that is not news.
-        stage: The picture, which chooses what gets a caption.
-        first_decision: The index of the journal's first entry that is news.
+        revision: The last revision that is not new.
+        builder: The picture, which chooses what gets a caption.
+        first_decision: The index of the journal's first entry that is new.
         recorded: What has happened outside the store.
         told: The cause, or "", of each step that the story already has. A cause is given only once, and a long story
             omits details, to keep up with the clock.
@@ -147,16 +147,16 @@ def steps_since(
     """
     writes = []
     for write in writes_since(cluster, revision):
-        if stage.tells_about(write.kind, write.author):
+        if builder.tells_about(write.kind, write.author):
             writes.append(write)
-    recent = _recent_decisions(cluster, revision, stage, first_decision)
-    objects = stage.objects_of(cluster)
+    recent = _recent_decisions(cluster, revision, builder, first_decision)
+    objects = builder.objects_of(cluster)
     for write in reversed(writes):
         write.undo(objects)
 
     pairs = [
         *starmap(_as_write, recorded),
-        *_with_events(writes, recent, dict(objects), stage),
+        *_with_events(writes, recent, dict(objects), builder),
     ]
     pairs = [(write, event and disclosure.told(event)) for write, event in pairs]
     groups = _grouped(sorted(pairs, key=lambda pair: pair[0].moment))
@@ -177,42 +177,44 @@ def steps_since(
     return steps
 
 
-def _as_write(moment: Moment, news: News) -> tuple[Write, Event]:
+def _as_write(moment: Moment, caption: Caption) -> tuple[Write, Event]:
     """Return an empty write and an event for something that has happened outside the store."""
-    key = next(iter(news.keys), "")
-    author = "" if news.is_command else "etcd"
+    key = next(iter(caption.keys), "")
+    author = "" if caption.is_command else "etcd"
     write = Write(moment.revision, moment.time, author, key, None, None, decisions=moment.decisions)
-    return write, Event(news.caption, "", key, MAIN_RANK, news.cause, is_finding=news.is_finding)
+    return write, Event(caption.text, "", key, MAIN_RANK, caption.cause, is_finding=caption.is_finding)
 
 
-def _recent_decisions(cluster: BaseCluster, revision: int, stage: Stage, first_decision: int) -> dict[int, Decision]:
-    """Return the journal's entries that are news, and that the stage tells about, by their index."""
+def _recent_decisions(
+    cluster: BaseCluster, revision: int, builder: SceneBuilder, first_decision: int
+) -> dict[int, Decision]:
+    """Return the journal's entries that are new, and that the scene builder tells about, by their index."""
     journal = cluster.view.journal
     recent = {}
     first = max(first_decision, journal.end - MAX_REVISIONS)
     for index, decision in enumerate(journal.since(first), first):
         # What components decided after the write of *revision* may already belong to the past.
         is_recent = decision.revision >= revision + (bool(decision.component) and not first_decision)
-        if is_recent and stage.tells_about(decision.reason.subject[0], decision.component):
+        if is_recent and builder.tells_about(decision.reason.subject[0], decision.component):
             recent[index] = decision
     return recent
 
 
-def objects_at(cluster: BaseCluster, stage: Stage, revision: int, time: int) -> Objects:
+def objects_at(cluster: BaseCluster, builder: SceneBuilder, revision: int, time: int) -> Objects:
     """Return the objects at the end of a moment, given in nanoseconds, that is not earlier than a revision."""
-    objects = stage.objects_of(cluster)
+    objects = builder.objects_of(cluster)
     for write in reversed(list(writes_since(cluster, revision))):
-        if write.time > time and stage.needs(write.kind):
+        if write.time > time and builder.needs(write.kind):
             write.undo(objects)
     return objects
 
 
 def _with_events(
-    writes: list[Write], recent: dict[int, Decision], objects: dict[str, Object], stage: Stage
+    writes: list[Write], recent: dict[int, Decision], objects: dict[str, Object], builder: SceneBuilder
 ) -> list[tuple[Write, Event | None]]:
     """Pair each write with its event. A reason that has no write joins them as an empty one."""
     known = dict(objects)
-    is_plain = "plain" in stage.fields
+    is_plain = "plain" in builder.fields
     pairs = []
     for write in writes:
         event = event_of(write.author, write.old, write.new, objects, is_plain=is_plain)
@@ -222,7 +224,7 @@ def _with_events(
         _put(objects, write.key, write.new)
         pairs.append((write, event))
     command_times = {write.time for write in writes if not write.author}
-    for index, decision in _news(recent, command_times):
+    for index, decision in _new_decisions(recent, command_times):
         key = "/".join(decision.reason.subject)
         event = event_for(decision.reason, known, is_plain=is_plain)
         if event and not _is_system(decision.reason, known.get(key)):
@@ -234,10 +236,10 @@ def _with_events(
     return pairs
 
 
-def _news(decisions: dict[int, Decision], command_times: Collection[int]) -> Iterator[tuple[int, Decision]]:
+def _new_decisions(decisions: dict[int, Decision], command_times: Collection[int]) -> Iterator[tuple[int, Decision]]:
     """Yield the decisions that deserve a step of their own.
 
-    A wait that ends at the moment at which it began is none. One whose facts change is news only after a command, or
+    A wait that ends at the moment at which it began is none. One whose facts change is new only after a command, or
     if it quotes another error.
     """
     ended = {(one.time, id(one.reason)) for one in decisions.values() if one.occasion is Occasion.CLOSED}
@@ -281,7 +283,7 @@ def _put(objects: dict[str, Object], key: str, obj: Object | None) -> None:
 def _grouped(pairs: list[tuple[Write, Event | None]]) -> list[_Group]:
     """Put equal events of the same moment together.
 
-    The simulator takes one Pod through all stages before the next, although real components work on them side by
+    The simulator takes one Pod through all steps before the next, although real components work on them side by
     side. So an event may join an earlier group, but only if that does not put it before its own cause.
     """
     groups: list[_Group] = []
@@ -322,7 +324,7 @@ def _group_for(groups: list[_Group], event: Event, write: Write, earliest: int) 
         first = groups[index].events[0]
         # A controller's work on another kind of object is a consequence, and gets its own step.
         is_alike = not write.author or first.key.partition("/")[0] == event.key.partition("/")[0]
-        # Failures with different causes are different news. Where Pods land is not.
+        # Failures with different causes get different captions. Pods that land on different nodes do not.
         has_other_cause = event.cause != first.cause and (
             event.is_failure or write.author not in ("", "kube-scheduler")
         )

@@ -24,7 +24,7 @@ from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.kube.controllers import garbage_collector
 from k8scourse.kube.machinery.reasons import Code
-from k8scourse.views.live.scene import Stage
+from k8scourse.views.live.scene import SceneBuilder
 from k8scourse.views.live.story import steps_since
 from k8scourse.widgets import LivePicture, RoleGraph
 from tests.analysis.reasons.auditing import Auditor
@@ -95,7 +95,7 @@ def test_a_fault_is_named_by_the_captions_and_by_explain(shop: Cluster, name: st
     assert commands(findings)
     assert all(cluster.shell(command).ok for command in commands(findings)), commands(findings)
     if "caption" in fault:
-        steps = steps_since(cluster, shop.revision, Stage())
+        steps = steps_since(cluster, shop.revision, SceneBuilder())
         assert fault["caption"] in " ".join(f"{step.caption} {step.cause}" for step in steps)
 
 

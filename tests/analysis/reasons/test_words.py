@@ -14,12 +14,12 @@ from typing import Any, NamedTuple
 import k8scourse
 from k8scourse.analysis.reasons.words import table
 from k8scourse.kube.machinery.reasons import Code
-from k8scourse.scenario.shortfalls import templates
+from k8scourse.scenario.failure_reasons import templates
 
 PACKAGE = Path(k8scourse.__file__).parent
 PRODUCERS = ("kube", "cluster", "analysis/access/denials.py")
 OF_THE_SUBJECT = {"subject", "kind", "name", "namespace", "scoped_name", "reference", "The_kubelet", "The_scheduler"}
-CODE_POSITIONS = {"reason_for": 1, "shortfall": 0, "statement": 0}
+CODE_POSITIONS = {"reason_for": 1, "failure_reason": 0, "statement": 0}
 
 
 class Source(NamedTuple):
@@ -121,7 +121,7 @@ def test_the_facts_of_any_other_reason_are_named_where_it_is_produced() -> None:
     assert {code: facts for code, facts in lacking.items() if facts} == {}
 
 
-def test_each_shortfall_is_produced_with_exactly_the_facts_of_its_words() -> None:
-    sources = list(calls_of("shortfall"))
+def test_each_failure_reason_is_produced_with_exactly_the_facts_of_its_words() -> None:
+    sources = list(calls_of("failure_reason"))
     assert {source.code for source in sources} == set(templates())
     assert [source for source in sources if source.facts != fields_of(templates()[source.code])] == []

@@ -56,12 +56,12 @@ def reference():
 
 
 @pytest.mark.parametrize("setting", WEAKENED)
-def test_removing_a_protective_setting_fails_its_incident_and_marks_its_row(reference, setting):
+def test_removing_a_protective_setting_fails_its_drill_and_marks_its_row(reference, setting):
     files, title, row = WEAKENED[setting]
-    incident = play_of(FINALE).run(deployed_state(FINALE, FILES | files).cluster, title)
-    assert incident.problems
+    drill = play_of(FINALE).run(deployed_state(FINALE, FILES | files).cluster, title)
+    assert drill.problems
     assert not reference[title].problems
-    assert figures(reference | {title: incident})[row].is_missed
+    assert figures(reference | {title: drill})[row].is_missed
     assert not any(figure.is_missed for figure in figures(reference).values())
 
 
@@ -72,8 +72,8 @@ def test_a_hook_that_cannot_run_in_the_distroless_image_is_named():
 
 
 def test_a_required_spread_constraint_is_as_good_as_anti_affinity():
-    incidents = play_all(FINALE, FILES | spread("DoNotSchedule"))
-    assert not any(incident.problems for incident in incidents.values())
+    drills = play_all(FINALE, FILES | spread("DoNotSchedule"))
+    assert not any(drill.problems for drill in drills.values())
 
 
 def test_a_policy_that_also_closes_the_shop_does_not_pass_and_the_log_is_quoted():
@@ -82,7 +82,7 @@ def test_a_policy_that_also_closes_the_shop_does_not_pass_and_the_log_is_quoted(
     assert "name resolution" in problem.facts["line"]
 
 
-def test_an_empty_folder_passes_no_incident():
-    incidents = play_all(FINALE, {})
-    assert all(incident.problems for incident in incidents.values())
-    assert figures(incidents)["Requests answered"].text == "0.0%"
+def test_an_empty_folder_passes_no_drill():
+    drills = play_all(FINALE, {})
+    assert all(drill.problems for drill in drills.values())
+    assert figures(drills)["Requests answered"].text == "0.0%"

@@ -145,7 +145,7 @@ def test_a_damaged_log_loses_its_last_action_and_says_so_once(attempt: Attempt, 
     attempt.run(FIX_IMAGE)
     expected = state_of(attempt)
     attempt.run(FIX_PORT)
-    attempt.journal.path.write_bytes(attempt.journal.path.read_bytes()[:-9])
+    attempt.action_log.path.write_bytes(attempt.action_log.path.read_bytes()[:-9])
     reopened = Attempt.open(REPAIR, tmp_path)
     assert state_of(reopened) == expected
     assert "damaged" in reopened.notices[0]
@@ -187,20 +187,20 @@ def test_a_command_that_exceeds_the_step_limit_is_left_out(attempt: Attempt) -> 
 
 
 def test_work_that_cannot_be_saved_is_reported_and_saved_later(attempt: Attempt, tmp_path: Path) -> None:
-    attempt.journal.path.unlink()
-    attempt.journal.path.symlink_to("missing/log")
+    attempt.action_log.path.unlink()
+    attempt.action_log.path.symlink_to("missing/log")
     attempt.run(FIX_IMAGE)
-    assert attempt.journal.error
-    attempt.journal.path.unlink()
+    assert attempt.action_log.error
+    attempt.action_log.path.unlink()
     attempt.run("kubectl get pods")
-    assert not attempt.journal.error
-    assert Attempt.open(attempt.task.id, tmp_path).journal.history[-2:] == [FIX_IMAGE, "kubectl get pods"]
+    assert not attempt.action_log.error
+    assert Attempt.open(attempt.task.id, tmp_path).action_log.history[-2:] == [FIX_IMAGE, "kubectl get pods"]
 
 
 def test_a_handout_cannot_choose_where_it_is_saved(attempt: Attempt, tmp_path: Path) -> None:
     raw = json.loads(serialize_handout(attempt.task, attempt.variant))
     handout = parse_handout(json.dumps({**raw, "id": "../../outside/x"}))
-    path = Attempt(handout, handout.variant("x"), tmp_path).journal.path
+    path = Attempt(handout, handout.variant("x"), tmp_path).action_log.path
     assert path.resolve().is_relative_to(tmp_path.resolve() / "my-work")
 
 

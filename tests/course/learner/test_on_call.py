@@ -24,7 +24,7 @@ from k8scourse.course.loader import find_task, reference_shop
 from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.on_call.pool import all_faults, topics
 from k8scourse.course.outline import course_outline
-from k8scourse.session.journal import Journal, setting
+from k8scourse.session.action_log import ActionLog, setting
 from k8scourse.views.live.traffic import Audience
 from k8scourse.widgets import TaskWorkbench
 from k8scourse.widgets.shop_picture import OutsidePicture
@@ -64,10 +64,10 @@ def repair(attempt: Attempt) -> None:
 
 
 def begun_with(folder: Path, fault: str, distraction: str = "", *, is_from_0_4_0: bool = False) -> Attempt:
-    journal = Journal(Progress(folder).folder / f"{INCIDENT}.jsonl")
-    journal.append(setting("draw", [FAULTS[fault].chapters, [fault], distraction, {}]))
-    journal.append(setting("options", None if is_from_0_4_0 else {}))
-    journal.append(["line", "kubectl version"])
+    action_log = ActionLog(Progress(folder).folder / f"{INCIDENT}.jsonl")
+    action_log.append(setting("draw", [FAULTS[fault].chapters, [fault], distraction, {}]))
+    action_log.append(setting("options", None if is_from_0_4_0 else {}))
+    action_log.append(["line", "kubectl version"])
     return Attempt.open(INCIDENT, folder)
 
 
@@ -141,11 +141,11 @@ def test_a_damaged_draw_is_not_resumed(saved: object) -> None:
 
 
 def test_an_incident_whose_fault_is_gone_starts_anew_and_keeps_the_earlier_work(tmp_path: Path) -> None:
-    journal = Journal(Progress(tmp_path).folder / f"{INCIDENT}.jsonl")
-    journal.append(setting("draw", [[1], ["no-such-fault"], "", {}]))
-    journal.append(setting("solution", True))
-    journal.append(["write", "notes.txt", "mine"])
-    journal.append(["line", "kubectl delete service web"])
+    action_log = ActionLog(Progress(tmp_path).folder / f"{INCIDENT}.jsonl")
+    action_log.append(setting("draw", [[1], ["no-such-fault"], "", {}]))
+    action_log.append(setting("solution", True))
+    action_log.append(["write", "notes.txt", "mine"])
+    action_log.append(["line", "kubectl delete service web"])
     attempt = Attempt.open(INCIDENT, tmp_path)
     assert len(attempt.notices) == 1
     assert attempt.run("kubectl get service web").ok

@@ -111,10 +111,10 @@ def test_one_undo_takes_back_added_files_and_restores_those_that_they_replaced(t
 def test_files_that_do_not_fit_into_the_log_are_not_added_in_part(tmp_path: Path) -> None:
     sandbox = open_sandbox(tmp_path)
     add_files(sandbox, uploads({f"first/{number}": "x" * 95_000 for number in range(3)}))
-    before = list(sandbox.journal.actions)
+    before = list(sandbox.action_log.actions)
     with pytest.raises(AddFilesError):
         add_files(sandbox, uploads({f"second/{number}": "x" * 95_000 for number in range(3)}))
-    assert sandbox.journal.actions == before
+    assert sandbox.action_log.actions == before
 
 
 @pytest.mark.slow

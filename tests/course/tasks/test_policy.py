@@ -23,9 +23,9 @@ def test_the_schema_offers_every_type_that_has_a_file() -> None:
     assert task_schema()["properties"]["type"]["enum"] == types
 
 
-def test_the_finale_plays_its_incidents_with_any_pictures() -> None:
+def test_the_finale_plays_its_drills_with_any_pictures() -> None:
     finale = find_task("project/finale")
-    assert replace(finale, raw={**finale.raw, "panels": ["Cluster"]}).policy.plays_incidents
+    assert replace(finale, raw={**finale.raw, "panels": ["Cluster"]}).policy.plays_drills
 
 
 @pytest.mark.parametrize(

@@ -16,8 +16,8 @@ import pytest
 
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.batch import entries_of, grade_class
+from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import GradingEntry
-from k8scourse.grading.execution.journal import GradeJournal
 from k8scourse.grading.execution.workers import WorkerPool
 from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.grading.submissions.discovery import Submission, find_submissions
@@ -111,8 +111,8 @@ def test_an_outdated_answer_is_open(graded) -> None:
 def test_one_worker_or_two_resumed_or_not_give_the_same_bytes(graded, tmp_path) -> None:
     two = run(graded.submissions, tmp_path, graded.root, jobs=2)
     assert two.replace(str(tmp_path / OUT), "") == graded.printed.replace(str(graded.out), "")
-    journal = tmp_path / OUT / "journal.jsonl"
-    journal.write_bytes(journal.read_bytes()[: journal.stat().st_size // 2])
+    grade_log = tmp_path / OUT / "journal.jsonl"
+    grade_log.write_bytes(grade_log.read_bytes()[: grade_log.stat().st_size // 2])
     run(graded.submissions, tmp_path, graded.root, jobs=2)
     for path in sorted(graded.out.rglob("*")):
         if path.suffix in (".csv", ".json", ".html") or path.name == "grades.jsonl":
@@ -139,10 +139,10 @@ def test_resuming_grades_only_what_is_missing_or_has_changed(tmp_path, root) -> 
         write(tmp_path / "s" / f"{name}.ipynb", {"cells": []})
 
     def go() -> list[str]:
-        counting, journal = Counting(root), GradeJournal(tmp_path / "journal")
+        counting, grade_log = Counting(root), GradeLog(tmp_path / "grade-log")
         entries = entries_of(find_submissions(tmp_path / "s"), None)
-        done = [entry.learner.id for entry in grade_class(counting, entries, journal, WorkerPool(1), 1)]  # type: ignore[arg-type]
-        journal.close()
+        done = [entry.learner.id for entry in grade_class(counting, entries, grade_log, WorkerPool(1), 1)]  # type: ignore[arg-type]
+        grade_log.close()
         assert sorted(done) == list("abcd")
         return counting.seen
 
@@ -155,13 +155,13 @@ def test_resuming_grades_only_what_is_missing_or_has_changed(tmp_path, root) -> 
 def test_an_interrupted_grading_keeps_what_is_done(tmp_path, root) -> None:
     for name in "abcdef":
         write(tmp_path / "s" / f"{name}.ipynb", {"cells": []})
-    counting, journal = Counting(root), GradeJournal(tmp_path / "journal")
+    counting, grade_log = Counting(root), GradeLog(tmp_path / "grade-log")
     entries = entries_of(find_submissions(tmp_path / "s"), None)
-    working = grade_class(counting, entries, journal, WorkerPool(1), 1)  # type: ignore[arg-type]
+    working = grade_class(counting, entries, grade_log, WorkerPool(1), 1)  # type: ignore[arg-type]
     first = [next(working), next(working)]
     working.close()
-    journal.close()
-    again = GradeJournal(tmp_path / "journal")
+    grade_log.close()
+    again = GradeLog(tmp_path / "grade-log")
     assert all(again.has(entry.learner.id, counting.key(entry)) for entry in first)
     again.close()
 
@@ -305,12 +305,12 @@ def test_nothing_half_written_stays(graded) -> None:
 @pytest.mark.long
 def test_the_order_of_work_changes_no_grade(graded, tmp_path) -> None:
     entries = entries_of(find_submissions(graded.submissions), None)
-    journal = GradeJournal(tmp_path / "journal")
+    grade_log = GradeLog(tmp_path / "grade-log")
     backwards = [entry for entry in reversed(entries) if entry.learner.id != "broken-huge"]
-    for _ in grade_class(grader(graded.root), backwards, journal, WorkerPool(2), 2):
+    for _ in grade_class(grader(graded.root), backwards, grade_log, WorkerPool(2), 2):
         pass
-    found = {record.learner: record for record in journal.read([entry.learner.id for entry in backwards])}
-    journal.close()
+    found = {record.learner: record for record in grade_log.read([entry.learner.id for entry in backwards])}
+    grade_log.close()
     # The IDs of uploads come from the gradebook, which only the command has.
     expected = {
         name: replace(record, grades=tuple(replace(grade, upload="") for grade in record.grades))

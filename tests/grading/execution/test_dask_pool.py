@@ -10,7 +10,7 @@ from distributed import get_worker
 
 from k8scourse.grading.execution.batch import entries_of, grade_class
 from k8scourse.grading.execution.dask_pool import LOCAL, DaskPool
-from k8scourse.grading.execution.journal import GradeJournal
+from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.sandbox import run_sandboxed
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.execution.workers import WorkerClosedError
@@ -33,10 +33,10 @@ def test_a_cluster_returns_the_bytes_that_one_machine_returns(tmp_path, root, mo
     entries = entries_of(find_submissions(tmp_path / "s"), None)
     cluster = DaskPool(LOCAL, 1, {"processes": False})
     for name, crew in (("here", HereWorkers(1)), ("there", cluster)):
-        journal = GradeJournal(tmp_path / name)
-        assert len(list(grade_class(grader(root), entries, journal, crew, 1))) == 6
-        journal.close()
-    # The journal has them in the order in which they were done, which is up to the cluster.
+        grade_log = GradeLog(tmp_path / name)
+        assert len(list(grade_class(grader(root), entries, grade_log, crew, 1))) == 6
+        grade_log.close()
+    # The grade log has them in the order in which they were done, which is up to the cluster.
     here, there = (sorted((tmp_path / name).read_bytes().splitlines()) for name in ("here", "there"))
     assert here == there
     with pytest.raises(WorkerClosedError):

@@ -105,7 +105,7 @@ def test_a_recorded_score_earns_nothing_and_another_version_is_pending(course) -
     receive_handouts(course)
     apply(open_handout("ada"), course.manifest("ada", 1)).remember("earned", 3)
     apply(open_handout("bob"), course.manifest("bob", 1)).remember("version", "0123456789ab 0.0.1")
-    damaged = apply(open_handout("cyd"), course.manifest("cyd")).journal.path
+    damaged = apply(open_handout("cyd"), course.manifest("cyd")).action_log.path
     damaged.write_bytes(damaged.read_bytes().replace(b'"line"', b'"lime"'))
     assert hand_in(course) == {"ada": "", "bob": "", "cyd": "", "eve": "0"}
 

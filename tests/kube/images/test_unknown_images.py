@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.views.live.scene import Stage
+from k8scourse.views.live.scene import SceneBuilder
 
 BUILD = """
 echo 'serve()' > app.py
@@ -30,8 +30,8 @@ def deploy(built: Cluster, image: str, port: int = 5000) -> Cluster:
 
 
 def is_marked(cluster: Cluster) -> bool:
-    stage = Stage()
-    [node] = stage.scene_at(cluster, stage.objects_of(cluster), cluster.now).nodes
+    builder = SceneBuilder()
+    [node] = builder.scene_at(cluster, builder.objects_of(cluster), cluster.now).nodes
     return any(pod and pod.is_assumed for pod in node.members or ())
 
 

@@ -14,7 +14,7 @@ from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
 from k8scourse.session.actions import Action
 from k8scourse.session.session import Session
 from k8scourse.views.live.details import details
-from k8scourse.views.live.scene import Scene, Stage, key_of
+from k8scourse.views.live.scene import Scene, SceneBuilder, key_of
 from k8scourse.views.transcript import Transcript
 
 RUN_UNKNOWN = "kubectl create deployment app --image=myuser/myapp:v1 --replicas=2"
@@ -77,7 +77,7 @@ def test_a_note_appears_below_a_cell_in_the_picture_and_in_a_session():
     entries = cluster.terminal().transcript(RUN_UNKNOWN)
     note = entries[0][1].notes[0]
     assert note in Transcript(entries)._repr_html_()
-    assert note in details(cluster, key_of(cluster.list("pods")[0]), Stage(), Scene(), lambda lessons: [])
+    assert note in details(cluster, key_of(cluster.list("pods")[0]), SceneBuilder(), Scene(), lambda lessons: [])
     assert note in Session(Cluster(nodes=1)).apply(Action("line", RUN_UNKNOWN))
 
 

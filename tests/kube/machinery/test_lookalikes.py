@@ -5,7 +5,7 @@ import pytest
 from k8scourse import Cluster
 from k8scourse.analysis.manifests.dry_run import dry_run
 from k8scourse.kube.machinery.lookalikes import lookalike_in_command, lookalike_in_yaml
-from k8scourse.session.recording import Sandbox
+from k8scourse.session.event_sourcing import Sandbox
 
 HEAD = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n"
 

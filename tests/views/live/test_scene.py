@@ -5,7 +5,7 @@ import pytest
 from k8scourse import Cluster
 from k8scourse.views.live.disclosure import SymptomsOnly
 from k8scourse.views.live.drawing import still_html, to_text
-from k8scourse.views.live.scene import Stage, pod_state
+from k8scourse.views.live.scene import SceneBuilder, pod_state
 
 
 @pytest.mark.parametrize(
@@ -27,11 +27,11 @@ def test_a_pod_is_drawn_in_its_state(script, state):
 
 def test_a_new_pod_takes_a_free_place_and_the_others_stay():
     cluster = Cluster(nodes=1)
-    stage = Stage()
+    builder = SceneBuilder()
 
     def places_after(script):
         cluster.shell(script)
-        return [pod and pod.label for pod in stage.scene(Stage().objects_of(cluster), {}).nodes[0].members]
+        return [pod and pod.label for pod in builder.scene(SceneBuilder().objects_of(cluster), {}).nodes[0].members]
 
     assert places_after("kubectl run a --image=nginx; kubectl run b --image=nginx") == ["a", "b"]
     assert places_after("kubectl delete pod a") == [None, "b"]
@@ -41,14 +41,16 @@ def test_a_new_pod_takes_a_free_place_and_the_others_stay():
 def test_system_pods_are_folded_and_many_replicas_are_grouped():
     cluster = Cluster(nodes=1, addons=["keda"])
     cluster.kubectl("create deployment web --image=nginx --replicas=40")
-    assert [pod.label for pod in Stage().scene(Stage().objects_of(cluster), {}).nodes[0].members] == ["40 × web"]
+    assert [pod.label for pod in SceneBuilder().scene(SceneBuilder().objects_of(cluster), {}).nodes[0].members] == [
+        "40 × web"
+    ]
 
 
 @pytest.mark.parametrize("cause", ["secret=yes", "app=wbe", "1.99"])
 def test_a_diagnosis_shows_symptoms_only(cause):
     cluster = Cluster(nodes=[{"name": "n1", "taints": ["secret=yes:NoSchedule"]}])
     cluster.shell("kubectl run web --image=nginx:1.99; kubectl expose pod web --port=80 --selector=app=wbe")
-    hidden = SymptomsOnly().scene(Stage().scene(Stage().objects_of(cluster), {}))
-    assert cause in still_html(Stage().scene(Stage().objects_of(cluster), {}))
+    hidden = SymptomsOnly().scene(SceneBuilder().scene(SceneBuilder().objects_of(cluster), {}))
+    assert cause in still_html(SceneBuilder().scene(SceneBuilder().objects_of(cluster), {}))
     assert cause not in still_html(hidden)
     assert "Pending" in to_text(hidden)

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from k8scourse import Cluster
 from k8scourse.views.live.drawing import to_text
-from k8scourse.views.live.scene import Stage
+from k8scourse.views.live.scene import SceneBuilder
 from k8scourse.views.live.story import MAX_STEPS, Step, steps_since
 from k8scourse.widgets.panels import find_panels
 from tests.views.live.playing import assert_in_order, play
@@ -32,7 +32,7 @@ def story(script: str) -> tuple[Cluster, list[Step]]:
     cluster.shell("kubectl create deployment web --image=nginx --replicas=3; sleep 10")
     revision = cluster.revision
     cluster.shell(script)
-    return cluster, steps_since(cluster, revision, Stage())
+    return cluster, steps_since(cluster, revision, SceneBuilder())
 
 
 def actors(steps: list[Step]) -> list[str]:
@@ -42,14 +42,14 @@ def actors(steps: list[Step]) -> list[str]:
 def test_a_repair_shows_the_pods_go_and_their_replacements_arrive():
     _, steps = story("kubectl delete pods --all; sleep 5")
     assert actors(steps) == ["You", "kubelet", "ReplicaSet controller", "scheduler", "kubelet"]
-    scenes = [Stage().scene(step.objects, {}) for step in steps]
+    scenes = [SceneBuilder().scene(step.objects, {}) for step in steps]
     assert [len(scene.unscheduled) for scene in scenes] == [0, 0, 3, 0, 0]
     assert [sum(badge.is_ready for badge in scene.owners[0].badges) for scene in scenes] == [0, 0, 0, 0, 3]
 
 
 def test_a_rollout_never_shows_fewer_ready_pods_than_it_had():
     _, steps = story("kubectl set image deployment/web nginx=httpd; sleep 30")
-    owners = [Stage().scene(step.objects, {}).owners[0] for step in steps]
+    owners = [SceneBuilder().scene(step.objects, {}).owners[0] for step in steps]
     assert {sum(badge.is_ready for badge in owner.badges) for owner in owners} == {3, 4}
 
 
@@ -72,7 +72,8 @@ def test_any_story_is_short_and_ends_in_the_present(commands):
     assert len(steps) <= MAX_STEPS
     assert [step.time for step in steps] == sorted(step.time for step in steps)
     told, present = (
-        to_text(Stage().scene(objects, {})) for objects in (steps[-1].objects, Stage().objects_of(cluster))
+        to_text(SceneBuilder().scene(objects, {}))
+        for objects in (steps[-1].objects, SceneBuilder().objects_of(cluster))
     )
     assert sorted(told.splitlines()) == sorted(present.splitlines())
 
@@ -84,11 +85,11 @@ def test_a_long_story_skips_no_cause_of_a_failure():
         cluster.shell(f"kubectl create configmap c{number}; sleep 1")
         if number in (5, 9):
             cluster.kubectl(f"run p{number} --image=nginx:1.27{number}")
-    steps = steps_since(cluster, revision, Stage())
+    steps = steps_since(cluster, revision, SceneBuilder())
     causes = " ".join(step.cause for step in steps)
     assert "nginx:1.275" in causes and "nginx:1.279" in causes
     assert len(steps) <= MAX_STEPS
-    assert steps[-1].objects.items() >= Stage().objects_of(cluster).items()
+    assert steps[-1].objects.items() >= SceneBuilder().objects_of(cluster).items()
 
 
 def test_a_plain_story_names_no_component() -> None:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from k8scourse.course.checking.diagnosis.causes import has_helped
-from k8scourse.course.checking.diagnosis.changes import Change, Guess
+from k8scourse.course.checking.diagnosis.changes import CandidateEdit, Change
 from k8scourse.course.checking.diagnosis.object_differences import NAME
 from k8scourse.course.checking.diagnosis.remarks import remark_on, slip_in
 from k8scourse.course.checking.diagnosis.snapshot import Case, Source, documents_of
@@ -31,53 +31,59 @@ def one_mistake(case: Case, trials: Trials, correction: Correction) -> Steps[Cor
         return correction if _is_begun(edits[0]) else None
     if _fill_one_block(case, edits):
         return correction
-    own = [guess for guess in edits if guess.is_own]
-    for guess in own[:_MAX_EDITS] or filter(_is_begun, edits[:1]):
-        part = yield from trials.make([guess], undoes=correction.trial.undone is not None)
+    own = [candidate for candidate in edits if candidate.is_own]
+    for candidate in own[:_MAX_EDITS] or filter(_is_begun, edits[:1]):
+        part = yield from trials.make([candidate], undoes=correction.trial.undone is not None)
         if part and has_helped(case, part, correction):
             return part
-    located = [locate(case, guess.changes[0]) for guess in edits]
+    located = [locate(case, candidate.changes[0]) for candidate in edits]
     places = {place.file or place.quoted for place in located}
     is_one_edit = len(places) == 1 and all(places) and len(edits) <= _MAX_EDITS
     return correction if is_one_edit and all(map(_is_begun, edits)) else None
 
 
-def _fill_one_block(case: Case, edits: list[Guess]) -> bool:
+def _fill_one_block(case: Case, edits: list[CandidateEdit]) -> bool:
     """Return whether edits are the fields of one missing block, which the API server stores as an empty one."""
-    (target, block), *others = {(change.target, change.path[:-1]) for guess in edits for change in guess.changes}
+    (target, block), *others = {
+        (change.target, change.path[:-1]) for candidate in edits for change in candidate.changes
+    }
     written = case.objects.get(target.key)
     return not others and written is not None and get_path(written.latest, block) == {}
 
 
-def _edits(correction: Correction) -> list[Guess]:
-    """Return the guesses, without a command that only lets the others take effect."""
-    edits = [guess for guess in correction.guesses if not (guess.is_own and guess.changes[0].target.kind == "before")]
-    return edits or [correction.guesses[0]]
+def _edits(correction: Correction) -> list[CandidateEdit]:
+    """Return the candidates, without a command that only lets the others take effect."""
+    edits = [
+        candidate
+        for candidate in correction.candidates
+        if not (candidate.is_own and candidate.changes[0].target.kind == "before")
+    ]
+    return edits or [correction.candidates[0]]
 
 
-def _is_begun(guess: Guess) -> bool:
-    """Return whether a guess is an edit, and not a whole object or command of the solution."""
-    return guess.is_own or bool(guess.changes[0].path)
+def _is_begun(candidate: CandidateEdit) -> bool:
+    """Return whether a candidate is an edit, and not a whole object or command of the solution."""
+    return candidate.is_own or bool(candidate.changes[0].path)
 
 
 def advise(case: Case, mistake: Correction) -> Diagnosis:
     """Return the place of a mistake and its steps. The cause names the kind of mistake, and is often ""."""
-    guess, *others = _edits(mistake)
-    place = locate(case, guess.changes[0])
+    candidate, *others = _edits(mistake)
+    place = locate(case, candidate.changes[0])
     # What the learner has not written is in none of their commands, and may be what they are to find.
-    is_visible = case.is_guided or not (case.hides_faults or guess.changes[0].old is MISSING)
-    if not (guess.is_own or (is_visible and place.file)):
+    is_visible = case.is_guided or not (case.hides_faults or candidate.changes[0].old is MISSING)
+    if not (candidate.is_own or (is_visible and place.file)):
         place = Diagnosis("")
-    slip = slip_in(case, guess)
+    slip = slip_in(case, candidate)
     fix = tuple(mistake.trial.steps) if case.answer.task.policy.shows_edits and _is_advisable(mistake) else ()
-    diagnosis = replace(place, cause=remark_on(case, guess) or slip, remedy=needed_undo(mistake).remedy, fix=fix)
+    diagnosis = replace(place, cause=remark_on(case, candidate) or slip, remedy=needed_undo(mistake).remedy, fix=fix)
     return diagnosis.with_fix() if (slip and not others) or fix == diagnosis.remedy else diagnosis
 
 
 def needed_undo(correction: Correction) -> Diagnosis:
     """Return the Undo of a command that is wrong itself, and is not merely in the way of the solution's steps."""
     undone = correction.trial.undone
-    remaining = [guess.changes[0].target for guess in correction.guesses if not guess.is_own]
+    remaining = [candidate.changes[0].target for candidate in correction.candidates if not candidate.is_own]
     if undone is None or not correction.is_own or ("before", undone.start) in remaining or correction.broken_rules:
         return Diagnosis("")
     return replace(at_command(undone), remedy=(correction.trial.steps[0],))
@@ -88,7 +94,7 @@ def _is_advisable(correction: Correction) -> bool:
     if any(step.kind == "run" and step.text.count("\n") >= _MAX_COMMAND_LINES for step in correction.trial.steps):
         return False
     # Deleting a broken field often meets the first goal, although the learner has added it for a later one.
-    changes = [change for guess in correction.guesses for change in guess.changes]
+    changes = [change for candidate in correction.candidates for change in candidate.changes]
     only_deletes = correction.is_own and all(change.path and change.new is MISSING for change in changes)
     return not correction.broken_rules and (correction.solves_task if only_deletes else correction.keeps_goals)
 

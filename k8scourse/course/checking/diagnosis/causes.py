@@ -1,6 +1,6 @@
 """Chooses the recorded reason that explains why a goal's test failed.
 
-The candidates come from the cluster in which the test failed, and are about objects on which the goal depends. If a
+Possible causes come from the cluster in which the test failed, and are about objects on which the goal depends. If a
 correction is known, a reason that was also recorded in the corrected test is not the cause.
 """
 
@@ -85,8 +85,8 @@ def _rule(case: Case, root: Reason | None, correction: Correction | None) -> str
 
 def _current_findings(case: Case, correction: Correction | None) -> Iterator[tuple[Finding, Object | None]]:
     """Yield the findings, without what is wrong with the Pods of earlier revisions if the Pod template is at fault."""
-    guesses = correction.guesses if correction else ()
-    edits_template = any("template" in change.path for guess in guesses for change in guess.changes)
+    candidates = correction.candidates if correction else ()
+    edits_template = any("template" in change.path for candidate in candidates for change in candidate.changes)
     for finding, obj in _findings(case, correction):
         chain = tuple(link for link in finding.chain if not (edits_template and _is_about_old_pod(case, link)))
         if chain or not finding.chain:
@@ -107,8 +107,8 @@ def _is_about_old_pod(case: Case, reason: Reason) -> bool:
 def _root(finding: Finding, correction: Correction | None) -> Reason | None:
     """Return one root of a finding: that about the edit, if there is one."""
     edited = _edited_words(correction) if correction else set()
-    candidates = reversed(roots([finding]))
-    return max(candidates, key=lambda root: len(edited & Finding(Severity.NORMAL, (root,)).values), default=None)
+    latest_first = reversed(roots([finding]))
+    return max(latest_first, key=lambda root: len(edited & Finding(Severity.NORMAL, (root,)).values), default=None)
 
 
 def _in_brief(case: Case, finding: Finding, root: Reason | None, *, shows_causes: bool) -> str:
@@ -130,7 +130,7 @@ def _in_brief(case: Case, finding: Finding, root: Reason | None, *, shows_causes
 def _edited_words(correction: Correction) -> set[str]:
     """Return the names of the fields that a correction changes, and the values that it replaces."""
     words = set()
-    for change in (change for guess in correction.guesses for change in guess.changes):
+    for change in (change for candidate in correction.candidates for change in candidate.changes):
         words |= {*field_names(change.path)[-1:], *(str(value) for _, value in scalars(change.old))}
     return words
 
@@ -202,10 +202,10 @@ def _relevant_problems(case: Case, correction: Correction | None, obj: Object) -
             if not _has_finding(case, correction.end, obj, finding):
                 yield finding
         return
-    is_staged = case.goal.do and object_id(obj) in case.stored
+    is_made_by_test = case.goal.do and object_id(obj) in case.stored
     # Nothing tells which goal a mere warning about a workload belongs to.
     for finding in case.problems(case.end, obj, Severity.ERROR if pod_spec(obj) else Severity.WARNING):
-        if not is_staged or _has_finding(case, case.cluster, obj, finding):
+        if not is_made_by_test or _has_finding(case, case.cluster, obj, finding):
             yield finding
 
 
@@ -272,8 +272,8 @@ def _dependencies(case: Case, correction: Correction | None, stored: Mapping[str
 
 def _corrected_objects(correction: Correction) -> list[str]:
     # Beside a mistake of the learner, the remaining steps may be needed only to keep another goal.
-    guesses = [guess for guess in correction.guesses if guess.is_own] or correction.guesses
-    targets = [change.target for guess in guesses for change in guess.changes]
+    candidates = [candidate for candidate in correction.candidates if candidate.is_own] or correction.candidates
+    targets = [change.target for candidate in candidates for change in candidate.changes]
     return [target.key for target in targets if target.kind == "object"]
 
 

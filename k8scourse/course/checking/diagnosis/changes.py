@@ -65,7 +65,7 @@ class Rank(IntEnum):
     """Something that is as the task provided it: a planted fault, or a step that is still to come."""
 
 
-class Guess(NamedTuple):
+class CandidateEdit(NamedTuple):
     """An edit that may correct a mistake. Its first change is at the place that the learner wrote."""
 
     rank: Rank

@@ -10,8 +10,8 @@ from typing import Any
 
 from k8scourse.course.checking.diagnosis.changes import (
     MAX_ENTRIES,
+    CandidateEdit,
     Change,
-    Guess,
     Rank,
     Target,
     compare,
@@ -38,7 +38,7 @@ _OTHER_GROUP = {"labels": "annotations", "annotations": "labels"}
 _Pairs = Sequence[tuple[WrittenObject, Object | None]]
 
 
-def near_misses(case: Case) -> list[Guess]:
+def near_misses(case: Case) -> list[CandidateEdit]:
     """Return edits toward the words of the task. They need no reference solution, so they also work in a handout."""
     words = list(dict.fromkeys([*case.stated_words, *case.goal_words]))
     solved_objects = case.reference.objects if case.reference else {}
@@ -52,7 +52,7 @@ def near_misses(case: Case) -> list[Guess]:
             for other in _other_places(case, written, path, value, words):
                 changes += [Change(target, path, value, MISSING), Change(target, other, MISSING, value)]
         changes += _namespace_changes(case, written, words)
-    return field_guesses(case, changes)
+    return field_candidates(case, changes)
 
 
 def _own_values(version: Version) -> Iterator[tuple[Path, Any]]:
@@ -90,9 +90,9 @@ def _intended(written: object, words: Sequence[str]) -> str:
     return next((word for word in words if is_misspelling(written, word)), "")
 
 
-def object_guesses(case: Case, reference: Snapshot) -> list[Guess]:
+def object_candidates(case: Case, reference: Snapshot) -> list[CandidateEdit]:
     """Return the edits that together turn the learner's objects into those of a reference solution."""
-    return _guesses(case, reference, _counterparts(case, reference))
+    return _candidates(case, reference, _counterparts(case, reference))
 
 
 def closest_reference(case: Case) -> Snapshot | None:
@@ -105,7 +105,11 @@ def closest_reference(case: Case) -> Snapshot | None:
         if closest is not None and not {written.latest["kind"] for written in reference.objects.values()} <= own_kinds:
             continue  # This alternative is another design.
         # An additional entry in a list is seldom another approach, but an additional field or object may be.
-        surplus = [guess.changes[0].path for guess in object_guesses(case, reference) if guess.rank is Rank.SURPLUS]
+        surplus = [
+            candidate.changes[0].path
+            for candidate in object_candidates(case, reference)
+            if candidate.rank is Rank.SURPLUS
+        ]
         foreign = sum(not (path and isinstance(path[-1], int)) for path in surplus)
         foreign += sum(path not in reference.changed_files for path in sources)
         if closest is None or foreign < fewest:
@@ -115,13 +119,13 @@ def closest_reference(case: Case) -> Snapshot | None:
     return closest
 
 
-def guesses_in_own_words(case: Case, reference: Snapshot) -> list[Guess]:
-    """Return `object_guesses` for a reference that has the learner's labels, keys and values, if these differ."""
+def candidates_in_own_words(case: Case, reference: Snapshot) -> list[CandidateEdit]:
+    """Return `object_candidates` for a reference that has the learner's labels, keys and values, if these differ."""
     pairs = _counterparts(case, reference)
     words = _own_words(case, pairs)
     if not words:
         return []
-    return _guesses(case, reference, [(written, wanted and _translated(wanted, words)) for written, wanted in pairs])
+    return _candidates(case, reference, [(written, wanted and _translated(wanted, words)) for written, wanted in pairs])
 
 
 def _role(path: Path) -> str:
@@ -197,18 +201,18 @@ def _changes(reference: Snapshot, written: WrittenObject, wanted: Object) -> Ite
             yield change
 
 
-def _guesses(case: Case, reference: Snapshot, pairs: _Pairs) -> list[Guess]:
+def _candidates(case: Case, reference: Snapshot, pairs: _Pairs) -> list[CandidateEdit]:
     if renaming := _renaming_of_copy(pairs):
-        return [Guess(Rank.NEAR_MISS, (renaming,))]
-    guesses = []
+        return [CandidateEdit(Rank.NEAR_MISS, (renaming,))]
+    candidates = []
     changes: list[Change] = []
     for written, wanted in pairs:
         if written.obj and wanted and written.obj["kind"] == wanted["kind"]:
             # An object that was deleted as a consequence of the answer cannot be edited.
             changes += _changes(reference, written, wanted) if case.written(written.target.key).obj else ()
         elif written.obj or (wanted and not controller_of(wanted)):
-            guesses.append(_whole_object_guess(case, reference, written, wanted))
-    return [*field_guesses(case, changes), *guesses]
+            candidates.append(_whole_object_candidate(case, reference, written, wanted))
+    return [*field_candidates(case, changes), *candidates]
 
 
 def _renaming_of_copy(pairs: _Pairs) -> Change | None:
@@ -223,41 +227,43 @@ def _renaming_of_copy(pairs: _Pairs) -> Change | None:
     return None
 
 
-def _whole_object_guess(case: Case, reference: Snapshot, written: WrittenObject, wanted: Object | None) -> Guess:
-    """Return the guess that creates or deletes an object, or replaces it with one of another kind."""
+def _whole_object_candidate(
+    case: Case, reference: Snapshot, written: WrittenObject, wanted: Object | None
+) -> CandidateEdit:
+    """Return the candidate that creates or deletes an object, or replaces it with one of another kind."""
     target = written.target if written.obj else Target("object", object_id(wanted or {}))
     manifest = MISSING
     if wanted:
         manifest = _without_defaults(as_manifest(wanted), (), _stated_fields(reference, wanted["kind"]))
     rank = Rank.WRONG_VALUE if wanted else Rank.SURPLUS
     change = Change(target, (), written.obj or MISSING, manifest)
-    return Guess(rank if target.key in case.objects else Rank.UNTOUCHED, (change,))
+    return CandidateEdit(rank if target.key in case.objects else Rank.UNTOUCHED, (change,))
 
 
-def field_guesses(case: Case, changes: Sequence[Change]) -> list[Guess]:
-    """Return a guess for each changed field. A name that differs alike in several places is one guess."""
+def field_candidates(case: Case, changes: Sequence[Change]) -> list[CandidateEdit]:
+    """Return a candidate for each changed field. A name that differs alike in several places is one candidate."""
     version_of = cache(case.version)
     changes = [change for change in changes if not _is_added_by_cluster(version_of(change.target), change)]
     changes = changes[: 2 * MAX_ENTRIES]
     own = [change for change in changes if change.old is not MISSING and version_of(change.target).is_own(change.path)]
-    guesses: dict[str, Guess] = {}
+    candidates: dict[str, CandidateEdit] = {}
     for change in changes:
         rank = _rank(case, version_of(change.target), change)
         is_renamed = isinstance(change.old, str) and isinstance(change.new, str)
         is_label = not {"labels", "matchLabels", "selector"}.isdisjoint(change.path[-2:-1])
         where = None if is_renamed else change.path[-1] if is_label else (change.target, change.path)
         key = repr((where, change.old, change.new, rank is Rank.UNTOUCHED))
-        guess = Guess(rank, (change,))
+        candidate = CandidateEdit(rank, (change,))
         is_unset = change.new is not MISSING and not version_of(change.target).is_own(change.path)
         if is_unset and (misplaced := next((one for one in own if _stands_for(one, change)), None)):
             if shared := _shared_values(misplaced, change):
-                guesses[repr(shared)] = Guess(Rank.NEAR_MISS, shared)
+                candidates[repr(shared)] = CandidateEdit(Rank.NEAR_MISS, shared)
             # Another object gets its earlier value back.
             removal = misplaced._replace(new=MISSING) if misplaced.target == change.target else misplaced
-            guess = Guess(Rank.NEAR_MISS, (removal, change))
-        earlier = guesses.get(key, Guess(guess.rank, ()))
-        guesses[key] = Guess(min(earlier.rank, guess.rank), (*earlier.changes, *guess.changes))
-    return list(guesses.values())
+            candidate = CandidateEdit(Rank.NEAR_MISS, (removal, change))
+        earlier = candidates.get(key, CandidateEdit(candidate.rank, ()))
+        candidates[key] = CandidateEdit(min(earlier.rank, candidate.rank), (*earlier.changes, *candidate.changes))
+    return list(candidates.values())
 
 
 def _shared_values(own: Change, needed: Change) -> tuple[Change, ...]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from base64 import b64decode
 from typing import Any
 
-from k8scourse.course.checking.diagnosis.changes import Change, Guess, is_misspelling
+from k8scourse.course.checking.diagnosis.changes import CandidateEdit, Change, is_misspelling
 from k8scourse.course.checking.diagnosis.command_lines import command_name, flag_and_value, is_wait
 from k8scourse.course.checking.diagnosis.object_commands import is_restart
 from k8scourse.course.checking.diagnosis.object_differences import LABEL_FIELDS, NAME, NAMESPACE
@@ -15,15 +15,15 @@ from k8scourse.course.checking.objects import object_id
 from k8scourse.kube.machinery.fieldpath import MISSING, get_path
 
 
-def slip_in(case: Case, guess: Guess) -> str:
+def slip_in(case: Case, candidate: CandidateEdit) -> str:
     """Describe a misspelled word or a misplaced field. Any other mistake gets ""."""
-    change = guess.changes[0]
-    if not (guess.is_own and change.path) or change.old is MISSING or change.target.kind == "lines":
+    change = candidate.changes[0]
+    if not (candidate.is_own and change.path) or change.old is MISSING or change.target.kind == "lines":
         return ""
     if change.target.kind == "command":
         old, new = (flag_and_value(word or "")[1] for word in (change.old, change.new))
         return _about_spelling(case, old.partition("=")[0], new.partition("=")[0]) or _about_spelling(case, old, new)
-    needed = _destination(guess)
+    needed = _destination(candidate)
     if needed is None:
         return _about_spelling(case, _readable(case, change, change.old), _readable(case, change, change.new))
     if needed.target != change.target or metadata_noun(change.path) != metadata_noun(needed.path):
@@ -44,28 +44,28 @@ def _about_spelling(case: Case, old: Any, new: Any) -> str:
     return f"Check the spelling: you wrote {code(old)}, and not {code(new)}."
 
 
-def _destination(guess: Guess) -> Change | None:
+def _destination(candidate: CandidateEdit) -> Change | None:
     """Return the change that puts a value of the learner under another key or in another place, if there is one."""
-    surplus, needed = guess.changes[0], guess.changes[:2][-1]
+    surplus, needed = candidate.changes[0], candidate.changes[:2][-1]
     return needed if needed.new is not MISSING and surplus.new in (MISSING, needed.old) else None
 
 
-def remark_on(case: Case, guess: Guess) -> str:
+def remark_on(case: Case, candidate: CandidateEdit) -> str:
     """Return what the learner has done, if its place alone would not tell."""
-    change = guess.changes[0]
+    change = candidate.changes[0]
     kind = change.target.kind
-    if not guess.is_own or kind == "lines":
+    if not candidate.is_own or kind == "lines":
         return ""
     if kind == "before":
         return _about_next_command(case, change.new)
     if kind == "file":
         return f"An earlier version of {code(change.target.key)} has caused this, and its effect remains."
-    needed = _destination(guess)
+    needed = _destination(candidate)
     if kind == "command":
         following = case.answer.command_at(needed.target.key) if needed else None
         return _about_order(change.old, following.text) if following else ""
     if not change.path:
-        return f"You have deleted the {title(change.new)}." if guess.restores_object else ""
+        return f"You have deleted the {title(change.new)}." if candidate.restores_object else ""
     return "" if needed else _about_value(case, change)
 
 
@@ -130,17 +130,17 @@ def _about_move(surplus: Change, needed: Change) -> str:
     return ""
 
 
-def state_at(case: Case, guess: Guess, *, is_shown: bool) -> str:
+def state_at(case: Case, candidate: CandidateEdit, *, is_shown: bool) -> str:
     """Say what is missing at the place of a mistake, or what is there, unless that value *is_shown* already."""
-    change = guess.changes[0]
+    change = candidate.changes[0]
     kind, key = change.target
-    if not (change.path and (guess.is_own or case.is_guided)):
+    if not (change.path and (candidate.is_own or case.is_guided)):
         return ""
     if kind == "command":
         return f"Look at {code(_replaced_part(change))} in your command." if change.old and not is_shown else ""
     if kind == "lines":
         return f"{code(key)} needs another line." if change.old is MISSING else ""
-    if (needed := _destination(guess)) and (move := _about_move(change, needed)):
+    if (needed := _destination(candidate)) and (move := _about_move(change, needed)):
         return move
     holder = f"The {title(case.written(key).latest)}" if kind == "object" else code(key)
     if is_restart(change):
@@ -148,14 +148,14 @@ def state_at(case: Case, guess: Guess, *, is_shown: bool) -> str:
     stated = get_path(case.version(change.target).stated, change.path)
     if change.old is not MISSING and stated is not MISSING:
         return "" if is_shown else f"{holder} has {setting(change.path, _readable(case, change, stated))}."
-    return f"{holder} {_lack(case, guess)} {place(change.path)}."
+    return f"{holder} {_lack(case, candidate)} {place(change.path)}."
 
 
-def _lack(case: Case, guess: Guess) -> str:
-    change = guess.changes[0]
+def _lack(case: Case, candidate: CandidateEdit) -> str:
+    change = candidate.changes[0]
     # Choosing a field for work that is not begun, or finding a label, is left to the learner.
     is_field = isinstance(change.path[-1], str) and set(change.path[-2:-1]).isdisjoint(LABEL_FIELDS)
-    if guess.is_own and is_field and case.is_guided:
+    if candidate.is_own and is_field and case.is_guided:
         return f"has no {code(change.path[-1])}"
     noun = metadata_noun(change.path) or ("field" if is_field else "entry")
     return f"needs another {noun}"

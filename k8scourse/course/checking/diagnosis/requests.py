@@ -245,7 +245,7 @@ def _unapplied(case: Case, trials: Trials, path: str) -> Diagnosis | None:
     answer = case.answer
     use = answer.file_commands[path][0]
     is_needed = any(reference.last_use(path) for reference in case.references())
-    is_read_by_goal = path in case.goal_words or not case.runner.work.checkpoint.stages
+    is_read_by_goal = path in case.goal_words or not case.runner.work.checkpoint.part_groups
     writer = answer.command_at(answer.saved_at.get(path))
     is_export = writer is not None and command_name(writer.text) in ("kubectl get", *FIELD_EDITORS)
     is_left_alone = (is_read_by_goal or is_export) and not (is_needed and use is not FileUse.RUN)

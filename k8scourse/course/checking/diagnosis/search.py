@@ -16,7 +16,7 @@ from dataclasses import replace
 
 from k8scourse.course.checking.diagnosis.advice import advise, needed_undo, one_mistake
 from k8scourse.course.checking.diagnosis.causes import blamed_values, why
-from k8scourse.course.checking.diagnosis.changes import Guess, Rank, Target
+from k8scourse.course.checking.diagnosis.changes import CandidateEdit, Rank, Target
 from k8scourse.course.checking.diagnosis.command_lines import command_name, flag_and_value, only_reads
 from k8scourse.course.checking.diagnosis.observation import captions_of_test, observation, where_observed
 from k8scourse.course.checking.diagnosis.remarks import state_at
@@ -30,7 +30,7 @@ from k8scourse.course.checking.diagnosis.strategies import (
     next_command,
     objects,
 )
-from k8scourse.course.checking.diagnosis.text_differences import command_guesses, file_guesses
+from k8scourse.course.checking.diagnosis.text_differences import command_candidates, file_candidates
 from k8scourse.course.checking.diagnosis.trials import Correction, Trials
 from k8scourse.course.checking.goal_runner import Steps
 from k8scourse.course.checking.result import Diagnosis
@@ -58,8 +58,8 @@ def _diagnose(case: Case, trials: Trials) -> Steps[Diagnosis]:
     policy = case.answer.task.policy
     # In an exam, a failed command may belong to any of the problems.
     blocked = [] if policy.has_independent_goals else list(obstacles(case, trials))
-    if policy.plays_incidents:
-        # An incident says what went wrong. The design is the learner's, and each trial would take seconds.
+    if policy.plays_drills:
+        # A drill says what went wrong. The design is the learner's, and each trial would take seconds.
         return blocked[0].diagnosis if blocked else Diagnosis(case.result.found)
     if latest := next((obstacle for obstacle in blocked if obstacle.is_latest), None):
         return (yield from _with_mistake(case, trials, latest))
@@ -97,7 +97,7 @@ def _is_unrelated(command: CommandRecord | None, correction: Correction | None) 
     if command is None or correction is None or command.used_files or not command.has_failed:
         return False
     names = []
-    for change in (guess.changes[0] for guess in correction.guesses):
+    for change in (candidate.changes[0] for candidate in correction.candidates):
         if change.target.kind == "before":
             names.append(command_name(change.new))
         elif change.target.kind == "object":
@@ -112,24 +112,24 @@ def _with_mistake(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagn
     is_explained = diagnosis.remedy or (case.answer.is_manifest(diagnosis.file) and diagnosis.command)
     if obstacle.command is None or is_explained or case.reference is None:
         return diagnosis
-    compare = file_guesses if diagnosis.file else command_guesses
+    compare = file_candidates if diagnosis.file else command_candidates
     correction = yield from trials.smallest(compare(case, case.reference))
     mistake = (yield from one_mistake(case, trials, correction)) if correction else None
     if mistake is None:
         return diagnosis
     advice = advise(case, mistake)
-    if diagnosis.file or all(_corrects(guess, obstacle.command) for guess in mistake.guesses):
+    if diagnosis.file or all(_corrects(candidate, obstacle.command) for candidate in mistake.candidates):
         cause = f"{diagnosis.cause} {advice.cause}".strip()
         return replace(advice if advice.quoted else diagnosis, cause=cause, remedy=advice.remedy, fix=advice.fix)
     return diagnosis
 
 
-def _corrects(guess: Guess, command: CommandRecord) -> bool:
-    """Return whether a guess is about a flag or a slip in a command. With other arguments, it is another command."""
-    change = guess.changes[0]
+def _corrects(candidate: CandidateEdit, command: CommandRecord) -> bool:
+    """Return whether a candidate is about a flag or a slip in a command. With other arguments, it is another one."""
+    change = candidate.changes[0]
     if change.target != Target("command", command.start):
         return False
-    return guess.rank is Rank.NEAR_MISS or bool(flag_and_value(change.old or change.new)[0])
+    return candidate.rank is Rank.NEAR_MISS or bool(flag_and_value(change.old or change.new)[0])
 
 
 # Locating the mistake
@@ -139,49 +139,53 @@ def first_correction(case: Case, trials: Trials, strategies: Sequence[Strategy])
     """Return the first correction of the learner's own work, or else the first that only continues it."""
     differences = Differences(case)
     unfinished = None
-    seen: list[Guess] = []
+    seen: list[CandidateEdit] = []
     for strategy in strategies:
         if unfinished and strategy.undoes:
             break
-        guesses = strategy.guesses(differences)
-        seen += guesses
+        candidates = strategy.candidates(differences)
+        seen += candidates
         # The objects that remaining commands would change tell the learner more than the commands do.
-        may_tell_more = unfinished is None or (unfinished.has_only_commands and strategy.guesses is objects)
-        correction = yield from _tried(trials, strategy, guesses if may_tell_more else _first_slip(guesses))
+        may_tell_more = unfinished is None or (unfinished.has_only_commands and strategy.candidates is objects)
+        correction = yield from _tried(trials, strategy, candidates if may_tell_more else _first_slip(candidates))
         if correction and correction.is_own and not (unfinished and correction.trial.undone):
             return correction
         if correction and may_tell_more and not correction.is_own:
             unfinished = correction
-    if unfinished and (blamed := _blamed_guess(case, unfinished, seen)):
+    if unfinished and (blamed := _blamed_candidate(case, unfinished, seen)):
         return (yield from trials.attempt([blamed])) or unfinished
     return unfinished
 
 
-def _tried(trials: Trials, strategy: Strategy, guesses: Sequence[Guess]) -> Steps[Correction | None]:
-    if strategy.is_indivisible and guesses:
-        return (yield from trials.attempt(guesses, undoes=strategy.undoes))
-    return (yield from trials.smallest(guesses, undoes=strategy.undoes))
+def _tried(trials: Trials, strategy: Strategy, candidates: Sequence[CandidateEdit]) -> Steps[Correction | None]:
+    if strategy.is_indivisible and candidates:
+        return (yield from trials.attempt(candidates, undoes=strategy.undoes))
+    return (yield from trials.smallest(candidates, undoes=strategy.undoes))
 
 
-def _blamed_guess(case: Case, unfinished: Correction, guesses: Sequence[Guess]) -> Guess | None:
+def _blamed_candidate(case: Case, unfinished: Correction, candidates: Sequence[CandidateEdit]) -> CandidateEdit | None:
     """Return an edit of the learner's value that the reason names. Further work may only make up for that mistake."""
-    values = [guess for guess in guesses if guess.rank is Rank.WRONG_VALUE and isinstance(guess.changes[0].old, str)]
+    values = [
+        candidate
+        for candidate in candidates
+        if candidate.rank is Rank.WRONG_VALUE and isinstance(candidate.changes[0].old, str)
+    ]
     blamed = blamed_values(case, unfinished) if values else frozenset()
-    for guess in values:
-        change = guess.changes[0]
+    for candidate in values:
+        change = candidate.changes[0]
         if blamed & (set(change.old.split()) - set(str(change.new).split())):
-            return guess
+            return candidate
     return None
 
 
-def _first_slip(guesses: Sequence[Guess]) -> list[Guess]:
+def _first_slip(candidates: Sequence[CandidateEdit]) -> list[CandidateEdit]:
     """Return what is still worth a trial once it is known that the learner's work can be continued."""
-    return [guess for guess in guesses if guess.rank is Rank.NEAR_MISS][:1]
+    return [candidate for candidate in candidates if candidate.rank is Rank.NEAR_MISS][:1]
 
 
 def _repetition(case: Case, trials: Trials, correction: Correction) -> Steps[Correction | None]:
     """Try an edited command without the edit, because the trial may have worked only by running it once more."""
-    (target, *others) = {guess.changes[0].target for guess in correction.guesses}
+    (target, *others) = {candidate.changes[0].target for candidate in correction.candidates}
     command = case.answer.command_at(target.key) if target.kind == "command" and not others else None
     if command is None or correction.trial.undone or command is case.answer.commands[-1]:
         return None
@@ -215,11 +219,11 @@ def _explained(case: Case, advice: Diagnosis, mistake: Correction | None, reason
 
 def _state(case: Case, mistake: Correction | None, advice: Diagnosis, reason: Diagnosis, observed: str) -> str:
     """Describe the place of a single edit, without repeating a value that the rest of the message has."""
-    if mistake is None or len(mistake.guesses) > 1:
+    if mistake is None or len(mistake.candidates) > 1:
         return ""
     is_observed = observed and case.expectation.word in ("field", "replicas")
     is_shown = advice.line or (reason.cause and not case.hides_faults) or is_observed
-    return state_at(case, mistake.guesses[0], is_shown=bool(is_shown))
+    return state_at(case, mistake.candidates[0], is_shown=bool(is_shown))
 
 
 def _with_opening(opening: str, cause: str) -> str:

@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 
 from k8scourse.course.checking.diagnosis.changes import (
     MAX_ENTRIES,
+    CandidateEdit,
     Change,
-    Guess,
     Rank,
     Target,
     compare,
@@ -16,7 +16,7 @@ from k8scourse.course.checking.diagnosis.changes import (
     pair,
 )
 from k8scourse.course.checking.diagnosis.command_lines import command_name, flag_and_value, only_reads, split_words
-from k8scourse.course.checking.diagnosis.object_differences import field_guesses
+from k8scourse.course.checking.diagnosis.object_differences import field_candidates
 from k8scourse.course.checking.diagnosis.snapshot import YAML_SUFFIXES, Case, Snapshot, documents_of
 from k8scourse.course.checking.task_session import CommandRecord
 from k8scourse.kube.machinery.fieldpath import MISSING
@@ -24,14 +24,14 @@ from k8scourse.kube.machinery.fieldpath import MISSING
 # Commands
 
 
-def command_guesses(case: Case, reference: Snapshot) -> list[Guess]:
+def command_candidates(case: Case, reference: Snapshot) -> list[CandidateEdit]:
     """Return the words that differ in corresponding commands, and the missing, misplaced and additional commands."""
     needed = [command for command in _comparable(reference) if not _edits_file(reference, command)]
     needed = [command for command in needed if not only_reads(command.text) or command.text.startswith("sleep")]
     typed = _comparable(case.answer)
     partners = _partners(needed, [command for command in typed if not case.answer.is_superseded(command)])
     position = len(case.answer.actions)
-    guesses: list[Guess] = []
+    candidates: list[CandidateEdit] = []
     for command in reversed(needed):
         partner = partners.get(command.start)
         if partner is None:
@@ -40,20 +40,20 @@ def command_guesses(case: Case, reference: Snapshot) -> list[Guess]:
                 one.text for one in reference.commands if one.end <= command.start and not command_name(one.text)
             ]
             insertion = Change(Target("before", position), (), MISSING, "; ".join([*earlier, command.text]))
-            guesses.append(Guess(Rank.UNTOUCHED, (insertion,)))
+            candidates.append(CandidateEdit(Rank.UNTOUCHED, (insertion,)))
             continue
         if command_name(command.text) != "echo":  # Its words are the answer itself.
-            guesses += reversed(list(_word_guesses(partner, command)))
+            candidates += reversed(list(_word_candidates(partner, command)))
         if partner.start > position:
             insertion = Change(Target("before", position), (), MISSING, partner.text)
-            guesses.append(Guess(Rank.WRONG_VALUE, (_removal(partner), insertion)))
+            candidates.append(CandidateEdit(Rank.WRONG_VALUE, (_removal(partner), insertion)))
         position = min(position, partner.start)
-    guesses.reverse()
+    candidates.reverse()
     for command in typed:
         is_additional = command not in partners.values() and not _edits_file(case.answer, command)
         if is_additional and command.result.ok and not only_reads(command.text):
-            guesses.append(Guess(Rank.SURPLUS, (_removal(command),)))
-    return guesses
+            candidates.append(CandidateEdit(Rank.SURPLUS, (_removal(command),)))
+    return candidates
 
 
 def _comparable(answer: Snapshot) -> list[CommandRecord]:
@@ -74,19 +74,19 @@ def _partners(needed: Sequence[CommandRecord], typed: Sequence[CommandRecord]) -
     partners = {}
     for name in dict.fromkeys(command_name(command.text) for command in needed):
         wanted = [command for command in needed if command_name(command.text) == name]
-        candidates = [command for command in reversed(typed) if command_name(command.text) == name]
-        effective = [command for command in candidates if command.result.ok and not only_reads(command.text)]
+        namesakes = [command for command in reversed(typed) if command_name(command.text) == name]
+        effective = [command for command in namesakes if command.result.ok and not only_reads(command.text)]
         if len(effective) >= len(wanted):
-            candidates = effective
-        indexes = pair([command.text for command in wanted], [command.text for command in candidates])
+            namesakes = effective
+        indexes = pair([command.text for command in wanted], [command.text for command in namesakes])
         for index, partner in indexes.items():
             own, other = (
-                set(map(flag_and_value, split_words(one.text))) for one in (candidates[partner], wanted[index])
+                set(map(flag_and_value, split_words(one.text))) for one in (namesakes[partner], wanted[index])
             )
             # With more differences, it is another command, and not a mistake in this one.
             is_close = len(own ^ other) <= 2 or len(own & other) > 2
-            if is_close and _count_commands(candidates[partner]) == _count_commands(wanted[index]):
-                partners[wanted[index].start] = candidates[partner]
+            if is_close and _count_commands(namesakes[partner]) == _count_commands(wanted[index]):
+                partners[wanted[index].start] = namesakes[partner]
     return partners
 
 
@@ -98,8 +98,8 @@ def _removal(command: CommandRecord) -> Change:
     return Change(Target("command", command.start), (), command.text, MISSING)
 
 
-def _word_guesses(typed: CommandRecord, needed: CommandRecord) -> Iterator[Guess]:
-    """Yield a guess for each flag and each argument in which two commands differ."""
+def _word_candidates(typed: CommandRecord, needed: CommandRecord) -> Iterator[CandidateEdit]:
+    """Yield a candidate for each flag and each argument in which two commands differ."""
     target = Target("command", typed.start)
     words = split_words(typed.text)
     wanted = split_words(needed.text)
@@ -109,7 +109,7 @@ def _word_guesses(typed: CommandRecord, needed: CommandRecord) -> Iterator[Guess
     lacking = [word for word in wanted[1:] if flag_and_value(word) not in meanings]
     for index in list(surplus):
         if (word := _same_value_of_another_flag(words[index], lacking)) is not None:
-            yield Guess(Rank.NEAR_MISS, (Change(target, (index,), surplus.pop(index), word),))
+            yield CandidateEdit(Rank.NEAR_MISS, (Change(target, (index,), surplus.pop(index), word),))
             lacking.remove(word)
     for flag in dict.fromkeys(flag_and_value(word)[0] for word in (*surplus.values(), *lacking)):
         indexes = [index for index in surplus if meanings[index][0] == flag]
@@ -120,15 +120,15 @@ def _word_guesses(typed: CommandRecord, needed: CommandRecord) -> Iterator[Guess
             yield from _replacements(Change(target, (index,), words[index], replacement))
         for number, word in enumerate(others):
             if number not in partners.values():
-                yield Guess(Rank.LEFT_OUT, (Change(target, (_place_for(word, words, wanted),), MISSING, word),))
+                yield CandidateEdit(Rank.LEFT_OUT, (Change(target, (_place_for(word, words, wanted),), MISSING, word),))
 
 
-def _replacements(change: Change) -> Iterator[Guess]:
-    """Yield the guesses for one word of a command: that only its key is wrong, and that all of it is."""
+def _replacements(change: Change) -> Iterator[CandidateEdit]:
+    """Yield the candidates for one word of a command: that only its key is wrong, and that all of it is."""
     if with_key := _with_key_of(change.old, change.new):
-        yield Guess(Rank.NEAR_MISS, (change._replace(new=with_key),))
+        yield CandidateEdit(Rank.NEAR_MISS, (change._replace(new=with_key),))
     rank = Rank.NEAR_MISS if is_misspelling(change.old, change.new) else Rank.WRONG_VALUE
-    yield Guess(rank if change.new else Rank.SURPLUS, (change,))
+    yield CandidateEdit(rank if change.new else Rank.SURPLUS, (change,))
 
 
 def _place_for(word: str, typed: Sequence[str], wanted: Sequence[str]) -> int:
@@ -155,10 +155,10 @@ def _with_key_of(word: str, other: object) -> str:
 # Files
 
 
-def file_guesses(case: Case, reference: Snapshot) -> list[Guess]:
+def file_candidates(case: Case, reference: Snapshot) -> list[CandidateEdit]:
     """Return the edits that together turn the learner's files into those of a reference solution."""
     answer = case.answer
-    guesses: list[Guess] = []
+    candidates: list[CandidateEdit] = []
     changes: list[Change] = []
     for path, text in answer.files.items():
         wanted = reference.files.get(path)
@@ -170,11 +170,11 @@ def file_guesses(case: Case, reference: Snapshot) -> list[Guess]:
             own, other = ([document.value for document in documents_of(version)] for version in (text, wanted))
             changes += [change for change in compare(Target("documents", path), own, other) if len(change.path) > 1]
         else:
-            guesses += _line_guesses(answer, path, wanted)
-    return [*field_guesses(case, changes), *guesses]
+            candidates += _line_candidates(answer, path, wanted)
+    return [*field_candidates(case, changes), *candidates]
 
 
-def _line_guesses(answer: Snapshot, file: str, wanted_text: str) -> Iterator[Guess]:
+def _line_candidates(answer: Snapshot, file: str, wanted_text: str) -> Iterator[CandidateEdit]:
     target = Target("lines", file)
     spans = list(_statements(answer.files[file]))
     own = list(_statements(answer.files[file]).values())
@@ -191,16 +191,18 @@ def _line_guesses(answer: Snapshot, file: str, wanted_text: str) -> Iterator[Gue
         insertion = Change(target, (0 if previous is None else spans[previous].stop,), MISSING, statement)
         index = partners.get(number)
         if index is None:
-            yield Guess(Rank.LEFT_OUT if file in answer.changed_files else Rank.UNTOUCHED, (insertion,))
+            yield CandidateEdit(Rank.LEFT_OUT if file in answer.changed_files else Rank.UNTOUCHED, (insertion,))
         elif previous is not None and index < previous:
-            yield Guess(Rank.WRONG_VALUE, (*replacement(index, MISSING), insertion))
+            yield CandidateEdit(Rank.WRONG_VALUE, (*replacement(index, MISSING), insertion))
         else:
             previous = index
             if own[index].split() != statement.split():
-                yield Guess(Rank.UNTOUCHED if own[index] in given else Rank.WRONG_VALUE, replacement(index, statement))
+                yield CandidateEdit(
+                    Rank.UNTOUCHED if own[index] in given else Rank.WRONG_VALUE, replacement(index, statement)
+                )
     for index, statement in enumerate(own):
         if index not in partners.values():
-            yield Guess(Rank.UNTOUCHED if statement in given else Rank.SURPLUS, replacement(index, MISSING))
+            yield CandidateEdit(Rank.UNTOUCHED if statement in given else Rank.SURPLUS, replacement(index, MISSING))
 
 
 def _statements(text: str) -> dict[range, str]:

@@ -15,7 +15,7 @@ from functools import cached_property
 from typing import Any
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.diagnosis.changes import Change, Guess, Target, apply_changes, compare
+from k8scourse.course.checking.diagnosis.changes import CandidateEdit, Change, Target, apply_changes, compare
 from k8scourse.course.checking.diagnosis.command_lines import (
     command_name,
     creates,
@@ -44,7 +44,7 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.fieldpath import MISSING
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.session.actions import Action
-from k8scourse.session.recording import typing
+from k8scourse.session.event_sourcing import typing
 
 MAX_TRIALS = 20
 """The number of trials in one diagnosis."""
@@ -143,28 +143,28 @@ class Correction:
     """Edits, and what the goals and the rules say about the trial in which they were made."""
 
     case: Case
-    guesses: Sequence[Guess]
+    candidates: Sequence[CandidateEdit]
     trial: Trial
 
     @property
     def is_own(self) -> bool:
         """Whether it corrects something that the learner wrote, and does not only continue their work."""
-        return any(guess.is_own for guess in self.guesses)
+        return any(candidate.is_own for candidate in self.candidates)
 
     @property
     def is_all_own(self) -> bool:
         """Whether it needs nothing that the learner has not begun."""
-        return all(guess.is_own for guess in self.guesses)
+        return all(candidate.is_own for candidate in self.candidates)
 
     @property
     def has_only_commands(self) -> bool:
         """Whether it only goes on with the commands of the solution."""
-        return _are_further_commands(self.guesses)
+        return _are_further_commands(self.candidates)
 
     @cached_property
     def runner(self) -> GoalRunner:
         case = self.case
-        edited = {change.target.key for guess in self.guesses for change in guess.changes}
+        edited = {change.target.key for candidate in self.candidates for change in candidate.changes}
         ignored = [obj for obj in case.runner.ignored if object_id(obj) not in edited]
         effort = case.runner.effort
         if case.goal.id not in case.runner.timing_dependent:
@@ -247,9 +247,9 @@ class Trials:
             trial.run(command.text)
         return trial.session.commands[-1]
 
-    def smallest(self, guesses: Iterable[Guess], *, undoes: bool = False) -> Steps[Correction | None]:
-        """Return a correction with as few of *guesses* as possible, and the most likely ones."""
-        ordered = sorted(guesses, key=lambda guess: guess.rank)
+    def smallest(self, candidates: Iterable[CandidateEdit], *, undoes: bool = False) -> Steps[Correction | None]:
+        """Return a correction with as few of *candidates* as possible, and the most likely ones."""
+        ordered = sorted(candidates, key=lambda candidate: candidate.rank)
         if not ordered or (undoes and _are_further_commands(ordered)):
             return None
         for group in _groups_to_try(ordered, undoes=undoes):
@@ -264,12 +264,14 @@ class Trials:
     def _with_or_without_undo(self, correction: Correction, *, undoes: bool) -> Steps[Correction]:
         """Return the same edits with Undo if they need it to do no harm, or without it if they do not need it."""
         # Only Undo gives the learner back what they have deleted.
-        restores = any(guess.restores_object for guess in correction.guesses)
+        restores = any(candidate.restores_object for candidate in correction.candidates)
         is_worth_trying = not restores if undoes else correction.broken_rules or restores
-        other = (yield from self.attempt(correction.guesses, undoes=not undoes)) if is_worth_trying else None
+        other = (yield from self.attempt(correction.candidates, undoes=not undoes)) if is_worth_trying else None
         return other if other and not other.broken_rules else correction
 
-    def _needed(self, kept: list[Guess], others: list[Guess], *, undoes: bool) -> Steps[list[Guess]]:
+    def _needed(
+        self, kept: list[CandidateEdit], others: list[CandidateEdit], *, undoes: bool
+    ) -> Steps[list[CandidateEdit]]:
         """Return a minimal part of *others* that meets the goal together with *kept* (Junker's QuickXplain)."""
         if len(others) == 1:
             return others
@@ -285,29 +287,29 @@ class Trials:
     def is_exhausted(self) -> bool:
         return len(self._results) >= MAX_TRIALS or self._steps >= MAX_STEPS
 
-    def attempt(self, guesses: Sequence[Guess], *, undoes: bool = False) -> Steps[Correction | None]:
-        """Make the edits of all *guesses*, and return them if they meet the goal and lose no other."""
-        correction = yield from self.make(guesses, undoes=undoes)
+    def attempt(self, candidates: Sequence[CandidateEdit], *, undoes: bool = False) -> Steps[Correction | None]:
+        """Make the edits of all *candidates*, and return them if they meet the goal and lose no other."""
+        correction = yield from self.make(candidates, undoes=undoes)
         return correction if correction and correction.result.verdict == "passed" and correction.keeps_goals else None
 
-    def make(self, guesses: Sequence[Guess], *, undoes: bool = False) -> Steps[Correction | None]:
-        """Make the edits of all *guesses*, and check the goal. Return None if they cannot be made."""
-        key = repr((sorted(map(repr, guesses)), undoes))
+    def make(self, candidates: Sequence[CandidateEdit], *, undoes: bool = False) -> Steps[Correction | None]:
+        """Make the edits of all *candidates*, and check the goal. Return None if they cannot be made."""
+        key = repr((sorted(map(repr, candidates)), undoes))
         if key not in self._results and not self.is_exhausted:
             yield
             try:
-                edits = _Edits(self._case, guesses)
+                edits = _Edits(self._case, candidates)
                 trial = self._after_undo(edits) if undoes else self._in_present(edits)
                 if trial is None:
                     return None
-                correction = self._results[key] = Correction(self._case, guesses, trial)
+                correction = self._results[key] = Correction(self._case, candidates, trial)
                 start = trial.session.first_step if trial.undone else self._case.answer.cluster.view.steps
                 self._steps += max(0, correction.end.view.steps - start)
             except (K8sCourseError, OSError):
                 # The edit does not fit the learner's file, the API server rejects it, or it exceeds a limit.
                 self._results[key] = None
         if correction := self._results.get(key):
-            correction.guesses = guesses
+            correction.candidates = candidates
         return correction
 
     def _in_present(self, edits: _Edits) -> Trial | None:
@@ -349,7 +351,7 @@ class Trials:
     def _after_undo(self, edits: _Edits) -> Trial | None:
         answer = self._case.answer
         commands = [command for command in answer.commands if edits.affect(command)]
-        if not commands or answer.task.project or not self._case.runner.work.checkpoint.stages:
+        if not commands or answer.task.project or not self._case.runner.work.checkpoint.part_groups:
             return None
         trial = self.replay(commands[0])
         self._redo(trial, edits, commands)
@@ -402,23 +404,23 @@ class Trials:
         return True
 
 
-def _groups_to_try(ordered: list[Guess], *, undoes: bool) -> list[list[Guess]]:
-    """Return the parts of some guesses that may be enough, from the most likely single one to all of them."""
+def _groups_to_try(ordered: list[CandidateEdit], *, undoes: bool) -> list[list[CandidateEdit]]:
+    """Return the parts of some candidates that may be enough, from the most likely single one to all of them."""
     first = [] if _are_further_commands(ordered) else ordered[:1]
     # If the remaining steps are enough, the learner's own choices are not at fault, however much they differ.
-    remaining = [] if undoes else [guess for guess in ordered if not guess.is_own]
+    remaining = [] if undoes else [candidate for candidate in ordered if not candidate.is_own]
     # The second of two would have to be tried alone after both, too.
     second = ordered[1:] if first and len(ordered) == 2 else []
     return [group for group in (first, remaining, second, ordered) if group]
 
 
-def _are_further_commands(guesses: Sequence[Guess]) -> bool:
-    """Return whether guesses only go on with the solution. A surplus among these does no harm."""
-    return all(guess.changes[0].target.kind == "before" and not guess.is_own for guess in guesses)
+def _are_further_commands(candidates: Sequence[CandidateEdit]) -> bool:
+    """Return whether candidates only go on with the solution. A surplus among these does no harm."""
+    return all(candidate.changes[0].target.kind == "before" and not candidate.is_own for candidate in candidates)
 
 
 class _Edits:
-    """What a learner would have to do to make the edits of some guesses. Raises FieldPathError if one does not fit.
+    """What a learner would have to do to make the edits of some candidates. Raises FieldPathError if one does not fit.
 
     Attributes:
         files: The new text of each file.
@@ -429,7 +431,7 @@ class _Edits:
         insertions: The commands to run before a step.
     """
 
-    def __init__(self, case: Case, guesses: Sequence[Guess]) -> None:
+    def __init__(self, case: Case, candidates: Sequence[CandidateEdit]) -> None:
         self._case = case
         self.files: dict[str, str] = {}
         self.objects: dict[str, Any] = {}
@@ -438,7 +440,7 @@ class _Edits:
         self.insertions: dict[int, list[str]] = {}
         self._documents: dict[str, list[Change]] = defaultdict(list)
         changes: dict[Target, list[Change]] = defaultdict(list)
-        for change in (change for guess in guesses for change in guess.changes):
+        for change in (change for candidate in candidates for change in candidate.changes):
             if change not in changes[change.target]:
                 changes[change.target].append(change)
         for target, own in changes.items():

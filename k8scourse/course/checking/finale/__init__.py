@@ -1,1 +1,4 @@
-"""The finale of the project: four incidents, each on its own copy of the learner's shop."""
+"""The finale of the project: four drills, each on its own copy of the learner's shop.
+
+Lessons and task files call them incidents. In the code, that word is kept for `course/on_call/`.
+"""

@@ -1,4 +1,4 @@
-"""A learner's deployment of a program that they have never seen, as the incidents of `shipping.py` observe it."""
+"""A learner's deployment of a program that they have never seen, as the drills of `shipping.py` observe it."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 
 from k8scourse.analysis.reasons.links import follow, open_findings
 from k8scourse.api import Cluster
-from k8scourse.course.checking.finale.incident import Incident
+from k8scourse.course.checking.finale.drill import Drill
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.processes import Processes
@@ -18,7 +18,7 @@ from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.kube.networking.request_trace import RequestTrace
-from k8scourse.scenario.shortfalls import Shortfall, shortfall
+from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.shop.packages import Package
 from k8scourse.simulation.journal import Reason
 
@@ -28,11 +28,11 @@ _SAMPLE = 6
 _STEP_SECONDS = 10
 
 
-class Launch(Incident):
+class Launch(Drill):
     """A fork of the cluster in which the program is deployed.
 
     Attributes:
-        has_run: Whether the incident took place. It does not if the program is down already.
+        has_run: Whether the drill took place. It does not if the program is down already.
         has_data: Whether what a visitor stored was still there at the end.
     """
 
@@ -76,23 +76,23 @@ class Launch(Incident):
         self.cluster.control.deliver(trace)
         return trace
 
-    def outage(self) -> Shortfall | None:
+    def outage(self) -> FailureReason | None:
         """Return why some visitors do not get the program's front page, if that is so."""
         for trace in self.get():
             if trace.code != HTTPStatus.OK or trace.server is None or trace.response is None:
                 return self.cause_of(trace)
             pod, container = trace.server
             if not self.is_program(container) or self.package.shape.app.title not in _page(trace):
-                return shortfall("other_page", container=container["name"])
+                return failure_reason("other_page", container=container["name"])
             if (namespace := pod["metadata"]["namespace"]) != NAMESPACE:
-                return shortfall("other_namespace", namespace=namespace, expected=NAMESPACE)
+                return failure_reason("other_namespace", namespace=namespace, expected=NAMESPACE)
         return None
 
     def shows(self, text: str) -> bool:
         """Return whether every visitor finds a text on the front page."""
         return all(text in _page(trace) for trace in self.get())
 
-    def cause_of(self, trace: RequestTrace) -> Shortfall:
+    def cause_of(self, trace: RequestTrace) -> FailureReason:
         """Return the result of a request, with the recorded reasons for it."""
         if trace.server and trace.response is None and trace.reached:
             return self._other_program(*trace.server)
@@ -100,7 +100,7 @@ class Launch(Incident):
         # If the program's own request has failed, only its log has the address that it used.
         lines = [effect.text.strip() for effect in trace.response.effects] if reasons and trace.response else []
         is_known = not lines or any(lines[0] in str(fact) for reason in reasons for fact in reason.facts.values())
-        return shortfall(
+        return failure_reason(
             "request_fails",
             *reasons,
             status=trace.code or None,
@@ -109,12 +109,12 @@ class Launch(Incident):
             line="" if is_known else lines[0],
         )
 
-    def _other_program(self, pod: Object, container: Object) -> Shortfall:
+    def _other_program(self, pod: Object, container: Object) -> FailureReason:
         target = self.processes.running(pod, container)
         if target is not None and target[3].changed_source:
-            return shortfall("source_differs", path=target[3].changed_source)
+            return failure_reason("source_differs", path=target[3].changed_source)
         command = (" ".join(self.processes.argv(*target)) if target else "") or container["image"]
-        return shortfall("other_program", container=container["name"], command=command, module=self.package.name)
+        return failure_reason("other_program", container=container["name"], command=command, module=self.package.name)
 
     # Pods
 

@@ -1,4 +1,4 @@
-"""A series of incidents with its report: the finale of the shop, or the first days of a program that is shipped."""
+"""A series of drills with its report: the finale of the shop, or the first days of a program that is shipped."""
 
 from __future__ import annotations
 
@@ -6,9 +6,9 @@ from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.finale.incident import Incident
+from k8scourse.course.checking.finale.drill import Drill
 
-Incidents = Mapping[str, Incident]
+Drills = Mapping[str, Drill]
 
 
 class Figure(NamedTuple):
@@ -24,13 +24,13 @@ class Play(NamedTuple):
     Attributes:
         subject: What the files deploy, as in "your shop".
         invitation: The caption before the first play.
-        titles: The incidents in their order.
-        run: Plays one incident on a fork of a cluster. Raises StepLimitError.
+        titles: The drills in their order.
+        run: Plays one drill on a fork of a cluster. Raises StepLimitError.
         figures: Returns the rows of the report.
     """
 
     subject: str
     invitation: str
     titles: tuple[str, ...]
-    run: Callable[[Cluster, str], Incident]
-    figures: Callable[[Incidents], dict[str, Figure]]
+    run: Callable[[Cluster, str], Drill]
+    figures: Callable[[Drills], dict[str, Figure]]

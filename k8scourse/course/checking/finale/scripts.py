@@ -1,4 +1,4 @@
-"""What happens in each incident. The goals in exercises/project/tasks/finale.yaml set the limits."""
+"""What happens in each drill. The goals in exercises/project/tasks/finale.yaml set the limits."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from http import HTTPStatus
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import cut_power
 from k8scourse.course.checking.clients import client_policies, exact_selectors, first_excess
-from k8scourse.course.checking.finale.incident import URL, Incident, Limits
+from k8scourse.course.checking.finale.drill import URL, Drill, Limits
 from k8scourse.course.checking.objects import has_api_token
 from k8scourse.course.checking.phases import PHASES, apply_phase
 from k8scourse.course.checking.pod_time import HOUR_SECONDS
@@ -24,7 +24,7 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.networking import request_trace
 from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS, INGRESS
 from k8scourse.kube.networking.request import OUTSIDE
-from k8scourse.scenario.shortfalls import Shortfall, shortfall
+from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.shop.photo_shop.albums import sample_pictures
 from k8scourse.views.live.damage import ORDER_REQUEST
 from k8scourse.views.live.scene import Flow, key_of
@@ -43,29 +43,29 @@ _DEFACED = (
 
 
 @lru_cache(maxsize=12)
-def play(shop: Cluster, title: str, limits: Limits) -> Incident:
+def play(shop: Cluster, title: str, limits: Limits) -> Drill:
     """Play one of `SCRIPTS`. Neither *shop* nor the result may be changed. Raises StepLimitError."""
-    incident = SCRIPTS[title](shop, limits)
+    drill = SCRIPTS[title](shop, limits)
     if outage := _outage(shop):
-        incident.problems = [outage]
-    return incident
+        drill.problems = [outage]
+    return drill
 
 
-def _outage(shop: Cluster) -> Shortfall | None:
-    """Return why the shop fails without any incident. All other problems would only follow from that."""
+def _outage(shop: Cluster) -> FailureReason | None:
+    """Return why the shop fails without any drill. All other problems would only follow from that."""
     trace = shop.fork().request(OUTSIDE, f"{URL}{ORDER_REQUEST}")
     if trace.code == HTTPStatus.ACCEPTED:
         return None
     for effect in trace.response.effects if trace.response else ():
         if effect.text.startswith("ERROR"):
-            return shortfall("takes_no_orders_and_logs", line=effect.text.strip())
+            return failure_reason("takes_no_orders_and_logs", line=effect.text.strip())
     if trace.code == HTTPStatus.BAD_REQUEST:
-        return shortfall("takes_no_orders_without_pictures")
-    return shortfall("takes_no_orders", cause=trace.reason)
+        return failure_reason("takes_no_orders_without_pictures")
+    return failure_reason("takes_no_orders", cause=trace.reason)
 
 
-def _sale(shop: Cluster, limits: Limits) -> Incident:
-    sale = Incident(shop)
+def _sale(shop: Cluster, limits: Limits) -> Drill:
+    sale = Drill(shop)
     # The autoscalers have just looked at the queue, so that no design passes by lucky timing.
     apply_phase(sale.cluster, PHASES[0])
     sale.show("The **sale** begins. Customers order 60 prints in half a minute.")
@@ -83,22 +83,24 @@ def _sale(shop: Cluster, limits: Limits) -> Incident:
             sale.show(f"The queue has **{waiting}** for **{workers}**.", [_REDIS], flows)
 
     if sale.unprinted_orders:
-        sale.fail(shortfall("sale_unprinted", unprinted=sale.unprinted_orders, orders=sale.orders))
+        sale.fail(failure_reason("sale_unprinted", unprinted=sale.unprinted_orders, orders=sale.orders))
     else:
         sale.show(f"All orders are printed. Customers waited **{sale.mean_wait} seconds** on average.")
         if sale.mean_wait > limits.mean_wait_at_most:
             grown = len(sale.ready_pods("worker"))
-            sale.problems.append(shortfall("sale_slow", wait=sale.mean_wait, idle=seconds_without_print, workers=grown))
+            sale.problems.append(
+                failure_reason("sale_slow", wait=sale.mean_wait, idle=seconds_without_print, workers=grown)
+            )
 
     sale.run_until(HOUR_SECONDS, step=30)
     workers = pluralize(len(sale.pods("worker")), "worker")
     sale.show(f"An hour later, the shop has **{workers}**. It has used **{sale.pod_hours} Pod hours**.")
     if sale.pod_hours > limits.pod_hours_at_most:
-        sale.problems.append(shortfall("sale_costly", hours=sale.pod_hours, pods=len(sale.pods())))
+        sale.problems.append(failure_reason("sale_costly", hours=sale.pod_hours, pods=len(sale.pods())))
     return sale
 
 
-def _worst_node_failure(shop: Cluster, _: Limits) -> Incident:
+def _worst_node_failure(shop: Cluster, _: Limits) -> Drill:
     nodes = set()
     for pod in shop.view.informers.list("pods", NAMESPACE):
         # The workers need the only printer, so no design could do without their node.
@@ -108,20 +110,20 @@ def _worst_node_failure(shop: Cluster, _: Limits) -> Incident:
     return max(failures, key=lambda failure: (len(failure.problems), failure.failed_requests))
 
 
-def _placement_problem(pods: list[Object], app: str, node: str) -> Shortfall | None:
+def _placement_problem(pods: list[Object], app: str, node: str) -> FailureReason | None:
     """Return why the loss of a node takes all Pods of an application, if it does."""
     if {pod["spec"]["nodeName"] for pod in pods} != {node}:
         return None
     if len(pods) == 1:
-        return shortfall("single_replica", app=app)
+        return failure_reason("single_replica", app=app)
     for path, selector in all_fields(get_path(pods[0], "spec.affinity.podAntiAffinity") or {}):
         if path[-1:] == ("labelSelector",) and not selector_from(selector).matches(pods[0]["metadata"]["labels"]):
-            return shortfall("anti_affinity_misses", app=app, selector=str(selector_from(selector)))
-    return shortfall("replicas_share_node", app=app)
+            return failure_reason("anti_affinity_misses", app=app, selector=str(selector_from(selector)))
+    return failure_reason("replicas_share_node", app=app)
 
 
-def _node_failure(shop: Cluster, node: str) -> Incident:
-    failure = Incident(shop)
+def _node_failure(shop: Cluster, node: str) -> Drill:
+    failure = Drill(shop)
     cluster = failure.cluster
     keys = [f"Node//{node}"]
     # The image has the other pictures too, so only a new one shows that the gallery comes from a volume.
@@ -138,9 +140,9 @@ def _node_failure(shop: Cluster, node: str) -> Incident:
     if all(visit.is_answered for visit in failure.visits()):
         failure.show(f"**{node}** is `NotReady`. The Services use only the other Pods, and the gallery works.", keys)
     elif missing := [app for app in _SERVERS if not failure.ready_pods(app)]:
-        failure.fail(shortfall("down_without_pods", *weaknesses, node=node, apps=missing), keys)
+        failure.fail(failure_reason("down_without_pods", *weaknesses, node=node, apps=missing), keys)
     else:
-        failure.fail(shortfall("down_with_pods", *weaknesses, node=node, url=URL), keys)
+        failure.fail(failure_reason("down_with_pods", *weaknesses, node=node, url=URL), keys)
 
     failure.run(120)
     cluster.kubectl(f"taint node {node} {OUT_OF_SERVICE}=nodeshutdown:NoExecute")
@@ -153,14 +155,14 @@ def _node_failure(shop: Cluster, node: str) -> Incident:
         failure.lost_pictures = max(failure.lost_pictures, lost)
     if failure.unprinted_orders or failure.lost_pictures:
         orders = failure.unprinted_orders
-        failure.fail(shortfall("lost_with_node", node=node, orders=orders, pictures=failure.lost_pictures))
+        failure.fail(failure_reason("lost_with_node", node=node, orders=orders, pictures=failure.lost_pictures))
     else:
         failure.show("The shop has recovered, with all its pictures. The 5 orders are printed.")
     return failure
 
 
-def _releases(shop: Cluster, _: Limits) -> Incident:
-    release = Incident(shop)
+def _releases(shop: Cluster, _: Limits) -> Drill:
+    release = Drill(shop)
     release.run(5)
     for app in _SERVERS:
         _update(release, app)
@@ -171,7 +173,7 @@ def _releases(shop: Cluster, _: Limits) -> Incident:
     release.show("The pipeline releases **2.1** of `web`. Nobody knows that it is broken.")
     release.run(59)
     if failed := release.failed_requests - failed_before:
-        release.fail(shortfall("broken_release_served", failed=failed))
+        release.fail(failure_reason("broken_release_served", failed=failed))
     else:
         release.show("The broken Pod never becomes ready, so the rollout stops and no visitor sees it.")
     if not _pipeline(release, "rollout undo deployment/web"):
@@ -180,16 +182,16 @@ def _releases(shop: Cluster, _: Limits) -> Incident:
     return release
 
 
-def _pipeline(release: Incident, command: str) -> bool:
+def _pipeline(release: Drill, command: str) -> bool:
     """Run a kubectl command as the learner's ServiceAccount, and return whether it was refused."""
     result = release.cluster.kubectl(f"{command} {_PIPELINE}")
     if result.exit_code:
         error = result.stderr.strip().splitlines()[-1]
-        release.fail(shortfall("pipeline_refused", error=error))
+        release.fail(failure_reason("pipeline_refused", error=error))
     return bool(result.exit_code)
 
 
-def _update(release: Incident, app: str) -> None:
+def _update(release: Drill, app: str) -> None:
     cluster = release.cluster
     failed_before = release.failed_requests
     old_pods = set(map(key_of, release.pods(app)))
@@ -205,10 +207,10 @@ def _update(release: Incident, app: str) -> None:
         release.run(15)
     release.run(15)
     if release.seconds > deadline or not release.ready_pods(app):
-        release.fail(shortfall("update_unfinished", app=app))
+        release.fail(failure_reason("update_unfinished", app=app))
     elif failed := release.failed_requests - failed_before:
         has_failed_hook = bool(old_pods & _pods_with_failed_hook(cluster))
-        release.fail(shortfall("update_drops_requests", failed=failed, app=app, has_failed_hook=has_failed_hook))
+        release.fail(failure_reason("update_drops_requests", failed=failed, app=app, has_failed_hook=has_failed_hook))
     else:
         release.show(f"All Pods of `{app}` are replaced, and no request has failed.")
 
@@ -221,17 +223,17 @@ def _pods_with_failed_hook(cluster: Cluster) -> set[str]:
     return pods
 
 
-def _intruder(shop: Cluster, _: Limits) -> Incident:
-    attack = Incident(shop)
+def _intruder(shop: Cluster, _: Limits) -> Drill:
+    attack = Drill(shop)
     attack.cluster.kubectl("run intruder -n default --image=busybox:1.37 --labels=app=web -- sleep infinity")
     attack.run(10)
     if not attack.ready_pods("web"):
-        attack.problems.append(shortfall("web_missing"))
+        attack.problems.append(failure_reason("web_missing"))
     attack.show("An **intruder** starts a Pod in the namespace `default`.", [INTRUDER])
     if get_path(attack.cluster.view.informers.get("pods", "intruder", "default"), "status.phase") == "Running":
         _attack_from_outside(attack)
     if attack.reached:
-        attack.problems.append(shortfall("reached_from_outside", targets=tuple(attack.reached)))
+        attack.problems.append(failure_reason("reached_from_outside", targets=tuple(attack.reached)))
     elif opening := _open_to_strangers(attack.cluster):
         attack.reached.append("an open port")
         attack.problems.append(opening)
@@ -240,7 +242,7 @@ def _intruder(shop: Cluster, _: Limits) -> Incident:
     return attack
 
 
-def _attack_from_outside(attack: Incident) -> None:
+def _attack_from_outside(attack: Drill) -> None:
     statuses = []
     for name in sample_pictures():
         statuses.append(attack.send("intruder", "PUT", f"http://albums.shop/pictures/{name}.svg", _DEFACED))
@@ -258,7 +260,7 @@ def _attack_from_outside(attack: Incident) -> None:
         attack.show("The intruder can connect neither to `albums` nor to Redis.", [INTRUDER], blocked)
 
 
-def _attack_from_web(attack: Incident) -> None:
+def _attack_from_web(attack: Drill) -> None:
     pods = attack.ready_pods("web")
     gains = []
     if any(map(has_api_token, pods)):
@@ -270,7 +272,7 @@ def _attack_from_web(attack: Incident) -> None:
         gains.append("the internet")
     attack.reached += gains
     if gains:
-        attack.problems.append(shortfall("reached_from_web", targets=tuple(gains)))
+        attack.problems.append(failure_reason("reached_from_web", targets=tuple(gains)))
     attack.run(10)
     result = f"and reaches **{' and '.join(gains)}**" if gains else "but finds no shell, no API token and no way out"
     attack.show(f"Through a bug, the intruder runs code in `web`, {result}.", list(map(key_of, pods)))
@@ -280,13 +282,13 @@ def _redis_url(pod: Object) -> str:
     return f"tcp://{pod['status']['podIP']}:6379"
 
 
-def _open_to_strangers(cluster: Cluster) -> Shortfall | None:
+def _open_to_strangers(cluster: Cluster) -> FailureReason | None:
     """Return a connection to `albums` or Redis that any possible Pod outside the shop could make, or None."""
     specs = []
     for app in ("albums", "redis"):
         specs += client_policies(cluster, NAMESPACE, {"app": app}, namespaces=_TRUSTED_NAMESPACES)
     excess = first_excess(cluster, specs, INGRESS)
-    return excess and shortfall("open_to_strangers", connection=describe_connection(excess, DIRECTIONS))
+    return excess and failure_reason("open_to_strangers", connection=describe_connection(excess, DIRECTIONS))
 
 
 def _reaches_internet(cluster: Cluster) -> bool:
@@ -298,14 +300,14 @@ def _reaches_internet(cluster: Cluster) -> bool:
     return first_excess(cluster, specs, EGRESS) is not None
 
 
-def _connects(attack: Incident, source: str, url: str) -> bool:
+def _connects(attack: Drill, source: str, url: str) -> bool:
     return attack.cluster.request(source, url).outcome in (request_trace.REACHED, request_trace.LEFT)
 
 
-SCRIPTS: Mapping[str, Callable[[Cluster, Limits], Incident]] = {
+SCRIPTS: Mapping[str, Callable[[Cluster, Limits], Drill]] = {
     "Sale": _sale,
     "Node failure": _worst_node_failure,
     "Releases": _releases,
     "Intruder": _intruder,
 }
-"""The incidents by title, in their order."""
+"""The drills by title, in their order."""

@@ -14,9 +14,9 @@ from k8scourse.kube.machinery.duration import format_duration, parse_duration
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import ObjectMissing
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
-from k8scourse.scenario.shortfalls import shortfall
 
 
 @expectation("probe")
@@ -28,20 +28,22 @@ def probe(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpecta
     name = f"{argument['type']}Probe"
     container = pod_spec(workload)["containers"][0]
     if name not in container:
-        return UnmetExpectation(shortfall("probe_missing", title=title(argument), probe=argument["type"]))
+        return UnmetExpectation(failure_reason("probe_missing", title=title(argument), probe=argument["type"]))
     if (container, name) in blind_probes(answer_backend(context).cluster, workload):
-        return UnmetExpectation(shortfall("probe_blind", title=title(argument), probe=argument["type"]))
+        return UnmetExpectation(failure_reason("probe_blind", title=title(argument), probe=argument["type"]))
     if argument.get("succeeds") and not any(_passes(pod, container, name) for pod in _pods_of(context, workload)):
-        return UnmetExpectation(shortfall("probe_fails", title=title(argument), probe=argument["type"]))
+        return UnmetExpectation(failure_reason("probe_fails", title=title(argument), probe=argument["type"]))
     delay = container[name].get("initialDelaySeconds", 0)
     if delay > argument.get("begins_within", delay):
-        return UnmetExpectation(shortfall("probe_late", probe=argument["type"], seconds=delay))
+        return UnmetExpectation(failure_reason("probe_late", probe=argument["type"], seconds=delay))
     if argument.get("no_slower"):
         start = answer_backend(context).start.fork()
         original = start.get(argument["kind"], argument["name"], namespace=argument.get("namespace", "default"))
         before = _seconds_to_fail(pod_spec(original)["containers"][0][name])
         if (seconds := _seconds_to_fail(container[name])) > before:
-            return UnmetExpectation(shortfall("probe_slower", probe=argument["type"], seconds=seconds, before=before))
+            return UnmetExpectation(
+                failure_reason("probe_slower", probe=argument["type"], seconds=seconds, before=before)
+            )
     return None
 
 
@@ -81,7 +83,7 @@ def all_ready(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExp
     # The old Pods of a Deployment stay ready while its rollout is stuck.
     if _pods_of(context, workload) and is_ready(workload) and not get_path(workload, "status.unavailableReplicas"):
         return None
-    return UnmetExpectation(shortfall("pods_not_ready", title=title(argument)))
+    return UnmetExpectation(failure_reason("pods_not_ready", title=title(argument)))
 
 
 @expectation("schedule")
@@ -94,14 +96,14 @@ def schedule(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpe
     try:
         times = pauses(parse_schedule(text), context.backend.now, obj["spec"].get("timeZone"))
     except CronError as error:
-        return UnmetExpectation(shortfall("schedule_invalid", error=str(error)))
+        return UnmetExpectation(failure_reason("schedule_invalid", error=str(error)))
     if times is None or obj["spec"].get("suspend") or obj["spec"].get("paused"):
-        return UnmetExpectation(shortfall("schedule_inactive", title=title(argument)))
+        return UnmetExpectation(failure_reason("schedule_inactive", title=title(argument)))
     shortest, longest = times
     if longest > parse_duration(argument["at_least_every"]):
-        return UnmetExpectation(shortfall("schedule_too_rare", schedule=text, pause=format_duration(longest)))
+        return UnmetExpectation(failure_reason("schedule_too_rare", schedule=text, pause=format_duration(longest)))
     if shortest < parse_duration(argument.get("at_most_every", "0s")):
-        return UnmetExpectation(shortfall("schedule_too_frequent", schedule=text, pause=format_duration(shortest)))
+        return UnmetExpectation(failure_reason("schedule_too_frequent", schedule=text, pause=format_duration(shortest)))
     return None
 
 
@@ -115,7 +117,7 @@ def kept(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectat
     ):
         if obj["metadata"]["uid"] not in present:
             return UnmetExpectation(
-                shortfall("original_gone", title=title({**argument, "name": obj["metadata"]["name"]}))
+                failure_reason("original_gone", title=title({**argument, "name": obj["metadata"]["name"]}))
             )
     return None
 
@@ -124,4 +126,6 @@ def kept(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectat
 def was_cut_off(context: ScenarioContext, node: int) -> UnmetExpectation | None:
     """Check that the network has separated a Raft node from the majority at some time."""
     group = context.backend.raft
-    return None if group and node in group.ever_cut_off else UnmetExpectation(shortfall("never_cut_off", node=node))
+    return (
+        None if group and node in group.ever_cut_off else UnmetExpectation(failure_reason("never_cut_off", node=node))
+    )

@@ -18,8 +18,8 @@ from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
-from k8scourse.scenario.shortfalls import Shortfall, shortfall
 
 _ADDRESS_RANGE = re.compile(r"\d+\.\d+\.\d+\.\d+(?:/\d+)?")
 _LAST_ADDRESS = 2**32 - 1
@@ -34,7 +34,7 @@ def intruder(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpe
         if not get_path(pod, "metadata.deletionTimestamp"):
             pods.append(pod)
     if not pods:
-        return UnmetExpectation(shortfall("no_pod_selected", selector=argument["selector"]))
+        return UnmetExpectation(failure_reason("no_pod_selected", selector=argument["selector"]))
     for pod in pods:
         for container in pod["spec"]["containers"]:
             if found := next(_openings(cluster, pod, container, argument), None):
@@ -42,24 +42,24 @@ def intruder(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpe
     return None
 
 
-def _openings(cluster: Cluster, pod: Object, container: Object, argument: Mapping[str, Any]) -> Iterator[Shortfall]:
+def _openings(cluster: Cluster, pod: Object, container: Object, argument: Mapping[str, Any]) -> Iterator[FailureReason]:
     """Yield what a container offers an intruder, of the things that the goal rules out."""
     processes = cluster.view.component(Kubelet).tools.processes
     forbidden = argument.get("finds_no", ())
     name = container["name"]
     settings = {**(pod["spec"].get("securityContext") or {}), **(container.get("securityContext") or {})}
     if "shell" in forbidden and (shell := find_shell(processes.image(container))):
-        yield shortfall("shell_found", image=container["image"], shell=shell)
+        yield failure_reason("shell_found", image=container["image"], shell=shell)
     if "token" in forbidden and has_api_token(pod):
-        yield shortfall("token_found")
+        yield failure_reason("token_found")
     if "root" in forbidden and not settings.get("runAsNonRoot"):
-        yield shortfall("root_allowed", container=name)
+        yield failure_reason("root_allowed", container=name)
     if "writable image" in forbidden and not settings.get("readOnlyRootFilesystem"):
-        yield shortfall("image_writable", container=name)
+        yield failure_reason("image_writable", container=name)
     path = argument.get("cannot_write")
     target = processes.running(pod, container)
     if path and target and not processes.server_machine(*target).write_error(path):
-        yield shortfall("path_writable", container=name, path=path)
+        yield failure_reason("path_writable", container=name, path=path)
 
 
 @expectation("tolerates_only")
@@ -73,10 +73,10 @@ def tolerates_only(context: ScenarioContext, argument: Mapping[str, Any]) -> Unm
         if key.startswith("node.kubernetes.io/") and "tolerationSeconds" in toleration:
             continue  # Every Pod gets these, and a template may only set their time.
         if toleration.get("operator") == "Exists":
-            return UnmetExpectation(shortfall("toleration_broad", key=key))
+            return UnmetExpectation(failure_reason("toleration_broad", key=key))
         if (key, toleration.get("value", "")) not in taints:
             taint = f"{key}={toleration.get('value', '')}"
-            return UnmetExpectation(shortfall("toleration_unneeded", taint=taint, node=argument["node"]))
+            return UnmetExpectation(failure_reason("toleration_unneeded", taint=taint, node=argument["node"]))
     return None
 
 
@@ -89,9 +89,9 @@ def admits(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpect
         [trace] = simulated([cluster.request(f"{OUTSIDE}/{address}", argument["url"])])
         is_refused = trace.code in (None, HTTPStatus.FORBIDDEN)
         if address in permitted and is_refused:
-            return UnmetExpectation(shortfall("address_refused", address=str(address), range=str(permitted)))
+            return UnmetExpectation(failure_reason("address_refused", address=str(address), range=str(permitted)))
         if address not in permitted and not is_refused:
-            return UnmetExpectation(shortfall("address_admitted", address=str(address), range=str(permitted)))
+            return UnmetExpectation(failure_reason("address_admitted", address=str(address), range=str(permitted)))
     return None
 
 

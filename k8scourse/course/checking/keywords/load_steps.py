@@ -7,8 +7,8 @@ from typing import Any
 
 from k8scourse.course.checking.answer_cluster import AnswerBackend, answer_backend
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.keywords import UnmetExpectation, action, expectation
-from k8scourse.scenario.shortfalls import shortfall
 
 _LOAD_PARAMETERS = {"rate": "orders", "service_time": "service"}
 
@@ -46,5 +46,5 @@ def load_report(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetE
     }
     for name, (value, words) in measured.items():
         if value > argument.get(name, value):
-            return UnmetExpectation(shortfall("load_exceeds", amount=value, unit=words))
+            return UnmetExpectation(failure_reason("load_exceeds", amount=value, unit=words))
     return None

@@ -17,8 +17,8 @@ from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.machinery.labels import Selector, parse_selector
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
-from k8scourse.scenario.shortfalls import shortfall
 
 
 @expectation("ready_pods")
@@ -27,7 +27,7 @@ def ready_pods(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetEx
     selector = parse_selector(argument["selector"])
     for count in _ready_counts(answer_backend(context), argument.get("namespace", "default"), selector):
         if not argument.get("at_least", 0) <= count <= argument.get("at_most", count):
-            return UnmetExpectation(shortfall("ready_pods_out_of_bounds", count=count))
+            return UnmetExpectation(failure_reason("ready_pods_out_of_bounds", count=count))
     return None
 
 

@@ -15,8 +15,8 @@ from k8scourse.course.tasks.restrictions import Restrictions
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, format_path, get_path, parse_path, set_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
-from k8scourse.scenario.shortfalls import Shortfall, shortfall
 from k8scourse.scenario.values import matches_subset
 
 _REPLACEABLE_KINDS = ("NetworkPolicy", *RBAC_KINDS)
@@ -41,9 +41,9 @@ def same_application(context: ScenarioContext, argument: Mapping[str, Any]) -> U
             continue
         current = _stored(context, healthy)
         if current is None:
-            return UnmetExpectation(shortfall("object_gone", title=object_title(healthy)))
+            return UnmetExpectation(failure_reason("object_gone", title=object_title(healthy)))
         if healthy["kind"] == "Service" and _selected_pods(context, healthy) != _selected_pods(context, current):
-            return UnmetExpectation(shortfall("service_selects_others", title=object_title(current)))
+            return UnmetExpectation(failure_reason("service_selects_others", title=object_title(current)))
         if pod_spec(healthy):
             healthy, current = map(_in_plain_form, (healthy, current))
         for path in (*argument["free_fields"], *_probe_addresses(healthy, current)):
@@ -118,8 +118,8 @@ def _probe_addresses(healthy: Object, current: Object) -> Iterator[str]:
             yield from (f"{prefix}.{handler}.{key}" for handler in _PROBE_HANDLERS for key in ("port", "path"))
 
 
-def _differences(healthy: Object, current: Object) -> Iterator[tuple[str, Shortfall]]:
-    """Yield the name of a rule and the shortfall for each difference."""
+def _differences(healthy: Object, current: Object) -> Iterator[tuple[str, FailureReason]]:
+    """Yield the name of a rule and the failure reason for each difference."""
     comparison = Comparison(healthy, current)
     for rule in RULES:
         if rule.each is not None:
@@ -135,29 +135,32 @@ def _differences(healthy: Object, current: Object) -> Iterator[tuple[str, Shortf
         yield from _pod_differences(object_title(current), pod_spec(healthy), pod_spec(current))
 
 
-def _wrong_value(healthy: Object, current: Object, path: Path, rule: str) -> Shortfall:
+def _wrong_value(healthy: Object, current: Object, path: Path, rule: str) -> FailureReason:
     """Return a wrong value. The rules' own sentences blame the learner, but here the value may be the exam's fault."""
     found = list(differences(get_path(healthy, path), get_path(current, path), path))
     # The API server fills in what the manifest leaves out.
     stated = [difference for difference in found if difference.expected is not MISSING]
     title = object_title(current)
     if not (stated or (path and len(found) == 1)):
-        return shortfall("rule_broken", title=title, rule=rule)
+        return failure_reason("rule_broken", title=title, rule=rule)
     wrong = (stated or found)[0]
     field = format_path(wrong.path)
     actual = shown(wrong.actual)
-    return shortfall("value_differs", title=title, path=field, actual=actual, expected=shown(wrong.expected))
+    return failure_reason("value_differs", title=title, path=field, actual=actual, expected=shown(wrong.expected))
 
 
-def _pod_differences(title: str, healthy: Object, spec: Object) -> Iterator[tuple[str, Shortfall]]:
+def _pod_differences(title: str, healthy: Object, spec: Object) -> Iterator[tuple[str, FailureReason]]:
     for volume in healthy.get("volumes", ()):
         source = {key: value for key, value in volume.items() if key != "name"}
         if not any(matches_subset(item, source) for item in spec.get("volumes", ())):
-            yield "volumes", shortfall("volume_gone", title=title, volume=volume["name"], source=json.dumps(source))
+            yield (
+                "volumes",
+                failure_reason("volume_gone", title=title, volume=volume["name"], source=json.dumps(source)),
+            )
     for original, container in zip(healthy["containers"], spec["containers"], strict=False):
         if any(source not in container.get("envFrom", ()) for source in original.get("envFrom", ())):
-            yield "environment", shortfall("env_source_gone", title=title)
+            yield "environment", failure_reason("env_source_gone", title=title)
     keys = {toleration.get("key") or "" for toleration in healthy.get("tolerations", ())}
     for key in (toleration.get("key") or "" for toleration in spec.get("tolerations", ())):
         if key not in keys and not key.startswith("node.kubernetes.io/"):
-            yield "placement", shortfall("toleration_added", title=title)
+            yield "placement", failure_reason("toleration_added", title=title)

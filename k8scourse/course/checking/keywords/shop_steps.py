@@ -15,9 +15,9 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.shell.tree import File, walk
 from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, VOLUMES
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.keywords import EXPECTATIONS, UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.scenario.shortfalls import shortfall
 from k8scourse.views.live.shop import count_orders
 from k8scourse.views.live.storage import stores_of
 
@@ -53,7 +53,7 @@ def promise(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpec
     for nested in argument["that"]:
         [(word, inner)] = nested.items()
         if (unmet := EXPECTATIONS[word].evaluate(context, inner)) is not None:
-            return UnmetExpectation(shortfall("promise_broken", text=argument["otherwise"]), reason=unmet.reason)
+            return UnmetExpectation(failure_reason("promise_broken", text=argument["otherwise"]), reason=unmet.reason)
     return None
 
 
@@ -61,7 +61,7 @@ def promise(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpec
 def succeeds(context: ScenarioContext, script: str) -> UnmetExpectation | None:
     """Check that each command of a script succeeds on a copy. The enclosing `promise` says what a failure means."""
     response = answer_backend(context).fork().shell(f"set -e\n{script}")
-    return None if response.ok else UnmetExpectation(shortfall("promise_broken", text=response.stderr))
+    return None if response.ok else UnmetExpectation(failure_reason("promise_broken", text=response.stderr))
 
 
 @expectation("gallery")
@@ -72,11 +72,11 @@ def gallery(context: ScenarioContext, count: int) -> UnmetExpectation | None:
     codes = [visit.code for visit in visits]
     if not codes or not all(code and code < HTTPStatus.BAD_REQUEST for code in codes):
         reason = next((visit.why for visit in visits if visit.why), None)
-        return UnmetExpectation(shortfall("gallery_fails"), reason=reason)
+        return UnmetExpectation(failure_reason("gallery_fails"), reason=reason)
     if any(code and code >= HTTPStatus.MULTIPLE_CHOICES for code in codes):
-        return UnmetExpectation(shortfall("gallery_redirects"))
+        return UnmetExpectation(failure_reason("gallery_redirects"))
     seen = min(len(_PICTURE.findall(visit.page)) for visit in visits)
-    return UnmetExpectation(shortfall("pictures_missing", seen=seen, expected=count)) if seen < count else None
+    return UnmetExpectation(failure_reason("pictures_missing", seen=seen, expected=count)) if seen < count else None
 
 
 @expectation("page")
@@ -90,10 +90,10 @@ def page(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectat
     for code in [visit.code for visit in visits] or [None]:
         if code not in statuses:
             reason = next((visit.why for visit in visits if visit.code == code), None)
-            found = shortfall("page_status", status=code) if code else shortfall("page_unanswered")
+            found = failure_reason("page_status", status=code) if code else failure_reason("page_unanswered")
             return UnmetExpectation(found, reason=reason)
     if not all(text in visit.page for visit in visits):
-        return UnmetExpectation(shortfall("page_lacks_text", text=text))
+        return UnmetExpectation(failure_reason("page_lacks_text", text=text))
     return None
 
 
@@ -102,14 +102,14 @@ def printed(context: ScenarioContext, count: int) -> UnmetExpectation | None:
     """Check how many orders Redis has recorded as printed."""
     cluster = answer_backend(context).cluster
     found = count_orders(cluster).printed
-    return UnmetExpectation(shortfall("orders_unprinted", printed=found, ordered=count)) if found < count else None
+    return UnmetExpectation(failure_reason("orders_unprinted", printed=found, ordered=count)) if found < count else None
 
 
 @expectation("waiting")
 def waiting(context: ScenarioContext, limit: int) -> UnmetExpectation | None:
     """Check how many orders wait in Redis, at most."""
     found = count_orders(answer_backend(context).cluster).waiting
-    return UnmetExpectation(shortfall("orders_waiting", waiting=found)) if found > limit else None
+    return UnmetExpectation(failure_reason("orders_waiting", waiting=found)) if found > limit else None
 
 
 @expectation("worker_minutes")
@@ -129,7 +129,7 @@ def worker_minutes(context: ScenarioContext, limit: int) -> UnmetExpectation | N
     show(context, f"The hour is over, and the workers have used **{pluralize(minutes, 'minute')}**.")
     if minutes <= limit:
         return None
-    return UnmetExpectation(shortfall("workers_cost", workers=meter.most, minutes=minutes))
+    return UnmetExpectation(failure_reason("workers_cost", workers=meter.most, minutes=minutes))
 
 
 @expectation("on_volume")
@@ -139,7 +139,7 @@ def on_volume(context: ScenarioContext, counts: Mapping[str, int]) -> UnmetExpec
         has_all = all(getattr(holdings, name) >= count for name, count in counts.items())
         if has_all and owner["kind"] == "PersistentVolume":
             return None
-    return UnmetExpectation(shortfall("not_on_volume", holdings=tuple(counts)))
+    return UnmetExpectation(failure_reason("not_on_volume", holdings=tuple(counts)))
 
 
 @expectation("not_in_layers")
@@ -160,7 +160,7 @@ def not_in_layers(context: ScenarioContext, text: str) -> UnmetExpectation | Non
     for layer in layers:
         for _, node in walk(layer.files):
             if isinstance(node, File) and text in (node.content or ""):
-                return UnmetExpectation(shortfall("text_in_layer"))
+                return UnmetExpectation(failure_reason("text_in_layer"))
     return None
 
 
@@ -172,14 +172,14 @@ def provisioned(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetE
     claim = view.informers.get(CLAIMS, name, argument.get("namespace", "default"))
     record = view.store.get(object_key(VOLUMES, "", get_path(claim, "spec.volumeName") or ""))
     if record is None:
-        return UnmetExpectation(shortfall("claim_unbound", claim=name))
+        return UnmetExpectation(failure_reason("claim_unbound", claim=name))
     class_key = object_key(CLASSES, "", record.value["spec"].get("storageClassName", ""))
     storage_class = view.store.at(max(record.create_revision, view.store.oldest)).get(class_key)
     if storage_class is None:
-        return UnmetExpectation(shortfall("volume_not_provisioned", claim=name))
+        return UnmetExpectation(failure_reason("volume_not_provisioned", claim=name))
     value = get_path(storage_class.value, ("parameters", parameter)) or argument.get("default")
     if value in argument["one_of"]:
         return None
     if not value:
-        return UnmetExpectation(shortfall("disk_lacks_parameter", claim=name, parameter=parameter))
-    return UnmetExpectation(shortfall("disk_parameter", claim=name, parameter=parameter, value=value))
+        return UnmetExpectation(failure_reason("disk_lacks_parameter", claim=name, parameter=parameter))
+    return UnmetExpectation(failure_reason("disk_parameter", claim=name, parameter=parameter, value=value))

@@ -15,8 +15,8 @@ from k8scourse.kube.kubelet.pod_network import reply_of
 from k8scourse.kube.machinery.labels import parse_selector
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
-from k8scourse.scenario.shortfalls import shortfall
 
 
 @expectation("traffic")
@@ -26,14 +26,16 @@ def traffic(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpec
     cluster = answer_backend(context).cluster
     traces = simulated(send(cluster, probe))
     if not traces:
-        return UnmetExpectation(shortfall("gateway_missing", gateway=probe.gateway))
+        return UnmetExpectation(failure_reason("gateway_missing", gateway=probe.gateway))
     expected = [trace for trace in traces if _is_expected(trace, argument)]
     if len(expected) == argument.get("percent", 100):
         return _broken_link(cluster, probe, expected[0]) if expected else None
     counts = Counter(map(_outcome, traces))
     outcomes = "; ".join(f"{count} {outcome}" for outcome, count in counts.most_common(3))
     reasons = (trace.why for trace in traces if trace.why and trace.code != argument.get("status"))
-    return UnmetExpectation(shortfall("traffic_differs", url=probe.url, outcomes=outcomes), reason=next(reasons, None))
+    return UnmetExpectation(
+        failure_reason("traffic_differs", url=probe.url, outcomes=outcomes), reason=next(reasons, None)
+    )
 
 
 def _broken_link(cluster: Cluster, probe: Probe, trace: RequestTrace) -> UnmetExpectation | None:
@@ -42,7 +44,7 @@ def _broken_link(cluster: Cluster, probe: Probe, trace: RequestTrace) -> UnmetEx
     for url in linked_urls(probe.url, page):
         [linked] = send(cluster, probe._replace(url=url), count=1)
         if linked.server is None and not linked.location:
-            return UnmetExpectation(shortfall("link_broken", url=url, outcome=_outcome(linked)), reason=linked.why)
+            return UnmetExpectation(failure_reason("link_broken", url=url, outcome=_outcome(linked)), reason=linked.why)
     return None
 
 

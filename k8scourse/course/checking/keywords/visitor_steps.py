@@ -11,8 +11,8 @@ from k8scourse.course.checking.answer_cluster import UNKNOWN_RESPONSE, answer_ba
 from k8scourse.course.tasks.shop_stage import visitors_of
 from k8scourse.kube.networking.connectivity import OUTSIDE
 from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.keywords import NotSimulatedError, UnmetExpectation, action, expectation
-from k8scourse.scenario.shortfalls import shortfall
 
 
 @action("start_visitors")
@@ -64,21 +64,21 @@ def failed_requests(context: ScenarioContext, argument: Mapping[str, Any]) -> Un
         raise NotSimulatedError(UNKNOWN_RESPONSE)
     if visitors is None or not answered:
         visits = backend.cluster.view.visits(backend.cluster.now)
-        return UnmetExpectation(shortfall("no_request_answered"), reason=visits[0].why if visits else None)
+        return UnmetExpectation(failure_reason("no_request_answered"), reason=visits[0].why if visits else None)
     failed -= visitors.counts(backend.start.now)[1]
     if failed <= argument["at_most"]:
         return None
     reason = visitors.main_reason(backend.start.now)
-    return UnmetExpectation(shortfall("requests_failed", failed=failed), reason=reason)
+    return UnmetExpectation(failure_reason("requests_failed", failed=failed), reason=reason)
 
 
 @expectation("survives")
 def survives(context: ScenarioContext, argument: str | Mapping[str, Any]) -> UnmetExpectation | None:
-    """Play an incident of the project's finale, or of a program that the learner ships."""
-    from k8scourse.course.checking.finale import incident, scripts, shipping  # Only two tasks need these.
+    """Play a drill of the project's finale, or of a program that the learner ships."""
+    from k8scourse.course.checking.finale import drill, scripts, shipping  # Only two tasks need these.
 
     backend = answer_backend(context)
     cluster = backend.deployed or backend.cluster.fork()
-    title, limits = incident.stated_incident(argument)
+    title, limits = drill.stated_drill(argument)
     played = shipping.play(cluster, title) if title in shipping.SCRIPTS else scripts.play(cluster, title, limits)
-    return UnmetExpectation(shortfall("incident_failed", *played.problems)) if played.problems else None
+    return UnmetExpectation(failure_reason("drill_failed", *played.problems)) if played.problems else None

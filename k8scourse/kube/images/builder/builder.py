@@ -21,7 +21,7 @@ from k8scourse.kube.images.builder.report import report, size_text
 from k8scourse.kube.images.builder.rules import LintFinding
 from k8scourse.kube.images.builder.run_step import OPAQUE, SIMULATED, Effects, RunOutcome, run
 from k8scourse.kube.images.builder.snapshot import Snapshot, apply_layer
-from k8scourse.kube.images.builder.stages import Stage
+from k8scourse.kube.images.builder.stages import BuildStage
 from k8scourse.kube.images.builder.steps import BuildStep, CopyFiles, MakeDirectory, RunCommand
 from k8scourse.kube.shell.owners import is_name, owner_of
 from k8scourse.kube.shell.paths import absolute, is_within
@@ -134,7 +134,7 @@ class _BuildExecutor:
         self.roots: dict[int, Directory] = {}
         self.layers: dict[int, list[Layer]] = {}
 
-    def run_stage(self, stage: Stage) -> None:
+    def run_stage(self, stage: BuildStage) -> None:
         """Run the steps of *stage* on top of its base."""
         parent = stage.parent
         root = self.roots[id(parent)] if parent else stage.base.root
@@ -193,7 +193,7 @@ class _BuildExecutor:
         self.builder.cache[key] = layer
         return CompletedStep(layer, cached=False)
 
-    def files_of(self, origin: Stage | None) -> Directory:
+    def files_of(self, origin: BuildStage | None) -> Directory:
         """Return the source tree for a COPY: the build context, a stage, or an image."""
         return self.context.sent if origin is None else self.roots.get(id(origin), origin.base.root)
 
@@ -213,14 +213,14 @@ class _BuildExecutor:
                 found.append(ActiveMount(one.target, node))
         return found
 
-    def has_unknown_files(self, origin: Stage | None) -> bool:
+    def has_unknown_files(self, origin: BuildStage | None) -> bool:
         """Return whether *origin* may contain unknown files."""
         if origin is None:
             return False
         opaque = any(layer.outcome.kind == OPAQUE for layer in self.layers.get(id(origin), ()))
         return origin.base.has_unknown_files or (opaque and self.builder.effects is None)
 
-    def may_have_more(self, origin: Stage | None, path: str) -> bool:
+    def may_have_more(self, origin: BuildStage | None, path: str) -> bool:
         """Return whether *origin* may have unlisted files at or below *path*."""
         unknown = _unknown_paths(origin.base, self.layers.get(id(origin), ())) if origin else ()
         path = absolute(path)

@@ -21,7 +21,7 @@ from k8scourse.kube.images.builder.mounts import Mount, read_mount
 from k8scourse.kube.images.builder.ports import read_port
 from k8scourse.kube.images.builder.rules import Linter
 from k8scourse.kube.images.builder.signals import check_signal
-from k8scourse.kube.images.builder.stages import Stage
+from k8scourse.kube.images.builder.stages import BuildStage
 from k8scourse.kube.images.builder.steps import CopyFiles, CopySource, MakeDirectory, RunCommand, StepMount
 from k8scourse.kube.images.builder.suggestions import nearest
 from k8scourse.kube.images.builder.variables import Lexer, WordError, heredoc_lexer
@@ -57,7 +57,7 @@ class Converter:
         self.build_arguments = build_arguments
         self.global_arguments = global_arguments
         self._current: Instruction | None = None
-        self._handlers: dict[type[Instruction], Callable[[Stage, Any], None]] = {
+        self._handlers: dict[type[Instruction], Callable[[BuildStage, Any], None]] = {
             known.Arg: self._arg,
             known.Cmd: self._cmd,
             known.Copy: self._copy,
@@ -76,7 +76,7 @@ class Converter:
             known.Workdir: self._workdir,
         }
 
-    def convert(self, stage: Stage) -> None:
+    def convert(self, stage: BuildStage) -> None:
         """Process all instructions in *stage*, whose base must be resolved. Raises BuildError."""
         stage.config = stage.config.with_path()
         # The parent stage's ENV overrides its ARG, regardless of their order.
@@ -90,7 +90,7 @@ class Converter:
                 raise error.at(instruction.line, instruction.end) from None
         stage.done = True
 
-    def _expand(self, stage: Stage, instruction: Instruction, word: str, lexer: Lexer | None = None) -> str:
+    def _expand(self, stage: BuildStage, instruction: Instruction, word: str, lexer: Lexer | None = None) -> str:
         try:
             found = (lexer or self.lexer).expand(word, stage.variables)
         except WordError as error:
@@ -99,7 +99,7 @@ class Converter:
         self._report_unknown(stage, instruction, found.unknown)
         return found.text
 
-    def _report_unknown(self, stage: Stage, instruction: Instruction, names: set[str]) -> None:
+    def _report_unknown(self, stage: BuildStage, instruction: Instruction, names: set[str]) -> None:
         for name in sorted(names - stage.arguments):
             if name not in _NOT_IN_ENV:
                 near = nearest(name, stage.variables)
@@ -108,7 +108,7 @@ class Converter:
     def _report(self, rule: str, instruction: Instruction, *parts: str) -> None:
         self.linter.report(rule, instruction.line, *parts, comments=instruction.comments)
 
-    def _env(self, stage: Stage, instruction: known.Env) -> None:
+    def _env(self, stage: BuildStage, instruction: known.Env) -> None:
         self._check_pairs(instruction)
         for pair in instruction.pairs:
             self._check_secret("ENV", pair.name, instruction)
@@ -116,7 +116,7 @@ class Converter:
         stage.variables = _merge_variables(stage.variables, new)
         stage.config = replace(stage.config, env={**stage.config.env, **new})
 
-    def _label(self, stage: Stage, instruction: known.Label) -> None:
+    def _label(self, stage: BuildStage, instruction: known.Label) -> None:
         self._check_pairs(instruction)
         new = {pair.name: pair.value for pair in instruction.pairs}
         stage.config = replace(stage.config, labels={**stage.config.labels, **new})
@@ -130,7 +130,7 @@ class Converter:
         if _SECRET.search(key) and not _HARMLESS.search(key):
             self._report("SecretsUsedInArgOrEnv", instruction, name, key)
 
-    def _arg(self, stage: Stage, instruction: known.Arg) -> None:
+    def _arg(self, stage: BuildStage, instruction: known.Arg) -> None:
         for name, value in instruction.pairs:
             self._check_secret("ARG", name, instruction)
             if name in self.build_arguments:
@@ -143,7 +143,7 @@ class Converter:
             if value is not None and name not in _NOT_IN_ENV:
                 stage.variables = _merge_variables(stage.variables, {name: value})
 
-    def _check_single_use(self, stage: Stage, instruction: Instruction) -> None:
+    def _check_single_use(self, stage: BuildStage, instruction: Instruction) -> None:
         kind = instruction.name.upper()
         if kind in stage.used:
             # Report the earlier instruction, which is the one that is overridden.
@@ -152,7 +152,7 @@ class Converter:
             )
         stage.used[kind] = instruction.line
 
-    def _argv(self, stage: Stage, instruction: known.CommandLine) -> tuple[str, ...]:
+    def _argv(self, stage: BuildStage, instruction: known.CommandLine) -> tuple[str, ...]:
         self._check_single_use(stage, instruction)
         if not instruction.shell:
             return instruction.argv
@@ -160,47 +160,47 @@ class Converter:
             self._report("JSONArgsRecommended", instruction, instruction.name)
         return stage.config.in_shell(instruction.argv)
 
-    def _cmd(self, stage: Stage, instruction: known.Cmd) -> None:
+    def _cmd(self, stage: BuildStage, instruction: known.Cmd) -> None:
         stage.config = replace(stage.config, cmd=self._argv(stage, instruction) or None)
 
-    def _entrypoint(self, stage: Stage, instruction: known.Entrypoint) -> None:
+    def _entrypoint(self, stage: BuildStage, instruction: known.Entrypoint) -> None:
         argv = self._argv(stage, instruction)
         cmd = stage.config.cmd if "CMD" in stage.used else None
         stage.config = replace(stage.config, entrypoint=argv or None, cmd=cmd)
 
-    def _healthcheck(self, stage: Stage, instruction: known.Healthcheck) -> None:
+    def _healthcheck(self, stage: BuildStage, instruction: known.Healthcheck) -> None:
         self._check_single_use(stage, instruction)
         stage.config = replace(stage.config, healthcheck=instruction)
 
-    def _shell(self, stage: Stage, instruction: known.Shell) -> None:
+    def _shell(self, stage: BuildStage, instruction: known.Shell) -> None:
         stage.config = replace(stage.config, shell=instruction.argv)
 
-    def _user(self, stage: Stage, instruction: known.User) -> None:
+    def _user(self, stage: BuildStage, instruction: known.User) -> None:
         stage.config = replace(stage.config, user=instruction.text)
 
-    def _stop_signal(self, stage: Stage, instruction: known.StopSignal) -> None:
+    def _stop_signal(self, stage: BuildStage, instruction: known.StopSignal) -> None:
         check_signal(instruction.text)
         stage.config = replace(stage.config, stop_signal=instruction.text)
 
-    def _maintainer(self, stage: Stage, instruction: known.Maintainer) -> None:
+    def _maintainer(self, stage: BuildStage, instruction: known.Maintainer) -> None:
         """Do nothing, because the author does not affect containers."""
 
-    def _onbuild(self, stage: Stage, instruction: known.Onbuild) -> None:
+    def _onbuild(self, stage: BuildStage, instruction: known.Onbuild) -> None:
         stage.config = replace(stage.config, onbuild=(*stage.config.onbuild, instruction.text))
 
-    def _volume(self, stage: Stage, instruction: known.Volume) -> None:
+    def _volume(self, stage: BuildStage, instruction: known.Volume) -> None:
         if not all(instruction.paths):
             raise BuildError("VOLUME specified can not be an empty string")
         stage.config = replace(stage.config, volumes=stage.config.volumes | set(instruction.paths))
 
-    def _expose(self, stage: Stage, instruction: known.Expose) -> None:
+    def _expose(self, stage: BuildStage, instruction: known.Expose) -> None:
         words = [word for text in instruction.ports for word in self.lexer.expand(text, stage.variables).words]
         ports = {
             port for word in words for port in read_port(word, lambda rule, text: self._report(rule, instruction, text))
         }
         stage.config = replace(stage.config, exposed=stage.config.exposed | ports)
 
-    def _workdir(self, stage: Stage, instruction: known.Workdir) -> None:
+    def _workdir(self, stage: BuildStage, instruction: known.Workdir) -> None:
         if not stage.has_workdir and not instruction.text.startswith("/"):
             self._report("WorkdirRelativePath", instruction, instruction.text)
         stage.has_workdir = True
@@ -212,11 +212,11 @@ class Converter:
             step = MakeDirectory(*self._common(stage, instruction), path=path, owner=stage.config.user)
             stage.steps.append(step)
 
-    def _common(self, stage: Stage, instruction: Instruction) -> tuple[str, int, int, str, str]:
+    def _common(self, stage: BuildStage, instruction: Instruction) -> tuple[str, int, int, str, str]:
         name = instruction.name.upper()
         return name, instruction.line, instruction.end, instruction.source, stage.name
 
-    def _run(self, stage: Stage, instruction: known.Run) -> None:
+    def _run(self, stage: BuildStage, instruction: known.Run) -> None:
         argv = instruction.argv
         if instruction.heredocs:
             first = instruction.heredocs[0]
@@ -243,7 +243,7 @@ class Converter:
         )
         stage.steps.append(step)
 
-    def _mount(self, stage: Stage, mount: Mount) -> StepMount:
+    def _mount(self, stage: BuildStage, mount: Mount) -> StepMount:
         directory = stage.config.workdir or "/"
         target = absolute(mount.target, directory)
         if mount.kind == "secret" and not mount.target:
@@ -252,11 +252,11 @@ class Converter:
             raise BuildError('invalid mount target "/"')
         return StepMount(mount.kind, self._source_stage(stage, mount.stage), absolute(mount.source), target)
 
-    def _source_stage(self, stage: Stage, name: str) -> Stage | None:
+    def _source_stage(self, stage: BuildStage, name: str) -> BuildStage | None:
         """Return the stage or image that *name* refers to in the current instruction."""
         return stage.sources.get((id(self._current), name))
 
-    def _copy(self, stage: Stage, instruction: Copy) -> None:
+    def _copy(self, stage: BuildStage, instruction: Copy) -> None:
         origin = self._source_stage(stage, instruction.stage)
         if origin is not None and not origin.done:
             raise BuildError(

@@ -19,7 +19,7 @@ from k8scourse.kube.images.builder.instructions import Arg, From, ParsedStage
 from k8scourse.kube.images.builder.parser import Dockerfile, directives_of, parse
 from k8scourse.kube.images.builder.platforms import platform_error
 from k8scourse.kube.images.builder.rules import Linter, LintFinding, read_options
-from k8scourse.kube.images.builder.stages import Stage, Stages, global_arguments, reachable_stages
+from k8scourse.kube.images.builder.stages import BuildStage, Stages, global_arguments, reachable_stages
 from k8scourse.kube.images.builder.suggestions import suggest
 from k8scourse.kube.images.builder.variables import Lexer
 from k8scourse.kube.images.reference import ImageReferenceError, parse_image
@@ -32,8 +32,8 @@ _COMMON_IMAGES = ("alpine", "busybox", "centos", "debian", "golang", "ubuntu", "
 class BuildPlan:
     """The build plan for a Dockerfile."""
 
-    target: Stage | None = None
-    needed: list[Stage] = field(default_factory=list)
+    target: BuildStage | None = None
+    needed: list[BuildStage] = field(default_factory=list)
     """The stages to build, in order."""
     pulled: list[str] = field(default_factory=list)
     """The images that were looked up."""
@@ -172,7 +172,7 @@ class _Planner:
                 message = suggest(message, name, arguments)
             raise BuildError(message)
 
-    def resolve(self, stages: Stages, target: Stage, every_stage: bool) -> None:
+    def resolve(self, stages: Stages, target: BuildStage, every_stage: bool) -> None:
         """Resolve the required base images, repeating because ONBUILD triggers can add dependencies."""
         while True:
             needed = list(stages.all) if every_stage else reachable_stages(target)
@@ -188,7 +188,7 @@ class _Planner:
                     self.pull(stage, stages)
                 self.trigger(stage, stages)
 
-    def pull(self, stage: Stage, stages: Stages) -> None:
+    def pull(self, stage: BuildStage, stages: Stages) -> None:
         start = stage.text.start
         if stage.reference != "scratch":
             reference = _normalized_reference(stage)
@@ -203,7 +203,7 @@ class _Planner:
         stage.config = stage.base.config
         stage.done = stage.is_image
 
-    def trigger(self, stage: Stage, stages: Stages) -> None:
+    def trigger(self, stage: BuildStage, stages: Stages) -> None:
         """Prepend the base image's ONBUILD instructions to a stage. They are not inherited further."""
         texts = stage.config.onbuild
         if stage.parent is not None:
@@ -226,7 +226,7 @@ class _Planner:
             stages.connect(stage, instruction)
 
 
-def _reject_unknown_stage(stage: Stage) -> None:
+def _reject_unknown_stage(stage: BuildStage) -> None:
     """Raise BuildError if --from has a plain name that is neither a stage nor a known image."""
     # Assuming that such an image exists would let a wrong stage name build, which fails with a real registry.
     is_plain_name = ":" not in stage.reference and "/" not in stage.reference
@@ -239,7 +239,7 @@ def _reject_unknown_stage(stage: Stage) -> None:
         raise BuildError(message, stage.text.start.line, stage.text.start.end)
 
 
-def _normalized_reference(stage: Stage) -> str:
+def _normalized_reference(stage: BuildStage) -> str:
     """Return the fully qualified name of a stage's base image. Raises BuildError if it is invalid."""
     try:
         return str(parse_image(stage.reference))
@@ -249,7 +249,7 @@ def _normalized_reference(stage: Stage) -> str:
         raise BuildError(message, start.line, start.end) from None
 
 
-def _inherit(stage: Stage) -> None:
+def _inherit(stage: BuildStage) -> None:
     """Initialize a stage from the final state of its parent stage."""
     parent = stage.parent
     if parent is None:

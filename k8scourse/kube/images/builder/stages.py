@@ -19,16 +19,16 @@ from k8scourse.kube.machinery.go_format import go_quote
 
 
 @dataclass(eq=False, slots=True)
-class Stage:
+class BuildStage:
     """A stage, or an image that COPY --from names."""
 
     text: ParsedStage
     name: str
     reference: str
     """The image or stage named by FROM, with variables expanded."""
-    parent: Stage | None = None
+    parent: BuildStage | None = None
     """The stage used as the base, if any."""
-    sources: dict[tuple[int, str], Stage] = field(default_factory=dict)
+    sources: dict[tuple[int, str], BuildStage] = field(default_factory=dict)
     """The source stage for each (instruction id, name) used by a copy or mount."""
     instructions: list[Instruction] = field(default_factory=list)
     is_image: bool = False
@@ -65,10 +65,10 @@ class Stages:
     """All stages of a Dockerfile by name and number."""
 
     def __init__(self, texts: Iterable[ParsedStage], references: Iterable[str]) -> None:
-        self.all: list[Stage] = []
-        self._by_name: dict[str, Stage] = {}
+        self.all: list[BuildStage] = []
+        self._by_name: dict[str, BuildStage] = {}
         for number, (text, reference) in enumerate(zip(texts, references, strict=True)):
-            stage = Stage(text, text.start.stage or f"stage-{number}", reference)
+            stage = BuildStage(text, text.start.stage or f"stage-{number}", reference)
             stage.instructions = list(text.instructions)
             stage.parent = self._by_name.get(reference)  # case-sensitive: FROM Build does not match `AS Build`
             self.all.append(stage)
@@ -79,7 +79,7 @@ class Stages:
             for instruction in stage.instructions:
                 self.connect(stage, instruction)
 
-    def target(self, name: str) -> Stage:
+    def target(self, name: str) -> BuildStage:
         """Return the stage called *name*, or the last stage if *name* is empty."""
         if not name:
             return self.all[self._count - 1]
@@ -89,7 +89,7 @@ class Stages:
             raise BuildError(suggest(f"target stage {go_quote(name)} could not be found", name, names))
         return found
 
-    def connect(self, stage: Stage, instruction: Instruction) -> None:
+    def connect(self, stage: BuildStage, instruction: Instruction) -> None:
         """Resolve the stages that *instruction* copies or mounts from. Raises BuildError."""
         names = _source_names(instruction)
         if isinstance(instruction, Copy) and Lexer().expand(instruction.stage, {}).text != instruction.stage:
@@ -102,7 +102,7 @@ class Stages:
             found = self._find(name, instruction)
             stage.sources[id(instruction), name] = found
 
-    def _find(self, name: str, instruction: Instruction) -> Stage:
+    def _find(self, name: str, instruction: Instruction) -> BuildStage:
         digits = name.removeprefix("+").removeprefix("-")
         if isinstance(instruction, Copy) and digits.isdecimal():
             if name.startswith("-") or int(name) >= self._count:
@@ -111,7 +111,7 @@ class Stages:
         found = self._by_name.get(name.lower())
         if found is None:
             start = From("FROM", instruction.line, instruction.end, f"FROM {name}", base=name)
-            found = Stage(ParsedStage(start), "", name, is_image=True)
+            found = BuildStage(ParsedStage(start), "", name, is_image=True)
             self.all.append(found)
         return found
 
@@ -122,7 +122,9 @@ class Stages:
             _visit(stage, stage, [], finished)
 
 
-def _visit(stage: Stage, first: Stage, path: list[tuple[Stage, Instruction]], finished: set[int]) -> None:
+def _visit(
+    stage: BuildStage, first: BuildStage, path: list[tuple[BuildStage, Instruction]], finished: set[int]
+) -> None:
     if id(stage) in finished:
         return
     finished.add(id(stage))
@@ -154,9 +156,9 @@ def _source_names(instruction: Instruction) -> list[str]:
     return [mount.stage for mount in instruction.mounted if mount.stage] if isinstance(instruction, Run) else []
 
 
-def reachable_stages(stage: Stage) -> list[Stage]:
+def reachable_stages(stage: BuildStage) -> list[BuildStage]:
     """Return *stage* and its transitive dependencies. Only these are built."""
-    found: list[Stage] = []
+    found: list[BuildStage] = []
     todo = [stage]
     while todo:
         current = todo.pop()

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from k8scourse.kube.images.builder.copying import CopyRule
 
 if TYPE_CHECKING:
-    from k8scourse.kube.images.builder.stages import Stage
+    from k8scourse.kube.images.builder.stages import BuildStage
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +50,7 @@ class CopySource:
 class CopyFiles(BuildStep):
     """A COPY or ADD step."""
 
-    origin: Stage | None = None
+    origin: BuildStage | None = None
     """The source stage, or None for the build context."""
     sources: tuple[CopySource, ...] = ()
     texts: tuple[tuple[str, str], ...] = ()
@@ -68,7 +68,7 @@ class StepMount(NamedTuple):
 
     kind: str
     """bind, cache, tmpfs, secret or ssh."""
-    origin: Stage | None
+    origin: BuildStage | None
     """The source stage, or None for the build context."""
     source: str
     target: str

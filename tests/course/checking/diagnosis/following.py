@@ -9,9 +9,7 @@ from k8scourse.course.tasks.model import Task
 
 def gives_advice(task: Task) -> bool:
     policy = task.policy
-    return bool(task.solution) and not (
-        task.has_only_questions or policy.has_independent_goals or policy.plays_incidents
-    )
+    return bool(task.solution) and not (task.has_only_questions or policy.has_independent_goals or policy.plays_drills)
 
 
 def advice_for(attempt: Attempt) -> Diagnosis:

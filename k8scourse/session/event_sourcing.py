@@ -1,4 +1,4 @@
-"""Keeps a session and its journal equal: every action is saved, and Undo replays a shorter log."""
+"""Keeps a session and its action log equal: every action is saved, and Undo replays a shorter log."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING
 
 from k8scourse.kube.kubectl.output import Output
+from k8scourse.session.action_log import RESUME, START_OVER, ActionLog, Record, drop, setting
 from k8scourse.session.actions import Action, ActionError, check_limits
 from k8scourse.session.edits import EditReceiver
-from k8scourse.session.journal import RESUME, START_OVER, Journal, Record, drop, setting
 from k8scourse.session.session import Session, Step, note
 from k8scourse.simulation.engine import StepLimitError
 
@@ -36,12 +36,12 @@ def typing(command: str, terminal: TerminalSession) -> Iterator[Action]:
             yield Action("interrupt")
 
 
-class Recording:
+class EventSourcedSession:
     """A starting state and a log of actions.
 
     Args:
         start: Returns a new session in the starting state. It receives the log that is about to be replayed.
-        journal: Where the log is saved. Its actions are replayed at once.
+        action_log: Where the log is saved. Its actions are replayed at once.
 
     Attributes:
         session: The present state. It is replaced whenever the log is replayed.
@@ -49,15 +49,15 @@ class Recording:
         edits: Saves what is typed in a page's editor.
     """
 
-    def __init__(self, start: Callable[[list[Action]], Session], journal: Journal) -> None:
+    def __init__(self, start: Callable[[list[Action]], Session], action_log: ActionLog) -> None:
         self._start = start
-        self.journal = journal
+        self.action_log = action_log
         self.notices: list[str] = []
         self.edits = EditReceiver(self)
         self._replay()
-        if journal.damaged and journal.damaged != journal.settings.get("damaged"):
+        if action_log.damaged and action_log.damaged != action_log.settings.get("damaged"):
             self.notices.append("An action in your saved work was damaged and is lost. Everything else was restored.")
-            self.remember("damaged", journal.damaged)
+            self.remember("damaged", action_log.damaged)
 
     @property
     def cluster(self) -> Cluster:
@@ -70,7 +70,7 @@ class Recording:
         """What `undo` would take back, or "" if there is nothing."""
         if self.session.changes:
             return self.session.changes[-1].title
-        return "Start over" if self.journal.earlier else ""
+        return "Start over" if self.action_log.earlier else ""
 
     def run(self, command: str) -> Output:
         """Type a command in the terminal, and wait until it ends or asks for input.
@@ -106,11 +106,11 @@ class Recording:
             ActionError: If the action is malformed.
         """
         action = Action.from_json(action.to_json())
-        self.journal.retry()
+        self.action_log.retry()
         for _ in range(_MAX_RACES):
             self.sync()
             try:
-                check_limits([*self.journal.actions, action])
+                check_limits([*self.action_log.actions, action])
             except ActionError as error:
                 return note(f"This attempt is full: {error}. Select Start over; the attempt is kept.")
             try:
@@ -121,7 +121,7 @@ class Recording:
             except BaseException:
                 self._replay()  # The action is not saved, so its partial effects must not remain.
                 raise
-            if self.journal.append(action.to_json()):
+            if self.action_log.append(action.to_json()):
                 return output
         self.sync()
         return note("This task is being changed in another window. Try again.")
@@ -134,8 +134,8 @@ class Recording:
         """
         self.sync()
         if self.session.changes:
-            self._change(drop(self.session.changes[-1].start, len(self.journal.actions)))
-        elif self.journal.earlier:
+            self._change(drop(self.session.changes[-1].start, len(self.action_log.actions)))
+        elif self.action_log.earlier:
             self._change(RESUME)
         else:
             return False
@@ -154,22 +154,22 @@ class Recording:
         """Start over with another log."""
         self.sync()
         for record in (START_OVER, *(action.to_json() for action in actions)):
-            self.journal.append(record)
+            self.action_log.append(record)
         self.sync()
 
     def remember(self, name: str, value: object) -> None:
         """Save a JSON value with the log."""
         for _ in range(_MAX_RACES):
-            if self.journal.settings.get(name) == value or self.journal.append(setting(name, value)):
+            if self.action_log.settings.get(name) == value or self.action_log.append(setting(name, value)):
                 return
 
     def sync(self) -> None:
         """Catch up with what another window has saved."""
-        self.journal.refresh()
-        if self.journal.edition == self._edition:
+        self.action_log.refresh()
+        if self.action_log.edition == self._edition:
             return
         known = self.session.actions
-        saved = self.journal.actions
+        saved = self.action_log.actions
         # Usually the other window has only let time pass or added actions, which needs no replay.
         last = len(known) - 1
         if not known or len(saved) < len(known) or saved[:last] != known[:last]:
@@ -183,7 +183,7 @@ class Recording:
             self._replay()
 
     def _continue(self, actions: list[Action]) -> None:
-        self._edition = self.journal.edition
+        self._edition = self.action_log.edition
         try:
             for action in actions:
                 self.session.apply(action)
@@ -191,22 +191,22 @@ class Recording:
             self._replay()
 
     def _change(self, record: Record) -> None:
-        self.journal.append(record)
+        self.action_log.append(record)
         self._replay()
 
     def _replay(self) -> None:
         while (failed := self._first_failure()) is not None:
             self.notices.append("An action in your saved work could not be repeated. Your work continues before it.")
             # The whole log stays available, for a version of the simulator that can replay it.
-            kept = self.journal.actions[:failed]
+            kept = self.action_log.actions[:failed]
             for record in (START_OVER, *(action.to_json() for action in kept)):
-                self.journal.append(record)
-        self._edition = self.journal.edition
+                self.action_log.append(record)
+        self._edition = self.action_log.edition
 
     def _first_failure(self) -> int | None:
         """Replay the log in a new session, and return the index of an action that fails."""
-        self.session = self._start(self.journal.actions)
-        for index, action in enumerate(self.journal.actions):
+        self.session = self._start(self.action_log.actions)
+        for index, action in enumerate(self.action_log.actions):
             try:
                 self.session.apply(action)
             except Exception:  # noqa: BLE001 - whatever the cause, the learner must be able to open their work
@@ -214,7 +214,7 @@ class Recording:
         return None
 
 
-class Sandbox(Recording):
+class Sandbox(EventSourcedSession):
     """A recording on an existing cluster, which other code may also change. Such a change becomes the new start.
 
     Args:
@@ -228,7 +228,7 @@ class Sandbox(Recording):
         self._origin = cluster.fork()
         self._scrollback = ""
         self._has_session = False
-        super().__init__(self._new_session, Journal())
+        super().__init__(self._new_session, ActionLog())
         self._seen = self._state()
 
     def do(self, action: Action) -> str:
@@ -242,8 +242,8 @@ class Sandbox(Recording):
             self._origin = self._cluster.fork()
             self._files = list(self.session.files.texts())
             self._scrollback = self.session.scrollback
-            self.journal = Journal()
-            self._edition = self.journal.edition
+            self.action_log = ActionLog()
+            self._edition = self.action_log.edition
             self.session.forget_history(self._files)
             self._seen = self._state()
         super().sync()

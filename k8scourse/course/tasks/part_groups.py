@@ -1,4 +1,4 @@
-"""Groups the parts of an answer into the stages in which a learner works on them at the workbench."""
+"""The groups of parts on which a learner works at the workbench, one group after another."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from k8scourse.scenario.model import LocatedValue
 
 
 @dataclass(frozen=True, slots=True)
-class Stage:
-    """Parts that can be done in any order. Most tasks have one stage.
+class PartGroup:
+    """Parts that can be done in any order. Most tasks have one part group.
 
     Attributes:
         parts: The parts, none of which is a file or a choice.
@@ -19,8 +19,8 @@ class Stage:
         start: The index in `TaskInstance.do` of the first part.
         end: The index in `TaskInstance.do` after the last part.
         until_do: The actions that precede `until_expect`, on a fork.
-        until_expect: The stage ends as soon as these expectations are met. Empty for the last stage.
-        announcement: What the learner is told when the stage ends.
+        until_expect: The part group ends as soon as these expectations are met. Empty for the last part group.
+        announcement: What the learner is told when the part group ends.
     """
 
     parts: tuple[AnswerPart, ...]
@@ -32,21 +32,21 @@ class Stage:
     announcement: str = ""
 
 
-def stages_of(task: Task, instance: TaskInstance) -> list[Stage]:
-    """Return the stages of a task. There are none if it consists only of files and questions."""
-    stages: list[Stage] = []
+def part_groups_of(task: Task, instance: TaskInstance) -> list[PartGroup]:
+    """Return the part groups of a task. There are none if it consists only of files and questions."""
+    part_groups: list[PartGroup] = []
     for index, action in enumerate(instance.do):
         answer = action.value.get("answer")
         part = answer and task.part(answer.get("part", ""))
         if not part or not part.is_about_cluster:
             continue
-        stage = Stage((part,), instance.restrictions[part.name], index, index + 1)
-        if stages and not stages[-1].until_expect:
-            earlier = stages.pop()
-            restrictions = combined([earlier.restrictions, stage.restrictions])
-            stage = Stage((*earlier.parts, part), restrictions, earlier.start, stage.end)
+        group = PartGroup((part,), instance.restrictions[part.name], index, index + 1)
+        if part_groups and not part_groups[-1].until_expect:
+            earlier = part_groups.pop()
+            restrictions = combined([earlier.restrictions, group.restrictions])
+            group = PartGroup((*earlier.parts, part), restrictions, earlier.start, group.end)
         until = answer.get("until", {})
         do = with_paths(until.get("do", ()), (*action.path, "until", "do"))
         expect = with_paths(until.get("expect", ()), (*action.path, "until", "expect"))
-        stages.append(replace(stage, until_do=do, until_expect=expect, announcement=until.get("announce", "")))
-    return stages
+        part_groups.append(replace(group, until_do=do, until_expect=expect, announcement=until.get("announce", "")))
+    return part_groups

@@ -35,11 +35,11 @@ def setting(name: str, value: Any) -> Record:
     return ["set", name, value]
 
 
-class Journal:
+class ActionLog:
     """The current log, the logs that Start over replaced, and named values.
 
     Args:
-        path: The file, which is created on the first write. Without one, the journal exists only in memory.
+        path: The file, which is created on the first write. Without one, the action log exists only in memory.
 
     Attributes:
         actions: The current log.
@@ -60,11 +60,11 @@ class Journal:
         self.refresh()
 
     @classmethod
-    def from_bytes(cls, content: bytes) -> Journal:
-        """Return a journal in memory with the content of a file, which may be damaged or hostile."""
-        journal = cls()
-        journal._load(content)
-        return journal
+    def from_bytes(cls, content: bytes) -> ActionLog:
+        """Return an action log in memory with the content of a file, which may be damaged or hostile."""
+        action_log = cls()
+        action_log._load(content)
+        return action_log
 
     def _reset(self) -> None:
         self.actions: list[Action] = []
@@ -78,9 +78,9 @@ class Journal:
         self._is_torn = False
 
     def lineage(self) -> list[str]:
-        """Return a digest for each state through which the journal has gone. The last is that of its present state.
+        """Return a digest for each state through which the action log has gone. The last is that of its present state.
 
-        One journal continues another if it has the other's last digest, also through a merge.
+        One action log continues another if it has the other's last digest, also through a merge.
         """
         sources = self.settings.get("merged")
         digests = [source for source in sources if isinstance(source, str)] if isinstance(sources, list) else []
@@ -119,7 +119,7 @@ class Journal:
         if self.path is None or not self._unwritten:
             return
         try:
-            on_disk = Journal(self.path)
+            on_disk = ActionLog(self.path)
             while self._unwritten:
                 # A record can be invalid after another writer's, as when both return to the same earlier log.
                 with suppress(ValueError, LookupError):
@@ -199,7 +199,7 @@ class Journal:
 
 
 def merge_logs(local: bytes, other: bytes) -> tuple[bytes, bool]:
-    """Combine two journal files of the same task, without losing the actions of either.
+    """Combine two action log files of the same task, without losing the actions of either.
 
     If one continues the other, it is the result. Otherwise, the current log is the one with the higher score, or that
     of *other* if the scores are equal, and Undo leads back to the rest.
@@ -213,13 +213,13 @@ def merge_logs(local: bytes, other: bytes) -> tuple[bytes, bool]:
     """
     if other.startswith(local):
         return other, False
-    mine, theirs = Journal.from_bytes(local), Journal.from_bytes(other)
+    mine, theirs = ActionLog.from_bytes(local), ActionLog.from_bytes(other)
     my_states, their_states = mine.lineage(), theirs.lineage()
     if their_states[-1] in my_states:
         return local, False
     if my_states[-1] in their_states:
         return other, False
-    worse, better = sorted([mine, theirs], key=lambda journal: (has_work(journal.actions), _score(journal)))
+    worse, better = sorted([mine, theirs], key=lambda action_log: (has_work(action_log.actions), _score(action_log)))
     records: list[Record] = []
     for log in (*better.earlier, *worse.earlier, worse.actions, better.actions):
         records += [START_OVER, *(action.to_json() for action in log)]
@@ -229,8 +229,8 @@ def merge_logs(local: bytes, other: bytes) -> tuple[bytes, bool]:
 
 
 def current_actions(content: bytes) -> list[Action]:
-    """Return the current log of a journal file, which may be damaged or hostile."""
-    return Journal.from_bytes(content).actions
+    """Return the current log of an action log file, which may be damaged or hostile."""
+    return ActionLog.from_bytes(content).actions
 
 
 def has_work(actions: Iterable[Action]) -> bool:
@@ -248,8 +248,8 @@ def _describe(error: OSError) -> str:
     return f"The file of your work cannot be written: {error.strerror or error}."
 
 
-def _score(journal: Journal) -> int:
-    earned = journal.settings.get("earned")
+def _score(action_log: ActionLog) -> int:
+    earned = action_log.settings.get("earned")
     return earned if isinstance(earned, int) else 0
 
 

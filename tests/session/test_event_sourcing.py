@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from k8scourse import Cluster, HostWorkspace
-from k8scourse.session.recording import Sandbox
+from k8scourse.session.event_sourcing import Sandbox
 
 
 def sandbox_in(folder: Path) -> Sandbox:

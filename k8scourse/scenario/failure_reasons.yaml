@@ -1,4 +1,4 @@
-# The words for each shortfall. The fields and formats are those of analysis/reasons/words.yaml.
+# The words for each failure reason. The fields and formats are those of analysis/reasons/words.yaml.
 # In a list, a part is left out if one of its facts is empty or false.
 
 # Expectations of any scenario. These are clauses, because they also follow "found:" in a report.
@@ -97,8 +97,8 @@ volume_gone: "{title} does not have the volume `{volume}` with the source `{sour
 env_source_gone: "{title} lacks a source in `envFrom`"
 toleration_added: "{title} tolerates a taint that it does not need to"
 
-# Incidents
-incident_failed: "" # Its causes are the incident's problems.
+# Drills, which the lessons call the incidents of the finale
+drill_failed: "" # Its causes are the drill's problems.
 
 # The finale
 takes_no_orders: "The shop takes no orders even before this incident: {cause}."

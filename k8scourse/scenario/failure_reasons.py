@@ -1,4 +1,4 @@
-"""The reasons with which expectations and the course's incidents fail. Their words are in shortfalls.yaml."""
+"""The reasons with which expectations and the course's drills fail. Their words are in failure_reasons.yaml."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from k8scourse.analysis.reasons.words import Severity, fill
 from k8scourse.simulation.journal import Reason
 
 
-class Shortfall(Reason):
-    """How a result falls short of a goal. Its causes are further shortfalls, or the reasons that components gave.
+class FailureReason(Reason):
+    """How a result falls short of a goal. Its causes are further failure reasons, or the reasons that components gave.
 
     `str()` puts it into words, with its causes.
     """
@@ -26,19 +26,19 @@ class Shortfall(Reason):
         own = fill(templates()[self.code], self.facts)
         # The words of an expectation are a clause, which has to end before the sentences of its causes.
         parts = [f"{own}." if self.causes and own[-1:].isalnum() else own]
-        parts += [str(cause) for cause in self.causes if isinstance(cause, Shortfall)]
-        recorded = tuple(cause for cause in self.causes if not isinstance(cause, Shortfall))
+        parts += [str(cause) for cause in self.causes if isinstance(cause, FailureReason)]
+        recorded = tuple(cause for cause in self.causes if not isinstance(cause, FailureReason))
         parts.append(Finding(Severity.ERROR, recorded).text)
         return " ".join(filter(None, parts))
 
 
-def shortfall(code: str, /, *causes: Reason | None, **facts: Any) -> Shortfall:
-    """Return a shortfall with the facts that its words need. A cause that is None is left out."""
-    return Shortfall(code, ("", "", ""), facts, tuple(filter(None, causes)))
+def failure_reason(code: str, /, *causes: Reason | None, **facts: Any) -> FailureReason:
+    """Return a failure reason with the facts that its words need. A cause that is None is left out."""
+    return FailureReason(code, ("", "", ""), facts, tuple(filter(None, causes)))
 
 
 @cache
 def templates() -> Mapping[str, str | list[str]]:
     """Return the words by code."""
-    text = resources.files("k8scourse.scenario").joinpath("shortfalls.yaml").read_text(encoding="utf-8")
+    text = resources.files("k8scourse.scenario").joinpath("failure_reasons.yaml").read_text(encoding="utf-8")
     return yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader))

@@ -1,4 +1,4 @@
-"""One incident in a copy of the shop: what its customers do, what is measured, and the moments to show."""
+"""One drill in a copy of the shop: what its customers do, what is measured, and the moments to show."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from k8scourse.course.checking.answer_cluster import Moment, send_order
 from k8scourse.course.checking.pod_time import HOUR_SECONDS, PodMeter, pods_on_nodes
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.scenario.shortfalls import Shortfall
+from k8scourse.scenario.failure_reasons import FailureReason
 from k8scourse.views.live.scene import Flow
 from k8scourse.views.live.shop import NAMESPACE, count_orders
 
@@ -23,20 +23,20 @@ _MAX_STEPS = 20_000
 
 
 class Limits(NamedTuple):
-    """What a goal allows in an incident, in seconds and in Pod hours. Only the sale has limits."""
+    """What a goal allows in a drill, in seconds and in Pod hours. Only the sale has limits."""
 
     mean_wait_at_most: float = inf
     pod_hours_at_most: float = inf
 
 
-def stated_incident(argument: str | Mapping[str, Any]) -> tuple[str, Limits]:
+def stated_drill(argument: str | Mapping[str, Any]) -> tuple[str, Limits]:
     """Return the title and the limits in the argument of the expectation `survives`."""
     if isinstance(argument, str):
         return argument, Limits()
     return argument["incident"], Limits(**{name: argument[name] for name in Limits._fields if name in argument})
 
 
-class Incident(PodMeter):
+class Drill(PodMeter):
     """A fork of the deployed shop, which has visitors from now on.
 
     Attributes:
@@ -52,7 +52,7 @@ class Incident(PodMeter):
         self.cluster.limit_steps(_MAX_STEPS)
         self.cluster.control.set_visitors(VisitorsConfig(self.url, is_watched=False))
         self.moments: list[Moment] = []
-        self.problems: list[Shortfall] = []
+        self.problems: list[FailureReason] = []
         self.reached: list[str] = []
         self.orders = 0
         self.waiting_seconds = 0
@@ -62,7 +62,7 @@ class Incident(PodMeter):
         """Keep the present state for the picture."""
         self.moments.append(Moment(caption, self.cluster.fork(), self.seconds, keys, flows))
 
-    def fail(self, problem: Shortfall, keys: Sequence[str] = ()) -> None:
+    def fail(self, problem: FailureReason, keys: Sequence[str] = ()) -> None:
         """Record a problem, and show it."""
         self.problems.append(problem)
         self.show(str(problem), keys)

@@ -29,7 +29,7 @@ const CARDS = ".k8s-lp-pod, .k8s-lp-box, .k8s-md-box, .k8s-lp-browser";
 export const prefersStillness = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /** Shows scenes. The browser lays them out, and objects move from their old places to the new ones. */
-export class Stage {
+export class SceneView {
   #html = "";
   #arrangement = ARRANGEMENTS[0];
   #isAtRest = false;

@@ -1,6 +1,6 @@
-"""The grading journal: one line per graded learner, so an interrupted run can resume.
+"""The grade log: one line per graded learner, so an interrupted run can resume.
 
-Reports read grades from the journal one learner at a time. Only a few hundred learners are cached, so memory use is
+Reports read grades from the grade log one learner at a time. Only a few hundred learners are cached, so memory use is
 bounded.
 """
 
@@ -19,14 +19,14 @@ from k8scourse.grading.scores.grades import FORMAT, LearnerGrades
 FILE = "journal.jsonl"
 
 MAX_CACHED_BYTES = 8 * 1024**2
-"""The number of journal bytes cached for reports. Parsed grades use about four times as much memory."""
+"""The number of grade log bytes cached for reports. Parsed grades use about four times as much memory."""
 
 
-class GradeJournal:
+class GradeLog:
     """A JSON Lines file of {key, grades, answers}. A learner's last entry wins, and truncated entries are dropped."""
 
     def __init__(self, path: Path) -> None:
-        """Open the journal at *path*. Raises OSError."""
+        """Open the grade log at *path*. Raises OSError."""
         self._index: dict[str, tuple[int, str]] = {}
         """The file offset and input digest ("" if the grades are not final) by learner."""
         self._cache: dict[str, LearnerGrades] = {}
@@ -101,7 +101,7 @@ def _parse_grades(entry: dict[str, Any]) -> LearnerGrades:
 
 
 def _parse_entry(line: bytes) -> tuple[LearnerGrades, str] | None:
-    """Parse a journal line into grades and key, or return None if it is incomplete or invalid."""
+    """Parse a grade log line into grades and key, or return None if it is incomplete or invalid."""
     if not line.endswith(b"\n"):
         return None
     try:

@@ -1,4 +1,4 @@
-"""A journal survives damage and concurrent writers, and merging two loses nothing."""
+"""An action log survives damage and concurrent writers, and merging two loses nothing."""
 
 from __future__ import annotations
 
@@ -6,27 +6,27 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.session.journal import RESUME, START_OVER, Journal, drop, merge_logs, setting
+from k8scourse.session.action_log import RESUME, START_OVER, ActionLog, drop, merge_logs, setting
 
 
 def write(path: Path, *lines: str, earned: int = 0) -> bytes:
-    journal = Journal(path)
+    action_log = ActionLog(path)
     for line in lines:
-        journal.append(["line", line])
+        action_log.append(["line", line])
     if earned:
-        journal.append(setting("earned", earned))
+        action_log.append(setting("earned", earned))
     return path.read_bytes()
 
 
-def lines_of(journal: Journal) -> list[str]:
-    return [action.text for action in journal.actions]
+def lines_of(action_log: ActionLog) -> list[str]:
+    return [action.text for action in action_log.actions]
 
 
 def test_undo_and_start_over_are_read_back(tmp_path: Path) -> None:
-    journal = Journal(tmp_path / "log")
+    action_log = ActionLog(tmp_path / "log")
     for record in (["line", "a"], ["line", "b"], drop(1, 2), START_OVER, ["line", "c"], drop(0, 1), RESUME):
-        journal.append(record)
-    reopened = Journal(tmp_path / "log")
+        action_log.append(record)
+    reopened = ActionLog(tmp_path / "log")
     assert lines_of(reopened) == ["a"]
     assert reopened.history == ["a", "b", "c"]
 
@@ -37,8 +37,8 @@ def test_a_file_that_is_cut_anywhere_loses_only_the_action_that_was_cut(tmp_path
     for length in range(len(content)):
         path.write_bytes(content[:length])
         complete = content[:length].count(b"]")
-        Journal(path).append(["line", "later"])
-        assert lines_of(Journal(path)) == [*"abc"[:complete], "later"]
+        ActionLog(path).append(["line", "later"])
+        assert lines_of(ActionLog(path)) == [*"abc"[:complete], "later"]
 
 
 @pytest.mark.parametrize("damage", [b"\x00\xff", b"{}", b"[1]", b'[1,"drop",3,1]', b'[1,"resume"]', b"[" * 100_000])
@@ -46,12 +46,12 @@ def test_a_damaged_line_does_not_affect_the_later_ones(tmp_path: Path, damage: b
     path = tmp_path / "log"
     first, _, last = write(path, "a", "b", "c").splitlines()
     path.write_bytes(b"\n".join([first, damage, last, b""]))
-    journal = Journal(path)
-    assert (lines_of(journal), journal.damaged) == (["a", "c"], 1)
+    action_log = ActionLog(path)
+    assert (lines_of(action_log), action_log.damaged) == (["a", "c"], 1)
 
 
 def test_the_second_of_two_simultaneous_writers_is_told_to_try_again(tmp_path: Path) -> None:
-    first, second = Journal(tmp_path / "log"), Journal(tmp_path / "log")
+    first, second = ActionLog(tmp_path / "log"), ActionLog(tmp_path / "log")
     assert first.append(["line", "first"])
     assert not second.append(["line", "second"])
     assert second.append(["line", "second"])
@@ -68,7 +68,7 @@ def test_merging_keeps_the_file_that_continues_the_other(tmp_path: Path) -> None
 def test_an_undo_is_later_work_even_if_time_has_passed_on_the_other_side(tmp_path: Path) -> None:
     for name, record in (("waited", ["wait", 5]), ("undone", drop(1, 2))):
         write(tmp_path / name, "right", "mistake")
-        Journal(tmp_path / name).append(record)
+        ActionLog(tmp_path / name).append(record)
     waited, undone = ((tmp_path / name).read_bytes() for name in ("waited", "undone"))
     assert merge_logs(waited, undone) == merge_logs(undone, waited) == (undone, False)
 
@@ -80,9 +80,9 @@ def test_merging_different_work_continues_with_the_better_and_keeps_both(
     other = write(tmp_path / "other", "other", earned=3)
     result, has_diverged = merge_logs(write(tmp_path / "local", "local", earned=local_score), other)
     (tmp_path / "merged").write_bytes(result)
-    journal = Journal(tmp_path / "merged")
-    assert lines_of(journal) == [current]
-    assert {log[0].text for log in (*journal.earlier, journal.actions)} == {"local", "other"}
+    action_log = ActionLog(tmp_path / "merged")
+    assert lines_of(action_log) == [current]
+    assert {log[0].text for log in (*action_log.earlier, action_log.actions)} == {"local", "other"}
     assert has_diverged
     assert merge_logs(result, other) == merge_logs(other, result) == (result, False)
 
@@ -92,4 +92,4 @@ def test_half_a_line_is_no_loss_if_the_write_is_repeated(tmp_path: Path, next_li
     path = tmp_path / "log"
     path.write_bytes(write(path, "first", "second")[:-5])
     write(path, next_line)
-    assert Journal(path).damaged == damaged
+    assert ActionLog(path).damaged == damaged
