@@ -202,7 +202,7 @@ def test_a_goal_is_ticked_in_the_frame_in_which_the_page_returns_and_undo_passes
 def test_a_failure_that_comes_only_after_waiting_is_shown_on_a_copy(tmp_path: Path) -> None:
     view = open_task("concepts/pod-from-nothing", tmp_path)
     view.run("kubectl run night --image=photo-shop:2.0 --labels=app=web")
-    view.send("check")
+    view.check()
     assert not picture_of(view).present["traffic"]["is_answered"]
     frame = resting_frame(view)
     assert (frame["verdict"], frame["traffic"]["is_answered"]) == ("failed", True)
@@ -305,7 +305,7 @@ def test_a_test_that_passes_before_the_goal_that_it_builds_on_is_no_success(tmp_
 def test_a_tick_goes_with_the_frame_that_breaks_its_goal(tmp_path: Path) -> None:
     view = open_task("concepts/pod-from-nothing", tmp_path)
     view.workbench.attempt.apply_solution()
-    view.send("check")
+    view.check()
     view.run("kubectl delete pod night")
     view.send("update")
     assert view.state["task"]["solved"], "The checker has not run again yet"
@@ -332,7 +332,7 @@ def test_apply_takes_every_edited_file_of_a_task_and_no_scratch_file(tmp_path: P
     view.send("act", action=["write", "orders.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}"])
     command = next(file["command"] for file in view.state["files"] if file["path"] == "redis.yaml")
     assert command == "kubectl apply -f orders.yaml -f redis.yaml"
-    assert view.send("check")["task"]["unapplied"]["paths"] == ["orders.yaml"]
+    assert view.check()["unapplied"]["paths"] == ["orders.yaml"]
     assert not view.run(command)["task"]["unapplied"]
 
 
@@ -349,7 +349,7 @@ def test_a_task_previews_only_on_request_but_always_marks_mistakes(tmp_path: Pat
 
 def test_the_test_of_a_diagnosis_does_not_show_where_the_pictures_are(tmp_path: Path) -> None:
     view = open_task("storage/empty-gallery", tmp_path)
-    view.send("check")
+    view.check()
     scenes = [frame["scene"] for frame in picture_of(view).test["steps"]]
     assert scenes
     assert "7 pictures" not in "".join(scenes)
@@ -361,7 +361,7 @@ def test_a_program_that_is_shipped_with_check_alone_ends_online_and_can_be_downl
     files = reference_files(attempt.task, attempt.variant)
     for path, text in files.items():
         attempt.write(path, text)
-    view.send("check")
+    view.check()
     task = view.wait_until_current()
     assert task["solved"]
     assert SOLVED in task["met"]

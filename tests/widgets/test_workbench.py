@@ -34,9 +34,9 @@ class View:
         return self.send("act", action=["line", line])
 
     def check(self) -> dict[str, Any]:
-        """Select Check, and return the task once no goal is being tested."""
+        """Select Check, and return the task once it has its verdict."""
         self.send("check")
-        while "testing" in verdicts(self.state["task"]):
+        while self.state["task"].get("is_checking"):
             self.send("update")
         return self.state["task"]
 
@@ -132,8 +132,8 @@ def test_goals_are_checked_between_commands_and_never_during_one(tmp_path: Path)
     assert verdicts(view.wait_until_current()) == ["open", "waiting"]
     assert verdicts(view.run("kubectl run hello --image=nginx:1.277")["task"]) == ["open", "waiting"]
     assert verdicts(view.wait_until_current()) == ["passed", "open"]
-    # The verdict comes at once, and the terminal is served while the cause is being searched for.
-    task = view.send("check")["task"]
+    # The verdict comes first, and the terminal is served while the cause is being searched for.
+    task = view.check()
     assert verdicts(task) == ["passed", "failed"]
     assert task["is_searching"]
     [observed] = task["goals"][1]["feedback"]
@@ -171,7 +171,7 @@ def test_answer_cells_follow_the_work_without_a_request_for_them(tmp_path: Path)
 
 @pytest.mark.slow
 @pytest.mark.parametrize("keeps_probe", [True, False])
-def test_a_milestone_reports_its_new_goals_and_serves_the_terminal_before_the_earlier_goals(
+def test_a_milestone_reports_its_new_goals_first_and_serves_the_terminal_between_all_goals(
     keeps_probe: bool, tmp_path: Path
 ) -> None:
     view = open_task("project/albums", tmp_path)
@@ -179,6 +179,10 @@ def test_a_milestone_reports_its_new_goals_and_serves_the_terminal_before_the_ea
     if not keeps_probe:
         view.run("sed -i s/readinessProbe/livenessProbe/ shop/web.yaml; kubectl apply -f shop/")
     task = view.send("check")["task"]
+    assert verdicts(task)[:2] == ["passed", "testing"]
+    while "testing" in verdicts(task)[:-1]:
+        assert "albums" in view.run("kubectl get deployments")["output"]
+        task = view.send("update")["task"]
     *new, earlier = verdicts(task)
     assert (set(new), earlier, task["solved"]) == ({"passed"}, "testing", False)
     assert "albums" in view.run("kubectl get deployments")["output"]
@@ -195,6 +199,15 @@ def test_an_edit_takes_back_the_new_goals_of_an_unfinished_check(tmp_path: Path)
     assert "passed" in verdicts(view.send("check")["task"])
     assert set(verdicts(view.run("rm shop/web.yaml")["task"])) == {"open"}
     assert not view.wait_until_current()["solved"]
+
+
+def test_the_pane_and_the_terminal_give_the_same_score(tmp_path: Path) -> None:
+    view = open_task("concepts/first-pod", tmp_path)
+    assert "scores" not in view.state["task"]
+    view.run("kubectl run hello --image=nginx:1.277")
+    in_terminal = Attempt.open("concepts/first-pod", tmp_path).run("course check").stdout.splitlines()[-1]
+    task = view.check()
+    assert task["scores"][len(task["goals"])][verdicts(task).count("passed")] == in_terminal
 
 
 def test_a_choice_is_judged_only_on_request(tmp_path: Path) -> None:

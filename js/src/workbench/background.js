@@ -33,10 +33,10 @@ export class Background {
     for (const type of ["keydown", "pointermove"]) document.addEventListener(type, this.noteInput, true);
   }
 
-  /** Called when the kernel reports that something is out of date. */
-  schedule() {
+  /** Called when the kernel reports that something is out of date. `isAwaited` means that the user has asked for it. */
+  schedule(isAwaited = false) {
     clearTimeout(this.#timer);
-    if (!this.#isWorking) this.#timer = setTimeout(() => this.#work(), QUIET_MS);
+    if (!this.#isWorking) this.#timer = setTimeout(() => this.#work(), isAwaited ? 0 : QUIET_MS);
   }
 
   dispose() {

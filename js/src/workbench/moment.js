@@ -25,13 +25,11 @@ export function taskInFrame(task, frame) {
   return { ...task, goals, solved, problems, summary: solved ? "Solved" : task.status || score(task, goals) };
 }
 
-function score(task, goals) {
-  const { is_checked, has_violation } = task;
-  if (!is_checked) return "";
+/** Chooses among the scores that the kernel has worded. There are none before the first result. */
+function score({ scores }, goals) {
   const counted = goals.filter((goal) => goal.verdict !== "hidden");
-  const passed = counted.filter((goal) => goal.verdict === "passed").length;
-  const text = `${passed} of ${counted.length} ${counted.length === 1 ? "goal" : "goals"}`;
-  return has_violation ? `${text}, but a rule is broken` : text;
+  const passed = counted.filter((goal) => goal.verdict === "passed");
+  return scores?.[counted.length][passed.length] ?? "";
 }
 
 /**

@@ -97,7 +97,7 @@ export class TaskPane {
     const task = this.#task;
     if (!task.goals) return [];
     const score = element("span", { className: "k8s-wb-score" }, task.summary);
-    const mainLabel = this.#isChecking ? "Checking…" : "Check";
+    const mainLabel = this.#isChecking || task.is_checking ? "Checking…" : "Check";
     const main = task.solved ? primary("Next", () => this.#next()) : primary(mainLabel, () => this.#check());
     main.dataset.key = "main";
     return [main, ...this.#helpButtons(), score];
@@ -250,7 +250,7 @@ export class TaskPane {
   }
 
   async #check() {
-    if (this.#isChecking) return;
+    if (this.#isChecking || this.#task.is_checking) return;
     this.#isChecking = true;
     this.#draw();
     await this.send("check");
@@ -258,7 +258,7 @@ export class TaskPane {
     this.#scrollTarget ||= ".k8s-wb-success, .k8s-wb-warning, .k8s-wb-problem-box, .k8s-wb-failed";
     this.#draw();
     // While the finale plays, its card loses the earlier feedback, and would slide out of view.
-    if (this.isInCard && this.#scrollTarget) this.dom.scrollIntoView({ block: "nearest" });
+    if (this.isInCard && this.#scrollTarget && !this.#task.is_checking) this.dom.scrollIntoView({ block: "nearest" });
   }
 
   async #hint() {

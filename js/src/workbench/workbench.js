@@ -215,7 +215,7 @@ class Workbench {
     void this.panels.update(state.panels);
     this.previewSwitch.update(state.preview);
     if (!before || !this.panels.isChanging) this.#showMoment();
-    if (state.stale) this.background.schedule();
+    if (state.stale) this.background.schedule(state.task?.is_checking);
   }
 
   /** The clock and the card show the same moment as the picture. Results are saved before they are shown. */

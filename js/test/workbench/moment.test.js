@@ -3,7 +3,8 @@ import { test } from "node:test";
 import { clockOf, taskInFrame } from "../../src/workbench/moment.js";
 
 const goal = (id, verdict) => ({ id, verdict, feedback: ["why"] });
-const SOLVED = { goals: [goal("a", "passed"), goal("b", "passed")], solved: true, is_checked: true, problems: [] };
+const scores = [0, 1, 2, 3].map((total) => [0, 1, 2, 3].map((passed) => `${passed} of ${total} goals`));
+const SOLVED = { goals: [goal("a", "passed"), goal("b", "passed")], solved: true, scores, problems: [] };
 const verdicts = (task) => task.goals.map(({ verdict }) => verdict);
 
 test("a task that the checker has passed is solved only in the frame that says so", () => {

@@ -80,7 +80,12 @@ def summary_of(instance: TaskInstance, result: TaskResult) -> str:
         return "Solved"
     goals = goals_of(instance, result, has_feedback=False)
     verdicts = [goal.verdict for goal in goals if goal.verdict != "hidden"]
-    summary = f"{verdicts.count('passed')} of {pluralize(len(verdicts), 'goal')}"
+    return score_text(verdicts.count("passed"), len(verdicts), result)
+
+
+def score_text(passed: int, total: int, result: TaskResult) -> str:
+    """Return the summary of an unsolved task, of whose *total* goals *passed* are ticked."""
+    summary = f"{passed} of {pluralize(total, 'goal')}"
     return f"{summary}, but a rule is broken" if result.has_violation else summary
 
 

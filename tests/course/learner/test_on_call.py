@@ -28,6 +28,7 @@ from k8scourse.session.action_log import ActionLog, setting
 from k8scourse.views.live.traffic import Audience
 from k8scourse.widgets import TaskWorkbench
 from k8scourse.widgets.shop_picture import OutsidePicture
+from tests.widgets.test_workbench import View
 
 pytestmark = pytest.mark.slow
 
@@ -84,8 +85,7 @@ def reference_design(chapter: int) -> on_call._Design:
 
 
 def card(workbench: TaskWorkbench) -> dict:
-    workbench.message_handlers()["check"]({})
-    return workbench.describe_state({})["task"]
+    return View(workbench).check()
 
 
 def test_an_incident_happens_to_the_learners_shop_and_leaves_it_unchanged(tmp_path: Path) -> None:
