@@ -105,38 +105,18 @@ def test_a_window_opens_and_closes_on_time_also_over_midnight(at: str, is_open: 
     assert is_in_cron_window(night, parse_time(at)) is not is_open
 
 
-PROMETHEUS = {"serverAddress": "http://p", "query": "up", "threshold": "5"}
-QUEUE = "https://sqs.eu-west-1.amazonaws.com/1234/orders"
-
-
 @pytest.mark.parametrize(
     ("kind", "metadata", "said"),
     [
-        ("kafka", {"bootstrapServers": "k:9092", "consumerGroup": "g", "lagThreshold": "0"}, "must be positive number"),
-        (
-            "kafka",
-            {"bootstrapServers": "k:9092", "consumerGroup": "g", "fullMetadata": "false"},
-            "topic must be specif",
-        ),
         ("redis", {"listName": "jobs"}, "no addresses or hosts given"),
         ("redis", {"listName": "jobs", "hosts": "a,b", "ports": "1"}, "not enough hosts or ports given"),
-        ("aws-sqs-queue", {"queueURL": QUEUE, "awsRegion": "eu-west-1"}, "awsAccessKeyID not found"),
-        ("aws-sqs-queue", {"queueURL": "https://a.example/x", "awsRegion": "eu-west-1"}, "cannot get queueName"),
         ("rabbitmq", {"host": BROKER, "queueName": "q", "pageSize": "0"}, "pageSize should be 1 or greater"),
-        ("prometheus", {**PROMETHEUS, "authModes": "basic,bearer"}, "must contain only one of [bearer basic oauth]"),
-        ("prometheus", {**PROMETHEUS, "authModes": "tls"}, "cert=<empty> and key=<empty> are required when"),
+        ("kubernetes-workload", {"podSelector": "app in", "value": "2"}, "error parsing pod selector"),
+        ("kubernetes-workload", {"podSelector": "app=web", "value": "0"}, "must be a float greater than 0"),
     ],
 )
 def test_parameters_that_do_not_fit_together(kind: str, metadata: dict[str, str], said: str) -> None:
     assert said in refusal(kind, metadata)
-
-
-def test_credentials_come_from_keys_or_an_identity() -> None:
-    trigger = {"type": "aws-sqs-queue", "metadata": {"queueURL": QUEUE, "awsRegion": "eu-west-1"}}
-    with pytest.raises(ScalerError, match="awsSecretAccessKey not found"):
-        build(trigger, 0, "shop", {"awsAccessKeyID": "a"}, {})
-    for authentication in ({"awsAccessKeyID": "a", "awsSecretAccessKey": "b"}, {"podIdentity": "aws"}):
-        assert build(trigger, 0, "shop", authentication, {}).metric == "s0-aws-sqs-orders"
 
 
 def test_a_number_in_a_config_map_is_not_read() -> None:

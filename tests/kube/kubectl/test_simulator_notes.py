@@ -116,7 +116,7 @@ def test_cluster_info_dump_is_reported_as_not_simulated(deployed: Cluster, flags
 
 
 @pytest.mark.parametrize(
-    ("scaler", "has_note"), [("postgresql", True), ("redis", False), ("aws-sqs-queue", False), ("rediss", False)]
+    ("scaler", "has_note"), [("postgresql", True), ("redis", False), ("aws-sqs-queue", True), ("rediss", False)]
 )
 def test_a_scaler_whose_parameters_are_only_partly_checked_gets_a_note(scaler: str, has_note: bool):
     cluster = Cluster(nodes=1)

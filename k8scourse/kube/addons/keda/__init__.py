@@ -26,7 +26,8 @@ ADDON = Addon(
     ),
     not_simulated={
         "sources outside of the cluster": (
-            "the parameters of 78 scalers are validated one by one, and their combinations for the most common; "
+            "the parameters of 78 scalers are validated one by one, and their combinations only for cron, "
+            "kubernetes-workload, rabbitmq and redis; "
             "cron and kubernetes-workload read the cluster, redis reads the lists of the photo shop, "
             "and all others read values from `cluster.set_metric` or generated load"
         ),

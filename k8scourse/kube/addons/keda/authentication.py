@@ -19,7 +19,7 @@ def resolve_auth_ref(
 ) -> dict[str, str]:
     """Resolve a trigger's authenticationRef to parameters, or {} if it is not found (KEDA only logs this).
 
-    The pod identity provider is included as podIdentity. Raises ScalerError.
+    Raises ScalerError.
     """
     if not reference:
         return {}
@@ -29,7 +29,7 @@ def resolve_auth_ref(
     if found is None:
         return {}
     spec, place = found["spec"], operator_namespace if is_cluster_scoped else namespace
-    values: dict[str, str] = {"podIdentity": (spec.get("podIdentity") or {}).get("provider", "")}
+    values: dict[str, str] = {}
     for one in spec.get("env") or ():
         try:
             environment = container_environment(pod, one.get("containerName", ""), namespace, informers)

@@ -86,11 +86,11 @@ def build(
         raise ScalerError(f"error getting scaler metric type: {UTILIZATION}")
     found = {"triggerMetadata": metadata, "authParams": authentication, "resolvedEnv": environment}
     values, errors = _parse_parameters(known.parameters, found, kind)
-    given = TriggerParameters(values, metadata, authentication)
-    errors += cross_field_errors(kind, given, is_source=is_source)
+    given = TriggerParameters(values, is_source=is_source)
+    errors += cross_field_errors(kind, given)
     if errors:
         raise ScalerError(": ".join(filter(None, (known.errors, known.reading, "\n".join(errors)))))
-    later = post_parse_error(kind, given, environment)
+    later = post_parse_error(given)
     if later:
         raise ScalerError(": ".join(filter(None, (known.errors, later))))
     name = metric_name(kind, index, {"namespace": namespace, **metadata, **values})

@@ -2,30 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 
 Values = Mapping[str, str]
 
 
 class TriggerParameters:
-    """The parameters of one trigger, including defaults, and their sources.
+    """The parameters of one trigger, including defaults. *is_source* means that a formula uses it."""
 
-    *authentication* holds the pod identity provider under "podIdentity".
-    """
-
-    def __init__(self, values: Values, metadata: Values | None = None, authentication: Values | None = None) -> None:
+    def __init__(self, values: Values, *, is_source: bool) -> None:
         self._values = values
-        self.metadata: Values = metadata or {}
-        self.authentication: Values = authentication or {}
+        self.is_source = is_source
 
     def __getitem__(self, name: str) -> str:
         return self._values.get(name, "")
-
-    @property
-    def identity(self) -> str:
-        """The provider of the pod identity; "" for none."""
-        found = self.authentication.get("podIdentity", "")
-        return "" if found == "none" else found
 
     def number(self, name: str) -> float:
         """Return a numeric parameter, or 0 if it is unset."""
@@ -42,7 +32,3 @@ class TriggerParameters:
     def is_partially_set(self, *names: str) -> bool:
         """Return whether some but not all of the parameters are set."""
         return 0 < sum(bool(self[name]) for name in names) < len(names)
-
-
-ValidationRule = tuple[str, Callable[[TriggerParameters], bool]]
-"""An error message and the condition under which it is reported."""
