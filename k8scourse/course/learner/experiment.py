@@ -14,7 +14,7 @@ from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import Moment
 from k8scourse.course.checking.goal_runner import Effort, GoalRunner, RecordedTest, works_of
 from k8scourse.course.checking.phases import PHASES
-from k8scourse.course.checking.starting_state import run_steps, starting_state
+from k8scourse.course.checking.starting_state import starting_state, stated_cause
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner.controls import Control
 from k8scourse.course.learner.measurements import MEASUREMENTS, Measurement
@@ -125,10 +125,7 @@ class Experiment:
     def _authors_sentence(self, goal: Goal, test: RecordedTest) -> str:
         if test.failure is None:
             return goal.explanation
-        for cause in goal.causes:
-            if not run_steps(self.task, self.instance, test.end, do=(), expect=cause.when):
-                return cause.text
-        return _recorded_sentence(test)
+        return stated_cause(self.task, self.instance, goal, test.end) or _recorded_sentence(test)
 
 
 def _recorded_sentence(test: RecordedTest) -> str:

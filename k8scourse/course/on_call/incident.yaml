@@ -89,7 +89,7 @@ aftermath:
   - run: 1m
   - shell: for picture in alps city; do curl -s -m 3 -d picture=$picture http://shop.example/orders || true; done
   - run: 50s
-  - start_customers: http://shop.example
+  - start_visitors: {url: 'http://shop.example', needs_pictures: true}
   - run: 10s
 
 # A `trace` is what the reporter has tried, so that the cluster agrees with the report.

@@ -24,7 +24,7 @@ from k8scourse.course.checking.diagnosis.wording import code, inspect_command, s
 from k8scourse.course.checking.object_health import brief
 from k8scourse.course.checking.objects import RBAC_KINDS, WORKLOADS, object_id, pod_spec, stored_objects
 from k8scourse.course.checking.result import Diagnosis
-from k8scourse.course.checking.starting_state import run_steps
+from k8scourse.course.checking.starting_state import stated_cause
 from k8scourse.course.wording.permissions import describe_request
 from k8scourse.kube.apiserver.authorization.rbac import find_grant
 from k8scourse.kube.apiserver.request import RequestInfo
@@ -51,9 +51,8 @@ _DECIDING_KINDS = {
 def why(case: Case, correction: Correction | None) -> Diagnosis:
     """Return the reason behind a failed goal, its rule, and the command that shows it. The cause may be ""."""
     runner = case.runner
-    for cause in case.goal.causes:
-        if not run_steps(runner.task, runner.instance, runner.final_state, do=(), expect=cause.when):
-            return Diagnosis(cause.text)
+    if stated := stated_cause(runner.task, runner.instance, case.goal, runner.final_state):
+        return Diagnosis(stated)
     api_problem = case.end.view.api_problem
     if api_problem and api_problem != runner.work.checkpoint.evidence.before.view.api_problem:
         return Diagnosis(sentence(f"The API server does not respond: {api_problem}"))

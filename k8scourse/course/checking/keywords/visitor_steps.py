@@ -16,21 +16,14 @@ from k8scourse.scenario.keywords import NotSimulatedError, UnmetExpectation, act
 
 
 @action("start_visitors")
-def start_visitors(context: ScenarioContext, argument: str | Mapping[str, str]) -> None:
+def start_visitors(context: ScenarioContext, argument: str | Mapping[str, Any]) -> None:
     """Send requests from now on, in place of any earlier visitors."""
-    if isinstance(argument, str):
-        _start(context, visitors_of(argument))
+    options = {"url": argument} if isinstance(argument, str) else argument
+    if "from" in options:
+        config = VisitorsConfig(options["url"], f"{OUTSIDE}/{options['from']}")
     else:
-        _start(context, VisitorsConfig(argument["url"], f"{OUTSIDE}/{argument['from']}"))
-
-
-@action("start_customers")
-def start_customers(context: ScenarioContext, url: str) -> None:
-    """Start visitors for whom anything but a page with pictures is an outage."""
-    _start(context, replace(visitors_of(url), needs_pictures=True))
-
-
-def _start(context: ScenarioContext, config: VisitorsConfig) -> None:
+        config = visitors_of(options["url"])
+    config = replace(config, needs_pictures=bool(options.get("needs_pictures")))
     backend = answer_backend(context)
     # A picture shows the starting state and the recorded tests, but not the forks on which goals are checked.
     is_watched = backend.cluster is backend.start or backend.moments is not None
