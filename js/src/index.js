@@ -1,6 +1,5 @@
 // One bundle for all widgets. The loader picks the export that the model's `_renderer` names.
 import "./styles/frame.css";
-import "./styles/figures.css";
 import "./styles/explorer.css";
 
 import { renderExperiment } from "./experiment/experiment.js";

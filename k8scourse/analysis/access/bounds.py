@@ -103,4 +103,4 @@ def _requests(rule: Rule, namespace: str, rows: Sequence[ResourceRow]) -> Iterat
                 continue
             for name in names:
                 if not name or row.subresource or verb not in NAMELESS_VERBS:
-                    yield RequestInfo(verb, "", True, "", row.group, "", namespace, row.resource, row.subresource, name)
+                    yield RequestInfo(verb, "", True, row.group, "", namespace, row.resource, row.subresource, name)

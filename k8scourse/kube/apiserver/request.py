@@ -49,7 +49,6 @@ class RequestInfo:
     """get, list, watch, create, update, patch, delete, deletecollection; for other URLs the lower-case method."""
     path: str
     is_resource_request: bool = False
-    api_prefix: str = ""
     group: str = ""
     version: str = ""
     namespace: str = ""
@@ -175,7 +174,6 @@ def request_info(
         verb=verb,
         path=path,
         is_resource_request=True,
-        api_prefix=prefix,
         group=group,
         version=version,
         namespace=namespace,

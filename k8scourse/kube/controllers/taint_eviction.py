@@ -5,7 +5,7 @@ Source: pkg/controller/tainteviction/taint_eviction.go
 
 from __future__ import annotations
 
-from typing import Any, NamedTuple, Self
+from typing import Any, Self
 
 from k8scourse.kube.client.component import Component, ComponentContext
 from k8scourse.kube.client.informers import Key, Object
@@ -34,13 +34,6 @@ CONDITION = {
 }
 
 
-class Timer(NamedTuple):
-    """An eviction scheduled for when tolerationSeconds expires."""
-
-    handle: int
-    fires_at: int
-
-
 class TaintEvictionController(Component):
     """Deletes pods that do not, or no longer, tolerate their node's NoExecute taints."""
 
@@ -51,7 +44,7 @@ class TaintEvictionController(Component):
         super().__init__(context)
         self._tainted: dict[str, list[Any]] = {}
         """NoExecute taints by node. Nodes without any are omitted."""
-        self._timers: dict[Key, Timer] = {}
+        self._timers: dict[Key, int] = {}
         """Scheduled evictions by pod."""
 
     def start(self) -> None:
@@ -144,7 +137,7 @@ class TaintEvictionController(Component):
             self._delete(key, expired)
             return
         fires = self.engine.now + seconds * SECOND
-        self._timers[key] = Timer(self.engine.call_at(fires, self.name, "fire", key, expired), fires)
+        self._timers[key] = self.engine.call_at(fires, self.name, "fire", key, expired)
         self.set_open(subject_of(pod), self._reason(pod, Code.EVICTION_SCHEDULED, taints, seconds=seconds))
 
     def _reason(self, pod: Object, code: Code, taints: list[Any], **facts: Any) -> Reason:
@@ -160,7 +153,7 @@ class TaintEvictionController(Component):
         self.set_open(("Pod", *key))
         timer = self._timers.pop(key, None)
         if timer is not None:
-            self.engine.cancel(timer.handle)
+            self.engine.cancel(timer)
             self._event(key, CANCELLING)
 
     def _event(self, key: Key, text: str) -> None:

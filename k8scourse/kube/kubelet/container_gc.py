@@ -8,10 +8,6 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-SECOND = 1_000_000_000
-PERIOD = 60 * SECOND
-"""The interval between container garbage collection runs."""
-
 
 @dataclass(frozen=True, slots=True)
 class ContainerGCPolicy:

@@ -21,10 +21,10 @@ from k8scourse.kube.images.loading import LoadError
 from k8scourse.kube.kubelet.runtime import PodRuntime, all_containers
 from k8scourse.kube.kubelet.written_files import Mount, disk_mounts
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.well_known import CONTROL_PLANE_LABEL
 from k8scourse.kube.networking.addresses import address_of
 from k8scourse.kube.shell.machine import OPEN, TIMED_OUT, UNKNOWN, NetworkReply
 
-_CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
 _PORT = "2379"
 _BAD_ARGUMENTS = 128
 
@@ -105,7 +105,7 @@ def call_etcd(context: ComponentContext, pod: Object, runtime: PodRuntime, reque
 
 def _can_reach_etcd(context: ComponentContext, pod: Object, node: str, endpoint: str) -> bool:
     host, _, port = endpoint.partition(":")
-    nodes = (one for one in context.informers.list("nodes") if _CONTROL_PLANE in one["metadata"].get("labels", ()))
+    nodes = (one for one in context.informers.list("nodes") if CONTROL_PLANE_LABEL in one["metadata"].get("labels", ()))
     members = {one["metadata"]["name"]: address_of(one) for one in nodes}
     # 127.0.0.1 is the pod itself unless it uses hostNetwork.
     is_here = host in LOOPBACK_HOSTS and node in members and bool(pod["spec"].get("hostNetwork"))

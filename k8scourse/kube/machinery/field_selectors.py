@@ -1,7 +1,7 @@
 """Field selectors: ``status.phase=Running,spec.nodeName!=n1``.
 
 kubernetes: staging/src/k8s.io/apimachinery/pkg/fields/selector.go. Which fields a kind offers is the API server's
-knowledge (see apiserver/field_labels.py).
+knowledge (see kinds/field_labels.py).
 """
 
 import re

@@ -83,7 +83,6 @@ _PLUGINS: tuple[type[Plugin], ...] = (
 class Profile:
     """A scheduler's plugins, grouped by extension point."""
 
-    scheduler_name: str
     plugins: tuple[Plugin, ...]
     weights: dict[str, int]
 
@@ -115,7 +114,7 @@ def _validated_weights() -> dict[str, int]:
     return weights
 
 
-DEFAULT_PROFILE = Profile(DEFAULT_SCHEDULER, tuple(plugin() for plugin in _PLUGINS), _validated_weights())
+DEFAULT_PROFILE = Profile(tuple(plugin() for plugin in _PLUGINS), _validated_weights())
 
 CLUSTER_FILTERS = tuple(plugin for plugin in DEFAULT_PROFILE.filters if plugin.reads is PluginScope.CLUSTER)
 """Filters that read cluster-wide state. They run after the node-local filters."""

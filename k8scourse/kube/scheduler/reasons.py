@@ -7,6 +7,7 @@ from typing import Any
 
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.machinery.reasons import Code, reason_for
+from k8scourse.kube.machinery.well_known import CONTROL_PLANE_LABEL
 from k8scourse.kube.scheduler import messages
 from k8scourse.kube.scheduler.cycle import ScheduleResult
 from k8scourse.kube.scheduler.explanation import Finding, explain
@@ -20,7 +21,6 @@ _MAX_OBSTACLES = 3
 _MAX_NODES = 8
 _MAX_PODS = 80
 """In a larger cluster, the scheduler's own summary takes the place of a reason for each node."""
-_CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
 
 
 def scheduled_reason(info: PodInfo, outcome: ScheduleResult, snapshot: Snapshot, revision: int) -> Reason:
@@ -100,7 +100,7 @@ def _obstacles(info: PodInfo, snapshot: Snapshot, nodes: Collection[str], *, lim
 
 
 def _keeps_off_control_plane(findings: Collection[Finding]) -> bool:
-    return any(taint["key"] == _CONTROL_PLANE for finding in findings for taint in finding.facts.get("taints", ()))
+    return any(taint["key"] == CONTROL_PLANE_LABEL for finding in findings for taint in finding.facts.get("taints", ()))
 
 
 def _volume_elsewhere(

@@ -16,12 +16,13 @@ from k8scourse.analysis.autoscaling.forecast import (
     forecast,
 )
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals
-from k8scourse.kube.autoscaling.load.statistics import DEFAULT_PRICES
 from k8scourse.views.autoscaling.forecast_chart import forecast_chart
 from k8scourse.views.drawing.markup import Html, element, muted_paragraph, table, view
 
 PHASES = (Phase(0, 0), Phase(4, 9), Phase(9, 18))
 """Sample timing offsets of the two control loops. Users cannot control these, so differences between them are noise."""
+
+_DOLLARS_PER_CPU_HOUR = 0.04
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +42,7 @@ class ForecastComparison:
             yield (
                 name,
                 f"{mean:.0f}" if max(hours) - min(hours) < 1 else f"{mean:.0f} ({min(hours):.0f} to {max(hours):.0f})",
-                f"{mean * self.worker.cpu * DEFAULT_PRICES.cpu:.2f}",
+                f"{mean * self.worker.cpu * _DOLLARS_PER_CPU_HOUR:.2f}",
                 f"{sum(day.mean_wait for day in days) / len(days):,.1f}",
                 f"{max(day.peak for day in days):,.0f}",
             )
@@ -56,7 +57,7 @@ class ForecastComparison:
         )
         note = muted_paragraph(
             f"Load: {self.arrivals}. Ranges depend on the timing of the control loops. "
-            f"Each Pod requests {self.worker.cpu:g} CPUs at {DEFAULT_PRICES.cpu:.2f} dollars per CPU-hour."
+            f"Each Pod requests {self.worker.cpu:g} CPUs at {_DOLLARS_PER_CPU_HOUR:.2f} dollars per CPU-hour."
         )
         curves = " ".join(f"{name}: {describe_curve(days[0].samples)}." for name, days in self.days.items())
         summary = element("summary", "Details")

@@ -107,7 +107,7 @@ class Graph:
         self.edges: dict[tuple[str, str, str], str] = {}
 
     def node(self, kind: str, name: str, note: str = "", *, tone: str = "done", group: str = "", key: str = "") -> str:
-        """Add a box and return its key, by default "kind/name". *tone* is good, warn, bad, done, plain or absent."""
+        """Add a box and return its key, by default "kind/name". *tone* is good, warn, bad, done or plain."""
         key = key or f"{kind}/{name}"
         self.nodes.setdefault(key, (kind, name, note, tone, group))
         return key

@@ -31,6 +31,7 @@ from k8scourse.kube.kubelet.usage import UsageSample, limit_of
 from k8scourse.kube.machinery.fieldpath import Path, all_fields, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.machinery.well_known import CONTROL_PLANE_LABEL
 from k8scourse.simulation.state_log import Moment
 from k8scourse.views.drawing.markup import Html
 from k8scourse.views.live import settings
@@ -55,7 +56,6 @@ _QUEUE_PLACES = 20
 _BUSY_MILLICORES = 50
 _NOTABLE_CORES = 0.5
 _MAX_POD_NAME = 18
-_CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
 _STARTING = ("ContainerCreating", "PodInitializing", "Pending")
 DATA_REFERENCES: dict[Path, str] = {
     ("persistentVolumeClaim", "claimName"): "PersistentVolumeClaim",
@@ -624,7 +624,9 @@ class SceneBuilder:
     def _taints_of(self, node: Object, has_waiting_pods: bool) -> list[Object]:
         """Return a node's taints. That of the control plane matters only to a waiting Pod, or in their lesson."""
         is_wanted = has_waiting_pods or "taints" in self.fields
-        return [taint for taint in get_path(node, "spec.taints") or () if is_wanted or taint["key"] != _CONTROL_PLANE]
+        return [
+            taint for taint in get_path(node, "spec.taints") or () if is_wanted or taint["key"] != CONTROL_PLANE_LABEL
+        ]
 
     def _service(self, service: Object, slices: list[Object], objects: Objects) -> Card:
         spec = service["spec"]

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import pytest
 
-from k8scourse.kube.kubelet.container_gc import SECOND, ContainerGCPolicy, DeadContainer, collect_containers
+from k8scourse.kube.kubelet.container_gc import ContainerGCPolicy, DeadContainer, collect_containers
+from k8scourse.kube.machinery.duration import SECOND
 
 NOW = 7200 * SECOND
 UPSTREAM = ContainerGCPolicy(per_container=2, max_total=6, min_age=3600 * SECOND)

@@ -6,13 +6,17 @@ from k8scourse.kube.addons.addon import Addon
 from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes, control_plane_addresses
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.version import RELEASE
-
-_ROLE = "node-role.kubernetes.io/control-plane"
+from k8scourse.kube.machinery.well_known import CONTROL_PLANE_LABEL
 
 
 def _nodes(etcd_members: int) -> list[Object]:
     first, *others = (
-        {"name": name, "labels": {_ROLE: ""}, "taints": [f"{_ROLE}:NoSchedule"], "address": address}
+        {
+            "name": name,
+            "labels": {CONTROL_PLANE_LABEL: ""},
+            "taints": [f"{CONTROL_PLANE_LABEL}:NoSchedule"],
+            "address": address,
+        }
         for name, address in control_plane_addresses(etcd_members).items()
     )
     return [first, {"name": "node01"}, *others]

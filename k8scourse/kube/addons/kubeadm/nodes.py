@@ -44,11 +44,10 @@ from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.kubelet.etcd_access import ControlPlanePrograms
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
-from k8scourse.kube.machinery.well_known import MIRROR_POD_ANNOTATION
+from k8scourse.kube.machinery.well_known import CONTROL_PLANE_LABEL, MIRROR_POD_ANNOTATION
 from k8scourse.kube.machinery.yaml import read_documents
 
 MANIFESTS = "/etc/kubernetes/manifests"
-_CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
 _API_CLIENTS = ("kube-scheduler", "kube-controller-manager")
 _RESTART_DELAY = 5 * SECOND
 _EDITABLE_FLAGS = ("name", "data-dir", "initial-cluster", "initial-cluster-state", "initial-cluster-token")
@@ -247,7 +246,7 @@ class KubeadmNodes(Component, ControlPlaneHosts, ControlPlanePrograms):
         """Return the control plane nodes with their Node objects. A single one can have a different name."""
         objects, nodes = self.informers.list("nodes"), self._stacked.nodes
         if len(nodes) == 1 and objects:
-            labeled = (one for one in objects if _CONTROL_PLANE in one["metadata"].get("labels", ()))
+            labeled = (one for one in objects if CONTROL_PLANE_LABEL in one["metadata"].get("labels", ()))
             return [(nodes[0], next(labeled, objects[0]))]
         return [(node, one) for node in nodes for one in objects if one["metadata"]["name"] == node.name]
 

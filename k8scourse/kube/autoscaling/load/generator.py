@@ -120,8 +120,6 @@ class WorkloadState:
         if self.job.auto_ack:
             statistics.lost += gone
             work.left = max(0.0, work.left - gone)
-        else:
-            statistics.redelivered += gone
 
 
 class JobQueue(NamedTuple):

@@ -3,21 +3,8 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import NamedTuple
 
 from k8scourse.kube.autoscaling.load.queue_model import QueueModel
-
-
-class Prices(NamedTuple):
-    """Hourly prices, in any currency."""
-
-    node: float = 0.20
-    cpu: float = 0.04
-    """The price per requested CPU under per-pod billing."""
-
-
-DEFAULT_PRICES = Prices()
-
 
 SCALE_DOWN_UNNEEDED_SECONDS = 600
 """Seconds for which a node autoscaler leaves an empty node in place (cluster-autoscaler --scale-down-unneeded-time)."""
@@ -37,8 +24,6 @@ class LoadStatistics:
     """Node time for nodes that ran one of these pods within the last ten minutes, as billed with a node autoscaler."""
     interrupted: float = 0.0
     """Requests that were in progress when their pod was killed."""
-    redelivered: float = 0.0
-    """Requests, started or not, that returned to the queue when their pod terminated."""
     lost: float = 0.0
     """Requests lost with their pod because they were acknowledged before completion."""
     arrived: float = 0.0
@@ -66,12 +51,6 @@ class LoadStatistics:
             mean_wait=work.mean_wait,
             idle_seconds=idle,
         )
-
-    def price(self, prices: Prices = DEFAULT_PRICES, *, by_node: bool = False, node_autoscaler: bool = False) -> float:
-        """Return the cost, based on CPU requests or, with *by_node*, on node time."""
-        if by_node:
-            return (self.autoscaled_node_seconds if node_autoscaler else self.node_seconds) / 3600 * prices.node
-        return self.cpu_seconds / 3600 * prices.cpu
 
     def __str__(self) -> str:
         idle = 100 * self.idle_seconds / self.pod_seconds if self.pod_seconds else 0.0

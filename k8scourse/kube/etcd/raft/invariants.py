@@ -28,7 +28,6 @@ ELECTION_SAFETY = "at most one leader a term"
 LOG_MATCHING = "logs that agree on an entry agree before it"
 STATE_MACHINE_SAFETY = "an applied entry is never replaced"
 MONOTONIC_TERMS = "terms never go back"
-LINEARIZABLE = "clients see one register"
 
 
 class CheckedGroup(Group):

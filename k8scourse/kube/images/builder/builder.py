@@ -47,8 +47,6 @@ class Build:
     """All executed or cached steps, in stage order."""
     layers: tuple[Layer, ...] = ()
     """The image's layers, excluding those of its base."""
-    stage_layers: dict[int, list[Layer]] = field(default_factory=dict)
-    """The layers of each stage, keyed by `id(stage)`."""
     config: Config = SCRATCH
     base: BaseImage = SCRATCH_IMAGE
     root: Directory = EMPTY
@@ -104,7 +102,6 @@ class Builder:
         if found.error is not None or found.target is None:
             return build
         work = _BuildExecutor(self, request, build)
-        build.stage_layers = work.layers
         try:
             for stage in found.needed:
                 work.run_stage(stage)

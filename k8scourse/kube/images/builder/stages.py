@@ -48,7 +48,6 @@ class BuildStage:
     """The stage's own steps, excluding its parent's."""
     used: dict[str, int] = field(default_factory=dict)
     """The line of this stage's last CMD, ENTRYPOINT and HEALTHCHECK."""
-    from_onbuild: set[int] = field(default_factory=set)
 
     @property
     def chain(self) -> list[BuildStep]:

@@ -11,11 +11,13 @@ from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
 from k8scourse.kube.etcd.raft.group import Group
-from k8scourse.kube.etcd.raft.invariants import LINEARIZABLE, InvariantViolationError
+from k8scourse.kube.etcd.raft.invariants import InvariantViolationError
 from k8scourse.kube.etcd.raft.raw_node import RawNode
 
 NEVER = float("inf")
 """The return time of an operation with no response, which may take effect at any time or never."""
+
+LINEARIZABLE = "clients see one register"
 
 
 @dataclass(frozen=True, slots=True)
