@@ -13,7 +13,7 @@ from typing import Any, TypeVar
 
 from k8scourse.views.live.diagram import Arrow, Box, Dots, Line, Members, Row, Tags
 from k8scourse.views.live.placed import Part, Wire
-from k8scourse.views.live.scene import ASSUMED, BUDGET, Caption, Card, Note, Scene, actor_key
+from k8scourse.views.live.scene import ASSUMED, BUDGET, Caption, Card, Scene, actor_key
 from k8scourse.views.live.wording import Event
 
 Told = TypeVar("Told", Caption, Event)
@@ -149,8 +149,8 @@ class SymptomsOnly(Disclosure):
 
     def _box(self, box: Box) -> Box:
         if box.key.startswith(_TELLING_KEYS):
-            # Other objects refer to it by its name, which is also in its command.
-            box = replace(box, name=box.kind, kind="", note=Note(box.kind, _NO_DETAILS, ""))
+            # Other objects refer to it by its name, which is also in its key and its command.
+            box = replace(box, key=f"/{box.kind}", name=box.kind, kind="", note=None)
         is_suspect = box.key.startswith(_SUSPECTS)
         styles = _OPEN_ROWS.get(box.shape, ()) + (() if is_suspect else ("status",))
         return Box(
