@@ -34,6 +34,7 @@ class LessonService:
         self._course = course
         self._lesson: ClusterMagics = ipython.magics_manager.registry[ClusterMagics.__name__]
         self._workbenches: dict[str, BaseWorkbench] = {}
+        self._shown_experiment: ExperimentWidget | None = None
         self._cells = CellHistory()
         self._notebook: str | None = None
         self._client: str | None = None
@@ -176,7 +177,10 @@ class LessonService:
         return {"data": data}
 
     def _show_experiment(self, request: Message) -> Message:
-        data, _ = self.experiment(request["name"])._repr_mimebundle_() or ({}, {})
+        if self._shown_experiment is not None:
+            self._shown_experiment.close()  # The page has been reloaded.
+        self._shown_experiment = self.experiment(request["name"])
+        data, _ = self._shown_experiment._repr_mimebundle_() or ({}, {})
         return {"data": data}
 
     def _save_edit(self, request: Message) -> Message:

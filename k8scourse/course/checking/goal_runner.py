@@ -135,24 +135,21 @@ class GoalRunner:
         if goal.question:
             return self._check_question(goal)
         result = self._check_cluster(goal)
-        part = self._assumption_behind(goal, result)
+        end = self.ends.get(goal.id, self.final_state.cluster)
+        part = self.assumption_behind(goal, end, None if result.verdict == "passed" else self.failures.get(goal.id))
         if part is None:
             return result
         self.undecided[goal.id] = part
         self.assumed_points += result.earned
         return GoalResult(goal.id, "pending", goal.points, goal.feedback)
 
-    def _assumption_behind(self, goal: Goal, result: GoalResult) -> AssumedPart | None:
-        """Return the learner's assumed image or program on which a result rests, or None."""
+    def assumption_behind(self, goal: Goal, end: Cluster, failure: Failure | None) -> AssumedPart | None:
+        """Return the learner's assumed image or program on which the result of a test rests, or None."""
         settings = list(filter(is_about_settings, goal.expect))
         if len(settings) == len(goal.expect) and not goal.do:
             return None
-        end = self.ends.get(goal.id, self.final_state.cluster)
         part = self._assumed_at_start or (self._assumptions.first_in(end) if goal.do else None)
-        if part is None or result.verdict == "passed":
-            return part
         # A wrong setting stays wrong, whatever the container does.
-        failure = self.failures.get(goal.id)
         is_wrong = failure is not None and any(failure.place == show_path(located.path) for located in settings)
         return None if is_wrong else part
 

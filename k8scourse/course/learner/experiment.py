@@ -16,6 +16,7 @@ from k8scourse.course.checking.goal_runner import Effort, GoalRunner, RecordedTe
 from k8scourse.course.checking.phases import PHASES
 from k8scourse.course.checking.starting_state import starting_state, stated_cause
 from k8scourse.course.checking.task_session import TaskSession
+from k8scourse.course.checking.undecided import undecided_problem
 from k8scourse.course.learner.controls import Control
 from k8scourse.course.learner.measurements import MEASUREMENTS, Measurement
 from k8scourse.course.tasks.model import Goal, Task
@@ -103,6 +104,9 @@ class Experiment:
             test = runner.record(goal)
             if test is None:
                 return Try(problem=_NO_VERDICT)
+            if is_custom and (part := runner.assumption_behind(goal, test.end.cluster, test.failed_step)):
+                problem = undecided_problem(part)
+                return Try(problem=f"{as_sentence(problem.text)} {as_sentence(problem.remedy)}")
             if test.failure and test.failed_step and test.failed_step.kind != "missed":
                 return Try(problem=f"{_NO_VERDICT} {as_sentence(test.failure.found)}")
             # The author's sentences are tested with every position of the controls, and may be false for other texts.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from itertools import product
 from pathlib import Path
@@ -87,6 +88,14 @@ def test_a_text_of_ones_own_gets_the_recorded_reason_in_place_of_the_authors(sho
     outcome = shop.play(shop.text.replace("app: web", "app: other")).outcomes[0]
     assert not outcome.is_met
     assert "app=web" in outcome.sentence
+
+
+@pytest.mark.parametrize("name", ["concepts/stay-open", "distroless-images/what-an-intruder-finds"])
+def test_an_image_that_is_only_assumed_to_work_gets_no_verdict(name: str) -> None:
+    experiment = Experiment(find_experiment(name))
+    result = experiment.play(re.sub(r"(FROM|image:) \S+", r"\1 example.com/mine:1", experiment.text))
+    assert not result.outcomes
+    assert "`example.com/mine:1` is only assumed" in result.problem
 
 
 def test_a_rejected_text_is_not_played_and_leaves_nothing_behind(shop: Experiment) -> None:
