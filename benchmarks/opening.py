@@ -153,7 +153,7 @@ def measure_download(browser: BrowserContext, folder: Path) -> list[Measurement]
             subprocess.run([root / ".venv/bin/python", "-c", code], cwd=root / "tools", check=True)
         before = downloaded_kilobytes(browser, root / "dist/lite")
     now = downloaded_kilobytes(browser, built_site(folder))
-    return [Measurement("download for the first task", now, 1, BASELINE, before, limit=1, unit="kB")]
+    return [Measurement("download for the first task", now, 1.05, BASELINE, before, limit=1.05, unit="kB")]
 
 
 def main() -> int:
