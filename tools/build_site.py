@@ -117,7 +117,7 @@ def write_landing_page(target: Path, *, has_docs: bool) -> None:
     (target / "index.html").write_text(text, encoding="utf-8")
     images = ROOT / "docs" / "images"
     tokens = ROOT / "k8scourse" / "views" / "drawing" / "tokens.css"
-    for path in (LITE / "404.html", LITE / "landing.css", tokens, images / "logo.svg", *images.glob("workbench-*")):
+    for path in (LITE / "404.html", LITE / "landing.css", tokens, images / "logo.svg", *images.glob("experiment-*")):
         shutil.copyfile(path, target / path.name)
 
 

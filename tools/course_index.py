@@ -93,9 +93,8 @@ def _exercise_list(root: Path, outline: Outline) -> str:
 
 
 def _readme(root: Path, outline: Outline) -> str:
-    rows = [_chapter_columns(chapter, f"notebooks/{chapter.file}") for chapter in outline.chapters]
-    table = _table(("Chapter", "Topics"), rows)
-    text = _CHAPTER_TABLE.sub(lambda _: table, (root / "README.md").read_text(encoding="utf-8"))
+    table = _topics(outline.chapters, "notebooks/", columns=3)
+    text = _TOPICS.sub(lambda _: table, (root / "README.md").read_text(encoding="utf-8"))
     hours = round(sum(chapter.minutes for chapter in outline.chapters) / 60)
     return _ALL_HOURS.sub(f"all lessons about {hours} hours", _CORE_HOURS.sub(_core_hours(outline), text))
 
@@ -109,31 +108,38 @@ def _start_page(root: Path, outline: Outline) -> str:
     rows = []
     for chapter in outline.chapters:
         core_minutes = sum(page.minutes for page in chapter.pages if page.core)
-        rows.append((*_chapter_columns(chapter, chapter.file), core_minutes, chapter.minutes))
+        rows.append(
+            (f"{chapter.number}. [{chapter.title}]({chapter.file})", _about(chapter), core_minutes, chapter.minutes)
+        )
     table = _table(("Chapter", "Topics", "Core minutes", "All minutes"), rows)
     notebook = read_notebook(root / "notebooks" / START_PAGE)
     if not _replace(notebook, _CHAPTER_TABLE, table):
         raise LessonError(f"notebooks/{START_PAGE} has no table of chapters. Add the line `| Chapter | Topics |`.")
-    _replace(notebook, _TOPICS, _topics(outline))
+    topics = [chapter for chapter in outline.chapters if chapter.pages[0].experiment]
+    _replace(notebook, _TOPICS, _topics(topics, "", columns=2))
     minutes = sum(page.minutes for page in outline.essentials)
     _replace(notebook, _ESSENTIAL_MINUTES, f"**essentials** take about {minutes} minutes")
     _replace(notebook, _CORE_HOURS, _core_hours(outline))
     return serialize_notebook(notebook, START_PAGE)
 
 
-def _chapter_columns(chapter: Chapter, target: str) -> tuple[str, str]:
-    return f"{chapter.number}. [{chapter.title}]({target})", chapter.about[:1].upper() + chapter.about[1:]
+def _about(chapter: Chapter) -> str:
+    return chapter.about[:1].upper() + chapter.about[1:]
 
 
-def _topics(outline: Outline) -> str:
-    """Return the picture and the question of each experiment, two in a row, as links to their chapters."""
+def _topics(chapters: Sequence[Chapter], folder: str, columns: int) -> str:
+    """Return a table of links to the chapters in *folder*, with the picture and the question of each experiment."""
     cells = []
-    for chapter in outline.chapters:
+    for chapter in chapters:
+        picture = ""
+        text = _about(chapter)
         if name := chapter.pages[0].experiment:
-            picture = f'<img src="figures/topics/{chapter.exercises}.png" alt="" width="240" loading="lazy">'
-            text = f"<b>{chapter.title}</b><br>{find_experiment(name).title}"
-            cells.append(f'<td><a href="{chapter.file}">{picture}<br>{text}</a></td>')
-    rows = [f"<tr>{''.join(cells[first : first + 2])}</tr>" for first in range(0, len(cells), 2)]
+            picture = (
+                f'<img src="{folder}figures/topics/{chapter.exercises}.png" alt="" width="240" loading="lazy"><br>'
+            )
+            text = find_experiment(name).title
+        cells.append(f'<td><a href="{folder}{chapter.file}">{picture}<b>{chapter.title}</b><br>{text}</a></td>')
+    rows = [f"<tr>{''.join(cells[first : first + columns])}</tr>" for first in range(0, len(cells), columns)]
     return "\n".join(['<table class="k8s-topics">', *rows, "</table>"])
 
 

@@ -6,6 +6,11 @@ import re
 
 from playwright.sync_api import Locator, Page, expect
 
+from k8scourse.course.loader import find_experiment
+from k8scourse.course.outline import Chapter
+
+_OPEN = "(path) => void jupyterapp.commands.execute('docmanager:open', { path })"
+
 
 class ExperimentPage:
     """The experiment that is visible on a page."""
@@ -17,22 +22,32 @@ class ExperimentPage:
         self.verdicts = self.root.locator(".k8s-ex-verdict:not(.k8s-ex-before) i")
         self.edited_lines = self.root.locator(".k8s-edited-line:visible")
 
+    def open(self, chapter: Chapter) -> None:
+        """Open a chapter's overview without reloading JupyterLab."""
+        self.root.page.evaluate(_OPEN, f"notebooks/{chapter.file}")
+        expect(self.root).to_contain_text(find_experiment(chapter.pages[0].experiment).title)
+
     def control(self, number: int) -> Locator:
         """Return a control, counted from 0, once it can be used."""
         control = self.root.locator(".k8s-control").nth(number)
         control.locator("[aria-pressed], [role=slider][aria-label]").first.wait_for()
         return control
 
+    def move(self, number: int, option: int) -> None:
+        """Move a control to an option with the keyboard. Both are counted from 0."""
+        control = self.control(number)
+        slider = control.get_by_role("slider")
+        if slider.count():
+            distance = option - round(float(slider.get_attribute("aria-valuenow") or 0))
+            for _ in range(abs(distance)):
+                slider.press("ArrowRight" if distance > 0 else "ArrowLeft")
+        else:
+            control.get_by_role("button").nth(option).press("Enter")
+
     def choose(self, *options: int) -> None:
-        """Move each control to an option, counted from 0, with the keyboard, and wait for the result."""
+        """Move each control to an option, and wait for the result."""
         for number, option in enumerate(options):
-            control = self.control(number)
-            slider = control.get_by_role("slider")
-            if slider.count():
-                for key in ("Home", *["ArrowRight"] * option):
-                    slider.press(key)
-            else:
-                control.get_by_role("button").nth(option).press("Enter")
+            self.move(number, option)
         self.wait_for_result()
 
     def wait_for_result(self) -> None:

@@ -12,11 +12,9 @@ from PIL import Image, ImageOps
 from playwright.sync_api import expect
 from stored_images import store_image
 
-from k8scourse.course.loader import find_experiment
 from k8scourse.course.outline import course_outline
 
 FIGURES = Path(__file__).resolve().parent.parent / "notebooks" / "figures"
-_OPEN = "(path) => void jupyterapp.commands.execute('docmanager:open', { path })"
 TOPIC_SIZE = (400, 225)
 MOMENTS = {
     "concepts": ((2, 0), 1, 1),
@@ -58,8 +56,7 @@ def main() -> None:
             if not chapter.pages[0].experiment:
                 continue
             options, goal, steps_back = MOMENTS[chapter.exercises]
-            page.evaluate(_OPEN, f"notebooks/{chapter.file}")
-            expect(experiment.root).to_contain_text(find_experiment(chapter.pages[0].experiment).title)
+            experiment.open(chapter)
             experiment.choose(*options)
             experiment.watch(goal)
             for _ in range(steps_back):

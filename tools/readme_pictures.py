@@ -1,4 +1,4 @@
-"""Take two lessons in JupyterLab on a laptop's screen, and save the pictures that the README and the site show.
+"""Take a lesson and three experiments on a laptop's screen, and save the pictures that the README and the site show.
 
     python tools/readme_pictures.py
 
@@ -11,17 +11,48 @@ import io
 import json
 import tempfile
 from pathlib import Path
+from typing import NamedTuple
 
+from experiment_in_browser import ExperimentPage
 from lab_in_browser import ROOT, TOKEN, running_browser, running_course
-from PIL import Image
-from playwright.sync_api import Page, expect
+from PIL import Image, ImageDraw
+from playwright.sync_api import Locator, Page, expect
 from stored_images import store_image
 from workbench_in_browser import WorkbenchPage
 
+from k8scourse.course.outline import course_outline
+
 IMAGES = ROOT / "docs" / "images"
-RELEASE_LESSON = "notebooks/01-core-concepts/13-rolling-updates.ipynb"
 SCALING_LESSON = "notebooks/08-event-driven-scaling/02-keda.ipynb"
-SETUP = "sleep 15; clear\n"
+POINTER = ((0, 0), (0, 34), (8, 27), (14, 40), (22, 36), (16, 24), (26, 24))
+POINTER_STEPS = 10
+REST_MS = 1800
+EXACT_COLORS = 16
+
+
+class Shot(NamedTuple):
+    """Starting from `options`, one `control` moves to an `option`. Each step of the `goal` lasts `milliseconds`."""
+
+    chapter: int
+    options: tuple[int, ...]
+    control: int
+    option: int
+    goal: int
+    milliseconds: int
+
+
+SHOTS = (
+    Shot(chapter=8, options=(1, 0, 2), control=1, option=1, goal=0, milliseconds=500),
+    Shot(chapter=5, options=(0, 0), control=0, option=2, goal=0, milliseconds=700),
+    Shot(chapter=4, options=(0, 0), control=0, option=2, goal=1, milliseconds=900),
+)
+"""None of them gives a solution away."""
+
+
+def point_on(target: Locator) -> tuple[float, float]:
+    """Return the position, in pixels, at which the pointer touches an element without covering its label."""
+    box = target.evaluate("(node) => node.getBoundingClientRect().toJSON()")
+    return box["x"] + box["width"] / 2, box["y"] + box["height"] * 0.75
 
 
 def encode(image: Image.Image, file_format: str, **options: object) -> bytes:
@@ -36,65 +67,71 @@ class Recorder:
 
     def __init__(self, page: Page) -> None:
         self.page = page
+        self.pointer = (400.0, 600.0)
         self.frames: list[Image.Image] = []
         self.milliseconds: list[int] = []
 
     def show(self, milliseconds: int) -> None:
-        self.frames.append(Image.open(io.BytesIO(self.page.screenshot())).convert("RGB"))
-        self.milliseconds.append(milliseconds)
+        self._add(self._screenshot(), milliseconds)
 
-    def type(self, text: str) -> None:
-        for start in range(0, len(text), 4):
-            self.page.keyboard.type(text[start : start + 4])
-            self.show(110)
+    def move_to(self, target: Locator) -> None:
+        screenshot = self._screenshot()
+        start_x, start_y = self.pointer
+        end_x, end_y = point_on(target)
+        for step in range(1, POINTER_STEPS + 1):
+            share = 1 - (1 - step / POINTER_STEPS) ** 2
+            self.pointer = (start_x + share * (end_x - start_x), start_y + share * (end_y - start_y))
+            self._add(screenshot.copy(), 40 if step < POINTER_STEPS else 300)
+
+    def _screenshot(self) -> Image.Image:
+        self.page.evaluate("document.activeElement.blur()")
+        self.page.wait_for_timeout(1000)  # The visitors' page is painted by another process.
+        return Image.open(io.BytesIO(self.page.screenshot())).convert("RGB")
+
+    def _add(self, frame: Image.Image, milliseconds: int) -> None:
+        """Append a frame with the pointer, which a screenshot lacks."""
+        left, top = self.pointer
+        outline = [(left + x, top + y) for x, y in POINTER]
+        ImageDraw.Draw(frame).polygon(outline, fill="black", outline="white", width=2)
+        self.frames.append(frame)
+        self.milliseconds.append(milliseconds)
 
     def save(self, path: Path) -> None:
         # With one palette, a frame stores only the pixels that changed.
-        samples = self.frames[0], self.frames[len(self.frames) // 2], self.frames[-1]
+        samples = [frame for frame, duration in zip(self.frames, self.milliseconds, strict=True) if duration == REST_MS]
         width, height = samples[0].size
-        sheet = Image.frombytes("RGB", (width, 3 * height), b"".join(frame.tobytes() for frame in samples))
-        palette = sheet.quantize(255, Image.Quantize.MAXCOVERAGE, kmeans=1000)
+        sheet = Image.frombytes("RGB", (width, len(samples) * height), b"".join(frame.tobytes() for frame in samples))
+        palette = sheet.quantize(255 - EXACT_COLORS, Image.Quantize.MAXCOVERAGE, kmeans=1000)
+        # Quantizing would merge the backgrounds, which differ only slightly.
+        frequent = sorted(sheet.getcolors(sheet.width * sheet.height) or [])[-EXACT_COLORS:]
+        palette.putpalette(b"".join(bytes(color) for _, color in frequent) + bytes(palette.getpalette() or []))
         first, *rest = (frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in self.frames)
         store_image(path, encode(first, "GIF", save_all=True, append_images=rest, duration=self.milliseconds, loop=0))
 
 
-def wait_for_playback(page: Page) -> None:
-    for is_playing in ("true", "false"):
-        expect(page.locator(".k8s-dock .k8s-live:visible")).to_have_attribute("data-playing", is_playing)
-
-
-def record_steps(recorder: Recorder) -> None:
-    """Take a frame of each step that the picture has played."""
-    picture = recorder.page.locator(".k8s-dock .k8s-live:visible")
-    wait_for_playback(recorder.page)
-    back, forward, _ = picture.locator(".k8s-lp-steps button").all()
+def record_experiment(recorder: Recorder, shot: Shot) -> None:
+    """Move one control with the pointer, and take a frame of each step of a test."""
+    experiment = ExperimentPage(recorder.page)
+    experiment.open(course_outline().chapters[shot.chapter - 1])
+    experiment.choose(*shot.options)
+    experiment.watch(shot.goal)
+    control = experiment.control(shot.control)
+    is_slider = control.get_by_role("slider").count() > 0
+    target = control.get_by_role("slider") if is_slider else control.get_by_role("button").nth(shot.option)
+    recorder.show(700)
+    recorder.move_to(target)
+    experiment.move(shot.control, shot.option)
+    experiment.wait_for_result()
+    experiment.watch(shot.goal)
+    recorder.pointer = point_on(target)
+    back = experiment.picture.get_by_label("Previous step")
+    forward = experiment.picture.get_by_label("Next step")
     while back.is_enabled():
-        back.click()
-    while True:
-        recorder.page.wait_for_timeout(700)  # The objects are still moving.
-        recorder.show(900)
-        if not forward.is_enabled():
-            return
-        forward.click()
-
-
-def release(recorder: Recorder) -> None:
-    """Start version 1, release the broken version, and then the working one."""
-    page = recorder.page
-    bench = WorkbenchPage(page)
-    expect(bench.root.locator(".xterm-rows")).to_contain_text("$")
-    bench.paste(SETUP)
-    bench.choose("Pause the clock")
-    expect(bench.root).to_contain_text("3 endpoints")
-    expect(bench.root.locator(".k8s-live")).to_have_attribute("data-playing", "false")
-    recorder.show(2000)
-    for version, seconds in (("2.1", 10), ("2.0", 35)):
-        bench.input.focus()
-        recorder.type(f"kubectl set image deployment/web photo-shop=photo-shop:{version}; sleep {seconds}")
-        page.keyboard.press("Enter")
-        record_steps(recorder)
-        page.wait_for_timeout(1500)  # The requests of the previous step are still traveling.
-        recorder.show(3000)
+        back.press("Enter")
+    while forward.is_enabled():
+        recorder.show(shot.milliseconds)
+        forward.press("Enter")
+    recorder.show(REST_MS)
 
 
 def scale_on_a_queue(page: Page, path: Path) -> None:
@@ -125,13 +162,14 @@ def main() -> None:
             page.set_default_timeout(60_000)
             settings = f"{lab.url}/lab/api/settings/@jupyterlab/apputils-extension:themes?token={TOKEN}"
             page.request.put(settings, data={"raw": json.dumps({"theme": f"JupyterLab {theme}"})})
-            page.goto(f"{lab.url}/lab/tree/{RELEASE_LESSON}?token={TOKEN}")
-            recorder = Recorder(page)
-            release(recorder)
-            store_image(IMAGES / f"workbench-{theme.lower()}.png", encode(recorder.frames[-1], "PNG"))
-            recorder.save(IMAGES / f"workbench-{theme.lower()}.gif")
             page.goto(f"{lab.url}/lab/tree/{SCALING_LESSON}?token={TOKEN}")
-            scale_on_a_queue(page, IMAGES / f"scaling-{theme.lower()}.png")
+            scale_on_a_queue(page, IMAGES / f"workbench-{theme.lower()}.png")
+            page.emulate_media(reduced_motion="reduce")
+            recorder = Recorder(page)
+            for shot in SHOTS:
+                record_experiment(recorder, shot)
+            store_image(IMAGES / f"experiment-{theme.lower()}.png", encode(recorder.frames[-1], "PNG"))
+            recorder.save(IMAGES / f"experiment-{theme.lower()}.gif")
 
 
 if __name__ == "__main__":
