@@ -379,7 +379,10 @@ def _update_attempts(connection: Connection, batch: Sequence[LearnerGrades]) -> 
             present = [records.attempt_row(record.learner, grade) for grade in grades if _is_attempt(grade)]
             absent = _absent_attempts(connection, known[record.learner, current.exercise], present)
             changed += [{**row, "number": number} for number, row in enumerate([*absent, *present], 1)]
-            earlier = [records.attempt_from_row(row, is_collected=False) for row in absent]
+            # An upload that is in doubt now is still one attempt, so its stored score must not compete with it.
+            submitted = {records.attempt_row(record.learner, grade)["answer"] for grade in grades}
+            gone = [row for row in absent if row["answer"] not in submitted]
+            earlier = [records.attempt_from_row(row, is_collected=False) for row in gone]
             attempts[record.learner][current.exercise] = [*earlier, *grades]
     rows.upsert(connection, ATTEMPTS, changed, there)
     return attempts
