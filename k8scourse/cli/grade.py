@@ -41,6 +41,7 @@ from k8scourse.grading.lms.detection import FOLDERS, SYSTEMS, UnknownLayoutError
 from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.nbgrader import check_release
 from k8scourse.grading.lms.timestamps import normalize_timestamp
+from k8scourse.grading.reports.changes import write_changes
 from k8scourse.grading.reports.console import (
     attention_lines,
     print_attention,
@@ -51,7 +52,7 @@ from k8scourse.grading.reports.console import (
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.live_view import POLL_SECONDS, LabProgress, lines
 from k8scourse.grading.reports.losses import fallen_grades, loss_warnings, summarize_losses, write_losses
-from k8scourse.grading.reports.output_folder import ALL_ATTENTION, HAND_INS, LOSSES, STATE, open_output
+from k8scourse.grading.reports.output_folder import ALL_ATTENTION, CHANGED_GRADES, HAND_INS, LOSSES, STATE, open_output
 from k8scourse.grading.reports.outputs import Outputs, output_names
 from k8scourse.grading.reports.sanity_checks import Attention, grading_warnings
 from k8scourse.grading.sanitize import printable
@@ -275,6 +276,7 @@ def _grade_entries(
             print("nothing was changed; to apply the changes, rerun without --dry-run", file=out)
         else:
             folder.claim(output_names(entries, job.sheet))
+            write_changes(job.out, changes, outputs.scores_and_grades(), outputs.people)
             with pool.borrow() as worker:
                 attention |= outputs.run_attention(job.sheet, partial(job.grader.evaluate, call=worker.call))
             attention |= fallen_grades(changes)
@@ -286,7 +288,7 @@ def _grade_entries(
             _write_outputs(job, outputs, audit, attention, out)
             if any(change.before for change in changes):
                 print_changes(changes, outputs.people, out, is_brief=True)
-                print(f"each changed grade is listed in {outputs.write_changes(changes)}", file=out)
+                print(f"each changed grade is explained in {job.out / CHANGED_GRADES}", file=out)
             if job.sheet is not None and not outputs.has_matched_submission:
                 outputs.remove_lms_files(job.sheet)
                 print("no LMS file was written, because no submission belongs to a learner", file=out)

@@ -15,7 +15,6 @@ from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.gradebook.book import Gradebook
-from k8scourse.grading.gradebook.history import GradebookChange
 from k8scourse.grading.lms import moodle, nbgrader
 from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.grade_sheet import GradeSheet
@@ -26,7 +25,6 @@ from k8scourse.grading.reports.exports import (
     REPORTS,
     People,
     write_answers,
-    write_csv,
     write_final_grades,
     write_jsonl,
 )
@@ -124,16 +122,6 @@ class Outputs:
         write_final_grades(self.folder / FINAL_GRADES_FILE, self.marks(), self.people, list(self.titles))
         self._write_reports(self.folder / REPORTS)
         return write_jsonl(self.folder / JSONL_FILE, self.raw_scores())
-
-    def write_changes(self, changes: Sequence[GradebookChange]) -> Path:
-        """List the grades that had another value before this run, and return the file. Raises OSError."""
-        rows = [
-            [change.learner, self.people[change.learner].name, change.exercise, change.before, change.after]
-            for change in changes
-            if change.before
-        ]
-        write_csv(self.folder / CHANGED_GRADES, ["learner", "name", "exercise", "before", "after"], rows)
-        return self.folder / CHANGED_GRADES
 
     def _write_reports(self, folder: Path) -> None:
         folder.mkdir(exist_ok=True)

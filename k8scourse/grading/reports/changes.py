@@ -1,0 +1,105 @@
+"""Lists the grades that a run has changed, and explains each by comparing the results of the two runs."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from k8scourse.grading.gradebook.history import GradebookChange
+from k8scourse.grading.reports.exports import JSONL_FILE, People, write_csv
+from k8scourse.grading.reports.output_folder import CHANGED_GRADES
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
+from k8scourse.grading.scores.grades import Grade, LearnerGrades
+
+Place = tuple[str, str]
+"""A learner and a task."""
+
+
+def write_changes(
+    folder: Path,
+    changes: Sequence[GradebookChange],
+    marked: Iterable[tuple[LearnerGrades, FinalGrades]],
+    people: People,
+) -> None:
+    """List the grades that had another value before this run. If there are none, the previous list stays.
+
+    Args:
+        folder: The output folder, which must still have the raw scores of the previous run.
+        changes: What this run has changed in the gradebook.
+        marked: Each learner's raw scores and final grades.
+        people: The learners by ID.
+
+    Raises:
+        OSError: If a file cannot be read or written.
+    """
+    changed = {(change.learner, change.exercise): change for change in changes if change.before}
+    if not changed:
+        return
+    previous = _previous_attempts(folder / JSONL_FILE, changed)
+    rows = []
+    for record, final in marked:
+        attempts = {grade.exercise: record.attempts(grade) for grade in record.grades}
+        for mark in final.marks:
+            place = record.learner, mark.exercise
+            if change := changed.get(place):
+                why = _explain(previous.get(place, []), attempts[mark.exercise], mark)
+                name = people[record.learner].name
+                rows.append([record.learner, name, mark.exercise, change.before, change.after, why])
+    write_csv(folder / CHANGED_GRADES, ["learner", "name", "exercise", "before", "after", "why"], rows)
+
+
+def _previous_attempts(path: Path, places: Collection[Place]) -> dict[Place, list[Grade]]:
+    attempts = {}
+    # A missing or damaged file must not stop the run that replaces it.
+    with suppress(FileNotFoundError, ValueError, LookupError, TypeError), path.open("rb") as file:
+        for line in file:
+            record = LearnerGrades.from_dict(json.loads(line))
+            for grade in record.grades:
+                if (record.learner, grade.exercise) in places:
+                    attempts[record.learner, grade.exercise] = record.attempts(grade)
+    return attempts
+
+
+def _explain(before: Sequence[Grade], after: Sequence[Grade], mark: FinalGrade) -> str:
+    reasons = list(_attempt_changes(before, after)) if before else [f"the previous run's {JSONL_FILE} is lost"]
+    if mark.state == "pending":
+        reasons.append(mark.attention or after[-1].reason)
+    else:
+        reasons += mark.notes
+    text = "; ".join(dict.fromkeys(filter(None, reasons)))
+    return text or "the raw score is the same; the deadline has passed, or a time, a setting or an override has changed"
+
+
+def _attempt_changes(before: Sequence[Grade], after: Sequence[Grade]) -> Iterator[str]:
+    by_answer = {grade.fingerprint: grade for grade in before}
+    if by_answer.keys() != {grade.fingerprint for grade in after}:
+        yield "the submitted answers have changed"
+    for grade in after:
+        previous = by_answer.get(grade.fingerprint)
+        if previous is None or (previous.earned, previous.points) == (grade.earned, grade.points):
+            continue
+        if previous.result and grade.result:
+            yield from _result_changes(previous.result, grade.result)
+        if previous.points != grade.points:
+            yield "the maximum has changed"
+        if previous.earned is None and grade.earned is not None:
+            yield f"this no longer applies: {previous.reason}"
+
+
+def _result_changes(before: Mapping[str, Any], after: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the differences between two results for the same answer."""
+    if before["simulator"] != after["simulator"]:
+        yield f"k8scourse was updated from {before['simulator']} to {after['simulator']}"
+    elif before["version"] != after["version"]:
+        yield "the task was edited"
+    previous_points = {goal["id"]: goal["earned"] for goal in before["goals"]}
+    for goal in after["goals"]:
+        previous = previous_points.get(goal["id"], 0)
+        if goal["earned"] != previous:
+            observed = f" ({goal['message'] or goal['found']})" if goal["verdict"] == "failed" else ""
+            yield f'the goal "{goal["id"]}" earns {goal["earned"]} instead of {previous}{observed}'
+    if before["penalty"] != after["penalty"]:
+        yield f"the penalty for broken rules is {after['penalty']} instead of {before['penalty']}"
