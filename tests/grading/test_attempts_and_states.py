@@ -8,8 +8,12 @@ import pytest
 from k8scourse.course.learner.archive import hand_in
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.grading.execution.request_handlers import handle_request
+from k8scourse.grading.execution.workers import WorkerDiedError
 from k8scourse.grading.gradebook import history
+from k8scourse.grading.submissions.attempt_logs import MAX_DISCARDED_LOGS
 from tests.grading.classes import PLACE_ID, PREDICT_ID, hide_a_goal, write
+from tests.grading.conftest import InProcess
 from tests.grading.downloads import MOODLE_HEADER, NAMES, SECRET, Course, download, open_attempt, opened, zipped
 
 pytestmark = pytest.mark.slow
@@ -143,6 +147,27 @@ def test_starting_over_without_a_check_is_announced_and_is_pending_if_it_costs_a
     assert in_moodle(course, {"a.zip": submission.archive}, 1) == total
     work(course, "ada", "ada", 1)
     assert in_moodle(course, {"a.zip": hand_in(Path("work"), "homework").archive}, 2) == "1"
+
+
+@pytest.mark.parametrize("obstacle", ["many restarts", "a failing worker"])
+def test_work_before_starting_over_that_was_not_graded_leaves_no_final_zero(course, monkeypatch, obstacle) -> None:
+    hide_a_goal()
+    course.hand_out()
+    work(course, "ada", "ada")
+    attempt = open_attempt(Path("work"), PLACE_ID)
+    discarded = attempt.answers()
+    for _ in range(MAX_DISCARDED_LOGS + 1 if obstacle == "many restarts" else 1):
+        attempt.start_over()
+        attempt.run("kubectl get pods")
+
+    def call(_worker, request):
+        if obstacle == "a failing worker" and request.get("answers") == discarded:
+            raise WorkerDiedError
+        return handle_request(request)
+
+    monkeypatch.setattr(InProcess, "call", call)
+    assert in_moodle(course, {"a.zip": hand_in(Path("work"), "homework").archive}, 1) == ""
+    assert course.column("answers.csv", "learner", "status")["ada"] == "ambiguous"
 
 
 def test_a_file_beside_the_download_is_one_more_attempt(course) -> None:

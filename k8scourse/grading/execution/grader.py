@@ -340,11 +340,15 @@ class _Grading:
         return ""
 
     def _with_discarded_work(self, task: Task, attempt: SubmittedAttempt, grade: Grade) -> Grade:
-        """Make a grade of 0 pending if the work before Start over would earn points."""
+        """Make a grade of 0 pending unless the work before Start over is known to earn nothing."""
+        doubt = "the learner started over too often to grade all their work" if attempt.has_more_discarded else ""
         for answers in reversed(attempt.discarded):
-            if earned := self._check(task, replace(attempt, answers=answers)).earned:
+            earned = self._check(task, replace(attempt, answers=answers)).earned
+            if earned:
                 return _doubted(grade, "ambiguous", f"the work before Start over would earn {earned}")
-        return grade
+            if earned is None:
+                doubt = "the work before Start over could not be graded"
+        return _doubted(grade, "ambiguous", doubt) if doubt else grade
 
     def _with_saved_files(self, task: Task, attempt: SubmittedAttempt, grade: Grade) -> Grade:
         """Make a grade pending if the files that the learner has saved but not applied would earn more."""

@@ -55,7 +55,8 @@ class SubmittedAttempt:
     later: Mapping[str, str] | None = None
     """The final state of a lesson's task, if the learner went on after their best result."""
     discarded: Sequence[Mapping[str, str]] = ()
-    """The states before Start over, in a task with hidden goals."""
+    """The latest states before Start over, in a task with hidden goals."""
+    has_more_discarded: bool = False
     recorded: int = 0
     """The score that a log claims."""
     log_digest: str = ""
@@ -237,6 +238,7 @@ class SubmissionReader:
                 doubt="it has damaged lines" if reply["damaged"] else "",
                 later=next(iter(later), None),
                 discarded=reply["discarded"],
+                has_more_discarded=reply["has_more_discarded"],
                 recorded=reply["recorded"],
                 log_digest=digest(reply["id"] or fingerprint(path))[:16],
                 log_checksum=reply["checksum"],

@@ -42,7 +42,7 @@ def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]
 
     Returns:
         `answers`, the text of each part for the states that can count, which is empty if the learner did nothing;
-        the `discarded` answers from before Start over, if no Check has shown what they earn;
+        the last `discarded` answers from before Start over, if no Check has shown their score; `has_more_discarded`;
         the `version` of the task; the `recorded` score; the digests of the answer `cells` that the log includes;
         its random `id`; the `checksum` of the file; its `lineage`; and the number of `damaged` lines.
 
@@ -58,11 +58,13 @@ def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]
         # The Course menu keeps showing a task as solved when the learner experiments or starts over.
         best = ActionLog.from_bytes(content[: ends[-1]]).actions
         logs = [best, *logs] if has_work(best) and best not in logs else logs
+    discarded = _discarded(task, action_log)
     settings = action_log.settings
     recorded, cells = settings.get("best" if counts_best else "earned"), settings.get("cells")
     return {
         "answers": [_answers(task, variant, [*_carried(task, settings), *log]) for log in logs],
-        "discarded": _discarded(task, action_log),
+        "discarded": [all_answers(task, log, {}) for log in discarded[-MAX_DISCARDED_LOGS:]],
+        "has_more_discarded": len(discarded) > MAX_DISCARDED_LOGS,
         "version": printable(str(settings.get("version", "")).partition(" ")[0][:20]),
         "recorded": recorded if isinstance(recorded, int) and 0 <= recorded <= task.points else 0,
         "cells": [cell for cell in cells[-100:] if isinstance(cell, str)] if isinstance(cells, list) else [],
@@ -89,11 +91,10 @@ def with_saved_files(
     return trials
 
 
-def _discarded(task: Task, action_log: ActionLog) -> list[dict[str, str]]:
+def _discarded(task: Task, action_log: ActionLog) -> list[list[Action]]:
     if not (task.has_hidden_goals and all(part.is_about_cluster for part in task.parts)):
         return []
-    logs = list(filter(has_work, action_log.earlier))
-    return [all_answers(task, log, {}) for log in logs[-MAX_DISCARDED_LOGS:]]
+    return list(filter(has_work, action_log.earlier))
 
 
 def _carried(task: Task, settings: Mapping[str, Any]) -> list[Action]:
