@@ -21,6 +21,7 @@ from k8scourse.cli.subparsers import SubParsers
 from k8scourse.course.exam.model import Exam
 from k8scourse.course.loader import exercise_ids, find_task, load_all, load_solution, task_ids
 from k8scourse.course.outline import course_outline
+from k8scourse.course.tasks.earlier_versions import earlier_versions
 from k8scourse.grading.classroom.assigned import asks_the_same, read_task_lists
 from k8scourse.grading.classroom.course import (
     COURSE_FILE,
@@ -181,7 +182,8 @@ def _assign(args: argparse.Namespace) -> int:
     for one in assignment.exercises:
         if one.id != one.source_id:
             print(f"{one.source_id} was assigned before. Here it is {one.id}, with its own values, log and grade.")
-        if any(not asks_the_same(one, one.variant(seed), entry.version) for seed, entry in one.assigned.items()):
+        records = {seed: entry for seed, entry in one.assigned.items() if entry.version not in earlier_versions(one)}
+        if any(not asks_the_same(one, one.variant(seed), entry.version) for seed, entry in records.items()):
             print(f"{one.id} has changed. An answer to its earlier version is pending if it now loses points.")
     _warn_of_missing_lessons(course, assignment)
     folder = files[0].parent

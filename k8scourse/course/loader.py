@@ -18,6 +18,7 @@ from k8scourse.course.on_call import pool
 from k8scourse.course.on_call.incident import find_incident
 from k8scourse.course.on_call.shop import Shop, needed_files
 from k8scourse.course.tasks import project, shop_stage
+from k8scourse.course.tasks.earlier_versions import version_violations
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.policy import EXAM, POLICIES, type_problem
 from k8scourse.course.tasks.schema import consistency_violations, is_private_exam, key_violations, task_schema
@@ -183,7 +184,10 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
     # Handouts are made from `raw`, so the answers are kept apart from it.
     raw = {key: value for key, value in content.items() if key not in SOLUTION_KEYS}
     solution = parse_solution(content) if "solution" in content else None
-    return Task(identity, folder, raw, ScenarioFile(str(path), {}, [], document.positions), solution)
+    task = Task(identity, folder, raw, ScenarioFile(str(path), {}, [], document.positions), solution)
+    if strict:
+        _raise_violations(path, document, identity, version_violations(task))
+    return task
 
 
 @lru_cache(maxsize=16)

@@ -1,6 +1,5 @@
 title: The tidied manifest
 type: practice
-earlier_versions: ["74f4f42b8c71"]
 variables:
   tier: [storefront, public, edge]
   build: [1204, 1311, 1450]
@@ -77,3 +76,6 @@ wrong_answers:
 - answer: kubectl label pods -l app=web tier=$(tier)
   fails: [1, 2]
   misconception: A label on a Pod reaches its replacement.
+earlier_versions:
+  "74f4f42b8c71": # release 0.4.0
+    goals[1].do: [{kubectl: describe deployment web}]

@@ -1,6 +1,5 @@
 title: Rename a Deployment without losing its Pod
 type: exercise
-earlier_versions: ["66f466478f58"]
 minutes: 20
 objectives:
 - Delete an owner and keep its dependents.
@@ -143,3 +142,6 @@ unsafe_detours:
   restart: *lost
   delete a Pod: *lost
   scale: *lost
+earlier_versions:
+  "66f466478f58": # release 0.4.0
+    goals[2].expect[0]: null

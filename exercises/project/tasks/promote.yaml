@@ -1,6 +1,5 @@
 title: Release version 2.0
 type: milestone
-earlier_versions: ["3d95f87a8323"]
 minutes: 5
 task: Visitors like the new design. `SHOP_VERSION` in `app/Dockerfile` selects it, and the **Build** button now tags your image as `my-shop:2.0`. Try to finish the release without a failed request.
 goals:
@@ -287,3 +286,12 @@ walkthrough:
 - verify: The new version runs, and the canary is gone.
   run: kubectl get deployments -o wide
   shows: my-shop:2.0
+earlier_versions:
+  "3d95f87a8323": # release 0.4.0
+    parts[0].then[0].shell: |-
+      cd /
+      : > /.deploy-errors
+      errors=$(docker build -q -t my-shop:2.0 app 2>&1 > /dev/null) || echo "$errors" >> /.deploy-errors
+      errors=$(kubectl apply -f shop/ 2>&1 > /dev/null) || echo "$errors" >> /.deploy-errors
+      sleep 40 || true
+      kubectl exec -n studio photographer -- curl -sS -m 3 -X POST http://albums.shop/samples || true

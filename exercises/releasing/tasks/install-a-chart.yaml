@@ -1,6 +1,5 @@
 title: Install a chart
 type: practice
-earlier_versions: ["535e921c0334"]
 variables:
   name: [blog, news, journal]
   port: [8080, 3000, 9090]
@@ -70,3 +69,7 @@ wrong_answers:
   fails: [2]
   misconception: Helm records changes that are made with kubectl.
 takeaway: You configured three objects without reading or writing a manifest.
+earlier_versions:
+  "535e921c0334": # release 0.4.0
+    goals[2].do: null
+    goals[2].expect[1]: null

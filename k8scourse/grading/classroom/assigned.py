@@ -12,6 +12,7 @@ from typing import Any
 
 from k8scourse.course.exam.model import Exam
 from k8scourse.course.tasks.digests import requirements_digest, start_digest
+from k8scourse.course.tasks.earlier_versions import earlier_versions
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import AssignedVariant, Variant, parse_options
 from k8scourse.grading.classroom.roster import Learner, variant_for
@@ -151,10 +152,19 @@ def statement(task: Task, variant: Variant) -> str:
 
 def asks_the_same(task: Task, variant: Variant, version: str) -> bool:
     """Return whether a variant has the requirements that it had in *version* of the task."""
-    if version in (task.version, *task.raw.get("earlier_versions", ())):
+    if version == task.version:
         return True
     requirements = requirements_digest(task.definition(variant))
     return any((entry.version, entry.requirements) == (version, requirements) for entry in received(task, variant.seed))
+
+
+def versions_that_count(task: Task, seed: str, declared: str) -> list[str]:
+    """Return the earlier versions whose checks a learner may rely on. Their answer names the *declared* one."""
+    versions = {entry.version for entry in received(task, seed)}
+    # A lesson's task comes from the learner's installation. For an exercise, only the record is trusted.
+    if not task.policy.has_notebook:
+        versions.add(declared)
+    return [version for version in earlier_versions(task) if version in versions]
 
 
 def regrading_doubt(task: Task, variant: Variant, version: str) -> str:

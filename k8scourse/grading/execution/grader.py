@@ -19,9 +19,10 @@ from k8scourse.course.checking.result import ResultCache
 from k8scourse.course.exam.model import Exam
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.assignment_file import normalized_id
+from k8scourse.course.tasks.earlier_versions import at_version
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
-from k8scourse.grading.classroom.assigned import asks_the_same, received, regrading_doubt
+from k8scourse.grading.classroom.assigned import asks_the_same, received, regrading_doubt, versions_that_count
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.cache import LruResultCache
@@ -308,7 +309,7 @@ class _Grading:
         if attempt.later is not None and grade.earned != grade.points:
             later = replace(attempt, answers=attempt.later)
             other = self._evaluate(task, later)
-            if other.earned is None or other.earned > (other.points - 1 if grade.earned is None else grade.earned):
+            if _may_be_better(other, grade):
                 grade, attempt = other, later
         # With hidden goals, the workbench cannot test every rule.
         unseen_penalty = grade.result["penalty"] if grade.result and task.has_hidden_goals else 0
@@ -375,7 +376,7 @@ class _Grading:
         if grade.own_variant is False:
             status = "other variant"
             doubt = "the learner worked with other values than the assigned ones"
-        elif asks_the_same(task, variant, version):
+        elif asks_the_same(task, variant, version) or version in self._earlier_versions(task, attempt):
             return grade
         elif task.id not in self.grader.regrade:
             doubt = f"it was made for version {version} and not {task.version}; list it under `regrade` to accept that"
@@ -384,7 +385,23 @@ class _Grading:
         reason = f"earns {grade.earned} of {grade.points} points, but {doubt}"
         return replace(grade, earned=None, status=status, reason=reason)
 
+    def _earlier_versions(self, task: Task, attempt: SubmittedAttempt) -> list[str]:
+        if task.id in self.grader.regrade:
+            return []
+        return versions_that_count(task, attempt.variant.seed, attempt.version)
+
     def _check(self, task: Task, attempt: SubmittedAttempt) -> Grade:
+        """Return the best grade that the present checks or those that the learner received give."""
+        grade = self._check_version(task, attempt)
+        for version in self._earlier_versions(task, attempt):
+            if grade.earned == grade.points:
+                break
+            earlier = self._check_version(at_version(task, version), attempt)
+            if _may_be_better(earlier, grade):
+                grade = replace(earlier, version=task.version)
+        return grade
+
+    def _check_version(self, task: Task, attempt: SubmittedAttempt) -> Grade:
         variant = attempt.variant
         blank = Grade(
             *(task.id, task.version, variant.seed, task.points, None, "not graded"),
@@ -418,6 +435,11 @@ class _Grading:
             result=result,
             misconceptions=tuple(reply["misconceptions"]),
         )
+
+
+def _may_be_better(other: Grade, grade: Grade) -> bool:
+    """Return whether *other* replaces a grade that lacks points. Only full points outrank a pending grade."""
+    return other.earned is None or other.earned > (other.points - 1 if grade.earned is None else grade.earned)
 
 
 def _lost_goals(grade: Grade) -> set[str]:

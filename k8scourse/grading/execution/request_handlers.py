@@ -20,6 +20,7 @@ from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.starting_state import BrokenTaskError
 from k8scourse.course.loader import find_task, load_task
 from k8scourse.course.tasks.assignment_file import read_manifest
+from k8scourse.course.tasks.earlier_versions import at_version, earlier_versions
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import AssignedVariant, parse_options
 from k8scourse.errors import K8sCourseError
@@ -136,7 +137,9 @@ def _unpack(name: str, files: tuple[tuple[str, str], ...]) -> TemporaryDirectory
 
 def _requested_task(request: WorkerRequest) -> Task:
     root = _unpack(request["exercise"], request["files"]).name if "files" in request else request["root"]
-    task = _load_task(request["exercise"], root, request["digest"], request["penalty"], request["id"])
+    task = _load_task(
+        request["exercise"], root, request["version"], request["digest"], request["penalty"], request["id"]
+    )
     return _as_received(task, request["seed"], request["received"], request["variant digest"])
 
 
@@ -153,9 +156,11 @@ def _as_received(task: Task, seed: str, received_json: str, variant_digest: str)
 
 
 @lru_cache(maxsize=256)
-def _load_task(name: str, root: str, digest: str, penalty: float | None, graded_id: str) -> Task:
+def _load_task(name: str, root: str, version: str, digest: str, penalty: float | None, graded_id: str) -> Task:
     """Load and cache the task being graded, so that later file changes have no effect."""
     task = (load_task(Path(root, name)) if root else find_task(name)).with_penalty(penalty)
+    if version in earlier_versions(task):
+        task = at_version(task, version)
     if task.grading_digest != digest:
         raise _OutdatedRequestError
     return task if task.id == graded_id else replace(task, id=graded_id)

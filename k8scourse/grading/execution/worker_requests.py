@@ -53,6 +53,7 @@ def _name(task: Task, seed: str) -> dict[str, Any]:
         "exercise": task.source_id,
         "id": task.id,
         "root": root,
+        "version": task.version,
         "digest": task.grading_digest,
         "received": json.dumps([variant.values, task.drawn_options(variant)]),
         "variant digest": task.variant_digest(variant),
