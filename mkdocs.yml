@@ -51,6 +51,7 @@ nav:
   - Performance: performance.md
   - Security: security.md
 - Reference:
+  - Compatibility: compatibility.md
   - What is simulated: fidelity.md
   - Containers and images: containers.md
   - Kustomize and Helm: packaging.md
