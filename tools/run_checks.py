@@ -78,7 +78,7 @@ class Result:
         return f"{verdict:<5}{self.name:<20}{self.seconds:4.0f} s  {_totals(self.counts)}{skipped}"
 
 
-def stages_of_check(folder: Path, changes: Changes, seconds: float) -> list[list[Check]]:
+def batches_of_check(folder: Path, changes: Changes, seconds: float) -> list[list[Check]]:
     """Return the checks of `make check`, and say what they leave out."""
     suite = Suite(ROOT)
     diffs = changes.diffs()
@@ -103,16 +103,16 @@ def stages_of_check(folder: Path, changes: Changes, seconds: float) -> list[list
     return [checks]
 
 
-def stages_of_test(folder: Path) -> list[list[Check]]:
+def batches_of_test(folder: Path) -> list[list[Check]]:
     """Return the checks of `make test`."""
     journey = Check("browser-journey", (*_PYTEST, f"{BROWSER}test_journey.py", "-m", "journey"))
     return [_preparation(folder), [journey, *_fast_checks(folder)]]
 
 
-def stages_of_ci(folder: Path, since: str | None) -> list[list[Check]]:
+def batches_of_ci(folder: Path, since: str | None) -> list[list[Check]]:
     """Return the checks of `.ci/run`: all that are not marked `long`, and the long ones that are near a change."""
     browser = Check("browser-tests", (*_PYTEST, "-vv", BROWSER, "-m", "not long"))
-    stages = [
+    batches = [
         _preparation(folder),
         [browser, Check("types", (*_NICE, *_MAKE, "types")), *_fast_checks(folder)],
         # Beside the browser, these would get only part of a core, and their timeout would measure that.
@@ -122,15 +122,15 @@ def stages_of_ci(folder: Path, since: str | None) -> list[list[Check]]:
         changes = _find_changes(since)
     except K8sCourseError as error:  # An exported copy has no history, and a forced push drops commits.
         print(f"No test marked long will run. {error}")
-        return stages
+        return batches
     if tasks := list(changes.tasks()):
         selection = _selection(folder / "changed-tasks.json", {}, tasks, math.inf)
-        stages.append([Check("changed-tasks", (*selection, *_IN_ORDER, f"--ignore={BROWSER}", "-m", "long"))])
+        batches.append([Check("changed-tasks", (*selection, *_IN_ORDER, f"--ignore={BROWSER}", "-m", "long"))])
     _, scores = _split(Suite(ROOT).near_any(changes.diffs()))
     if scores:
         selection = _selection(folder / "nearest-in-browser.json", scores, [], CI_BROWSER_SECONDS)
-        stages.append([Check("nearest-in-browser", (*selection, BROWSER, "-m", "long"))])
-    return stages
+        batches.append([Check("nearest-in-browser", (*selection, BROWSER, "-m", "long"))])
+    return batches
 
 
 def _lint() -> Check:
@@ -188,13 +188,13 @@ def _find_changes(since: str | None) -> Changes:
     return changes
 
 
-def run_stages(stages: Sequence[Sequence[Check]], folder: Path, at_once: int | None = None) -> int:
-    """Run all stages in order, even after a failure, with their logs in *folder*. Return the exit code.
+def run_batches(batches: Sequence[Sequence[Check]], folder: Path, at_once: int | None = None) -> int:
+    """Run all batches in order, even after a failure, with their logs in *folder*. Return the exit code.
 
-    The checks of a stage run side by side. With *at_once*, only so many do, and the others follow in order.
+    The checks of a batch run side by side. With *at_once*, only so many do, and the others follow in order.
     """
     results: list[Result] = []
-    for checks in stages:
+    for checks in batches:
         results += _run_side_by_side(checks, folder, at_once or len(checks))
     total: Counter[str] = Counter()
     print(f"\nSummary (the logs are in {folder})")
@@ -281,11 +281,11 @@ def main() -> int:
     folder.mkdir(parents=True)
     try:
         if options.tier == "check":
-            return run_stages(stages_of_check(folder, _find_changes(options.since), options.seconds), folder)
+            return run_batches(batches_of_check(folder, _find_changes(options.since), options.seconds), folder)
         if options.tier == "test":
-            return run_stages(stages_of_test(folder), folder)
+            return run_batches(batches_of_test(folder), folder)
         # The browser leaves idle time for one other check.
-        return run_stages(stages_of_ci(folder, options.since), folder, at_once=2)
+        return run_batches(batches_of_ci(folder, options.since), folder, at_once=2)
     except K8sCourseError as error:
         print(error)
         return 1

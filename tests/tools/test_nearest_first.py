@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from run_checks import ROOT, Check, run_stages
+from run_checks import ROOT, Check, run_batches
 
 TESTS = """
 import pytest
@@ -34,7 +34,7 @@ def run_selection(folder: Path, monkeypatch: pytest.MonkeyPatch, seconds: float)
     file = folder / "tests.json"
     file.write_text(json.dumps({"scores": scores, "tasks": ["rbac/changed"], "seconds": seconds}), encoding="utf-8")
     command = (sys.executable, "-m", "pytest", "-v", "-p", "nearest_first", f"--selection={file}", str(folder))
-    assert run_stages([[Check("tests", command)]], folder) == 0
+    assert run_batches([[Check("tests", command)]], folder) == 0
     return re.findall(r"::(\S+) PASSED", (folder / "tests.log").read_text("utf-8"))
 
 

@@ -4,7 +4,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from run_checks import Check, run_stages
+from run_checks import Check, run_batches
 
 PASSING = Check("passing", (sys.executable, "-c", "pass"))
 TESTS = """
@@ -26,7 +26,7 @@ def test_crash(): os._exit(3)
         ("matches_nothing", 1, "1 passed, 1 failed"),
     ],
 )
-def test_the_last_line_adds_up_all_stages(
+def test_the_last_line_adds_up_all_batches(
     selection: str,
     exit_code: int,
     summary: str,
@@ -38,13 +38,13 @@ def test_the_last_line_adds_up_all_stages(
     monkeypatch.delenv("PYTEST_ADDOPTS", raising=False)
     (tmp_path / "test_example.py").write_text(TESTS, encoding="utf-8")
     tests = Check("tests", (sys.executable, "-m", "pytest", str(tmp_path), "-k", selection))
-    assert run_stages([[tests], [PASSING]], tmp_path) == exit_code
+    assert run_batches([[tests], [PASSING]], tmp_path) == exit_code
     assert capsys.readouterr().out.splitlines()[-1] == summary
 
 
 def test_the_output_of_a_failed_command_is_shown(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     failing = Check("failing", (sys.executable, "-c", "raise SystemExit('unused import')"))
-    assert run_stages([[failing, PASSING]], tmp_path) == 1
+    assert run_batches([[failing, PASSING]], tmp_path) == 1
     assert "unused import" in capsys.readouterr().out
 
 
@@ -57,4 +57,4 @@ def test_a_waiting_check_takes_the_first_free_place(tmp_path: Path) -> None:
         "last": f"is_early = not os.path.exists({str(second)!r}); os.mkdir({str(last)!r}); assert not is_early",
     }
     checks = [Check(name, (sys.executable, "-c", f"import os, time\n{script}")) for name, script in scripts.items()]
-    assert run_stages([checks], tmp_path, at_once=2) == 0
+    assert run_batches([checks], tmp_path, at_once=2) == 0
