@@ -26,10 +26,10 @@ export function taskInFrame(task, frame) {
 }
 
 /** Chooses among the scores that the kernel has worded. There are none before the first result. */
-function score({ scores }, goals) {
+function score(task, goals) {
   const counted = goals.filter((goal) => goal.verdict !== "hidden");
   const passed = counted.filter((goal) => goal.verdict === "passed");
-  return scores?.[counted.length][passed.length] ?? "";
+  return task.scores?.[counted.length][passed.length] ?? "";
 }
 
 /**
