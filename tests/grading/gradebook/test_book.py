@@ -230,10 +230,8 @@ def test_the_command_line_returns_points_and_reports_the_history(tmp_path, root,
     assert "nothing to change" in capsys.readouterr().err
 
 
-def test_an_answer_that_a_later_run_doubts_does_not_count_with_its_stored_score(url: str, root: Path) -> None:
-    group = Class(url, root)
+@pytest.mark.slow
+def test_an_answer_that_a_later_run_doubts_does_not_count_with_its_stored_score(group) -> None:
     group.grade(graded("ada", 3))
     group.grade(graded("ada", None, status="ambiguous"))
-    mark = group.mark("ada")
-    group.book.close()
-    assert mark is None
+    assert group.mark("ada") is None
