@@ -82,7 +82,10 @@ export class KernelConnection {
     if (this.#isReconnecting) return;
     this.#setReleased(false);
     await this.#replaceConnection(async () => {
-      await session.sessionManager.refreshRunning(); // After a server restart, this ends the stale session.
+      // This ends a session that the server no longer has. The first call may only join a request that is under way,
+      // whose response is from before the loss.
+      await session.sessionManager.refreshRunning();
+      await session.sessionManager.refreshRunning();
       const kernel = session.session?.kernel;
       if (!kernel || kernel.status === "dead")
         await session.changeKernel({ name: this.#kernelName ?? session.specsManager.specs.default });

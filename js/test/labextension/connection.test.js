@@ -96,3 +96,15 @@ for (const [name, requestKernelInfo, restarts] of [
     assert.equal(events.at(-1), "ready");
   });
 }
+
+test("reconnecting does not trust a list of sessions that was requested before the kernel ended", async () => {
+  const { context, connection, events, change } = openNotebook();
+  change(newKernel("python3"));
+  const responsesUnderWay = [context.session];
+  context.sessionManager.refreshRunning = async () => (context.session = responsesUnderWay.shift() ?? null);
+  const startSession = context.changeKernel;
+  context.changeKernel = (model) => (context.session ? Promise.reject(new Error("404")) : startSession(model));
+  change({ status: "dead" });
+  await connection.reconnect();
+  assert.equal(events.at(-1), "ready");
+});
