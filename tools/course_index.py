@@ -211,7 +211,7 @@ def _navigation(outline: Outline, chapter: Chapter, page: Page) -> str:
     text = f"---\n\nPrevious: {_link(page, previous)}"
     if position + 1 < len(pages):
         text += f" · **Next: {_link(page, pages[position + 1])}**"
-    if page in outline.essentials[-1:]:
+    if outline.ends_essentials(page):
         text += f" · These were the essentials, so you can also [choose a topic](../{START_PAGE}#Choose-a-topic)."
     return text
 

@@ -116,6 +116,10 @@ class Outline:
         """The core lessons on which every chapter builds."""
         return [page for chapter in self.chapters for page in chapter.pages if page.core and page.part == ESSENTIALS]
 
+    def ends_essentials(self, page: Page) -> bool:
+        """Return whether a page is the one after which a learner may choose any topic."""
+        return page in self.essentials[-1:]
+
     def lessons_needed(self, chapter: Chapter) -> list[Page]:
         """Return the lessons of other chapters, beyond the essentials, on which a chapter's core lessons build."""
         lessons = [page for page in chapter.pages if page.core] or chapter.pages
@@ -249,6 +253,7 @@ def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, A
     def page_data(page: Page) -> dict[str, Any]:
         tasks = [{"id": task, "title": find_task(task, exercises).title} for task in page.tasks]
         facts = {"minutes": page.minutes, "core": page.core, "part": page.part, "experiment": page.experiment}
+        facts["ends_essentials"] = outline.ends_essentials(page)
         return {"path": f"notebooks/{page.file}", "title": page.title, **facts, "tasks": tasks}
 
     def exercise_data(name: str) -> dict[str, Any]:

@@ -64,6 +64,13 @@ def test_every_entry_of_the_course_panel_has_a_notebook() -> None:
     assert [path for path in paths if not (content_dir("notebooks").parent / path).is_file()] == []
 
 
+@pytest.mark.slow
+def test_only_the_last_lesson_of_the_essentials_offers_the_topics() -> None:
+    pages = outline_data(course_outline())["chapters"][0]["pages"]
+    [last] = [index for index, page in enumerate(pages) if page["ends_essentials"]]
+    assert pages[1]["part"] == pages[last]["part"] != pages[last + 1]["part"]
+
+
 def test_no_replaced_task_is_still_in_the_course() -> None:
     replaced = outline_data(course_outline())["replaced"]
     assert "project/backup" in replaced

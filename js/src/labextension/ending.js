@@ -39,7 +39,7 @@ export function ending(course, step, navigator) {
   }
   const incomplete = `Your tasks ${endsChapter ? "in this chapter" : "on this page"}`;
   const movesOn = { "data-key": "next", onclick: () => navigator.moveOn(next.path) };
-  const endsEssentials = step.part === "Essentials" && next?.part !== step.part;
+  const endsEssentials = step.ends_essentials;
   const { start } = course.outline;
   const toTopics = { "data-key": "topics", onclick: () => navigator.open(start.path, { fragment: "#Choose-a-topic" }) };
   return [
