@@ -272,6 +272,8 @@ export class Navigator {
     for (const other of replaced) if (other !== lesson && other !== this.#waiting) await this.#leave(other);
     this.#followCurrent();
     if (task) lesson?.revealTask(task);
+    // The start page opens its task unasked, whose goals would cover the section that the learner wants.
+    if (fragment && path === this.#course.outline?.start?.path) lesson?.docks.task?.close();
     if (fragment) panel.setFragment(fragment);
   }
 
