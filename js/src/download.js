@@ -1,7 +1,12 @@
 /** Lets the browser save a ZIP file, whose content is `encoded` in base64. */
 export function saveFile(name, encoded) {
   const bytes = Uint8Array.from(atob(encoded), (character) => character.charCodeAt(0));
-  const href = URL.createObjectURL(new Blob([bytes], { type: "application/zip" }));
+  saveBlob(name, new Blob([bytes], { type: "application/zip" }));
+}
+
+/** Lets the browser save any file. */
+export function saveBlob(name, blob) {
+  const href = URL.createObjectURL(blob);
   Object.assign(document.createElement("a"), { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60000);
 }

@@ -42,7 +42,7 @@ COMMANDS: Mapping[str, Subcommand] = {
     "course": Subcommand("k8scourse.cli.course", "create a course, assign and grade", "grading"),
     "task": Subcommand("k8scourse.cli.task", "draft, validate, build and list tasks", "grading"),
     "gradebook": Subcommand("k8scourse.cli.gradebook", "override, release and audit grades", "grading"),
-    "work": Subcommand("k8scourse.cli.work", "open, hand in, download or restore your work", "notebook"),
+    "work": Subcommand("k8scourse.cli.work", "open, hand in, download, restore or replay work", "notebook"),
     "progress": Subcommand("k8scourse.cli.progress", "show your progress in the course", "notebook"),
     "scenario": Subcommand("k8scourse.cli.scenario", "run or check scenarios", "grading"),
     "serve": Subcommand("k8scourse.cli.serve", "serve a simulated cluster to kubectl and other clients", "server"),

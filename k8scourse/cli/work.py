@@ -1,4 +1,4 @@
-"""`k8scourse work`: open and hand in assignments, and move a learner's work between computers."""
+"""`k8scourse work`: open and hand in assignments, move a learner's work between computers, and replay a report."""
 
 from __future__ import annotations
 
@@ -10,15 +10,20 @@ from pathlib import Path
 from k8scourse.cli.subparsers import SubParsers
 from k8scourse.course.learner.archive import ArchiveError, hand_in, open_assignment, pack_work, restore_work
 from k8scourse.course.learner.lab import sync_work_folder
+from k8scourse.course.learner.problem_report.file_format import MAX_REPORT_BYTES, parse_report
+from k8scourse.course.learner.problem_report.replay import replay
 from k8scourse.course.learner.progress import working_folder
 from k8scourse.course.learner.work_folder import OUTLINE_FILE
 from k8scourse.course.tasks.assignment_file import AssignmentError
+from k8scourse.errors import K8sCourseError
+from k8scourse.grading.sanitize import printable
+from k8scourse.session.event_sourcing import STYLE
 
 
 def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     """Register the ``work`` subcommand."""
     parser = subparsers.add_parser(
-        "work", description="Open and hand in assignments, or download and restore your work."
+        "work", description="Open and hand in assignments, download and restore your work, or replay a report."
     )
     verbs = parser.add_subparsers(dest="verb", required=True, metavar="VERB")
 
@@ -38,6 +43,13 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     restore = add("restore", _restore, "merge such a file into your working folder, without overwriting your changes")
     for verb in (download, restore):
         verb.add_argument("file", type=Path, metavar="FILE", help="the zip file")
+    replaying = verbs.add_parser(
+        "replay",
+        help="replay a file from Report a problem",
+        description="Repeat the commands in a file from Report a problem, and check the result. This changes no files.",
+    )
+    replaying.add_argument("file", type=Path, metavar="FILE")
+    replaying.set_defaults(run_command=_replay)
     parser.set_defaults(run_command=main)
     return parser
 
@@ -94,6 +106,18 @@ def _download(args: argparse.Namespace, folder: Path) -> None:
 
 def _restore(args: argparse.Namespace, folder: Path) -> None:
     print(*restore_work(args.file.read_bytes(), folder).notes, sep="\n")
+
+
+def _replay(args: argparse.Namespace) -> int:
+    with args.file.open("rb") as file:
+        content = file.read(MAX_REPORT_BYTES + 1)
+    try:
+        for text in filter(None, replay(parse_report(content))):
+            # A command can print codes that would control this terminal.
+            print(printable(STYLE.sub("", text).expandtabs()).removesuffix("\n"), flush=True)
+    except K8sCourseError as error:
+        return _fail(printable(f"{args.file}: {error}"))
+    return 0
 
 
 def _write_new(path: Path, content: bytes) -> None:

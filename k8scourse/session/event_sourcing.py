@@ -23,7 +23,7 @@ MAX_RUN_SECONDS = 600
 _MAX_RACES = 5
 _STEPS_BETWEEN_ACTIONS = 10_000_000
 """The step limit for other users of a sandbox's cluster, which stops only endless loops."""
-_STYLE = re.compile(r"\x1b\[\d+m")
+STYLE = re.compile(r"\x1b\[\d+m")
 
 
 def typing(command: str, terminal: TerminalSession) -> Iterator[Action]:
@@ -83,7 +83,7 @@ class EventSourcedSession:
         """
         self.sync()
         printed = [self.do(action) for action in typing(command, self.session.terminal)]
-        text = _STYLE.sub("", "".join(printed))
+        text = STYLE.sub("", "".join(printed))
         return Output(stdout=text, terminal=text, exit_code=self.session.terminal.exit_code)
 
     def write(self, path: str, text: str) -> None:
@@ -97,7 +97,7 @@ class EventSourcedSession:
             OSError: If the file cannot be saved.
         """
         if problem := self.do(Action("write", text, path)):
-            raise OSError(_STYLE.sub("", problem).strip())
+            raise OSError(STYLE.sub("", problem).strip())
 
     def do(self, action: Action) -> str:
         """Perform and save any action, and return the text to print. An action that exceeds a limit is left out.

@@ -16,10 +16,10 @@ from k8scourse.course.learner.lesson_folder import LessonFolder
 from k8scourse.course.learner.magics import CourseMagics
 from k8scourse.course.learner.ordered_requests import Message, OrderedRequests
 from k8scourse.course.learner.task_card import TaskCard
+from k8scourse.session.action_log import ActionLog
 from k8scourse.widgets.requests import REQUEST_LOCK
 
 if TYPE_CHECKING:
-    from k8scourse.session.action_log import ActionLog
     from k8scourse.widgets.experiment import ExperimentWidget
     from k8scourse.widgets.workbench import BaseWorkbench
 
@@ -39,6 +39,8 @@ class LessonService:
         self._notebook: str | None = None
         self._client: str | None = None
         self._counted_lines: tuple[ActionLog | None, int] = None, 0
+        self._cell_runs: list[tuple[ActionLog, int, str]] = []
+        ipython.events.register("pre_run_cell", self._record_cell_run)
         ipython.events.register("post_run_cell", self._follow_cell)
 
     def connect(self, channel: Any, _message: object) -> None:
@@ -67,6 +69,7 @@ class LessonService:
             "warm_up": self._warm_up,
             "warm_up_task": self._warm_up_task,
             "transfer": self._transfer,
+            "report": self._report,
         }
         with REQUEST_LOCK:
             return handlers[kind](request)
@@ -124,6 +127,19 @@ class LessonService:
         workbench = self._workbenches.get("")
         return workbench if workbench is not None and workbench.cluster is self._lesson.find_cluster() else None
 
+    def _after_terminal(self, source: str) -> tuple[ActionLog, int, str]:
+        """Return a cell with its place among the commands in the lesson's terminal, as `lesson_report` needs it."""
+        workbench = self._lesson_workbench
+        log = workbench.model.action_log if workbench else ActionLog()
+        return log, len(log.actions), source
+
+    def _record_cell_run(self, info: Any) -> None:
+        cell = Cell("", info.raw_cell)
+        if cell.is_setup:
+            self._cell_runs = []
+        elif cell.uses_cluster:
+            self._cell_runs.append(self._after_terminal(cell.source))
+
     def _follow_cell(self, result: Any) -> None:
         """Record a cell that has run, and play it by itself and at once, even if others are already waiting."""
         if result is not None and result.info is not None:
@@ -142,6 +158,7 @@ class LessonService:
         if is_new:
             self._notebook = request["notebook"]
             self._cells.start(None)
+            self._cell_runs = []
             if line := request.get("lesson"):
                 self._lesson.start_lesson(line)
                 self._cells.start(request.get("setup"))
@@ -241,6 +258,28 @@ class LessonService:
         task, variant = self._course.task(request["task"].partition(" ")[0])
         starting_state(task, task.instance(variant))
         return {}
+
+    def _report(self, request: Message) -> Message:
+        """Return the kernel's part of a problem report. If the page has lost its kernel, this is a new one."""
+        from k8scourse.course.learner.problem_report import collect
+        from k8scourse.course.learner.problem_report.file_format import Report, format_report
+        from k8scourse.course.learner.progress import Progress
+        from k8scourse.course.learner.sandbox import LOG_FILE
+
+        if handout := request.get("handout"):
+            self._course.select_handout(handout)
+        if request.get("target") == "sandbox":
+            report = Report({"Sandbox": "open"}, ActionLog(Progress().folder / LOG_FILE).actions)
+        elif request.get("target"):
+            name = self._course.select(request["target"])
+            report = collect.task_report(*self._course.task(name), self._course.action_log(name))
+        elif experiment := request.get("experiment"):
+            report = collect.experiment_report(experiment["name"], experiment.get("text"))
+        elif request.get("lesson") and self._notebook:
+            report = collect.lesson_report(request["lesson"], [*self._cell_runs, self._after_terminal("")])
+        else:
+            report = Report()
+        return {"text": format_report(report), "contents": collect.describe_contents(report)}
 
     def _transfer(self, request: Message) -> Message:
         from k8scourse.course.learner.replies import REPLIES

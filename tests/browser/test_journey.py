@@ -19,14 +19,18 @@ import pytest
 from lab_in_browser import TOKEN, Lab, axe_findings, memory_samples, notebook_of, running_as_installed, running_course
 from playwright.sync_api import Locator, Page, expect
 
+from k8scourse import __version__
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner import lab as lab_module
 from k8scourse.course.learner.archive import restore_work
+from k8scourse.course.learner.problem_report.file_format import parse_report
+from k8scourse.course.learner.problem_report.replay import replay
 from k8scourse.course.learner.work_folder import cell_sources
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.host.build import build_id
 from tests.earlier_work import download_of
 
 TASK = find_task("concepts/adapt-a-tutorial")
@@ -196,6 +200,25 @@ def solve_the_task_in_the_terminal(learner: Learner) -> None:
     learner.look("05-next")
 
 
+def report_a_problem(learner: Learner, logged: str) -> str:
+    """Read and download a report with the keyboard, and return its replay."""
+    page = learner.page
+    learner.show_panel().get_by_role("button", name="Report a problem").press("Enter")
+    text = page.get_by_role("region", name="Text of the file")
+    expect(text).to_contain_text(logged)
+    assert axe_findings(page, page.get_by_role("dialog")) == []
+    with page.expect_download() as download:
+        for key in ("Tab", "Tab", "Enter"):
+            page.keyboard.press(key)
+    content = download.value.path().read_bytes()
+    assert content.decode() == text.text_content()
+    page.keyboard.press("Escape")
+    expect(page.get_by_role("button", name="Course", exact=True)).to_be_focused()
+    report = parse_report(content)
+    assert (report.fields["Version"], report.fields["Build"]) == (__version__, build_id())
+    return "\n".join(replay(report))
+
+
 def solve_the_exercise_in_the_editor(learner: Learner) -> None:
     learner.notebook.get_by_role("link", name="an exercise").click()
     learner.expect_notebook(EXERCISE.title)
@@ -208,6 +231,7 @@ def solve_the_exercise_in_the_editor(learner: Learner) -> None:
     reconnect = learner.page.get_by_role("button", name="Reconnect")
     expect(reconnect).to_be_visible()
     learner.look("07-kernel-lost")
+    assert "configmap/before-the-break created" in report_a_problem(learner, "$ kubectl create configmap")
     reconnect.click()
     learner.expect_terminal("configmap/before-the-break created")
     learner.type("kubectl delete configmap before-the-break")

@@ -138,6 +138,7 @@ class Experiment {
   #playSoon() {
     clearTimeout(this.#timer);
     this.root.dataset.state = "computing";
+    this.root.dataset.fileText = this.#text; // For Report a problem, which must not depend on this kernel.
     const pause = this.controls.mayBeDragging ? DRAG_PAUSE_MS : 0;
     this.#timer = setTimeout(() => this.play(this.#text), this.view.hasFocus ? TYPING_PAUSE_MS : pause);
   }

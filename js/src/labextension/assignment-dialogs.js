@@ -2,21 +2,10 @@
 import { pageEdits } from "../edits.js";
 import { dueText } from "./assignment.js";
 import { itemMark, pointsText } from "./assignment-views.js";
+import { actions, showModal } from "./dialog.js";
 import { button, h, mainButton } from "./elements.js";
 
-/** JupyterLab's own dialog takes Enter from a text area, and cannot stay open after a button was pressed. */
-function showModal(title, subtitle, ...content) {
-  const attributes = { class: "k8s-dialog", "aria-label": title, "data-lm-suppress-shortcuts": "true" };
-  const dialog = h("dialog", attributes, h("h2", {}, title), h("small", {}, subtitle), content);
-  dialog.addEventListener("close", () => dialog.remove());
-  document.body.append(dialog);
-  dialog.showModal();
-  return dialog;
-}
-
 const closing = (dialog) => new Promise((resolve) => dialog.addEventListener("close", resolve));
-
-const actions = (...controls) => h("div", { class: "k8s-dialog-actions" }, controls);
 
 /**
  * Asks for the learner's ID until `open` accepts it.

@@ -24,6 +24,13 @@ export class ExperimentHost {
     return this.#page.codeCells.find((cell) => isOnly(sourceOf(cell), "experiment"));
   }
 
+  /** The experiment's name, and its file if the learner has changed it. Undefined on a page without one. */
+  get state() {
+    if (!this.cell) return undefined;
+    const text = this.#node.querySelector("[data-file-text]")?.dataset.fileText;
+    return { name: magicLine(sourceOf(this.cell), "experiment"), text };
+  }
+
   /** Takes the place of the cell, which is a new one after the notebook has been reloaded. */
   async place() {
     const { cell } = this;

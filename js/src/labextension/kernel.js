@@ -1,3 +1,4 @@
+import { PathExt } from "@jupyterlab/coreutils";
 import { KernelMessage } from "@jupyterlab/services";
 import { Protocol } from "./protocol.js";
 
@@ -19,6 +20,29 @@ export function protocolOf(kernel) {
   const protocol = connect(kernel);
   protocols.set(kernel, protocol);
   return protocol;
+}
+
+/**
+ * Starts a kernel in the working folder `root` for one action, and returns the action's result.
+ * @param {import("@jupyterlab/services").ServiceManager.IManager} services
+ * @param {string} root
+ * @param {(protocol: Protocol) => Promise<any>} action
+ */
+export async function withNewKernel({ sessions, kernelspecs }, root, action) {
+  await kernelspecs.ready;
+  const session = await sessions.startNew({
+    path: PathExt.join(root, "notebooks", `transfer-${Date.now()}`),
+    name: "My work",
+    type: "console",
+    kernel: { name: kernelspecs.specs.default },
+  });
+  try {
+    const protocol = protocolOf(session.kernel);
+    protocol.onSlow = (isSlow) => isSlow && protocol.close("The simulator does not respond. Try again.");
+    return await action(protocol);
+  } finally {
+    void session.shutdown();
+  }
 }
 
 /** Returns whether a message from the kernel says that another client has opened a lesson there. */

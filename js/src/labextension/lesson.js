@@ -328,6 +328,13 @@ export class Lesson {
     };
   }
 
+  /** What any kernel needs for a problem report about the workbench or the experiment that the learner sees. */
+  get reportRequest() {
+    const { lesson, handout, exercise } = this.#describe();
+    const target = this.docks.selected?.target ?? exercise;
+    return { lesson, handout, target, experiment: this.#presenter.experiment.state };
+  }
+
   #whenReady() {
     return this.protocol ? Promise.resolve(this.protocol) : new Promise((resolve) => this.#waiting.push(resolve));
   }

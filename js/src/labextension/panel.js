@@ -16,6 +16,7 @@ export const COMMANDS = {
   reset: "k8scourse:reset-lesson",
   theme: "k8scourse:toggle-theme",
   view: "k8scourse:toggle-course-view",
+  report: "k8scourse:report-problem",
 };
 const REVIEW_PAGE = "notebooks/review.ipynb";
 const SANDBOX_PAGE = "notebooks/sandbox.ipynb";
@@ -53,9 +54,11 @@ export class CoursePanel extends Widget {
       requestAnimationFrame(() => this.node.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" }));
       void course.refresh();
     });
-    this.node.addEventListener("click", ({ target }) => {
+    const close = ({ target }) => {
       if (target instanceof Element && target.closest("button")) this.node.hidePopover();
-    });
+    };
+    // The menu closes before a button acts, so that a dialog returns the focus to the Course button.
+    this.node.addEventListener("click", close, { capture: true });
   }
 
   get #isOpen() {
@@ -145,6 +148,7 @@ export class CoursePanel extends Widget {
       COMMANDS.reset,
       COMMANDS.theme,
       COMMANDS.view,
+      COMMANDS.report,
     ];
     const buttons = ids.map((id) => commandButton(this.#commands, id));
     return h("div", { class: "k8s-course-footer" }, buttons);

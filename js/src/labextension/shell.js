@@ -20,6 +20,7 @@ import { Navigator } from "./navigator.js";
 import { InterruptionNotice } from "./notice.js";
 import { COMMANDS, CoursePanel } from "./panel.js";
 import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
+import { reportProblem } from "./report.js";
 import { cellExecutor } from "./runner.js";
 import styles from "./shell.css";
 import {
@@ -156,6 +157,10 @@ function addCommands(app, course, navigator, transfer) {
     label: "Reset this lesson",
     isEnabled: () => navigator.currentLesson?.canReset ?? false,
     execute: () => navigator.currentLesson && transfer.reset(navigator.currentLesson),
+  });
+  commands.addCommand(COMMANDS.report, {
+    label: "Report a problem",
+    execute: () => reportProblem(app.serviceManager, course, navigator),
   });
   const otherTheme = () => (document.body.dataset.jpThemeLight === "false" ? "Light" : "Dark");
   commands.addCommand(COMMANDS.theme, {

@@ -6,7 +6,7 @@ import { pageEdits } from "../edits.js";
 import { askForId, confirmHandIn } from "./assignment-dialogs.js";
 import { BrowserFiles, toBase64 } from "./browser-files.js";
 import { h } from "./elements.js";
-import { protocolOf } from "./kernel.js";
+import { withNewKernel } from "./kernel.js";
 import { locate } from "./save-status.js";
 import { isStaticSite } from "./static-site.js";
 
@@ -205,22 +205,7 @@ export class Transfer {
   async #withKernel(action) {
     const { currentLesson, lessons } = this.#navigator;
     const running = [currentLesson, ...lessons].find((lesson) => lesson?.protocol && this.#course.pageAt(lesson.path));
-    if (running) return action(running.protocol);
-    const { sessions, kernelspecs } = this.#app.serviceManager;
-    await kernelspecs.ready;
-    const session = await sessions.startNew({
-      path: PathExt.join(this.#course.root, "notebooks", `transfer-${Date.now()}`),
-      name: "My work",
-      type: "console",
-      kernel: { name: kernelspecs.specs.default },
-    });
-    try {
-      const protocol = protocolOf(session.kernel);
-      protocol.onSlow = (isSlow) => isSlow && protocol.close("The simulator does not respond. Try again.");
-      return await action(protocol);
-    } finally {
-      void session.shutdown();
-    }
+    return running ? action(running.protocol) : withNewKernel(this.#app.serviceManager, this.#course.root, action);
   }
 }
 

@@ -41,7 +41,7 @@ T = TypeVar("T")
 Reader = Callable[[str], bytes | None]
 """Returns a file of the working folder, or None if it does not exist."""
 
-_MALFORMED = (ValueError, LookupError, TypeError, AttributeError, RecursionError, OverflowError)
+MALFORMED = (ValueError, LookupError, TypeError, AttributeError, RecursionError, OverflowError)
 """What using a handout or a notebook with the wrong structure raises."""
 
 
@@ -142,7 +142,7 @@ def _notebook(item: Item) -> dict[str, Any]:
         if (handout.id, handout.raw["variant"]) != (item.id, item.variant):
             raise ValueError(item.id)
         return handout_notebook(handout)
-    except _MALFORMED:
+    except MALFORMED:
         raise AssignmentError(f"{item.id} in the assignment is invalid; ask your instructor for a new file") from None
 
 
@@ -151,7 +151,7 @@ def _own_cells(content: bytes | None, item: Item) -> list[dict[str, Any]] | None
     try:
         cells = plain_notebook(json.loads(content or b""))["cells"]
         generated = {"".join(cell["source"]).strip() for cell in _notebook(item)["cells"]}
-    except _MALFORMED:
+    except MALFORMED:
         return None
     if item.kind == "exercise":
         # The introduction and the setup may be those of another version.

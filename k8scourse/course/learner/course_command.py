@@ -103,21 +103,24 @@ def _check(attempt: OpenTask, *, shows_details: bool) -> str:
     result = attempt.terminal_check()
     if result is None:
         return "This check takes longer, so it continues in the background. The task panel will show its result."
+    return describe_check(attempt.session, result, shows_details=shows_details, offers_fix=attempt.offers_fix)
+
+
+def describe_check(session: TaskSession, result: TaskResult, *, shows_details: bool, offers_fix: bool) -> str:
+    """Return what `course check` prints for a result."""
     lines: list[str] = []
-    for goal in goals_of(attempt.instance, result, has_feedback=True):
+    for goal in goals_of(session.instance, result, has_feedback=True):
         note = " (not checked yet)" if goal.verdict == "waiting" else ""
         lines += [f"{_MARKS[goal.verdict]} {goal.text}{note}", *(f"      {line}" for line in goal.feedback)]
         lines += [f"      {line}" for line in str(goal.diagnosis or "").splitlines()]
         if goal.diagnosis and shows_details:
             lines += [f"      {line}" for line in goal.diagnosis.details]
-        if goal.diagnosis and goal.diagnosis.fix and attempt.offers_fix:
+        if goal.diagnosis and goal.diagnosis.fix and offers_fix:
             lines.append("      `course fix` shows the fix.")
-    for violation in attempt.session.violations:
-        lines.append(f"Warning: {violation.sentence} {remedy_for_rule(attempt.session, violation.step)}")
-    lines += [
-        f"{problem.heading} {problem.text}".strip() for problem in problems_of(attempt.task, attempt.session, result)
-    ]
-    return "\n".join([*lines, summary_of(attempt.instance, result)])
+    for violation in session.violations:
+        lines.append(f"Warning: {violation.sentence} {remedy_for_rule(session, violation.step)}")
+    lines += [f"{problem.heading} {problem.text}".strip() for problem in problems_of(session.task, session, result)]
+    return "\n".join([*lines, summary_of(session.instance, result)])
 
 
 def _hint(attempt: OpenTask) -> str:

@@ -15,9 +15,11 @@ from collections.abc import Sequence
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from k8scourse import __version__
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner.work_folder import OUTLINE_FILE, copy_course, fingerprint
 from k8scourse.course.outline import course_notebooks, outline_data, read_outline
+from k8scourse.host.build import build_id
 from k8scourse.host.installation import install_hint
 
 FOLDER = "work"
@@ -89,6 +91,9 @@ def sync_work_folder(folder: Path) -> list[str]:
             )
     exercises = content_dir("exercises")
     outline = outline_data(read_outline(content_dir("notebooks"), exercises), exercises)
+    # These go into a problem report. The static site's kernel has no source from which to compute the build.
+    outline["version"] = __version__
+    outline["build"] = build_id()
     # With these, the extension finds the copies that are out of date: edited ones, and those that a browser keeps.
     outline["versions"] = {name: fingerprint(path.read_bytes()) for name, path in original_notebooks().items()}
     (folder / OUTLINE_FILE).write_text(json.dumps(outline, indent=1) + "\n", encoding="utf-8")

@@ -12,7 +12,7 @@ from IPython.core.magic import Magics, cell_magic, line_magic, magics_class, no_
 from k8scourse.course.learner.cluster_magics import register_cluster_magics
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.scenario.diagnostics import one_of
-from k8scourse.session.action_log import has_work
+from k8scourse.session.action_log import ActionLog, has_work
 
 if TYPE_CHECKING:
     from k8scourse.course.checking.result import TaskResult
@@ -87,6 +87,16 @@ class CourseMagics(Magics):
         if known is None or (is_opening and known.draw is not None and not has_work(known.action_log.actions)):
             self._attempts[key] = Attempt(task, variant, self._folder)
         return self._attempts[key]
+
+    def action_log(self, name: str) -> ActionLog:
+        """Return the log of a task without opening it, which would replay the log. Raises OSError."""
+        from k8scourse.course.learner.attempt import attempt_path
+        from k8scourse.course.learner.progress import Progress, progress_key
+
+        seed = self._seeds.get(name, SELF_STUDY)
+        if known := self._attempts.get((name, seed)):
+            return known.action_log
+        return ActionLog(Progress(self._folder).folder / f"{attempt_path(progress_key(name, seed))}.jsonl")
 
     @no_var_expand
     @cell_magic

@@ -66,7 +66,7 @@ def open_sandbox(folder: Path | None = None) -> EventSourcedSession:
     Raises:
         OSError: If the saved work cannot be read.
     """
-    sandbox = EventSourcedSession(_new_session, ActionLog(Progress(folder).folder / LOG_FILE))
+    sandbox = EventSourcedSession(sandbox_session, ActionLog(Progress(folder).folder / LOG_FILE))
     if has_work(sandbox.action_log.actions) and sandbox.action_log.settings.get(_OPENED_VERSION) != __version__:
         sandbox.notices.insert(0, _UPDATED)
     sandbox.remember(_OPENED_VERSION, __version__)
@@ -150,7 +150,8 @@ class _SandboxSession(Session):
         return note(_OWN_FILES) if lacks_path and not has_added_files else ""
 
 
-def _new_session(_actions: list[Action]) -> Session:
+def sandbox_session(_actions: list[Action]) -> Session:
+    """Return the sandbox in its starting state."""
     cluster = Cluster.from_config(PRACTICE_CLUSTER, workspace=_SandboxFiles())
     cluster.run(_STARTUP_TIME)
     cluster.workspace.write_text(_MANIFEST_FILE, _MANIFEST)

@@ -1,0 +1,58 @@
+import { PathExt } from "@jupyterlab/coreutils";
+import { saveBlob } from "../download.js";
+import { actions, showModal } from "./dialog.js";
+import { button, h, mainButton } from "./elements.js";
+import { withNewKernel } from "./kernel.js";
+import { REPORT_FILE, reportBody, reportHead } from "./report-text.js";
+import { isStaticSite } from "./static-site.js";
+
+const NEXT_STEP = "Attach the file to an issue in the course's repository, or give it to your instructor.";
+const NEXT_STEP_IN_CLASS = "This is assigned work, so give the file to your instructor, and do not publish it.";
+
+/**
+ * Shows a report about the open page, and offers to download it. That works at once, even if no kernel ever responds.
+ * @param {import("@jupyterlab/services").ServiceManager.IManager} services
+ * @param {import("./course.js").Course} course
+ * @param {import("./navigator.js").Navigator} navigator
+ */
+export async function reportProblem(services, course, { currentLesson: lesson, currentPath: path }) {
+  const head = reportHead({
+    Version: course.outline.version,
+    Build: course.outline.build,
+    Application: isStaticSite() ? "static site" : "JupyterLab",
+    Page: path && PathExt.relative(course.root, path),
+    Simulator: lesson && (lesson.interruption ?? (lesson.protocol ? "running" : "starting")),
+  });
+  const isAssigned = course.assignments.some(({ items }) => items.some((item) => item.path === path));
+  const { text, contents, status } = showReport(head, isAssigned ? NEXT_STEP_IN_CLASS : NEXT_STEP);
+  if (!lesson) return;
+  const { protocol, reportRequest } = lesson;
+  const ask = (kernel) => kernel.ask("report", reportRequest);
+  const askOwnKernel = protocol ? () => lesson.sendEdits().then(() => ask(protocol)) : undefined;
+  status.textContent = "Collecting your log…";
+  try {
+    const body = await reportBody(askOwnKernel, () => withNewKernel(services, course.root, ask));
+    text.append(body.text);
+    contents.append(...body.contents.map((sentence) => h("li", {}, sentence)));
+    status.textContent = body.contents.length ? "Your log is included." : "No task is open, so there is no log.";
+  } catch (error) {
+    console.warn("k8scourse: no log for the report", error);
+    status.textContent = "Your log could not be read. The file is useful without it.";
+  }
+}
+
+/** Opens the dialog, and returns the parts that change when the log arrives. */
+function showReport(head, nextStep) {
+  const text = h("pre", { tabindex: "0", role: "region", "aria-label": "Text of the file", autofocus: "" }, head);
+  const contents = h("ul", {}, h("li", {}, "The version of the course, this page, and whether the simulator runs."));
+  const status = h("small", { role: "status" });
+  const onclick = () => saveBlob(REPORT_FILE, new Blob([text.textContent], { type: "text/plain" }));
+  const dialog = showModal(
+    "Report a problem",
+    "Nothing is sent. Read the file first, and do not share a real password that you have typed.",
+    h("div", { class: "k8s-report" }, h("b", {}, "The file contains:"), contents, text),
+    h("p", {}, nextStep),
+    actions(status, button("Close", { onclick: () => dialog.close() }), mainButton("Download the file", { onclick })),
+  );
+  return { text, contents, status };
+}
