@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
-from lab_in_browser import axe_findings, running_course
+from lab_in_browser import Lab, axe_findings, running_course
 from playwright.sync_api import Locator, Page, Route, expect
 from site_in_browser import Site
 
@@ -39,7 +39,7 @@ def course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Course:
         "due": "2030-03-01 23:59",
     }
     course.use_worksheet("Student,ID,SIS Login ID,Section,Homework (9)\nAda Lovelace,201,ada,K,\n")
-    course.run("course", "assign", "homework")
+    course.hand_out()
     return course
 
 
@@ -151,7 +151,7 @@ def test_work_survives_a_new_server_and_a_corrected_file(page: Page, course: Cou
 
 
 def test_a_written_answer_outlives_a_failed_write_and_another_version(
-    page: Page, course: Course, tmp_path: Path
+    page: Page, course: Course, course_lab: Lab
 ) -> None:
     def refuse_writes(route: Route) -> None:
         if route.request.method == "PUT":
@@ -159,39 +159,38 @@ def test_a_written_answer_outlives_a_failed_write_and_another_version(
         else:
             route.continue_()
 
-    with running_course(tmp_path / "home") as lab:
-        Learner(page, lab, START)
-        dialog = upload(page, "Open assignment", FILE)
-        dialog.get_by_label("Your ID").fill("ada")
-        page.keyboard.press("Enter")
-        page.get_by_role("button", name="Why?").click()
-        expect(dialog.get_by_label("Your answer")).to_be_focused()
-        page.route("**/why.md*", refuse_writes)
-        page.keyboard.type(ANSWER)
-        expect(dialog.get_by_role("status")).to_contain_text("No space left")
-        inspect(dialog, "not-saved")
-        page.keyboard.press("Escape")
-        expect(page.locator(".k8s-bar-saved")).to_have_text("Not saved")
-        menu(page).get_by_role("button", name="Hand in").click()
-        expect(dialog).to_contain_text("No space left")
+    Learner(page, course_lab, START)
+    dialog = upload(page, "Open assignment", FILE)
+    dialog.get_by_label("Your ID").fill("ada")
+    page.keyboard.press("Enter")
+    page.get_by_role("button", name="Why?").click()
+    expect(dialog.get_by_label("Your answer")).to_be_focused()
+    page.route("**/why.md*", refuse_writes)
+    page.keyboard.type(ANSWER)
+    expect(dialog.get_by_role("status")).to_contain_text("No space left")
+    inspect(dialog, "not-saved")
+    page.keyboard.press("Escape")
+    expect(page.locator(".k8s-bar-saved")).to_have_text("Not saved")
+    menu(page).get_by_role("button", name="Hand in").click()
+    expect(dialog).to_contain_text("No space left")
 
-        address = page.url
-        page.goto("about:blank")
-        page.unroute("**/why.md*")
-        (answer,) = lab.work.glob("assignments/*/why.md")
-        answer.write_text("From another window.", "utf-8")
-        page.goto(address)
-        menu(page).get_by_role("button", name="Why?").click()
-        editor = dialog.get_by_label("Your answer")
-        expect(editor).to_have_value(re.compile(rf"^{ANSWER}\n.*\nFrom another window\.$", re.S))
+    address = page.url
+    page.goto("about:blank")
+    page.unroute("**/why.md*")
+    (answer,) = course_lab.work.glob("assignments/*/why.md")
+    answer.write_text("From another window.", "utf-8")
+    page.goto(address)
+    menu(page).get_by_role("button", name="Why?").click()
+    editor = dialog.get_by_label("Your answer")
+    expect(editor).to_have_value(re.compile(rf"^{ANSWER}\n.*\nFrom another window\.$", re.S))
 
-        answer.write_text("From a third window.", "utf-8")
-        page.keyboard.type(" And I type on.", delay=30)
-        expect(editor).to_have_value(re.compile(r"window\. And I type on\.\n.*\nFrom a third window\.$", re.S))
-        expect(dialog.get_by_role("status")).to_have_text("Saved")
-        inspect(dialog, "conflict")
-        assert answer.read_text("utf-8") == editor.input_value()
-        page.goto("about:blank")
+    answer.write_text("From a third window.", "utf-8")
+    page.keyboard.type(" And I type on.", delay=30)
+    expect(editor).to_have_value(re.compile(r"window\. And I type on\.\n.*\nFrom a third window\.$", re.S))
+    expect(dialog.get_by_role("status")).to_have_text("Saved")
+    inspect(dialog, "conflict")
+    assert answer.read_text("utf-8") == editor.input_value()
+    page.goto("about:blank")
 
 
 @pytest.mark.xdist_group("site")

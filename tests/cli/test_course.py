@@ -18,6 +18,7 @@ from k8scourse.course.exam.model import Exam
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.handout import variant_id
 from k8scourse.grading.classroom.course import load_course
+from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.execution.dask_pool import _remote_request
 from k8scourse.grading.execution.request_handlers import handle_request
@@ -52,6 +53,12 @@ def edit(name: str, old: str, new: str) -> None:
     text = Path(name).read_text()
     assert old in text
     Path(name).write_text(text.replace(old, new, 1))
+
+
+def hand_out_homework() -> None:
+    """Write the handouts without validating the example exercise again, which takes seconds."""
+    loaded = load_course(Path(), "homework")
+    hand_out(loaded, loaded.assignments["homework"])
 
 
 def solution(learner: str) -> str:
@@ -193,7 +200,7 @@ def test_a_hidden_question_is_asked_but_not_marked() -> None:
 
 def test_terminal_and_export_agree_on_late_work(capsys) -> None:
     edit("roster.csv", "grace@example.org,", "grace@example.org,3d\nbob,,,")
-    assert main(["course", "assign", "homework"]) == 0
+    hand_out_homework()
     assert "2030-03-04T23:59" in (opened("grace", "work") / "assignment.json").read_text()
     for learner in ("ada", "grace"):
         folder = handed_out(learner, Path("submissions/homework", learner))
@@ -220,7 +227,7 @@ def test_a_remote_worker_needs_no_access_to_the_course(course) -> None:
 
 
 def test_the_autograder_runs_hidden_goals_and_hides_their_results(course, monkeypatch) -> None:
-    assert main(["course", "assign", "homework"]) == 0
+    hand_out_homework()
     edit(f"exercises/{OWN}/exercise.yaml", "nodes: 2", "nodes: 3")
     edit("course.yaml", "  midterm:", f"    regrade: [{OWN}]\n  midterm:")
     assert main(["course", "autograder", "homework"]) == 0
@@ -266,7 +273,7 @@ def test_the_penalty_of_a_course_is_stated_and_can_change_after_handing_out() ->
         return json.loads(Path("grades/homework/grades.jsonl").read_text().splitlines()[0])["grades"][0]["earned"]
 
     edit("course.yaml", "time_zone:", "penalty: 0.2\ntime_zone:")
-    assert main(["course", "assign", "homework"]) == 0
+    hand_out_homework()
     assert "20% of the points" in Path(f"handouts/homework/preview/{OWN}.ipynb").read_text()
     break_a_rule(Path("submissions/homework/ada"))
     assert earned() == 8
@@ -277,7 +284,7 @@ def test_the_penalty_of_a_course_is_stated_and_can_change_after_handing_out() ->
 @pytest.mark.slow
 def test_the_autograder_uses_the_penalty_of_the_course(course, monkeypatch) -> None:
     edit("course.yaml", "time_zone:", "penalty: 0.3\ntime_zone:")
-    assert main(["course", "assign", "homework"]) == 0
+    hand_out_homework()
     assert main(["course", "autograder", "homework"]) == 0
     home = course / "home"
     shutil.move("autograders/homework", home / "source")
@@ -326,7 +333,7 @@ def test_a_chapter_leaves_out_a_task_that_another_assignment_names() -> None:
 
 
 def test_opening_an_assignment_creates_the_working_folder() -> None:
-    assert main(["course", "assign", "homework"]) == 0
+    hand_out_homework()
     assert main(["work", "open", "handouts/homework/homework.assignment", "--id", "ada"]) == 0
     assert main(["work", "hand-in", "homework"]) == 0
 

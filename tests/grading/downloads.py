@@ -153,7 +153,7 @@ class Course:
         Path("course.yaml").write_text(yaml.safe_dump(settings))
 
     def hand_out(self) -> None:
-        """Write the handouts without validating the exercises, which have no solutions."""
+        """Write the handouts without validating the exercises, which takes seconds and needs their solutions."""
         self.write_settings()
         course = load_course(Path(), "homework")
         hand_out(course, course.assignments["homework"])

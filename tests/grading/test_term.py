@@ -37,7 +37,7 @@ def term(course: Course) -> Course:
     create_course(Path("example"), "term")
     shutil.copytree("example/exercises/deployments", "exercises/deployments")
     course.assignment = {"exercises": [EXERCISE]}
-    course.run("course", "assign", "homework")
+    course.hand_out()
     return course
 
 
