@@ -54,7 +54,7 @@ class ResourceInfo:
     short_names: tuple[str, ...] = ()
     namespaced: bool = True
     verbs: tuple[str, ...] = ()
-    subresources: Mapping[str, Subresource] = field(default_factory=dict, hash=False)
+    subresources: Mapping[str, Subresource] = field(default_factory=dict)
     categories: tuple[str, ...] = ()
     columns: tuple[Column, ...] = ()
     """Printer columns. Only custom resources have them, and always at least one."""
@@ -70,6 +70,10 @@ class ResourceInfo:
     """The name in validation messages: 'Pod', 'Deployment.apps'."""
     names: tuple[str, ...] = field(init=False, repr=False, compare=False)
     """All lowercase names that kubectl accepts, plural first."""
+
+    def __hash__(self) -> int:
+        """Use only the name, because discovery hashes all resources for each kubectl command."""
+        return hash(self.group_resource)
 
     def __post_init__(self) -> None:
         """Compute the derived names."""
