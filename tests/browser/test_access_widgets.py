@@ -85,9 +85,3 @@ def test_the_answer_for_one_person_stands_right_under_fields_that_keep_their_lab
         label, control = pair.locator("label").bounding_box(), pair.locator("input, select").bounding_box()
         assert label is not None and control is not None
         assert label["x"] == control["x"] and label["y"] < control["y"]
-
-
-def test_widgets_on_access_follow_what_other_cells_do(run_notebook: Run) -> None:
-    again = "_ = cluster.kubectl('create rolebinding kims -n prod --role=deployer --user=kim')"
-    page = run_notebook([MAKE, 'WhoCan(cluster, "delete", "pods", namespace="prod")', again])
-    expect(page.locator(".k8s-explorer .k8s-summary")).to_contain_text("user kim")

@@ -87,12 +87,6 @@ def test_a_mistake_is_marked_at_its_characters_and_reported_with_its_line(editor
     expect(editor.page.locator(".cm-tooltip-lint")).to_contain_text("PreferNoSchedule")
 
 
-def test_invalid_yaml_is_marked_at_the_error(editor: Editor) -> None:
-    editor.to_end_of_line(4)
-    editor.page.keyboard.type(": x: y")
-    expect(editor.status).to_contain_text("Line 4")
-
-
 def test_the_picture_previews_each_edit_and_can_show_the_present(editor: Editor) -> None:
     editor.to_end_of_line(7)
     editor.page.keyboard.type("x")

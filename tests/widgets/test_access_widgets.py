@@ -58,6 +58,13 @@ def test_the_matrix_follows_the_cluster(cluster: Cluster) -> None:
     assert ["user kim", "user kim"] in matrix.fields[1]["options"]
 
 
+def test_who_can_follows_the_cluster(cluster: Cluster) -> None:
+    widget = WhoCan(cluster, "delete", "pods", namespace="prod")
+    cluster.kubectl("create rolebinding kims -n prod --role=deployer --user=kim")
+    update_all()
+    assert "user kim" in widget.get_state()["summary"]
+
+
 def test_who_can_explains_a_missing_permission(cluster: Cluster) -> None:
     widget = WhoCan(cluster, "delete", "pods", namespace="prod", user="service account prod/bot")
     assert widget.summary == "user ann, group devs can delete pods in namespace prod."

@@ -92,6 +92,12 @@ def test_an_object_of_the_preview_can_be_selected_for_its_reason(cluster: Cluste
     assert "taint" not in details({"key": "Pod/default/new"})["html"]
 
 
+def test_invalid_yaml_is_marked_at_the_error(cluster: Cluster) -> None:
+    text = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web: x: y\nspec: {}\n"
+    [diagnostic] = type_into(View(ManifestEditor(cluster)), text)
+    assert (diagnostic["severity"], diagnostic["line"]) == ("error", 4)
+
+
 def test_the_last_valid_preview_stays_while_the_text_has_an_error(cluster: Cluster) -> None:
     view = View(ManifestEditor(cluster))
     type_into(view, POD)
