@@ -20,7 +20,7 @@ settings.register_profile(
 settings.load_profile("tests")
 
 # Thousands of tests and their modules live to the end: the cycle collector need not walk over them again and again.
-gc.set_threshold(50_000)
+gc.set_threshold(500_000)
 
 
 def pytest_collection_finish() -> None:

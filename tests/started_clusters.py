@@ -9,8 +9,8 @@ from k8scourse.cluster.config import ClusterConfig
 from k8scourse.cluster.control_plane import ControlPlane
 from k8scourse.host.workspace import MemoryWorkspace, Workspace
 
-FOLDERS = ("tests/analysis/", "tests/conformance/", "tests/kube/", "tests/scenario/", "tests/views/")
-"""Where nearly every test starts a cluster. Tasks have their own cache of starting states."""
+FOLDERS = ("analysis", "conformance", "course", "kube", "scenario", "session", "shop", "views", "widgets")
+"""Where nearly every test starts a cluster, and the start itself is not the subject."""
 MAX_CLUSTERS = 64
 
 _ABOUT_COPIES = re.compile(r"fork|determinis|seed")
@@ -20,7 +20,8 @@ _started: dict[str, ControlPlane] = {}
 def needs_a_real_start(item: pytest.Item) -> bool:
     """Return whether a test is in another folder, may replace code that runs at the start, or compares two runs."""
     replaces_code = "monkeypatch" in getattr(item, "fixturenames", ())
-    return not item.nodeid.startswith(FOLDERS) or replaces_code or bool(_ABOUT_COPIES.search(item.nodeid))
+    folder = item.nodeid.removeprefix("tests/").partition("/")[0]
+    return folder not in FOLDERS or replaces_code or bool(_ABOUT_COPIES.search(item.nodeid))
 
 
 def fork_of_started(config: ClusterConfig, seed: int, max_steps: int | None, workspace: Workspace) -> ControlPlane:
