@@ -15,6 +15,7 @@ STOP_CLOCK = "Object.defineProperty(document, 'hidden', { value: true })"
 def test_a_short_walk_loses_nothing(browser: BrowserContext, tmp_path: Path) -> None:
     with running_course(tmp_path / "home") as lab:
         walk = Walk(browser, write_assignment(tmp_path / "course"), lab=lab)
+        walk.page.emulate_media(reduced_motion="reduce")
         walk.step("edit_while_stalled", "other_task")
         walk.step("edit_while_stalled", "hand_in")
         walk.page.evaluate(STOP_CLOCK)

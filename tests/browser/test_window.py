@@ -150,6 +150,9 @@ def test_the_first_task_is_solved_on_a_phone_and_the_window_then_grows(page: Pag
     expect(dock).to_have_js_property("offsetTop", 0)
     expect(text).to_be_in_viewport(ratio=0.99)
     expect(terminal(page)).to_contain_text("deleted")
+    page.emulate_media(reduced_motion="no-preference")
+    dock.get_by_role("button", name="Play again").click()
+    expect(dock.locator(".k8s-lp-requests > i").first).to_be_attached()
 
 
 @pytest.mark.long
@@ -353,6 +356,7 @@ def test_a_shell_cell_of_another_package_is_left_alone(lab: Lab, page: Page) -> 
 
 
 def test_a_selected_object_offers_its_command_and_a_tick_stays_while_looking_back(page: Page, course_lab: Lab) -> None:
+    page.emulate_media(reduced_motion="no-preference")
     page.set_viewport_size({"width": 1024, "height": 768})
     open_page(page, course_lab, "notebooks/01-core-concepts/05-labels-and-selectors.ipynb")
     dock = page.locator(".k8s-dock:visible")
