@@ -79,6 +79,8 @@ def test_a_hostile_page_runs_no_script_and_opens_no_connection(run_notebook: Run
         )
         page = run_notebook([MAKE, cell])
         expect(page.frame_locator(".k8s-live iframe").locator("h1")).to_have_text("Shop")
+        # The headless shell may not connect ahead of a request, as a full browser does for these elements.
+        expect(page.frame_locator(".k8s-live iframe").locator("link, iframe")).to_have_count(0)
         trap.settimeout(2)
         with pytest.raises(TimeoutError):
             trap.accept()
