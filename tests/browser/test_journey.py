@@ -171,6 +171,14 @@ def study_the_lesson(learner: Learner) -> None:
     learner.expect_terminal("shop")
     expect(learner.page.locator("#jp-main-dock-panel")).to_have_js_property("offsetWidth", 1366)
     learner.look("02-lesson")
+    # A section stays open even if the menu is redrawn before the browser has sent its `toggle` event.
+    chapter = learner.show_panel().locator(".k8s-course-chapter").last
+    chapter.evaluate("""(node) => {
+        node.firstChild.click();
+        for (const index of [1, 0]) document.getElementsByName("k8s-path")[index].click();
+    }""")
+    expect(chapter).to_have_attribute("open", "")
+    learner.page.keyboard.press("Escape")
 
 
 def solve_the_task_in_the_terminal(learner: Learner) -> None:

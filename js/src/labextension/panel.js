@@ -27,8 +27,6 @@ export class CoursePanel extends Widget {
   #course;
   #navigator;
   #commands;
-  /** The keys of the expanded chapters, assignments and folded lists. */
-  #expanded = new Set();
   #shownStep;
 
   /**
@@ -76,12 +74,6 @@ export class CoursePanel extends Widget {
     const step = current && current !== outline.start ? current : next;
     const hasMoved = step !== this.#shownStep;
     this.#shownStep = step;
-    if (hasMoved) {
-      const chapter = this.#course.chapterOf(step) ?? outline.chapters[0];
-      this.#expanded = new Set([chapter?.number, this.#mainAssignment?.folder]);
-      if (step && !this.#course.isOnPath(step)) this.#expanded.add(`more ${chapter?.number}`);
-      if (this.#course.isReference(this.#navigator.currentPath)) this.#expanded.add("reference");
-    }
     const scrollTop = this.node.querySelector(".k8s-course-list")?.scrollTop ?? 0;
     const review = outline.reference.find((page) => page.path.endsWith(REVIEW_PAGE));
     const sandbox = outline.reference.find((page) => page.path.endsWith(SANDBOX_PAGE));
@@ -101,8 +93,18 @@ export class CoursePanel extends Widget {
       outline.chapters.map((chapter) => this.#chapter(chapter)),
       reference.length > 0 && this.#folded("reference", "Reference", h("ul", {}, reference)),
     );
+    expand(list, hasMoved ? this.#sectionsAt(step) : expandedIn(this.node));
     redraw(this.node, [this.#header(next), list, this.#footer()]);
     list.scrollTop = scrollTop;
+  }
+
+  /** Returns the keys of the sections that are expanded when the menu opens at a step. */
+  #sectionsAt(step) {
+    const chapter = this.#course.chapterOf(step) ?? this.#course.outline.chapters[0];
+    const keys = [`chapter ${chapter?.number}`, this.#mainAssignment?.folder];
+    if (step && !this.#course.isOnPath(step)) keys.push(`more ${chapter?.number}`);
+    if (this.#course.isReference(this.#navigator.currentPath)) keys.push("reference");
+    return keys;
   }
 
   /** The chapters from which the learner has found an incident's fault without help. */
@@ -157,8 +159,8 @@ export class CoursePanel extends Widget {
   /** Opens the menu at an assignment. */
   reveal(folder) {
     this.node.showPopover();
-    this.#expanded = new Set([folder]);
     this.#draw();
+    expand(this.node, [folder]);
     requestAnimationFrame(() => {
       /** @type {HTMLElement} */ (this.node.querySelector(`[data-key="${CSS.escape(folder)}"]`))?.focus();
     });
@@ -171,15 +173,8 @@ export class CoursePanel extends Widget {
     return current ?? assignments.findLast(({ due }) => Date.parse(due) > Date.now()) ?? assignments[0];
   }
 
-  /** Returns a section that remembers under `key` whether it is expanded. */
-  #details(key, className, ...content) {
-    const ontoggle = () => this.#expanded[details.open ? "add" : "delete"](key);
-    const details = h("details", { class: className, open: this.#expanded.has(key) && "", ontoggle }, ...content);
-    return details;
-  }
-
   #folded(key, label, ...content) {
-    return this.#details(key, "k8s-course-folded", h("summary", { "data-key": key }, label), ...content);
+    return section(key, "k8s-course-folded", h("summary", { "data-key": key }, label), ...content);
   }
 
   #replacedTasks() {
@@ -196,7 +191,7 @@ export class CoursePanel extends Widget {
 
   #assignment(assignment) {
     const content = menuEntry(this.#commands, assignment, this.#navigator.currentPath);
-    return this.#details(assignment.folder, "k8s-assignment", content);
+    return section(assignment.folder, "k8s-assignment", content);
   }
 
   /** Lists the chapter's steps that are on the learner's path, and folds the others away. */
@@ -206,8 +201,8 @@ export class CoursePanel extends Widget {
     const others = [...pages, ...exercises].filter((step) => !onPath.includes(step));
     const { solved, total } = this.#course.score(onPath);
     const isDone = solved > 0 && solved === total;
-    return this.#details(
-      number,
+    return section(
+      `chapter ${number}`,
       "k8s-course-chapter",
       h(
         "summary",
@@ -277,3 +272,12 @@ export class CoursePanel extends Widget {
 }
 
 const hidden = (text) => h("span", { class: "k8s-course-hidden" }, text);
+
+/** A chapter, an assignment or a folded list. Its `key` identifies it from one drawing to the next. */
+const section = (key, className, ...content) => h("details", { class: className, "data-section": key }, ...content);
+
+const expandedIn = (node) => [...node.querySelectorAll("details[open]")].map((details) => details.dataset.section);
+
+function expand(node, keys) {
+  for (const details of node.querySelectorAll("details")) details.open = keys.includes(details.dataset.section);
+}
