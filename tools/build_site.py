@@ -38,6 +38,7 @@ from site_packages import (
 from k8scourse import __version__
 from k8scourse.course.learner.lab import sync_work_folder
 from k8scourse.course.outline import START_PAGE, course_outline
+from k8scourse.host.build import BUILD_FILE, build_id
 from k8scourse.host.output import OutputConflictError, OutputFolder
 from k8scourse.kube.machinery.version import RELEASE
 
@@ -142,8 +143,10 @@ def packages() -> list[Wheel]:
     extension = Path(sys.prefix, "share", "jupyter", "labextensions", KERNEL, "static", "pypi")
     kernel = [read_wheel(path) for name in ("ipykernel", "pyodide_kernel") for path in extension.glob(f"{name}-*.whl")]
     shims = LITE / "shims"
+    package = wheel_from_files("k8scourse", __version__, course())
+    package.files[f"k8scourse/{BUILD_FILE}"] = build_id().encode()
     return [
-        wheel_from_files("k8scourse", __version__, course()),
+        package,
         wheel_from_files("piplite", "1", package_files(shims / "piplite")),
         wheel_from_files("page-shell", "1", package_files(shims / "page_shell")),
         re2(),

@@ -5,6 +5,8 @@ import os
 from functools import cache
 from pathlib import Path
 
+BUILD_FILE = "BUILD"
+"""Has the digest in a copy of the package that is shipped without its source, as on the static site."""
 _SOURCE_SUFFIXES = (".py", ".yaml", ".json", ".txt", ".tpl", ".css")
 _SKIPPED_FOLDERS = ("widgets", "course/data")
 """These differ between a clone, a wheel and an autograder. Each task has a digest of its own."""
@@ -13,7 +15,9 @@ _SKIPPED_FOLDERS = ("widgets", "course/data")
 @cache
 def build_id() -> str:
     """Return the digest of this package's source, as it was at the first call."""
-    return source_digest(Path(__file__).parents[1])
+    package = Path(__file__).parents[1]
+    recorded = package / BUILD_FILE
+    return recorded.read_text("ascii") if recorded.is_file() else source_digest(package)
 
 
 def source_digest(package: Path) -> str:

@@ -484,6 +484,12 @@ def test_a_link_replaces_the_lesson_of_the_last_visit(site: Site, learner: Page)
     expect(learner.get_by_label("Loading the lesson")).to_be_hidden()
 
 
+def test_the_site_has_the_build_of_the_clone_that_made_it(site: Site, learner: Page) -> None:
+    site.open_notebook(learner, "notebooks/glossary.ipynb")
+    run_cell(learner, "from k8scourse.host.build import build_id\nprint('Build', build_id())")
+    expect(learner.get_by_text(f"Build {build_id()}").last).to_be_visible()
+
+
 def test_a_notebook_compiles_go_regular_expressions(site: Site, learner: Page) -> None:
     site.open_notebook(learner, "notebooks/glossary.ipynb")
     run_cell(learner, "import re2\nprint('Found', re2.compile('[[:digit:]]+').search('a42').group())")
