@@ -134,9 +134,8 @@ def _topics(chapters: Sequence[Chapter], folder: str, columns: int) -> str:
         picture = ""
         text = _about(chapter)
         if name := chapter.pages[0].experiment:
-            picture = (
-                f'<img src="{folder}figures/topics/{chapter.exercises}.png" alt="" width="240" loading="lazy"><br>'
-            )
+            source = f"{folder}figures/topics/{chapter.exercises}.png"
+            picture = f'<img src="{source}" alt="Experiment" width="240" loading="lazy"><br>'
             text = find_experiment(name).title
         cells.append(f'<td><a href="{folder}{chapter.file}">{picture}<b>{chapter.title}</b><br>{text}</a></td>')
     rows = [f"<tr>{''.join(cells[first : first + columns])}</tr>" for first in range(0, len(cells), columns)]
