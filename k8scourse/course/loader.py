@@ -43,6 +43,7 @@ _TOPICS_REMOVED = (
     "is no longer supported, because incidents have replaced the built-in exam; delete this exercise, and write "
     "`incidents: {count: 3, chapters: 1-6}` in its assignment. If it was handed out, grade it with release 0.3.0"
     " (commit 3058f0b9)"
+    " (commit 3058f0b9)"
 )
 
 
