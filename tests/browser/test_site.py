@@ -30,6 +30,7 @@ from k8scourse.course.loader import exercise_ids, find_task, load_solution
 from k8scourse.course.outline import course_notebooks
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.host.build import build_id
 
 pytestmark = [pytest.mark.long, pytest.mark.xdist_group("site")]  # in one process, so that it is built once
 ROOT = Path(__file__).resolve().parents[2]
