@@ -181,6 +181,16 @@ def study_the_lesson(learner: Learner) -> None:
     learner.page.keyboard.press("Escape")
 
 
+def cycle_through_the_panes(learner: Learner) -> None:
+    check = learner.notebook.get_by_role("button", name="Check", exact=True)
+    editor = learner.dock.locator(".cm-content")
+    terminal = learner.dock.get_by_label("Terminal input")
+    expect(terminal).to_be_focused()
+    for key, stop in (("F6", check), ("F6", editor), ("F6", terminal), ("Shift+F6", editor)):
+        learner.page.keyboard.press(key)
+        expect(stop).to_be_focused()
+
+
 def solve_the_task_in_the_terminal(learner: Learner) -> None:
     learner.notebook.locator("[data-k8s-task]").click()
     expect(learner.goals).to_be_in_viewport()
@@ -192,6 +202,7 @@ def solve_the_task_in_the_terminal(learner: Learner) -> None:
     )
     assert lines >= 25
     learner.look("03-task")
+    cycle_through_the_panes(learner)
     learner.type(f"kubectl set image deployment/{APP} main=photo-shop:2.0")
     learner.expect_terminal("image updated")
     learner.type(f"""kubectl patch service {APP} -p '{{"spec":{{"ports":[{{"port":80,"targetPort":8080}}]}}}}'""")
@@ -528,6 +539,28 @@ def test_a_reader_predicts_consults_another_lesson_resets_and_follows_a_path(pag
     return_to_a_task_from_another_lesson(learner)
     reset_the_lesson(learner)
     follow_the_chosen_path(learner)
+
+
+def test_tab_neither_stops_behind_pinned_goals_nor_skips_them(page: Page, course_lab: Lab) -> None:
+    learner = Learner(page, course_lab, "Kubernetes without a cluster")
+    learner.expect_terminal("$")
+    keyboard = page.keyboard
+    pinned = page.get_by_role("region", name="Open task")
+    topics = learner.notebook.locator("td a:has(img)").all()
+    topics[0].focus()
+    for topic in topics[1:]:
+        expect(pinned).to_be_visible()
+        keyboard.press("Tab")
+        expect(topic).to_be_focused()
+        top = "node => node.getBoundingClientRect().top"
+        assert topic.evaluate(top) < pinned.evaluate(top)
+    below_card = learner.notebook.locator(".k8s-task-cell + .jp-Cell")
+    below_card.evaluate("node => node.focus({ preventScroll: true })")
+    expect(pinned).to_be_visible()
+    for name in ("Hint", "Check"):
+        keyboard.press("Shift+Tab")
+        expect(learner.notebook.get_by_role("button", name=name, exact=True)).to_be_focused()
+    expect(pinned).to_be_hidden()
 
 
 @pytest.mark.long

@@ -62,6 +62,12 @@ export class Dock extends Panel {
     this.addWidget(new Widget({ node: this.#typeAhead }));
     const listen = (type, listener) => this.node.addEventListener(type, listener, { capture: true });
     listen("keydown", (event) => this.#noteKey(event));
+    const keys = h("div", { class: "k8s-dock-keys", hidden: true }, "F6 jumps between task, editor and terminal.");
+    this.addWidget(new Widget({ node: keys }));
+    listen("keyup", ({ key, target }) => {
+      if (key === "Tab" && target.matches("button, [role=separator]")) keys.hidden = !this.goals;
+    });
+    listen("focusout", () => (keys.hidden = true));
     listen("k8scourse:ready", ({ detail }) => this.#handOver(detail));
     listen("k8scourse:close", () => this.close());
     listen("k8scourse:editor", ({ detail }) => {

@@ -5,7 +5,7 @@ const TRAY_SHARE = 0.42;
 
 /** Keeps the live goals of a task in view: in its card or, while that is scrolled away, pinned below the text. */
 export class GoalPlacement {
-  #slot = h("div", { class: "k8s-goals-slot" });
+  #slot = h("div", { class: "k8s-goals-slot", onfocus: (event) => this.#enterCard(event) });
   #title;
   #tray;
   /** @type {HTMLElement | null} */
@@ -32,21 +32,37 @@ export class GoalPlacement {
     if (this.#title.textContent !== dock.title.label) this.#title.textContent = dock.title.label;
     if (!this.#goals.parentNode) this.#slot.append(this.#goals);
     if (card && this.#fitsInCard(view)) {
-      this.#moveTo(this.#slot);
-      this.#slot.style.height = "";
-      this.#tray.remove();
+      this.#unpin();
     } else {
       // The card keeps its size, so that the text does not jump.
       if (this.#slot.offsetHeight) this.#slot.style.height ||= `${this.#slot.offsetHeight}px`;
       if (this.#tray.parentNode !== view) view.append(this.#tray);
       this.#moveTo(this.#tray);
+      this.#slot.tabIndex = 0;
     }
   }
 
   hide() {
     for (const node of [this.#goals, this.#slot, this.#tray]) node?.remove();
     this.#slot.style.height = "";
+    this.#slot.removeAttribute("tabindex");
     this.#goals = null;
+  }
+
+  #unpin() {
+    this.#moveTo(this.#slot);
+    this.#slot.style.height = "";
+    this.#slot.removeAttribute("tabindex");
+    this.#tray.remove();
+  }
+
+  /** Tab scrolls the text, which moves the goals. Without a stop in the empty card, it could miss them in both places. */
+  #enterCard({ relatedTarget }) {
+    const isBackward = relatedTarget?.compareDocumentPosition(this.#slot) & Node.DOCUMENT_POSITION_PRECEDING;
+    this.#unpin();
+    this.#slot.scrollIntoView({ block: "center" });
+    const stop = [...this.#slot.querySelectorAll("button:enabled, [tabindex='0']")].at(isBackward ? -1 : 0);
+    if (stop instanceof HTMLElement) stop.focus();
   }
 
   #fitsInCard(view) {

@@ -26,6 +26,28 @@ export function forwardSave(commands) {
 }
 
 /**
+ * Lets F6 and Shift+F6 cycle through the task (or else the text), the editor and the terminal, which are many Tabs apart.
+ * @param {import("./navigator.js").Navigator} navigator
+ */
+export function cyclePanes(navigator) {
+  const onKeyDown = (event) => {
+    if (event.key !== "F6" || event.ctrlKey || event.metaKey || event.altKey) return;
+    const lesson = navigator.lessonAt(event.target);
+    const dock = lesson?.docks.selected;
+    if (!dock?.isVisible) return;
+    const stops = [
+      dock.goals?.querySelector(".k8s-primary") ?? lesson.panel.content.activeCell?.node,
+      ...dock.node.querySelectorAll(".k8s-wb-editor .cm-content, .xterm-helper-textarea"),
+    ].filter((node) => node?.offsetParent);
+    const current = Math.max(stops.indexOf(event.target), 0);
+    event.preventDefault();
+    event.stopPropagation();
+    stops.at((current + (event.shiftKey ? -1 : 1)) % stops.length)?.focus();
+  };
+  addEventListener("keydown", onKeyDown, { capture: true });
+}
+
+/**
  * Sends text that is typed outside any field to the terminal. In a notebook, each letter would be a shortcut.
  * @param {import("./navigator.js").Navigator} navigator
  */

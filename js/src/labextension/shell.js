@@ -12,7 +12,7 @@ import { CourseBar } from "./bar.js";
 import { Course } from "./course.js";
 import { CourseView } from "./course-view.js";
 import { h } from "./elements.js";
-import { forwardSave, redirectTyping } from "./keyboard.js";
+import { cyclePanes, forwardSave, redirectTyping } from "./keyboard.js";
 import { DockLayout } from "./layout.js";
 import lessonStyles from "./lesson.css";
 import { recall, remember } from "./memory.js";
@@ -75,6 +75,7 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
   document.body.append(new InterruptionNotice(course, navigator).node);
   listen(course, navigator);
   redirectTyping(navigator);
+  cyclePanes(navigator);
   forwardSave(app.commands);
   addProtection(app.commands, navigator, palette, menu);
   await app.serviceManager.ready;
