@@ -122,6 +122,12 @@ def test_the_keyboard_is_never_trapped(editor: Editor) -> None:
     assert editor.content.inner_text() != before
     editor.press("Escape", "Tab")
     expect(editor.content).not_to_be_focused()
+    editor.press("Shift+Tab")
+    expect(editor.content).to_be_focused()
+    editor.press("Tab")
+    expect(editor.content).not_to_be_focused()
+    editor.press("Shift+Tab", "End", "Tab", "Tab")
+    expect(editor.content).to_be_focused()
 
 
 def test_fields_and_values_are_completed(editor: Editor) -> None:

@@ -17,6 +17,25 @@ import { wrapping } from "./wrapping.js";
 
 export const KEYBOARD_HINT = "Ctrl+Space completes · Esc, Tab leaves";
 
+/** Lets someone who arrives with Tab go on with Tab, without indenting a line. Any other key or a click ends that. */
+function tabPassesThrough() {
+  let hasPressedKey = false;
+  return EditorView.domEventObservers({
+    keydown: () => {
+      hasPressedKey = true;
+    },
+    keyup: ({ key }, view) => {
+      // Unlike `true`, a duration ends with the next other key.
+      if (key === "Tab" && !hasPressedKey) view.setTabFocusMode(Infinity);
+    },
+    mousedown: (_event, view) => view.setTabFocusMode(false),
+    blur: (_event, view) => {
+      hasPressedKey = false;
+      view.setTabFocusMode(false);
+    },
+  });
+}
+
 /**
  * The extensions of an editor that is not a notebook cell.
  * @param {string} label the accessible name
@@ -38,6 +57,7 @@ export function editorSetup(label, onChange, onSubmit) {
     search({ top: true }),
     theme,
     wrapping,
+    tabPassesThrough(),
     // Accessibility checkers require an explicit tabindex in a scrollable region.
     EditorView.contentAttributes.of({ "aria-label": label, spellcheck: "false", tabindex: "0" }),
     EditorView.updateListener.of((update) => update.docChanged && onChange(update.state.doc.toString())),
