@@ -189,6 +189,11 @@ def cycle_through_the_panes(learner: Learner) -> None:
     for key, stop in (("F6", check), ("F6", editor), ("F6", terminal), ("Shift+F6", editor)):
         learner.page.keyboard.press(key)
         expect(stop).to_be_focused()
+    for key in ("Escape", "Shift+Tab", "Tab"):
+        learner.page.keyboard.press(key)
+    expect(editor).to_be_focused()
+    learner.page.keyboard.press("Tab")
+    expect(editor).not_to_be_focused()
 
 
 def solve_the_task_in_the_terminal(learner: Learner) -> None:
@@ -547,6 +552,7 @@ def test_tab_neither_stops_behind_pinned_goals_nor_skips_them(page: Page, course
     keyboard = page.keyboard
     pinned = page.get_by_role("region", name="Open task")
     topics = learner.notebook.locator("td a:has(img)").all()
+    learner.scroll_to(topics[0], top=400)
     topics[0].focus()
     for topic in topics[1:]:
         expect(pinned).to_be_visible()
@@ -554,12 +560,13 @@ def test_tab_neither_stops_behind_pinned_goals_nor_skips_them(page: Page, course
         expect(topic).to_be_focused()
         top = "node => node.getBoundingClientRect().top"
         assert topic.evaluate(top) < pinned.evaluate(top)
-    below_card = learner.notebook.locator(".k8s-task-cell + .jp-Cell")
-    below_card.evaluate("node => node.focus({ preventScroll: true })")
-    expect(pinned).to_be_visible()
-    for name in ("Hint", "Check"):
+    stops = []
+    for _ in range(len(topics) + 10):
         keyboard.press("Shift+Tab")
-        expect(learner.notebook.get_by_role("button", name=name, exact=True)).to_be_focused()
+        stops.append(page.evaluate("document.activeElement.textContent"))
+        if "Check" in stops:
+            break
+    assert stops[-2:] == ["Hint", "Check"]
     expect(pinned).to_be_hidden()
 
 
