@@ -87,6 +87,13 @@ def test_a_mistake_is_marked_at_its_characters_and_reported_with_its_line(editor
     expect(editor.page.locator(".cm-tooltip-lint")).to_contain_text("PreferNoSchedule")
 
 
+def test_the_message_leaves_a_mistake_in_the_last_line_visible(editor: Editor) -> None:
+    editor.content.press("Control+End")
+    editor.page.keyboard.insert_text("#\n" * 50 + "  restartPolicy: Sometimes")
+    expect(editor.status).to_contain_text("Line 63")
+    expect(editor.root.locator(".cm-lintRange-error")).to_be_in_viewport(ratio=1)
+
+
 def test_the_picture_previews_each_edit_and_can_show_the_present(editor: Editor) -> None:
     editor.to_end_of_line(7)
     editor.page.keyboard.type("x")

@@ -39,6 +39,14 @@ defineViCommand("quit", "q", (tab, text, isForced, editor) => {
 });
 Vim.map("ZZ", ":wq<CR>", "normal");
 
+/** Calls `resize`, and scrolls the text so that those of `positions` that were visible stay above its lower edge. */
+function keepVisible(view, positions, resize) {
+  const edge = () => view.scrollDOM.getBoundingClientRect().bottom - view.documentTop;
+  const lines = positions.map((position) => view.lineBlockAt(position)).filter(({ top }) => top < edge());
+  resize();
+  view.scrollDOM.scrollTop += Math.ceil(Math.max(0, ...lines.map(({ bottom }) => bottom - edge())));
+}
+
 /** A tabbed editor for the workbench's files. It draws the kernel's files with the page's pending edits. */
 export class FileEditor {
   /** The open tabs by path. */
@@ -235,7 +243,10 @@ export class FileEditor {
         assistance((kind, request) => this.#ask(tab, kind, request), language),
         placeholder("This file is empty."),
         keymap.of([{ key: "Mod-s", run: save }]),
-        EditorView.updateListener.of(() => this.#showStatus()),
+        EditorView.updateListener.of(({ docChanged }) => {
+          this.#showStatus();
+          if (docChanged && view.hasFocus) this.#scrollIntoNotebook();
+        }),
       ],
     });
     const tab = { ...file, view, button: tabButton(file.path, () => this.#select(tab)) };
@@ -286,7 +297,13 @@ export class FileEditor {
     if (this.picker.value !== this.#active.path) this.picker.value = this.#active.path;
   }
 
+  /** Below a cell's code, the window often ends above the status and Apply. */
+  #scrollIntoNotebook() {
+    if (!this.dom.closest(".k8s-dock")) this.dom.scrollIntoView({ block: "nearest" });
+  }
+
   #submit() {
+    this.#scrollIntoNotebook();
     const tab = this.#active;
     if (tab === this.#modal) tab.finish(tab.view.state.doc.toString());
     else if (tab.command) this.run(tab.command);
@@ -294,19 +311,23 @@ export class FileEditor {
 
   #showStatus() {
     if (!this.#active) return;
-    const { state } = this.#active.view;
-    const { original } = this.#active;
+    const { view, original } = this.#active;
+    const { state } = view;
     this.secondary.hidden = this.#active !== this.#modal && (!original || original === state.doc.toString());
     const problems = [];
     forEachDiagnostic(state, ({ message, severity }, from) =>
-      problems.push({ severity, text: `Line ${state.doc.lineAt(from).number}: ${message}` }),
+      problems.push({ severity, from, text: `Line ${state.doc.lineAt(from).number}: ${message}` }),
     );
     const problem = problems.find(({ severity }) => severity === "error") ?? problems[0];
     const keys = this.#active.command ? KEYBOARD_HINT : PLAIN_FILE_HINT;
     const modalKeys = this.#active.is_vi ? VI_HINT : MODAL_HINT;
     const text = problem?.text ?? (this.#active === this.#modal ? modalKeys : keys);
-    if (this.#statusText !== text) this.status.replaceChildren(withCode(text));
+    const severity = problem?.severity ?? "";
+    if (this.#statusText === text && this.status.dataset.severity === severity) return;
     this.#statusText = text;
-    this.status.dataset.severity = problem?.severity ?? "";
+    keepVisible(view, problem ? [problem.from, state.selection.main.head] : [], () => {
+      this.status.replaceChildren(withCode(text));
+      this.status.dataset.severity = severity;
+    });
   }
 }
