@@ -6,6 +6,7 @@ import { withNewKernel } from "./kernel.js";
 import { REPORT_FILE, reportBody, reportHead } from "./report-text.js";
 import { isStaticSite } from "./static-site.js";
 
+const WHAT_TO_SAY = "Say what went wrong and what you expected, because the file does not record that.";
 const NEXT_STEP = "Attach the file to an issue in the course's repository, or give it to your instructor.";
 const NEXT_STEP_IN_CLASS = "This is assigned work, so give the file to your instructor, and do not publish it.";
 
@@ -25,7 +26,11 @@ export async function reportProblem(services, course, { currentLesson: lesson, c
   });
   const isAssigned = course.assignments.some(({ items }) => items.some((item) => item.path === path));
   const { text, contents, status } = showReport(head, isAssigned ? NEXT_STEP_IN_CLASS : NEXT_STEP);
-  if (!lesson) return;
+  if (!lesson) {
+    status.textContent = "Your own notebooks are not included.";
+    return;
+  }
+  contents.append(h("li", {}, "Whether the simulator runs."));
   const { protocol, reportRequest } = lesson;
   const ask = (kernel) => kernel.ask("report", reportRequest);
   const askOwnKernel = protocol ? () => lesson.sendEdits().then(() => ask(protocol)) : undefined;
@@ -34,7 +39,7 @@ export async function reportProblem(services, course, { currentLesson: lesson, c
     const body = await reportBody(askOwnKernel, () => withNewKernel(services, course.root, ask));
     text.append(body.text);
     contents.append(...body.contents.map((sentence) => h("li", {}, sentence)));
-    status.textContent = body.contents.length ? "Your log is included." : "No task is open, so there is no log.";
+    status.textContent = body.contents.length ? "The file is complete." : "No task is open, so there is no log.";
   } catch (error) {
     console.warn("k8scourse: no log for the report", error);
     status.textContent = "Your log could not be read. The file is useful without it.";
@@ -44,14 +49,14 @@ export async function reportProblem(services, course, { currentLesson: lesson, c
 /** Opens the dialog, and returns the parts that change when the log arrives. */
 function showReport(head, nextStep) {
   const text = h("pre", { tabindex: "0", role: "region", "aria-label": "Text of the file", autofocus: "" }, head);
-  const contents = h("ul", {}, h("li", {}, "The version of the course, this page, and whether the simulator runs."));
+  const contents = h("ul", {}, h("li", {}, "The version of the course, and the name of the open page."));
   const status = h("small", { role: "status" });
   const onclick = () => saveBlob(REPORT_FILE, new Blob([text.textContent], { type: "text/plain" }));
   const dialog = showModal(
     "Report a problem",
     "Nothing is sent. Read the file first, and do not share a real password that you have typed.",
     h("div", { class: "k8s-report" }, h("b", {}, "The file contains:"), contents, text),
-    h("p", {}, nextStep),
+    h("p", {}, `${nextStep} ${WHAT_TO_SAY}`),
     actions(status, button("Close", { onclick: () => dialog.close() }), mainButton("Download the file", { onclick })),
   );
   return { text, contents, status };
