@@ -183,4 +183,4 @@ class Course:
         lines = []
         for heading, rows in re.findall(r"^(ATTENTION.*)\n((?:  .*\n)*)", self.printed, re.MULTILINE):
             lines += [f"{heading} {row.strip()}" for row in rows.splitlines()] or [heading]
-        return "\n".join(line for line in lines if "0 points, because nothing was submitted" not in line)
+        return "\n".join(line for line in lines if "zero points, because nothing was submitted" not in line)

@@ -87,7 +87,7 @@ def loss_warnings(
             place for members in teams.values() for place in _behind_teammates(members, assignment)
         ],
         **doubts,
-        "0 points, because nothing was submitted": sorted(set(absent)),
+        "zero points, because nothing was submitted": sorted(set(absent)),
     }
     return {problem: items for problem, items in attention.items() if items}
 
