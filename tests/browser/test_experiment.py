@@ -30,7 +30,9 @@ OCCUPY_KERNEL = """() => {
 def test_a_visitor_chooses_a_topic_and_plays_without_running_anything(course_lab: Lab, page: Page) -> None:
     page.set_viewport_size({"width": 1366, "height": 768})
     page.goto(f"{course_lab.url}/lab/tree/notebooks/00-start.ipynb?token={TOKEN}")
+    expect(page.locator(".k8s-dock")).to_be_visible()
     page.get_by_role("link", name="go straight to it").click()
+    expect(page.locator(".k8s-dock")).to_have_count(0)
     page.locator(".k8s-topics").get_by_role("link", name="Core concepts").click()
     experiment = ExperimentPage(page)
     expect(experiment.verdicts).to_have_text(["No", "No"])

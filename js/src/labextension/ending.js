@@ -40,8 +40,7 @@ export function ending(course, step, navigator) {
   const incomplete = `Your tasks ${endsChapter ? "in this chapter" : "on this page"}`;
   const movesOn = { "data-key": "next", onclick: () => navigator.moveOn(next.path) };
   const endsEssentials = step.ends_essentials;
-  const { start } = course.outline;
-  const toTopics = { "data-key": "topics", onclick: () => navigator.open(start.path, { fragment: "#Choose-a-topic" }) };
+  const toTopics = { "data-key": "topics", onclick: () => navigator.showTopics() };
   return [
     total > 0 && h("h2", { "data-done": solved === total }, solved === total ? complete : incomplete),
     total > 0 && h("ul", {}, rows),

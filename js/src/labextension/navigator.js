@@ -18,6 +18,8 @@ import { SpareKernel } from "./spare-kernel.js";
 /** @import {Course} from "./course.js" */
 /** @import {DockLayout} from "./layout.js" */
 
+/** The section of the start page that shows the topics. */
+export const TOPICS_FRAGMENT = "#Choose-a-topic";
 const LEFT_TASK = "unfinished task";
 const LEAVING_MS = 10000;
 
@@ -232,6 +234,10 @@ export class Navigator {
   open(path, place = {}) {
     this.#opening = this.#opening.then(() => this.#open(path, place)).catch((error) => console.warn(error));
     return this.#opening;
+  }
+
+  showTopics() {
+    return this.open(this.#course.outline.start.path, { fragment: TOPICS_FRAGMENT });
   }
 
   /** Opens a notebook and closes the current one. */

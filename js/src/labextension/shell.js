@@ -16,7 +16,7 @@ import { cyclePanes, forwardSave, redirectTyping } from "./keyboard.js";
 import { DockLayout } from "./layout.js";
 import lessonStyles from "./lesson.css";
 import { recall, remember } from "./memory.js";
-import { Navigator } from "./navigator.js";
+import { Navigator, TOPICS_FRAGMENT } from "./navigator.js";
 import { InterruptionNotice } from "./notice.js";
 import { COMMANDS, CoursePanel } from "./panel.js";
 import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
@@ -268,11 +268,13 @@ function listen(course, navigator) {
       handle(lesson, event);
     });
   }
+  const topicsLink = `a[href$="${TOPICS_FRAGMENT}"]`;
   const onClick = (event) => {
-    const target = event.target.closest?.("button[data-k8s-task], .k8scourse-widget a[href]");
+    const target = event.target.closest?.(`button[data-k8s-task], .k8scourse-widget a[href], ${topicsLink}`);
     const lesson = target && navigator.lessonAt(target);
     if (!lesson || event.ctrlKey || event.metaKey) return;
     if (target.dataset.k8sTask) lesson.docks.startTask(target.dataset.k8sTask);
+    else if (target.matches(topicsLink)) void navigator.showTopics();
     else if (!navigator.follow(lesson, target)) return;
     event.preventDefault();
     event.stopPropagation();
