@@ -92,7 +92,7 @@ goals:
   - run: 5s
   - show: An order has arrived, and Kubernetes has looked for a node for `printer`.
   expect: [{count: {kind: Pod, selector: app=printer, where: {spec.nodeName: gpu}, equals: 1}}]
-  explanation: Its `nodeSelector` rules out the other node, and no taint keeps it away from this one.
+  explanation: Its `nodeSelector` rules out the other node. If `gpu` has a taint, a toleration lets the Pod in.
   causes:
   - when: [{count: {kind: Pod, selector: app=printer, where: {spec.nodeName: null}, equals: 1}}]
     text: It waits forever. It accepts only `gpu`, and without a toleration, the taint keeps it away from there.
