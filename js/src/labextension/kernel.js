@@ -34,9 +34,10 @@ export async function withNewKernel({ sessions, kernelspecs }, root, action) {
     path: PathExt.join(root, "notebooks", `transfer-${Date.now()}`),
     name: "My work",
     type: "console",
-    kernel: { name: kernelspecs.specs.default },
+    kernel: { name: kernelspecs.specs?.default },
   });
   try {
+    if (!session.kernel) throw new Error("The simulator did not start. Try again.");
     const protocol = protocolOf(session.kernel);
     protocol.onSlow = (isSlow) => isSlow && protocol.close("The simulator does not respond. Try again.");
     return await action(protocol);

@@ -34,7 +34,7 @@ export function cyclePanes(navigator) {
     if (event.key !== "F6" || event.ctrlKey || event.metaKey || event.altKey) return;
     const lesson = navigator.lessonAt(event.target);
     const dock = lesson?.docks.selected;
-    if (!dock?.isVisible) return;
+    if (!lesson || !dock?.isVisible) return;
     const stops = [
       dock.goals?.querySelector(".k8s-primary") ?? lesson.panel.content.activeCell?.node,
       ...dock.node.querySelectorAll(".k8s-wb-editor .cm-content, .xterm-helper-textarea"),
