@@ -14,9 +14,12 @@ def test_a_missed_prediction_comes_back_and_a_right_answer_postpones_it(page: Pa
     page.set_viewport_size({"width": 1366, "height": 768})
     page.goto(f"{course_lab.url}/lab/tree/{LESSON}?token={TOKEN}")
     notebook = page.locator(".jp-NotebookPanel:visible")
-    notebook.locator("details", has_text="Incorrect.").first.locator("summary").click()
+    prediction = notebook.get_by_role("group", name="Prediction").first
+    prediction.locator("[data-right=false] summary").first.click()
+    prediction.locator("[data-right=true] summary").click()  # Only the first choice counts.
     while not (files := list(course_lab.work.glob("**/my-work/progress.json"))):
         page.evaluate("() => new Promise(requestAnimationFrame)")
+    expect(prediction.locator("[data-chosen]")).to_have_count(1)
     ((key, entry),) = json.loads(files[0].read_text()).items()
     files[0].write_text(json.dumps({key: {**entry, "due": "2020-01-01"}}))
     page.get_by_role("button", name="Course", exact=True).click()

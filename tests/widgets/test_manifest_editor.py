@@ -104,6 +104,8 @@ def test_the_last_valid_preview_stays_while_the_text_has_an_error(cluster: Clust
     valid = preview(view)
     assert type_into(view, f"{POD}\nx")
     assert preview(view) == {**valid, "is_outdated": True}
+    type_into(view, POD)
+    assert preview(view) == valid
 
 
 def test_a_policy_turns_to_the_picture_of_connections_unless_another_was_chosen(cluster: Cluster) -> None:
@@ -178,3 +180,9 @@ def test_a_manifest_in_place_of_a_path_is_opened_and_overwrites_nothing(cluster:
     editors = [k8scourse.ManifestEditor(cluster, POD) for _ in range(2)]
     assert [(editor.path, editor.text) for editor in editors] == [("manifest-2.yaml", POD)] * 2
     assert cluster.workspace.read_text("manifest.yaml") == SERVICE
+
+
+def test_the_preview_waits_for_a_delayed_readiness_probe(cluster: Cluster) -> None:
+    view = View(ManifestEditor(cluster))
+    type_into(view, POD.replace("nginx", "nginx, readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 25}"))
+    assert "ready on <b>n1</b>" in preview(view)["caption"]

@@ -36,6 +36,13 @@ test("a step back is held while time passes, until something is run", () => {
   assert.deepEqual([watch(2), playback.detour], [[4, "present"], ""]);
 });
 
+test("stepping forward to the last step returns to the present", () => {
+  playback.update(steps(1, 2), NO_TEST);
+  playback.goTo(0);
+  playback.goTo(1);
+  assert.deepEqual([watch(1), playback.detour], [["present"], ""]);
+});
+
 test("a failed test interrupts the story, and stays until the next command", () => {
   const failed = { number: 9, steps: steps(7, 8), stays: true, lead: null };
   playback.update(steps(1, 2), failed);

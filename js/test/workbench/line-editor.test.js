@@ -28,6 +28,7 @@ test("the history stops at its oldest line and returns to the unfinished one", (
   const history = ["first", "second"];
   assert.equal(typed(["draft", KEYS.up, KEYS.up, KEYS.up], history), "first");
   assert.equal(typed(["draft", KEYS.up, KEYS.down, KEYS.down], history), "draft");
+  assert.equal(typed(["draft", KEYS.up, KEYS.up, KEYS.down, KEYS.down], history), "draft");
 });
 
 test("an unknown escape sequence types nothing", () => {

@@ -160,3 +160,11 @@ def test_the_order_of_rules_and_the_names_of_services_do_not_matter(
     dice.shuffle(renamed)
     after = sent([ingress(*renamed)], host, path)
     assert after == (f"new-{before}" if before else None)
+
+
+@pytest.mark.parametrize(("field", "port"), [("name", "http"), ("number", 8080)])
+def test_a_backend_gives_its_port_by_name_or_by_number(field: str, port: str | int) -> None:
+    routes = ingress(defaultBackend={"service": {"name": "web", "port": {field: port}}})
+    backend = find_backend([routes], "shop.example", "/")
+    assert backend is not None
+    assert backend.port == port

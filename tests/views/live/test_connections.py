@@ -71,3 +71,9 @@ def test_many_workloads_and_rules_fit(picture):
 def test_each_frame_has_the_policies_of_its_moment(picture):
     play(picture, f"kubectl create configmap early; sleep 1; {policy('db', ingress=[])}; kubectl delete netpol db")
     assert [bool(wires(step, "wall")) for step in picture.story] == [False, True, False]
+
+
+@pytest.mark.parametrize(("protocol", "verdict"), [("UDP", "allowed"), ("TCP", "blocked")])
+def test_dns_is_reached_over_udp(picture, protocol, verdict):
+    play(picture, policy("db", egress=[{"ports": [{"port": 53, "protocol": protocol}]}]))
+    assert f"db → DNS is {verdict}" in picture.describe()
