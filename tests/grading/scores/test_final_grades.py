@@ -17,7 +17,7 @@ from k8scourse.grading.classroom.policy import (
 )
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.scores.final_grades import FinalGrade, GradeOverride, compute_final_grades
-from k8scourse.grading.scores.grades import Grade
+from k8scourse.grading.scores.grades import UNCHANGED, Grade, Standing
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 
 TEXT = """\
@@ -55,9 +55,13 @@ def mark(grade_: Grade, rules: GradingPolicy, **more: str):
     [
         ("2026-11-01T22:59:59Z", 8),  # one second before midnight in Berlin
         ("2026-11-01T23:14:00Z", 8),  # within the grace
+        ("2026-11-01T23:14:59Z", 8),  # its last second
         ("2026-11-01T23:15:00Z", 7),
+        ("2026-11-02T22:59:59Z", 7),  # exactly one day
+        ("2026-11-02T23:00:00Z", 6),  # days count from the deadline, without the grace
         ("2026-11-02T23:15:00Z", 6),
         ("2026-11-06T23:15:00Z", 3),  # no more than half of the points
+        ("2026-11-08T22:59:59Z", 3),  # exactly one week
         ("2026-11-08T23:15:00Z", 0),
         ("", None),
     ],
@@ -266,3 +270,69 @@ def test_a_written_answer_that_was_missing_at_first_is_late(rules) -> None:
     attempts = {"taints/a": [replace(grade(0), status="missing"), replace(grade(None, A_DAY_LATE), status="written")]}
     [final] = compute_final_grades(Learner("ada"), attempts, {"taints/a": GradeOverride(8)}, rules).marks
     assert final.earned == 7
+
+
+@pytest.mark.parametrize("last", [grade(9, "2026-12-24T12:00:00Z"), replace(grade(0, A_DAY_LATE), reason=UNCHANGED)])
+def test_a_refused_or_untouched_attempt_is_not_the_last_one(rules, last: Grade) -> None:
+    assert counted(replace(rules, attempts="last"), grade(4, ON_TIME), last).earned == 4
+
+
+@pytest.mark.parametrize(("hidden", "earned"), [("taints/a", 4), ("taints/b", 9)])
+def test_hidden_goals_make_the_last_attempt_count_only_for_their_task(rules, hidden: str, earned: int) -> None:
+    attempts = grade(9, "2026-10-31T12:00:00Z"), grade(4, ON_TIME)
+    assert counted(replace(rules, hidden=frozenset([hidden])), *attempts).earned == earned
+
+
+@pytest.mark.parametrize(
+    ("override", "earned"),
+    [
+        (GradeOverride(0), 0),
+        (GradeOverride(10), 10),
+        (GradeOverride(10.5), None),
+        (GradeOverride(10.5, extra_credit=True), 10.5),
+        (GradeOverride(10, deductions={"Vague.": 1, "Wrong.": 2.5}), 6.5),
+        (GradeOverride(2, deductions={"Wrong.": 3}), 0),
+        (GradeOverride(comment="Good."), 8),
+        (GradeOverride(withdrawn=("a",)), 0),
+        (GradeOverride(withdrawn=(f"a@{ON_TIME}",)), 0),  # as 0.3.0 wrote it
+        (GradeOverride(withdrawn=("b",)), 8),
+    ],
+)
+def test_an_override_sets_deducts_or_withdraws_points_within_the_tasks_range(rules, override, earned) -> None:
+    attempts = {"taints/a": [replace(grade(8, ON_TIME), fingerprint="a")]}
+    decisions = {"taints/a": replace(override, fingerprint="a")}
+    assert compute_final_grades(Learner("ada"), attempts, decisions, rules).earned == earned
+
+
+@pytest.mark.parametrize(
+    ("earned", "time", "state"),
+    [(8, "22:59:59", "not due"), (8, "23:00:00", "final"), (10, "22:59:59", "final"), (None, "22:59:59", "pending")],
+)
+def test_only_full_points_are_final_until_the_deadline_has_passed(rules, earned, time: str, state: str) -> None:
+    now = datetime.fromisoformat(f"2026-11-01T{time}Z")
+    attempts = {"taints/a": [grade(earned, ON_TIME)]}
+    assert compute_final_grades(Learner("ada"), attempts, {}, rules, now=now).state == state
+
+
+@pytest.mark.parametrize(
+    ("in_roster", "in_lms", "earned"),
+    [
+        ("1h", Standing(A_DAY_LATE), 8),
+        ("1w", Standing(ON_TIME), 8),
+        ("1h", Standing(ON_TIME), 7),
+        ("Excused", Standing(), None),
+        ("1h", Standing(is_excused=True), None),
+    ],
+)
+def test_the_more_generous_of_the_roster_and_the_lms_applies(rules, in_roster, in_lms, earned) -> None:
+    learner = Learner("ada", more={"extension lab": in_roster})
+    final = compute_final_grades(learner, {"taints/a": [grade(8, A_DAY_LATE)]}, {}, rules, standing=in_lms)
+    assert (final.earned, final.state) == (earned, "final" if earned else "excused")
+
+
+@pytest.mark.parametrize(("dropped", "total"), [(0, (14, 20)), (1, (10, 10)), (2, (14, 20))])
+def test_extra_credit_is_neither_dropped_nor_part_of_the_maximum(dropped: int, total: tuple[int, int]) -> None:
+    attempts = {name: [grade(earned, name=name)] for name, earned in (("a", 4), ("b", 9), ("bonus", 1))}
+    rules = GradingPolicy(drop_lowest=dropped, extra_credit=frozenset(["bonus"]))
+    final = compute_final_grades(Learner("ada"), attempts, {}, rules)
+    assert (final.earned, final.points) == total

@@ -1,0 +1,70 @@
+"""Each risky setting, beside the nearest value that is harmless."""
+
+import pytest
+import yaml
+
+from k8scourse.course.checking.rules import risks
+from k8scourse.course.checking.rules.evidence import Comparison
+from k8scourse.kube.machinery.fieldpath import set_path
+from k8scourse.kube.machinery.objects import Object
+
+POD = "spec.template.spec"
+MAIN = f"{POD}.containers[0]"
+
+
+def with_field(kind: str, path: str, value: str) -> Object:
+    """Return an object that has a Pod template, and a YAML value at a path."""
+    obj = set_path({"kind": kind, "metadata": {"name": "web"}}, MAIN, {"name": "main", "image": "nginx"})
+    return set_path(obj, path, yaml.safe_load(value))
+
+
+@pytest.mark.parametrize(
+    ("kind", "path", "harmless", "risky"),
+    [
+        ("Deployment", "spec.revisionHistoryLimit", "1", "0"),
+        ("Deployment", "spec.minReadySeconds", "3599", "3600"),
+        ("Deployment", "metadata.finalizers", "[kubernetes.io/a, finalizer.keda.sh, orphan]", "[a.org/k8s.io]"),
+        ("Job", f"{POD}.terminationGracePeriodSeconds", "86399", "86400"),
+        ("Job", f"{POD}.terminationGracePeriodSeconds", "1", "0"),
+        ("Job", f"{POD}.securityContext.supplementalGroups", "[1]", "[1, 0]"),
+        ("Job", f"{MAIN}.resources.limits.memory", "6Mi", "6M"),
+        ("Job", f"{MAIN}.readinessProbe.periodSeconds", "1199", "1200"),
+        ("Job", f"{MAIN}.lifecycle.preStop.exec.command", "[/bin/sh, -c, sleep 5]", "[sh, -c, sleep 5; rm a]"),
+        ("CronJob", "spec.jobTemplate.spec.parallelism", "1", "2"),
+        ("Service", "spec", "{publishNotReadyAddresses: true, clusterIP: None}", "publishNotReadyAddresses: true"),
+        ("StorageClass", "parameters", "fsType: ext4", "{fsType: ext4, type: io2}"),
+        ("PodDisruptionBudget", "status", "expectedPods: 0", "{expectedPods: 1, desiredHealthy: 1}"),
+        ("HorizontalPodAutoscaler", "spec", "{minReplicas: 1, maxReplicas: 1}", "{minReplicas: 2, maxReplicas: 2}"),
+        ("ScaledObject", "spec", "minReplicaCount: 2", "{minReplicaCount: 2, maxReplicaCount: 2}"),
+        ("ScaledObject", "spec.cooldownPeriod", "300", "301"),
+        ("ScaledJob", "metadata.annotations['autoscaling.keda.sh/paused']", "'false'", "'true'"),
+        ("ScaledJob", "spec.triggers[0].metadata.activationListLength", "'0'", "'1'"),
+    ],
+)
+def test_a_risk_counts_only_if_the_learner_introduced_it(kind: str, path: str, harmless: str, risky: str) -> None:
+    rule = risks.avoids([*risks.MAINTENANCE, *risks.SETTINGS, *risks.ROOT_GROUPS, *risks.HOOKS])
+    safe = with_field(kind, path, harmless)
+    unsafe = with_field(kind, path, risky)
+    assert not list(rule(Comparison(None, safe)))
+    assert list(rule(Comparison(None, unsafe)))
+    assert list(rule(Comparison(safe, unsafe)))
+    assert not list(rule(Comparison(unsafe, unsafe)))
+
+
+@pytest.mark.parametrize(
+    ("kind", "fields", "count"),
+    [
+        ("DaemonSet", "", 2),
+        ("Deployment", "effect: PreferNoSchedule", 0),
+        ("Deployment", "effect: NoExecute, tolerationSeconds: 3600", 0),
+        ("Deployment", "effect: NoExecute, tolerationSeconds: 3601", 1),
+        ("Deployment", "key: gpu", 0),
+        ("Deployment", "key: node.kubernetes.io/unreachable", 1),
+        ("Deployment", "key: node-role.kubernetes.io/control-plane", 1),
+        ("DaemonSet", "key: node-role.kubernetes.io/control-plane", 0),
+    ],
+)
+def test_a_toleration_counts_if_it_is_new_lasting_and_broad(kind: str, fields: str, count: int) -> None:
+    obj = with_field(kind, f"{POD}.tolerations", f"[{{operator: Exists, {fields}}}]")
+    assert len(list(risks.broad_tolerations(Comparison(None, obj)))) == count
+    assert not list(risks.broad_tolerations(Comparison(obj, obj)))
