@@ -81,3 +81,23 @@ test("a key does not skip the steps of an ordinary command", () => {
   playback.skip();
   assert.deepEqual(watch(2), [1, 2]);
 });
+
+test("a replay is marked as the past until it ends or a new command interrupts it", () => {
+  playback.update(steps(1, 2), NO_TEST);
+  playback.playFrom(0);
+  assert.deepEqual([playback.detour, watch(3), playback.detour], ["past", [1, 2, "present"], ""]);
+  playback.playFrom(0);
+  playback.update(steps(3, 4), NO_TEST);
+  assert.deepEqual([playback.detour, watch(3)], ["", [3, 4, "present"]]);
+});
+
+test("the arrows and a replay stay within the test that is shown", () => {
+  playback.update(steps(1, 2), { number: 9, steps: steps(6, 7, 8), stays: true, lead: null });
+  for (const index of [1, -1, 3]) playback.goTo(index);
+  playback.skip();
+  assert.deepEqual(watch(2), [7, 7]);
+  playback.playFrom(0);
+  assert.deepEqual(watch(4), [6, 7, 8, 8]);
+  playback.resume();
+  assert.deepEqual(watch(1), ["present"]);
+});

@@ -34,3 +34,36 @@ test("the history stops at its oldest line and returns to the unfinished one", (
 test("an unknown escape sequence types nothing", () => {
   assert.equal(typed(["ls", "\x1b[15~"]), "ls");
 });
+
+for (const [action, keys, expected] of [
+  ["backward-char", [KEYS.left, "\x02"], "get p|ods -A"],
+  ["forward-char", ["\x1b[C", "\x06"], "get pod|s -A"],
+  ["backward-word", ["\x1b[1;5D", "\x1b[1;3D", "\x1bb"], "get |pods -A"],
+  ["forward-word", ["\x1b[1;5C", "\x1b[1;3C", "\x1bf"], "get pods| -A"],
+  ["beginning-of-line", ["\x1b[H", KEYS.home], "|get pods -A"],
+  ["end-of-line", ["\x1b[F", "\x05"], "get pods -A|"],
+  ["delete-char", ["\x1b[3~", "\x04"], "get po|s -A"],
+  ["unix-word-rubout", [CUT_WORD, "\b", "\x1b\x7f"], "get |ds -A"],
+  ["unix-line-discard", ["\x15"], "|ds -A"],
+  ["kill-line", ["\x0b"], "get po|"],
+  ["previous-history", [KEYS.up, "\x10"], "ls|"],
+  ["self-insert", [" "], "get po |ds -A"],
+]) {
+  test(`each key for readline's ${action} works in the middle of a word`, () => {
+    for (const key of keys) {
+      const line = Object.assign(new LineEditor(["ls"]), { before: "get po", after: "ds -A" });
+      line.press(key);
+      assert.equal(`${line.before}|${line.after}`, expected);
+    }
+  });
+}
+
+test("the history skips blank and repeated lines, and starts from its end after each command", () => {
+  const line = new LineEditor([]);
+  for (const command of ["ls", "pwd", " ", "ls", "ls"]) {
+    line.remember(command);
+    line.press(KEYS.up);
+    assert.equal(line.text, line.history.at(-1));
+  }
+  assert.deepEqual(line.history, ["ls", "pwd", "ls"]);
+});

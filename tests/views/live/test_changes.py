@@ -1,7 +1,10 @@
 """The words for a change to an object."""
 
+import re
+
 import pytest
 
+from k8scourse.kube.machinery.well_known import LAST_APPLIED_ANNOTATION
 from k8scourse.views.live.changes import change_text
 
 
@@ -11,3 +14,24 @@ def test_a_changed_value_is_shown_unless_it_is_secret(kind: str, is_shown: bool)
     text = change_text(old, {**old, "data": {"password": "bmV3"}})
     assert text
     assert ("bmV3" in text) == is_shown
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "quoted"),
+    [
+        ({"spec": {"paused": True, "replicas": 1}}, {"spec": {"paused": False, "replicas": 1}}, ["paused=false"]),
+        ({"spec": {"ports": [{"port": 80}]}}, {"spec": {"ports": [{"port": 81}]}}, ["ports[0].port=81"]),
+        ({"spec": {"type": "a", "selector": {"app": "web"}}}, {"spec": {"type": "a"}}, ["selector"]),
+        ({"spec": {"args": ["a", "b"]}}, {"spec": {"args": ["b"]}}, []),
+        ({"spec": dict.fromkeys("abc", 1)}, {"spec": dict.fromkeys("abc", 2)}, ["a=2", "b=2", "c=2"]),
+        ({"spec": dict.fromkeys("abcd", 1)}, {"spec": dict.fromkeys("abcd", 2)}, []),
+        ({"metadata": {"labels": {"a": "1", "b": "1"}}}, {"metadata": {"labels": {"a": "1", "b": "2"}}}, ["b=2"]),
+        ({"metadata": {"labels": {"a": "1"}}}, {}, ["a"]),
+        ({}, {"metadata": {"annotations": {"a": "1", LAST_APPLIED_ANNOTATION: "x"}}}, ["a=1"]),
+    ],
+)
+def test_only_the_few_fields_that_a_client_has_changed_are_quoted(before: dict, after: dict, quoted: list[str]) -> None:
+    obj = {"kind": "Example", "metadata": {}}
+    text = change_text(obj | before, obj | after)
+    assert text
+    assert re.findall("`(.*?)`", text) == quoted
