@@ -7,7 +7,7 @@ import json
 from lab_in_browser import TOKEN, Lab
 from playwright.sync_api import Page, expect
 
-LESSON = "notebooks/01-core-concepts/01-first-application.ipynb"
+LESSON = "notebooks/01-core-concepts/03-pods-and-manifests.ipynb"
 
 
 def test_a_missed_prediction_comes_back_and_a_right_answer_postpones_it(page: Page, course_lab: Lab) -> None:
@@ -16,7 +16,7 @@ def test_a_missed_prediction_comes_back_and_a_right_answer_postpones_it(page: Pa
     notebook = page.locator(".jp-NotebookPanel:visible")
     prediction = notebook.get_by_role("group", name="Prediction").first
     prediction.locator("[data-right=false] summary").first.click()
-    prediction.locator("[data-right=true] summary").click()  # Only the first choice counts.
+    prediction.locator("[data-right=true] summary").click()  # Only the first choice, option A, counts.
     while not (files := list(course_lab.work.glob("**/my-work/progress.json"))):
         page.evaluate("() => new Promise(requestAnimationFrame)")
     expect(prediction.locator("[data-chosen]")).to_have_count(1)
@@ -26,7 +26,7 @@ def test_a_missed_prediction_comes_back_and_a_right_answer_postpones_it(page: Pa
     row = page.get_by_role("navigation", name="Course").get_by_role("button", name="On call")
     expect(row).to_contain_text("1 due")
     row.click()
-    expect(notebook.get_by_role("link", name="Your first application")).to_be_visible()
+    expect(notebook.get_by_role("link", name="Pods and manifests")).to_be_visible()
     page.locator(".jp-OutputArea details", has=page.get_by_text("Correct.", exact=True)).locator("summary").click()
     page.get_by_role("button", name="Course", exact=True).click()
     expect(row).not_to_contain_text("due")
