@@ -64,11 +64,11 @@ export class LineEditor {
       case "\x17":
       case "\b":
       case "\x1b\x7f":
-        return (this.#killed = this.#cut("before", /\S*\s*$/)); // Ctrl-W, Ctrl/Alt-Backspace
+        return this.#kill("before", /\S*\s*$/); // Ctrl-W, Ctrl/Alt-Backspace
       case "\x15":
-        return (this.#killed = this.#cut("before", /.*/)); // Ctrl-U
+        return this.#kill("before", /.*/); // Ctrl-U
       case "\x0b":
-        return (this.#killed = this.#cut("after", /.*/)); // Ctrl-K
+        return this.#kill("after", /.*/); // Ctrl-K
       case "\x19":
         return (this.before += this.#killed); // Ctrl-Y
       default:
@@ -80,6 +80,10 @@ export class LineEditor {
     const removed = pattern.exec(this[side])?.[0] ?? "";
     this[side] = this[side].replace(pattern, "");
     return removed;
+  }
+
+  #kill(side, pattern) {
+    this.#killed = this.#cut(side, pattern) || this.#killed;
   }
 
   #left(pattern) {

@@ -20,6 +20,10 @@ test("Backspace removes a whole character outside the basic plane", () => {
   assert.equal(typed(["echo 📷", KEYS.backspace]), "echo ");
 });
 
+test("cutting nothing keeps the text that was cut before", () => {
+  assert.equal(typed(["pods", CUT_WORD, CUT_WORD, PASTE]), "pods");
+});
+
 test("a cut word can be pasted elsewhere", () => {
   assert.equal(typed(["pods get ", CUT_WORD, KEYS.home, PASTE]), "get pods ");
 });
