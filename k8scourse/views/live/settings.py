@@ -20,7 +20,7 @@ def labels(entries: Mapping[str, str] | None) -> Facts:
     facts = {}
     for key, value in (entries or {}).items():
         if key != "pod-template-hash" and "kubernetes.io/" not in key:
-            facts[f"{key}={value}"] = rf"{re.escape(key)}(=|: ){re.escape(value)}\b"
+            facts[f"{key}={value}"] = rf"(?<![\w./-]){re.escape(key)}(=|: ){re.escape(value)}(?![\w.-])"
     return facts
 
 

@@ -36,6 +36,7 @@ def test_a_memory_limit_is_shown_once_it_has_killed_its_container(state, reason,
         (["shop  app=web", "later output"], ["app=web"]),
         (["name: shop\ntier: front"], ["tier=front"]),
         (["shop  app=webcam"], []),
+        (["shop  app=web-v2,k8s-app=web"], []),
         (["shop", "other  app=web"], []),
     ],
 )
