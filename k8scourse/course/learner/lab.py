@@ -91,7 +91,7 @@ def sync_work_folder(folder: Path) -> list[str]:
             )
     exercises = content_dir("exercises")
     outline = outline_data(read_outline(content_dir("notebooks"), exercises), exercises)
-    # These go into a problem report. The static site's kernel has no source from which to compute the build.
+    # A problem report needs these even if no kernel responds.
     outline["version"] = __version__
     outline["build"] = build_id()
     # With these, the extension finds the copies that are out of date: edited ones, and those that a browser keeps.
