@@ -105,5 +105,5 @@ bench: dev
 
 clean:
 	@$(START) --remove
-	@rm -rf build dist js/node_modules js/lab-types/node_modules lite/node_modules k8scourse/widgets/static k8scourse/kube/kinds/data/descriptions.json.gz
+	@rm -rf build dist js/node_modules js/*/node_modules lite/node_modules k8scourse/widgets/static k8scourse/kube/kinds/data/descriptions.json.gz
 	@rm -rf .pytest_cache .ruff_cache .import_linter_cache .hypothesis

@@ -7,6 +7,7 @@ checkout changes them.
 from __future__ import annotations
 
 import hashlib
+import json
 import os
 import shutil
 import subprocess
@@ -67,6 +68,22 @@ def install_packages(folder: Path) -> None:
     node, npm = find_node()
     command = [*npm, "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"]
     _run(command, folder, _environment(node), "npm ci")
+
+
+def ensure_packages(folder: Path) -> None:
+    """Install the locked npm packages in *folder*, unless it already has them. Raises BundleError."""
+    if not _packages_are_installed(folder):
+        install_packages(folder)
+
+
+def _packages_are_installed(folder: Path) -> bool:
+    """Return whether *folder* has the versions that its package.json pins."""
+    manifest = json.loads((folder / "package.json").read_text(encoding="utf-8"))
+    for name, version in (manifest.get("dependencies", {}) | manifest["devDependencies"]).items():
+        installed = folder / "node_modules" / name / "package.json"
+        if not installed.is_file() or json.loads(installed.read_text(encoding="utf-8"))["version"] != version:
+            return False
+    return True
 
 
 def _environment(node: str) -> dict[str, str]:

@@ -2,24 +2,12 @@
 
 from __future__ import annotations
 
-import json
 import subprocess
 import sys
-from pathlib import Path
 
-from bundle import ROOT, BundleError, find_node, install_packages
+from bundle import ROOT, BundleError, ensure_packages, find_node
 
 PACKAGES = ROOT / "js" / "node_modules"
-
-
-def packages_are_installed(folder: Path) -> bool:
-    """Return whether *folder* has the versions that its package.json pins."""
-    manifest = json.loads((folder / "package.json").read_text(encoding="utf-8"))
-    for name, version in (manifest.get("dependencies", {}) | manifest["devDependencies"]).items():
-        installed = folder / "node_modules" / name / "package.json"
-        if not installed.is_file() or json.loads(installed.read_text(encoding="utf-8"))["version"] != version:
-            return False
-    return True
 
 
 def main() -> int:
@@ -32,8 +20,7 @@ def main() -> int:
     try:
         node, _ = find_node()
         for folder in folders:
-            if not packages_are_installed(folder):
-                install_packages(folder)
+            ensure_packages(folder)
     except BundleError as error:
         print(f"k8scourse: {error}", file=sys.stderr)
         return 1

@@ -5,17 +5,21 @@ from __future__ import annotations
 import subprocess
 import sys
 
-from bundle import ROOT, BundleError, find_node
+from bundle import ROOT, BundleError, ensure_packages, find_node
+
+TESTS = ROOT / "js" / "test"
 
 
 def main() -> int:
     try:
         node, _ = find_node()
+        ensure_packages(TESTS)
     except BundleError as error:
         print(f"k8scourse: {error}", file=sys.stderr)
         return 1
-    files = sorted((ROOT / "js" / "test").rglob("*.test.js"))
-    return subprocess.run([node, "--test", *sys.argv[1:], *files], cwd=ROOT, check=False).returncode
+    files = sorted(file for file in TESTS.rglob("*.test.js") if "node_modules" not in file.parts)
+    command = [node, "--import", (TESTS / "setup.js").as_uri(), "--test", *sys.argv[1:], *files]
+    return subprocess.run(command, cwd=ROOT, check=False).returncode
 
 
 if __name__ == "__main__":

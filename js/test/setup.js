@@ -1,0 +1,3 @@
+import { register } from "node:module";
+
+register("./imports.js", import.meta.url);
