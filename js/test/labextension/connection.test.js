@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
+import { Signal } from "@lumino/signaling";
 import { KernelConnection } from "../../src/labextension/connection.js";
-import { Signal } from "../signal.js";
 
 const newKernel = (name) => ({ name, status: "idle", connectionStatus: "connected" });
 
@@ -11,9 +11,9 @@ function openNotebook() {
   const kernel = { ...newKernel("python3"), status: "starting", connectionStatus: "connecting" };
   const context = {
     session: { kernel },
-    kernelChanged: new Signal(),
-    statusChanged: new Signal(),
-    connectionStatusChanged: new Signal(),
+    kernelChanged: new Signal({}),
+    statusChanged: new Signal({}),
+    connectionStatusChanged: new Signal({}),
     sessionManager: { refreshRunning: async () => {} },
     changeKernel: async ({ name }) => (context.session = { kernel: newKernel(name) }),
   };

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
+import { Signal } from "@lumino/signaling";
 import { Saver } from "../../src/labextension/saver.js";
-import { Signal } from "../signal.js";
 
 function saverOf(document, host = {}) {
   return new Saver(document, { changed: () => {}, canSave: async () => true, isAutomatic: () => true, ...host });
@@ -10,7 +10,7 @@ function saverOf(document, host = {}) {
 
 /** A changed document on a server that needs a moment for each save. */
 class Document {
-  model = { dirty: true, contentChanged: new Signal(), stateChanged: new Signal() };
+  model = { dirty: true, contentChanged: new Signal({}), stateChanged: new Signal({}) };
   contentsModel = { writable: true };
   isOffline = false;
   events = [];
