@@ -1,0 +1,445 @@
+// The learner's progress and assignments, and the menu and the cards that show them.
+import "./support/browser.js";
+import assert from "node:assert/strict";
+import { describe, test } from "node:test";
+import { dueText } from "../../src/labextension/assignment.js";
+import { assignmentEnding, HAND_IN, OPEN_ITEM } from "../../src/labextension/assignment-views.js";
+import { Course } from "../../src/labextension/course.js";
+import { redraw } from "../../src/labextension/elements.js";
+import { ending } from "../../src/labextension/ending.js";
+import { COMMANDS, CoursePanel } from "../../src/labextension/panel.js";
+import { expectWarnings, press, texts } from "./support/browser.js";
+import {
+  ANSWER,
+  assignment,
+  CORE_TASKS,
+  Contents,
+  HANDOUT,
+  HOMEWORK,
+  item,
+  loadCourse,
+  pathOf,
+  solved,
+} from "./support/sample-course.js";
+
+const titles = (steps) => steps.map(({ title }) => title);
+
+describe("the course", () => {
+  test("the working folder is the one whose course.json has chapters", async () => {
+    const { course } = await loadCourse({ files: { "course.json": { name: "another project" } } });
+    assert.equal(course.root, "work");
+    assert.deepEqual(
+      ["work/a", "workshop/a", "a"].filter((path) => course.isInWorkingFolder(path)),
+      ["work/a"],
+    );
+  });
+
+  test("the server's root is a working folder only if it has a course", async () => {
+    const contents = new Contents({});
+    const course = new Course(contents);
+    await course.load();
+    assert.equal(course.isInWorkingFolder("a.ipynb"), false);
+    contents.files["course.json"] = { chapters: [], reference: [] };
+    await course.load();
+    assert.equal(course.isInWorkingFolder("a.ipynb"), true);
+  });
+
+  test("the score counts the chosen path, and the choice is saved", async () => {
+    const progress = { ...solved("pods/create", "pods/debug", "pods/drill", "pods/old"), "pods/delete": { best: 1 } };
+    const { course } = await loadCourse({ progress });
+    assert.deepEqual([course.pathName, course.score(course.path)], ["Core path", { solved: 1, total: 5 }]);
+    course.takesEverything = true;
+    await course.reload();
+    assert.deepEqual([course.pathName, course.score(course.path)], ["Complete course", { solved: 3, total: 8 }]);
+    course.takesEverything = false;
+    await course.reload();
+    assert.equal(course.pathName, "Core path");
+  });
+
+  test("a step is done when it has tasks, and all are solved", async () => {
+    const { course } = await loadCourse({ progress: solved("pods/create", "pods/label") });
+    assert.deepEqual(titles(course.steps.filter(course.isDone)), ["03-labels"]);
+  });
+
+  test("a half-written progress file does not erase the progress", async () => {
+    expectWarnings();
+    const { course, setProgress } = await loadCourse({ progress: solved("pods/create") });
+    await setProgress('{"pods/');
+    assert.deepEqual(course.progress, solved("pods/create"));
+  });
+
+  const helped = { solved: true, helped: true };
+  for (const [situation, progress, expected] of [
+    ["was solved alone", solved("a/b"), false],
+    ["is unsolved despite help", { "a/b": { helped: true } }, false],
+    ["was solved alone in a variant", { "a/b": helped, "a/b 2": helped, ...solved("a/b 3") }, false],
+    ["has only helped or unsolved variants", { "a/b": helped, "a/b 2": helped, "a/b 3": {} }, true],
+    ["shares its prefix with one that was solved alone", { "a/b": helped, ...solved("a/bc") }, true],
+  ]) {
+    test(`a task that ${situation} ${expected ? "counts" : "does not count"} as solved with help`, async () => {
+      const { course } = await loadCourse({ progress });
+      assert.equal(course.isSolvedWithHelp({ id: "a/b" }), expected);
+    });
+  }
+
+  test("a review is due from its day on, in the learner's time zone", async () => {
+    const progress = {
+      a: { due: "2026-03-09" },
+      b: { due: "2026-03-10" },
+      c: { due: "2026-03-11" },
+      d: { due: "" },
+      e: null,
+    };
+    const { course } = await loadCourse({ progress });
+    assert.equal(course.dueCount, 2);
+  });
+
+  for (const [from, onCorePath, inCompleteCourse] of [
+    ["start", "01-run", "01-run"],
+    ["01-run", "03-labels", "02-extra"],
+    ["02-extra", "03-labels", "03-labels"],
+    ["03-labels", "01-theory", "drill"],
+    ["drill", "exam", "exam"],
+    ["exam", "01-theory", "01-theory"],
+    ["02-expose", undefined, undefined],
+    ["glossary", undefined, undefined],
+  ]) {
+    test(`Next leads from ${from} to ${onCorePath ?? "nothing"}, or to ${inCompleteCourse ?? "nothing"} in the complete course`, async () => {
+      const { course } = await loadCourse();
+      assert.equal(course.stepAfter(pathOf(from))?.title, onCorePath);
+      course.takesEverything = true;
+      assert.equal(course.stepAfter(pathOf(from))?.title, inCompleteCourse);
+    });
+  }
+
+  test("Next stops at an overview that has an experiment", async () => {
+    const { course } = await loadCourse();
+    course.stepAt(pathOf("network")).experiment = true;
+    assert.equal(course.stepAfter(pathOf("03-labels")).title, "network");
+  });
+
+  test("a chapter's only page is not an overview", async () => {
+    const { course } = await loadCourse();
+    course.outline.chapters[1].pages.length = 1;
+    assert.deepEqual(titles(course.steps.filter((step) => course.isOverview(step))), ["pods"]);
+  });
+
+  const earlier = { opened: "2026-03-01T10:00:00Z" };
+  const later = { opened: "2026-03-02T10:00:00Z" };
+  for (const [rule, progress, visits, expected] of [
+    ["begins at the start page", {}, [], "start"],
+    ["passes over an overview", solved("start/play"), [], "01-run"],
+    ["follows the task that was opened last", { "pods/delete": later, "net/expose": earlier }, [], "01-run"],
+    ["prefers a later visit", { "pods/delete": later }, ["03-labels"], "03-labels"],
+    ["ignores visits that are only a look", {}, ["03-labels", "start", "pods", "glossary"], "03-labels"],
+    ["includes a lesson without tasks", solved("pods/label"), ["03-labels"], "01-theory"],
+    ["leaves an open lesson without tasks", {}, ["01-theory"], "02-expose"],
+    ["returns from the end to a skipped task", solved("start/play", "net/expose"), ["02-expose"], "01-run"],
+    ["ends when all tasks are solved", solved(...CORE_TASKS), ["02-expose"], undefined],
+  ]) {
+    test(`Continue ${rule}`, async () => {
+      const { course } = await loadCourse({ progress });
+      for (const title of visits) course.visit(pathOf(title));
+      assert.equal(course.nextStep(pathOf(visits.at(-1)))?.title, expected);
+    });
+  }
+
+  test("a renumbered lesson is found by its name and folder", async () => {
+    const { course } = await loadCourse();
+    const found = ["12-labels", "03-other", "old/03-labels"].map((name) => course.renumbered(pathOf(name))?.title);
+    assert.deepEqual(found, ["03-labels", undefined, undefined]);
+  });
+
+  test("folders and missing paths are not files", async () => {
+    const { course } = await loadCourse();
+    const paths = ["work/course.json", "work", "work/missing/a", "work/course.json/a"];
+    assert.deepEqual(await Promise.all(paths.map((path) => course.hasFile(path))), [true, false, false, false]);
+  });
+
+  test("a server is reachable if it responds with anything but a server error", async () => {
+    const { course, contents } = await loadCourse();
+    for (const [response, expected] of [
+      [{ status: 403 }, true],
+      [{ status: 500 }, false],
+      [undefined, false],
+    ]) {
+      contents.error = { response };
+      assert.equal(await course.isServerReachable(), expected);
+    }
+  });
+});
+
+const dueOn = (name, day) =>
+  assignment(name, [item("exercise", "pods/drill", { due: `2026-03-${day}T12:00:00+00:00` })]);
+const TERM = { ...dueOn("hw1", "01"), ...dueOn("hw10", "30"), ...dueOn("hw2", "15") };
+
+describe("assignments", () => {
+  test("a deadline is shown in the learner's time zone, and has passed only after its time", () => {
+    const shownAs = (due) => dueText(due).replace(/\s/g, " ");
+    assert.equal(shownAs("2026-03-11T02:00:00Z"), "Due Mar 10, 2026, 10:00 PM EDT");
+    assert.equal(shownAs("2026-03-11T01:59:00Z"), "Was due Mar 10, 2026, 9:59 PM EDT");
+    assert.equal(shownAs(""), "No deadline");
+  });
+
+  test("an assignment is due at its earliest deadline, whatever the time zones are", async () => {
+    const deadlines = ["", "2026-03-20T08:00:00-05:00", "2026-03-20T12:00:00+01:00"];
+    const items = deadlines.map((due) => item("task", "pods/create", { due }));
+    const { course } = await loadCourse({ files: assignment("hw", items) });
+    assert.equal(course.assignments[0].due, deadlines[2]);
+  });
+
+  test("the latest deadline is listed first, and other folders are left out", async () => {
+    expectWarnings();
+    const { course } = await loadCourse({ files: { ...TERM, "work/assignments/notes/a.txt": "" } });
+    assert.deepEqual(
+      course.assignments.map(({ name }) => name),
+      ["hw10", "hw2", "hw1"],
+    );
+    const found = ["hw1", "hw1/a.md", "hw20/a.md"].map((path) => course.assignmentAt(`work/assignments/${path}`)?.name);
+    assert.deepEqual(found, ["hw1", "hw1", undefined]);
+  });
+
+  test("each kind of item has its own place, and only an exercise becomes a step", async () => {
+    const { course } = await loadCourse({ files: HOMEWORK });
+    const [{ reading, items }] = course.assignments;
+    assert.deepEqual(
+      [...reading, ...items].map(({ path }) => path),
+      [pathOf("network"), pathOf("01-run"), HANDOUT, ANSWER],
+    );
+    assert.deepEqual(course.stepAt(HANDOUT).tasks, [{ id: "pods/drill v7", title: "drill" }]);
+    assert.equal(course.stepAt(ANSWER), undefined);
+    assert.equal(course.stepAfter(HANDOUT), undefined);
+  });
+
+  for (const [hidden_points, entry, state] of [
+    [0, undefined, "new"],
+    [0, { best: 3, answered: true }, "started"],
+    [0, { solved: true }, "done"],
+    [1, { best: 2 }, "started"],
+    [1, { best: 3 }, "done"],
+    [4, { best: 0 }, "started"],
+    [4, { best: 0, answered: true }, "done"],
+  ]) {
+    test(`with ${hidden_points} of 4 points hidden, a variant with the progress ${JSON.stringify(entry)} is ${state}`, async () => {
+      const files = assignment("hw", [item("exercise", "pods/drill", { variant: "v7", hidden_points })]);
+      const { course } = await loadCourse({ files, progress: { ...solved("pods/drill"), "pods/drill v7": entry } });
+      const [homework] = course.assignments;
+      assert.equal(homework.stateOf(homework.items[0]), state);
+    });
+  }
+
+  test("a written question is done when its answer is not blank", async () => {
+    const { course } = await loadCourse({ files: { ...HOMEWORK, [ANSWER]: " \n" } });
+    assert.deepEqual(course.assignments[0].score, { solved: 0, total: 3 });
+    course.answers.type(ANSWER, "Because.");
+    assert.deepEqual(course.assignments[0].score, { solved: 1, total: 3 });
+  });
+});
+
+/** Returns commands and a navigator that only record the `calls` to them. */
+function recordCalls(currentPath) {
+  const calls = [];
+  const record = (...call) => calls.push(call);
+  const commands = { execute: record, label: (id) => id, isEnabled: (id) => id !== COMMANDS.reset };
+  return {
+    calls,
+    commands,
+    navigator: { currentPath, open: record, moveOn: record, showTopics: () => record("topics") },
+  };
+}
+
+describe("the Course menu", () => {
+  async function openMenu(path, options) {
+    const { course } = await loadCourse(options);
+    const { calls, commands, navigator } = recordCalls(path);
+    const menu = new CoursePanel(course, navigator, commands);
+    document.body.append(menu.node);
+    menu.node.showPopover();
+    return { menu, calls };
+  }
+  const expanded = () => [...document.querySelectorAll("details[open]")].map((node) => node.dataset.section);
+  const rowsOf = (key) => texts(`[data-section="${key}"] > ul > li`);
+
+  test("a chapter lists its path with each step's state, and the tasks of the open page", async () => {
+    const helped = { solved: true, helped: true };
+    await openMenu(pathOf("01-run"), { progress: { "pods/create": helped, "pods/exam": {}, ...solved("net/expose") } });
+    assert.deepEqual(rowsOf("chapter 1"), [
+      "Experiment and overview",
+      "Basics",
+      "01-run|, started|10 min|create|, solved|with help|delete|, not started",
+      "03-labels|, not started",
+    ]);
+    assert.deepEqual(rowsOf("more 1"), [
+      "02-extra|, not started",
+      "Exercises",
+      "drill|, not started",
+      "exam|, started",
+    ]);
+    assert.deepEqual(rowsOf("chapter 2"), ["Overview", "01-theory", "02-expose|, solved"]);
+    assert.deepEqual(rowsOf("reference"), ["glossary"]);
+    assert.deepEqual(texts("summary"), [
+      "1|Pods|, started",
+      "Optional lessons and exercises",
+      "2|Network|, solved",
+      "Reference",
+    ]);
+    assert.deepEqual(texts("details > p"), [
+      "Run containers.",
+      "Connect Pods.|Beyond the essentials, it uses: Labels; Probes.",
+    ]);
+    assert.deepEqual(texts("[aria-current]"), ["01-run|, started|10 min"]);
+    assert.deepEqual(texts(".k8s-course-list > ul"), ["Start here|, not started", "review", "sandbox"]);
+    assert.deepEqual(texts("button[disabled]"), [COMMANDS.reset]);
+  });
+
+  test("a row opens its page or task, and closes the menu", async () => {
+    const { menu, calls } = await openMenu(pathOf("01-run"));
+    await press("delete");
+    await press("03-labels");
+    assert.deepEqual(calls, [
+      [pathOf("01-run"), { task: "pods/delete" }],
+      [pathOf("03-labels"), { task: undefined }],
+    ]);
+    assert.equal(menu.node.hidden, true);
+  });
+
+  test("the header follows the chosen path", async () => {
+    const { menu } = await openMenu(pathOf("01-theory"), { progress: solved(...CORE_TASKS) });
+    assert.deepEqual(texts(".k8s-course-header > p"), [
+      "5 of 5 tasks solved",
+      "You have solved every task on this path.",
+    ]);
+    document.querySelector('[data-key="Complete course"]').click();
+    menu.node.showPopover();
+    assert.deepEqual(texts(".k8s-course-header > p, .k8s-course-continue"), [
+      "5 of 8 tasks solved",
+      "Continue|02-extra",
+    ]);
+    assert.equal(document.querySelector(".k8s-course-bar span").style.width, "62.5%");
+    assert.equal(document.querySelector("[checked]").dataset.key, "Complete course");
+  });
+
+  test("it shows due reviews, diagnosed topics, and the replaced tasks that the learner had started", async () => {
+    const progress = {
+      "on-call/topic-net": { solved: true },
+      "on-call/topic-pods": { due: "2026-03-01" },
+      "pods/old": {},
+    };
+    await openMenu(pathOf("01-run"), { progress });
+    assert.equal(texts(".k8s-course-list > ul")[1], "review|1 due");
+    assert.deepEqual(texts(".k8s-course-topics"), ["Diagnosed without help: Network"]);
+    assert.match(texts('[data-section="replaced"]')[0], /replaced 1 of your tasks.*count: Old\./);
+  });
+
+  for (const [title, sections] of [
+    ["start", ["chapter 2"]],
+    ["01-run", ["chapter 1"]],
+    ["drill", ["chapter 1", "more 1"]],
+    ["glossary", ["chapter 2", "reference"]],
+  ]) {
+    test(`on the page ${title}, it expands ${sections.join(" and ")}`, async () => {
+      await openMenu(pathOf(title), { progress: { "net/expose": { opened: "2026-03-01" } } });
+      assert.deepEqual(expanded(), sections);
+    });
+  }
+
+  test("it expands the assignment that is due next, or the one that was just opened", async () => {
+    const { menu } = await openMenu(pathOf("01-run"), { files: TERM });
+    assert.deepEqual(expanded(), ["work/assignments/hw2", "chapter 1"]);
+    menu.reveal("work/assignments/hw10");
+    assert.deepEqual(expanded(), ["work/assignments/hw10"]);
+  });
+
+  test("it expands the assignment of the open page, even after its deadline", async () => {
+    await openMenu("work/assignments/hw1/pods/drill.ipynb", { files: TERM });
+    assert.equal(expanded()[0], "work/assignments/hw1");
+  });
+
+  test("an assignment lists its reading and its items, and can be handed in", async () => {
+    const folder = "work/assignments/hw";
+    const { calls } = await openMenu(HANDOUT, {
+      files: HOMEWORK,
+      progress: { ...solved("pods/delete"), "pods/drill v7": {} },
+    });
+    assert.equal(texts("summary")[0], "Assignment: hw|Due Mar 20, 2026, 12:00 PM EDT|1 of 3 done");
+    assert.deepEqual(rowsOf(folder), ["Network|reading", "delete|4 points", "drill|4 points", "why|written, 1 point"]);
+    const marks = [...document.querySelectorAll("[role=img]")].map((node) => node.ariaLabel);
+    assert.deepEqual(marks, ["reading", "done", "started", "not started"]);
+    assert.deepEqual(texts("[aria-current]"), ["drill|4 points"]);
+    await press("why");
+    await press("Hand in");
+    assert.deepEqual(calls, [
+      [OPEN_ITEM, { folder, id: "pods/why" }],
+      [HAND_IN, { folder }],
+    ]);
+  });
+
+  test("an item shows its extended deadline, or why it cannot be opened", async () => {
+    const items = [
+      item("task", "pods/create", { due: "2026-03-21T16:00:00Z" }),
+      item("task", "pods/old"),
+      item("task", "pods/new"),
+    ];
+    await openMenu(pathOf("start"), { files: assignment("hw", items) });
+    assert.equal(rowsOf("work/assignments/hw")[0], "create|Due Mar 21, 2026, 12:00 PM EDT|4 points");
+    assert.deepEqual(texts(".k8s-assignment [disabled]"), [
+      "old|replaced; ask your instructor",
+      "new|update the course",
+    ]);
+  });
+});
+
+describe("the card at the end of a page", () => {
+  async function showEnding(title, solvedIds) {
+    const { course } = await loadCourse({ progress: solved(...solvedIds) });
+    const { calls, navigator } = recordCalls();
+    redraw(document.body, ending(course, course.stepAt(pathOf(title)), navigator));
+    return calls;
+  }
+
+  for (const [title, solvedIds, summary, buttons] of [
+    ["01-run", ["pods/create"], ["Your tasks on this page", "create|delete"], ["delete", "Next: 03-labels"]],
+    ["01-run", CORE_TASKS, ["Lesson complete", "create|delete"], ["Next: 03-labels"]],
+    ["exam", ["pods/exam"], ["Exercise complete", "exam"], ["Next: 01-theory"]],
+    ["01-theory", [], [], ["Next: 02-expose"]],
+    [
+      "03-labels",
+      ["pods/label"],
+      ["Your tasks in this chapter", "01-run|03-labels"],
+      ["01-run", "Choose a topic", "Next: 01-theory"],
+    ],
+    ["03-labels", CORE_TASKS, ["Chapter complete: Pods", "01-run|03-labels"], ["Choose a topic", "Next: 01-theory"]],
+    ["02-expose", ["net/expose"], ["Chapter complete: Network", "02-expose"], []],
+    ["02-expose", CORE_TASKS, ["You have finished the core path", "Pods|Network"], []],
+  ]) {
+    test(`with ${solvedIds.length} solved, ${title} ends with ${summary[0] ?? "no heading"}`, async () => {
+      await showEnding(title, solvedIds);
+      assert.deepEqual([texts("h2, ul"), texts("button")], [summary, buttons]);
+    });
+  }
+
+  test("it counts the whole path, and leads to an unsolved task or the next page", async () => {
+    const calls = await showEnding("01-run", ["net/expose", "pods/exam"]);
+    assert.deepEqual(texts("p"), ["Core path: 1 of 5 tasks solved"]);
+    await press("delete");
+    await press("Next");
+    assert.deepEqual(calls, [[pathOf("01-run"), { task: "pods/delete" }], [pathOf("03-labels")]]);
+  });
+
+  test("in an assignment, it lists what is not done", async () => {
+    const { course } = await loadCourse({
+      files: { ...HOMEWORK, [ANSWER]: "Because." },
+      progress: { "pods/delete": {} },
+    });
+    redraw(document.body, assignmentEnding({}, course.assignments[0]));
+    assert.deepEqual(texts("h2, button"), ["hw: 1 of 3 done", "delete", "drill", "Hand in"]);
+    assert.deepEqual(texts("[data-done]"), []);
+  });
+
+  test("drawing it again keeps the focus on the same button", async () => {
+    await showEnding("01-run", []);
+    document.querySelector("[data-key=delete]").focus();
+    await showEnding("01-run", ["pods/create"]);
+    assert.equal(document.activeElement.textContent, "delete");
+  });
+});

@@ -1,0 +1,405 @@
+// Everything that moves a learner's work: downloading, restoring, updating, answering, handing in and reporting.
+import "./support/browser.js";
+import assert from "node:assert/strict";
+import { describe, mock, test } from "node:test";
+import { EditQueue, pageEdits } from "../../src/edits.js";
+import { editAnswer } from "../../src/labextension/assignment-dialogs.js";
+import { BrowserFiles, toBase64 } from "../../src/labextension/browser-files.js";
+import { h } from "../../src/labextension/elements.js";
+import { reportProblem } from "../../src/labextension/report.js";
+import { ownerOf, RESEND_MS } from "../../src/labextension/save-status.js";
+import { Transfer } from "../../src/labextension/transfer.js";
+import { downloads, elapse, emit, expectWarnings, press, texts, useStaticSite } from "./support/browser.js";
+import { shown } from "./support/jupyterlab.js";
+import { kernelOf, markdown, setKernelStatus, sourcesIn, startLab } from "./support/lab.js";
+import { ANSWER, HANDOUT, HOMEWORK, pathOf, solved } from "./support/sample-course.js";
+
+/** Starts a lab whose kernels respond to each transfer with `reply`, and record its `requests`. */
+async function startTransfer(reply = {}, options = {}) {
+  const lab = await startLab({ files: HOMEWORK, ...options });
+  const requests = [];
+  lab.responses.transfer = (request) => {
+    requests.push([request.action, request.arguments]);
+    return { archive: btoa("zip"), notes: [], written: [], items: [], ...reply };
+  };
+  return { ...lab, requests, transfer: new Transfer(lab.app, lab.course, lab.navigator) };
+}
+
+/** Calls `action`, and gives its file chooser a file. */
+function upload(action, size = 3) {
+  const file = { name: "hw.zip", size, arrayBuffer: async () => new TextEncoder().encode("zip") };
+  mock.method(
+    HTMLElement.prototype,
+    "click",
+    function () {
+      Object.defineProperty(this, "files", { value: [file] });
+      emit(this, "change");
+    },
+    { times: 1 },
+  );
+  action();
+  return elapse();
+}
+
+const typeEdit = (notebook, file) => pageEdits().type(ownerOf(notebook, "pods/create"), file, "", "new");
+const downloaded = () => Promise.all(downloads.map(async ({ name, blob }) => [name, await blob.text()]));
+const notifications = () => shown.notifications.map(({ message }) => message);
+
+describe("downloading and restoring", () => {
+  test("a download saves what is open, and includes the edits that cannot be saved", async () => {
+    const { transfer, open, notebooks, requests } = await startTransfer();
+    const models = [];
+    for (const name of ["mine.ipynb", "01-run"]) {
+      await open(name);
+      models.push(notebooks.currentWidget.context.model);
+    }
+    for (const model of models) model.dirty = true;
+    typeEdit(pathOf("01-run"), "open.yaml");
+    typeEdit(pathOf("03-labels"), "closed.yaml");
+    await transfer.download();
+    assert.deepEqual(
+      models.map(({ dirty }) => dirty),
+      [false, false],
+    );
+    assert.deepEqual(requests, [["download", { unsaved: [["closed.yaml", "new"]] }]]);
+    assert.deepEqual(await downloaded(), [["k8scourse-work-2026-03-11.zip", "zip"]]);
+    assert.deepEqual([shown.dialogs, notifications()], [[], []]);
+  });
+
+  test("a download warns if saving has failed", async () => {
+    const { transfer, open, responses } = await startTransfer({ notes: ["A note."] });
+    responses.edit = () => ({ error: "The disk is full." });
+    typeEdit((await open("01-run")).path, "web.yaml");
+    await transfer.download();
+    assert.deepEqual(shown.dialogs, [
+      ["Your work is downloaded", "A note.", "Your latest commands may be missing. The disk is full."],
+    ]);
+  });
+
+  test("outside the course, a temporary kernel is used, and shut down even after a failure", async () => {
+    const { app, transfer, open } = await startTransfer(
+      { error: "No space." },
+      { metadata: { "a.ipynb": { k8scourse: {} } } },
+    );
+    const lesson = await open("a.ipynb");
+    await transfer.download();
+    assert.deepEqual(shown.dialogs, [["Your work was not downloaded", "No space."]]);
+    assert.deepEqual(
+      [downloads, kernelOf(lesson).asked("transfer"), app.serviceManager.sessions.running()],
+      [[], [], []],
+    );
+  });
+
+  test("restoring reloads the progress, the workbenches, and only the notebooks that were written", async () => {
+    const { transfer, open, course, contents, requests } = await startTransfer({
+      written: ["notebooks/01-run.ipynb"],
+      notes: ["1 task."],
+    });
+    const lessons = [await open("01-run"), await open("sandbox")];
+    contents.files["work/my-work/progress.json"] = solved("pods/create");
+    await upload(() => transfer.restore());
+    assert.deepEqual(requests, [["restore", { encoded: btoa("zip") }]]);
+    assert.deepEqual(
+      lessons.map(({ panel }) => panel.context.revert.mock.callCount()),
+      [1, 0],
+    );
+    assert.deepEqual(
+      lessons.map((lesson) => kernelOf(lesson).asked("workbench").length),
+      [2, 2],
+    );
+    assert.deepEqual([course.progress, shown.dialogs], [solved("pods/create"), [["Your work is restored", "1 task."]]]);
+  });
+
+  test("a file above 7 MiB is not sent", async () => {
+    const { transfer } = await startTransfer();
+    for (const excess of [0, 1]) await upload(() => transfer.restore(), 7 * 1024 * 1024 + excess);
+    assert.deepEqual(shown.dialogs, [
+      ["Your work is restored"],
+      ["This file is too large for the browser", "Use the command: k8scourse work restore FILE"],
+    ]);
+  });
+});
+
+describe("the static site's files", () => {
+  const textFile = (content) => ({ type: "file", format: "text", content });
+  const base64 = (content) => Buffer.from(content).toString("base64");
+  const driveOf = (models) => ({
+    storage: {
+      getItem: async (path) => models[path],
+      setItem: async (path, model) => (models[path] = model),
+      async iterate(visit) {
+        for (const [path, model] of Object.entries(models)) visit(model, path);
+      },
+    },
+  });
+
+  test("a large file is encoded completely", () => {
+    const bytes = Uint8Array.from({ length: 70000 }, (_, index) => index % 251);
+    assert.ok(toBase64(bytes) === base64(bytes));
+  });
+
+  test("each format is read as its bytes, and folders are left out", async () => {
+    const defaultDrive = driveOf({
+      folder: { type: "directory" },
+      text: textFile("größer"),
+      json: { format: "json", content: { a: 1 } },
+      binary: { format: "base64", content: "AAE=" },
+    });
+    const files = await new BrowserFiles({ defaultDrive }).read();
+    assert.deepEqual({ ...files }, { text: base64("größer"), json: base64('{"a":1}'), binary: "AAE=" });
+  });
+
+  test("a written file gets the folders that the site does not serve", async () => {
+    const models = {};
+    const get = async (path) => (path === "served" ? {} : Promise.reject(new Error("404")));
+    const files = { "served/a/b/c.ipynb": base64("{}"), "d.txt": base64("hello") };
+    await new BrowserFiles({ defaultDrive: driveOf(models), get }).write(files, {});
+    assert.deepEqual(
+      Object.values(models).map(({ path, type, size }) => [path, type, size]),
+      [
+        ["served/a", "directory", 0],
+        ["served/a/b", "directory", 0],
+        ["served/a/b/c.ipynb", "notebook", 2],
+        ["d.txt", "file", 5],
+      ],
+    );
+  });
+
+  test("restoring does not overwrite a file that has changed in the meantime", async () => {
+    useStaticSite();
+    const { app, transfer, contents, responses } = await startTransfer();
+    const models = { idle: textFile("old"), busy: textFile("old"), same: textFile("old"), kept: textFile("old") };
+    contents.defaultDrive = driveOf(models);
+    responses.transfer = () => {
+      assert.equal(app.shell.node.inert, true);
+      Object.assign(models, { busy: textFile("typed"), same: textFile("new"), kept: textFile("typed") });
+      return {
+        notes: [],
+        written: [],
+        files: { idle: base64("new"), busy: base64("new"), same: base64("new"), kept: base64("old") },
+      };
+    };
+    await upload(() => transfer.restore());
+    assert.deepEqual(Object.values(await new BrowserFiles(contents).read()).map(atob), [
+      "new",
+      "typed",
+      "new",
+      "typed",
+    ]);
+    assert.deepEqual(shown.dialogs, [
+      ["Your work is restored", "busy was in use, and was left out. Restore again from another lesson."],
+    ]);
+    assert.equal(app.shell.node.inert, false);
+  });
+});
+
+describe("resetting and updating a page", () => {
+  const name = "notebooks/01-run.ipynb";
+  const cells = [markdown("Corrected")];
+
+  test("Reset needs a confirmation, and then replaces the cells and the kernel", async () => {
+    const { transfer, open, requests } = await startTransfer({ cells });
+    const lesson = await open("01-run", { task: "pods/create" });
+    const kernel = kernelOf(lesson);
+    await transfer.reset(lesson);
+    assert.deepEqual(requests, []);
+    shown.choice = "Reset";
+    await transfer.reset(lesson);
+    assert.deepEqual(requests, [["original", { name }]]);
+    assert.deepEqual([sourcesIn(lesson.panel), lesson.docks.all.length], [["Corrected"], 0]);
+    assert.notEqual(kernelOf(lesson), kernel);
+  });
+
+  test("only a page of another version is updated", async () => {
+    const metadata = { [pathOf("01-run")]: { k8scourse_version: "1" }, [pathOf("start")]: { k8scourse_version: "1" } };
+    const { course, open, requests } = await startTransfer({ cells, kept: "copy.ipynb" }, { metadata });
+    course.outline.versions = { [name]: "2", "notebooks/start.ipynb": "1" };
+    await open("start");
+    const { panel } = await open("01-run");
+    assert.deepEqual(requests, [["update", { name }]]);
+    assert.deepEqual([sourcesIn(panel), panel.context.model.getMetadata("k8scourse_version")], [["Corrected"], "2"]);
+    assert.deepEqual(notifications(), ["This page was updated. Your earlier copy is copy.ipynb. Your tasks are kept."]);
+  });
+
+  test("an update starts again if the learner types meanwhile", async () => {
+    const { course, open, navigator, responses } = await startTransfer();
+    course.outline.versions = { [name]: "2" };
+    responses.transfer = mock.fn(() => {
+      navigator.currentLesson.panel.content.widgets[1].model.sharedModel.setSource("typed()");
+      return { cells };
+    });
+    await open("01-run");
+    assert.equal(responses.transfer.mock.callCount(), 2);
+  });
+
+  for (const [goal, copy, progress, title] of [
+    ["its started task", "09-labels", { "pods/create": {}, "net/expose": {} }, "02-expose"],
+    ["its new number", "09-labels", {}, "03-labels"],
+    ["the next step", "09-removed", {}, "start"],
+  ]) {
+    test(`a copy of an earlier lesson leads to ${goal}`, async () => {
+      const metadata = { [pathOf(copy)]: { k8scourse: {}, k8scourse_version: "1" } };
+      const { open, navigator } = await startTransfer(
+        {},
+        { progress, metadata, cells: { [pathOf(copy)]: ["%task net/expose"] } },
+      );
+      await open(copy);
+      assert.equal(notifications().length, 1);
+      await shown.notifications[0].actions[0].callback();
+      assert.deepEqual([navigator.currentPath, notifications()], [pathOf(title), []]);
+    });
+  }
+});
+
+describe("opening and handing in an assignment", () => {
+  test("the ID is suggested, and asked for until it is accepted", async () => {
+    const reply = { error: "Unknown ID.", folder: "assignments/hw2" };
+    const { transfer, requests } = await startTransfer(reply);
+    const revealed = [];
+    await upload(() => transfer.openAssignment((folder) => revealed.push(folder)));
+    await press("Open");
+    assert.deepEqual(texts("[role=alert]"), ["Unknown ID."]);
+    reply.error = "";
+    document.querySelector("dialog input").value = "bob";
+    await press("Open");
+    assert.deepEqual(
+      requests.map(([, { learner }]) => learner),
+      ["ada", "bob"],
+    );
+    assert.deepEqual([revealed, texts("dialog"), shown.dialogs], [["work/assignments/hw2"], [], []]);
+  });
+
+  test("Cancel opens nothing", async () => {
+    const { transfer, requests } = await startTransfer();
+    await upload(() => transfer.openAssignment(assert.fail));
+    await press("Cancel");
+    assert.deepEqual([requests, texts("dialog")], [[], []]);
+  });
+
+  for (const [states, order, warnings] of [
+    [["done", "started"], ["started", "done"], []],
+    [["done", "empty", "started"], ["empty", "started", "done"], ["1 of 3 has no answer."]],
+    [["empty", "empty"], ["empty", "empty"], ["2 of 2 have no answer."]],
+  ]) {
+    test(`answers that are ${states.join(", ")} are listed with the least complete first, and then downloaded`, async () => {
+      const items = states.map((state) => ({ state, title: state }));
+      const { transfer, course, requests } = await startTransfer({ name: "hw-ada.zip", items, notes: ["Late."] });
+      await transfer.handIn(course.assignments[0]);
+      assert.deepEqual(requests, [["hand_in", { name: "hw" }]]);
+      assert.deepEqual([texts("dialog li"), texts("[role=alert]"), downloads], [order, [...warnings, "Late."], []]);
+      await press("Download");
+      assert.deepEqual(await downloaded(), [["hw-ada.zip", "zip"]]);
+    });
+  }
+
+  test("an unsaved edit prevents handing in only if it belongs to the assignment", async () => {
+    const { transfer, course, requests } = await startTransfer();
+    typeEdit(pathOf("03-labels"), "other.yaml");
+    await transfer.handIn(course.assignments[0]);
+    new EditQueue(() => localStorage).type(ownerOf(HANDOUT, "pods/drill v7"), "web.yaml", "", "in another tab");
+    await transfer.handIn(course.assignments[0]);
+    assert.equal(requests.length, 1);
+    assert.deepEqual(shown.dialogs, [
+      ["Your answers were not collected", `Your edit of web.yaml is not saved yet. Open ${HANDOUT}, and try again.`],
+    ]);
+  });
+
+  for (const [title, handedIn] of [
+    ["01-run", 0],
+    ["03-labels", 1],
+  ]) {
+    test(`an unsaved log ${handedIn ? "outside the assignment allows" : "in the assignment prevents"} handing in`, async () => {
+      const { transfer, course, open, responses, requests } = await startTransfer();
+      responses.save = () => ({ error: "The disk is full." });
+      emit((await open(title)).docks.cluster.node, "k8scourse:unsaved", "The disk is full.");
+      await transfer.handIn(course.assignments[0]);
+      assert.equal(requests.length, handedIn);
+    });
+  }
+});
+
+describe("written answers", () => {
+  async function openQuestion() {
+    const lab = await startLab({ files: { ...HOMEWORK, [ANSWER]: "draft" } });
+    const [homework] = lab.course.assignments;
+    void editAnswer(homework, homework.items[2], h("p"), lab.course.answers);
+    const editor = document.querySelector("textarea");
+    const type = (text) => {
+      editor.value = text;
+      emit(editor, "input");
+    };
+    return { ...lab, editor, type };
+  }
+
+  test("an answer is saved as it is typed", async () => {
+    const { course, contents, editor, type } = await openQuestion();
+    assert.equal(editor.value, "draft");
+    type("first");
+    type("second");
+    assert.deepEqual(texts("[role=status]"), ["Saving…"]);
+    await elapse();
+    assert.deepEqual(
+      [contents.files[ANSWER], course.answers.textOf(ANSWER), ...texts("[role=status]")],
+      ["second", "second", "Saved"],
+    );
+    type("");
+    assert.equal(course.answers.textOf(ANSWER), "");
+  });
+
+  test("a failed write is shown, and tried again", async () => {
+    const { contents, navigator, type } = await openQuestion();
+    contents.error = new Error("offline");
+    type("mine");
+    await elapse();
+    assert.deepEqual(
+      [texts("[data-failed]"), navigator.saveStatus.state],
+      [["Your answer cannot be written: offline"], "failed"],
+    );
+    contents.error = null;
+    await elapse(RESEND_MS);
+    assert.deepEqual([contents.files[ANSWER], texts("[data-failed]")], ["mine", []]);
+  });
+
+  test("another window's version is added below the answer", async () => {
+    const { contents, editor, type } = await openQuestion();
+    contents.files[ANSWER] = "theirs";
+    type("mine");
+    await elapse();
+    assert.match(editor.value, /^mine\n\n--- Another window .* ---\n\ntheirs$/);
+    assert.equal(contents.files[ANSWER], editor.value);
+  });
+
+  test("the edit of a closed tab is saved when the course loads", async () => {
+    new EditQueue(() => localStorage).type(ownerOf(ANSWER, ""), "why.md", "draft", "final");
+    const { contents, editor } = await openQuestion();
+    assert.deepEqual([contents.files[ANSWER], editor.value], ["final", "final"]);
+  });
+});
+
+describe("a problem report", () => {
+  test("it has the open task's log, and warns against publishing assigned work", async () => {
+    const { app, course, navigator, open, responses } = await startLab({ files: HOMEWORK });
+    responses.report = ({ lesson, target }) => ({ text: `${target} in ${lesson}`, contents: ["Your log."] });
+    await open("01-run", { task: "pods/delete" });
+    await reportProblem(app.serviceManager, course, navigator);
+    await press("Download");
+    const [[, text]] = await downloaded();
+    assert.deepEqual(text.split("\n").slice(2), [
+      "Version: 1.2",
+      "Application: JupyterLab",
+      "Page: notebooks/01-run.ipynb",
+      "Simulator: running",
+      "pods/delete in pods/run",
+    ]);
+    assert.match(texts("dialog")[0], /Your log\..*do not publish it.*The file is complete/);
+  });
+
+  test("it is offered even if no kernel can read the log", async () => {
+    expectWarnings();
+    const { app, course, navigator, open, responses } = await startLab({ files: HOMEWORK });
+    responses.report = () => ({ error: "broken" });
+    await setKernelStatus(await open("03-labels"), "dead");
+    await reportProblem(app.serviceManager, course, navigator);
+    assert.match(texts("dialog")[0], /Simulator: stopped.*Attach the file to an issue.*could not be read/);
+  });
+});
