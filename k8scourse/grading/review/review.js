@@ -151,7 +151,7 @@ function setUpReplay(replay) {
     button.addEventListener("click", () => {
       if (replay.hidden) return show("replay");
       if (slider.max === "0") return;
-      slider.stepUp(Number(button.dataset.step));
+      slider.valueAsNumber += Number(button.dataset.step);
       void load(slider.value);
     });
   }
