@@ -143,6 +143,7 @@ export class Model extends EventEmitter {
 
   async send({ id, known, ...request }) {
     this.requests.push(request);
+    assert.ok(this.requests.length < 200, "The widget does not stop sending requests.");
     const { buffers, ...response } = await this.respond(request);
     this.emit("msg:custom", { id, ...response }, buffers);
   }
