@@ -163,11 +163,11 @@ def test_the_earlier_checks_count_after_assigning_again_but_not_after_a_regrade(
 @pytest.mark.parametrize(
     ("name", "task", "old_log", "new_log"),
     [
-        pytest.param("lab", "taints/finish-a-drain", "3", "2", marks=pytest.mark.slow),
+        pytest.param("lab", "taints/finish-a-drain", PENDING, "2", marks=pytest.mark.slow),
         pytest.param("homework", "garbage-collection/rename-a-deployment", PENDING, "7", marks=pytest.mark.long),
     ],
 )
-def test_in_a_new_assignment_a_shortcut_counts_only_if_the_learners_lesson_accepted_it(
+def test_in_a_new_assignment_a_shortcut_is_pending_if_the_hand_in_names_the_earlier_version(
     release: str, name: str, task: str, old_log: str, new_log: str
 ) -> None:
     Path("records", f"{task}.json").unlink()

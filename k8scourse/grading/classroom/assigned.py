@@ -161,7 +161,8 @@ def asks_the_same(task: Task, variant: Variant, version: str) -> bool:
 def versions_that_count(task: Task, seed: str, declared: str) -> list[str]:
     """Return the earlier versions whose checks a learner may rely on. Their answer names the *declared* one."""
     versions = {entry.version for entry in received(task, seed)}
-    # A lesson's task comes from the learner's installation. For an exercise, only the record is trusted.
+    # A lesson's task comes from the learner's installation, which may be older than the record. The grader leaves
+    # points pending that only the declared version gives.
     if not task.policy.has_notebook:
         versions.add(declared)
     return [version for version in earlier_versions(task) if version in versions]

@@ -397,8 +397,17 @@ class _Grading:
             if grade.earned == grade.points:
                 break
             earlier = self._check_version(at_version(task, version), attempt)
-            if _may_be_better(earlier, grade):
+            if not _may_be_better(earlier, grade):
+                continue
+            if earlier.earned is None or any(one.version == version for one in received(task, attempt.variant.seed)):
                 grade = replace(earlier, version=task.version)
+            else:
+                # A learner who has not updated cannot be told from one who has edited the version in their file.
+                doubt = (
+                    f"it would earn {earlier.earned} with the earlier checks that it names, which were not assigned; "
+                    "set the points if the learner had not updated k8scourse"
+                )
+                grade = _doubted(grade, "other version", doubt)
         return grade
 
     def _check_version(self, task: Task, attempt: SubmittedAttempt) -> Grade:

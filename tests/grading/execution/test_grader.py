@@ -4,9 +4,12 @@ import json
 from pathlib import Path
 
 import pytest
+import yaml
 
 from k8scourse.course.loader import find_task
+from k8scourse.grading.classroom.assigned import with_record, write_record
 from k8scourse.grading.classroom.roster import Learner, variant_for
+from k8scourse.grading.execution import request_handlers
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
@@ -16,9 +19,11 @@ from k8scourse.grading.scores.grades import (
     LearnerGrades,
 )
 from k8scourse.grading.submissions.discovery import find_submissions
+from k8scourse.kube.machinery.fieldpath import set_path
 from tests.grading.classes import (
     HOSTILE_ANSWERS,
     OVER_A_LIMIT,
+    PLACE,
     PLACE_ID,
     PREDICT_ID,
     answer,
@@ -260,3 +265,37 @@ def test_the_key_changes_with_notebook_secret_and_max_steps(tmp_path, root) -> N
 def test_grades_survive_the_journey_through_json(tmp_path, root, here) -> None:
     grades = grader(root).grade(submit(tmp_path, answer(PLACE_ID, "x")), here)
     assert LearnerGrades.from_dict(json.loads(json.dumps(grades.to_dict()))) == grades
+
+
+@pytest.mark.parametrize(
+    ("handed_out", "declared", "node", "earned"),
+    [
+        ("old", "old", "n1", 3),
+        ("old", "new", "n1", 3),
+        ("new", "new", "n1", 1),
+        ("new", "old", "n1", None),
+        ("new", "old", "n2", 3),
+        ("new", "old", "missing", 0),
+    ],
+)
+def test_points_that_only_the_declared_version_of_a_lessons_task_gives_are_pending(
+    tmp_path, here, monkeypatch, handed_out: str, declared: str, node: str, earned: int | None
+) -> None:
+    lesson_task = {**yaml.safe_load(PLACE), "type": "practice", "variables": {"app": ["red"]}}
+    path = "goals[1].expect"
+    any_node = lesson_task["goals"][0]["expect"]
+    write(tmp_path / "old/demo/tasks/place.yaml", set_path(lesson_task, path, any_node))
+    tasks = {"old": find_task(PLACE_ID, tmp_path / "old")}
+    lesson_task["earlier_versions"] = {tasks["old"].version: {path: any_node}}
+    write(tmp_path / "new/demo/tasks/place.yaml", lesson_task)
+    tasks["new"] = find_task(PLACE_ID, tmp_path / "new")
+    # A worker looks for a lesson's task among the built-in ones.
+    monkeypatch.setattr(request_handlers, "find_task", lambda name: tasks["new"])
+    write_record(tasks[handed_out], tmp_path, [Learner("ada")], SECRET)
+
+    cell = answer(PLACE_ID, pod("red", selector=f"\n  nodeSelector: {{kubernetes.io/hostname: {node}}}"))
+    entry = submit(tmp_path / "submissions", cell, origin=made_for(tasks[declared], "self-study"))
+    grade = grade_of(Grader([with_record(tasks["new"], tmp_path)], [PLACE_ID], SECRET).grade(entry, here))
+    assert (grade.earned, grade.status) == (earned, "other version" if earned is None else "graded"), grade.reason
+    if earned is None:
+        assert "earns 1 of 3 points, but it would earn 3" in grade.reason
