@@ -24,6 +24,9 @@ _HEADER = """\
 # `answer` identifies the answer that the points and the comment are about.
 """
 
+_MAX_IMPLICIT_KEY_LENGTH = 1024
+"""YAML's limit for a key without `?`. An emoji is written as an escape sequence of ten characters."""
+
 _TEXT = {"type": "string"}
 _ENTRY = {
     "type": "object",
@@ -100,5 +103,11 @@ def _scalar(value: Any) -> str:
     if isinstance(value, str):
         return yaml.safe_dump(value, default_style='"', allow_unicode=True, width=2**31).strip()
     if isinstance(value, dict):
-        return "".join(f"\n    {_scalar(text)}: {points:g}" for text, points in value.items())
+        return "".join(f"\n    {_key(text)}: {points:g}" for text, points in value.items())
     return json.dumps(value)
+
+
+def _key(text: str) -> str:
+    """Return what precedes the colon of a deduction."""
+    quoted = _scalar(text)
+    return quoted if len(quoted) <= _MAX_IMPLICIT_KEY_LENGTH else f"? {quoted}\n    "

@@ -27,3 +27,10 @@ def test_a_repeated_negative_or_misspelled_entry_is_rejected_with_its_line(tmp_p
     path.write_text("overrides:\n" + "".join(entries), "utf-8")
     with pytest.raises(InvalidScenarioFileError, match=r"overrides\.yaml:3"):
         read_overrides(path)
+
+
+@pytest.mark.parametrize("text", ["🎉" * 102, "🎉" * 103, "🎉" * 200, "語" * 200, "a" * 1022, "a" * 1023], ids=len)
+def test_a_long_reusable_comment_is_read_as_it_was_written(tmp_path: Path, text: str) -> None:
+    overrides = {("ada", "a"): GradeOverride(1, comment=text, deductions={"Before": 1, text: 0.5, "After": 2})}
+    write_overrides(tmp_path / "overrides.yaml", overrides)
+    assert read_overrides(tmp_path / "overrides.yaml") == overrides
