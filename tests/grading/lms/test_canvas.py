@@ -6,10 +6,13 @@ import io
 import pytest
 
 from k8scourse.grading.classroom.accounts import Account
+from k8scourse.grading.classroom.csv_tables import read_table
+from k8scourse.grading.lms.canvas import CanvasGradebook
+from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.submissions.collection import collect
-from tests.grading.classes import archive, notebook, place, solved
+from tests.grading.classes import archive, notebook, place, solved, write
 from tests.grading.workshop import OUT
 
 GRADEBOOK = (
@@ -70,3 +73,35 @@ def test_a_gradebook_with_several_assignments_asks_which(tmp_path) -> None:
     with pytest.raises(InvalidSheetError, match='has no assignment "Pod"; did you mean Pods'):
         GradeSheet(path, "Pod")
     assert GradeSheet(path, "9002").text({}).startswith("Student,ID,SIS Login ID,Section,Essay (9002)\r\n")
+
+
+@pytest.mark.parametrize(
+    ("before", "entry", "after"),
+    [
+        ("9.00", GradeEntry(1, 3), "3.33"),
+        ("9.00", GradeEntry(0, 3), "0"),
+        ("9.00", GradeEntry(None, 3), "9.00"),
+        ("9.00", GradeEntry(None, 3, is_excused=True), "EX"),
+        ("ex", GradeEntry(3, 3), "ex"),
+    ],
+)
+def test_a_cell_is_kept_if_the_grade_is_pending_or_canvas_excuses_the_learner(tmp_path, before, entry, after) -> None:
+    path = write(tmp_path / "grades.csv", GRADEBOOK.replace(",9.00,", f",{before},").encode())
+    gradebook = CanvasGradebook.read(read_table(path), "Essay")
+    rows = csv.reader(gradebook.text({"1234": entry}).splitlines())
+    assert [row[-1] for row in rows] == ["Essay (9002)", "", "10.00", after, "", ""]
+    assert [standing.is_excused for standing in gradebook.standings().values()] == [before == "ex", False, False]
+
+
+def test_separate_names_custom_columns_and_totals_are_understood(tmp_path) -> None:
+    text = (
+        b"LastName,FirstName,ID,SIS Login ID,Notes (1),Section,Pods (2),Final Score (2030)\n"
+        b"Lovelace,Ada,7,ada@example.org,x,K8S,1,50\n"
+        b"Hopper,Grace,8,grace,x,K8S,2,100\n"
+    )
+    gradebook = CanvasGradebook.read(read_table(write(tmp_path / "grades.csv", text)))
+    assert gradebook.grades() == {"7": "1", "8": "2"}
+    assert [account for account, _ in gradebook.accounts().values()] == [
+        Account("canvas", "7", "Ada Lovelace", "ada@example.org", "ada@example.org"),
+        Account("canvas", "8", "Grace Hopper", "", "grace"),
+    ]

@@ -1,13 +1,16 @@
 """Import of Gradescope exports, and generation of results.json."""
 
 import json
+from dataclasses import replace
 
 from k8scourse.course.loader import find_task
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.execution.batch import entries_of
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.lms.gradescope import results
+from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.submissions.collection import collect
+from k8scourse.kube.machinery.fieldpath import set_path
 from tests.grading.classes import PLACE_ID, PREDICT_ID, answer, archive, notebook, place, solved
 from tests.grading.execution.test_grader import grader
 
@@ -77,3 +80,27 @@ def test_a_pending_grade_has_no_score(tmp_path, root, here) -> None:
     data = results(grader(root).grade(entries_of([submission], None)[0], here), {})
     assert not any("score" in item for item in (data, *data["tests"]))
     assert "b.ipynb is not valid JSON" in data["output"]
+
+
+def test_only_an_exercise_with_a_hidden_goal_waits_for_publication(root) -> None:
+    visible = place(root)
+    exercises = {"a": visible, "b": replace(visible, raw=set_path(visible.raw, "goals[1].hidden", True))}
+    grades = tuple(Grade(name, "", "", 3, 0, "missing") for name in exercises)
+    tests = results(LearnerGrades("ada", grades), exercises)["tests"]
+    assert [(test["visibility"], test["status"]) for test in tests] == [
+        ("visible", "failed"),
+        ("after_published", "failed"),
+    ]
+
+
+def test_a_penalty_is_a_test_with_a_negative_score() -> None:
+    goal = {"id": "a", "points": 4, "line": None, "found": "", "message": "", "why": ""}
+    goals = [goal | {"verdict": "passed", "earned": 4}, goal | {"verdict": "unanswered", "earned": 0}]
+    notes = [{"kind": "remark", "text": "Harmless."}, {"kind": "rule violation", "text": "A Secret is gone."}]
+    grade = Grade("a", "", "", 8, 2, "graded", result={"goals": goals, "problem": None, "penalty": 2, "notes": notes})
+    tests = results(LearnerGrades("ada", (grade,)), {})["tests"]
+    assert [(test["number"], test["score"], test["max_score"], test["status"], test["output"]) for test in tests] == [
+        ("1.1", 4, 4, "passed", ""),
+        ("1.2", 0, 4, "failed", "no answer"),
+        ("1.3", -2, 0, "failed", "A Secret is gone."),
+    ]

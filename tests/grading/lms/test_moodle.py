@@ -4,14 +4,17 @@ import csv
 import io
 import re
 import zipfile
+from datetime import UTC
 from pathlib import Path
 
 import pytest
 
 from k8scourse.course.tasks.assignment_file import read_assignment_file
 from k8scourse.grading.classroom.accounts import Account
+from k8scourse.grading.classroom.csv_tables import read_table
+from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
-from k8scourse.grading.lms.moodle import write_feedback
+from k8scourse.grading.lms.moodle import Worksheet, write_feedback
 from k8scourse.grading.submissions.collection import collect
 from tests.grading.classes import archive, notebook, place, solved, write
 from tests.grading.downloads import MOODLE_HEADER
@@ -113,3 +116,35 @@ def test_each_learner_gets_their_own_file_through_the_feedback_upload(course) ->
     assert files.keys() == {"Ada Lovelace_201_assignsubmission_file", "Bob Kahn_202_assignsubmission_file"}
     assert read_assignment_file(files["Bob Kahn_202_assignsubmission_file"], "bob").learner == "bob"
     assert "cyd@example.org,homework-cyd.assignment,no" in Path("handouts/homework/recipients.csv").read_text("utf-8")
+
+
+@pytest.mark.parametrize(
+    ("entered", "cells"),
+    [
+        ({}, ("55.00", 'Well, "done"')),
+        ({"102": GradeEntry(None, 4)}, ("", 'Well, "done"')),
+        ({"102": GradeEntry(0, 4, "Use <name>.\nThen apply.")}, ("0", "Use &lt;name&gt;.<br>Then apply.")),
+    ],
+)
+def test_a_pending_grade_is_empty_and_a_comment_is_replaced_only_by_another(tmp_path, entered, cells) -> None:
+    worksheet = Worksheet(read_table(write(tmp_path / "sheet.csv", WORKSHEET.encode())))
+    rows = csv.DictReader(worksheet.text(entered).splitlines())
+    assert [(row["Grade"], row["Feedback comments"]) for row in rows] == [("", ""), cells, ("", "")]
+
+
+def test_a_comment_is_left_out_if_the_worksheet_has_no_column_for_it(tmp_path) -> None:
+    path = write(tmp_path / "sheet.csv", b"Identifier,Grade,Last modified (grade)\nParticipant 1,,-\n")
+    assert Worksheet(read_table(path)).text({"1": GradeEntry(2, 4, "Good.")}).splitlines()[1] == "Participant 1,2,-"
+
+
+def test_the_later_of_an_extension_and_an_override_is_the_deadline(tmp_path) -> None:
+    extended = "Submitted for grading - Extension granted until: 5 March 2030, 9:00 PM - Graded"
+    text = (
+        "Identifier;Status;Due date\n"
+        f"1;{extended};4 March 2030, 9:00 PM\n"
+        f"2;{extended};6 March 2030, 9:00 PM\n"
+        "3;No submission;\n"
+    )
+    standings = Worksheet(read_table(write(tmp_path / "sheet.csv", text.encode()))).standings(UTC)
+    deadlines = {number: standing.extension for number, standing in standings.items()}
+    assert deadlines == {"1": "2030-03-05T21:00:00Z", "2": "2030-03-06T21:00:00Z", "3": ""}

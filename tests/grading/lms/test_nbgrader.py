@@ -5,7 +5,9 @@ import hashlib
 
 import pytest
 
+from k8scourse.grading.lms.nbgrader import check_release, release
 from k8scourse.grading.submissions.collection import collect
+from k8scourse.host.output import OutputConflictError
 from tests.grading.classes import notebook, place, solved, write
 from tests.grading.workshop import OUT
 
@@ -40,3 +42,13 @@ def test_what_a_course_has_collected_comes_with_its_times(tmp_path) -> None:
     write(tmp_path / "course/submitted/ada/ps1/timestamp.txt", MONDAY.encode())
     (found,) = collect(tmp_path / "course", tmp_path / "out")
     assert (found.learner, [arrival.at for arrival in found.arrivals.values()]) == ("ada", ["2026-11-02T08:30:00Z"])
+
+
+def test_feedback_needs_a_secret_and_does_not_replace_that_of_another_program(tmp_path) -> None:
+    notebooks = [tmp_path / "ada/place.ipynb", tmp_path / "bob/place.ipynb"]
+    write(tmp_path / "bob/submission_secret.txt", b"secret")
+    check_release(tmp_path, notebooks)
+    assert release(tmp_path, [(path, f"For {path.parent.name}") for path in notebooks]) == 1
+    assert [path.read_text() for path in (tmp_path / "feedback").iterdir()] == ["For bob"]
+    with pytest.raises(OutputConflictError):
+        check_release(tmp_path, notebooks)

@@ -1,0 +1,45 @@
+"""The reason that a grade gives, and the points of a waived goal."""
+
+import pytest
+
+from k8scourse.grading.scores.grades import first_reason, with_waived_goals
+
+NOTES = [
+    {"kind": "remark", "text": "Harmless.", "line": None},
+    {"kind": "rule violation", "text": "Gone.", "line": None},
+]
+
+
+def result(*verdicts: str, **fields: object) -> dict:
+    """Return a result with the goals a, b and c, each worth 2 points."""
+    goals = []
+    for name, verdict in zip("abc", verdicts, strict=False):
+        earned = 2 if verdict == "passed" else 0
+        goals.append(
+            {"id": name, "verdict": verdict, "points": 2, "earned": earned, "line": None, "message": "Not\n so."}
+        )
+    return {"goals": goals, "problem": None, "notes": [], "penalty": 0, **fields}
+
+
+@pytest.mark.parametrize(
+    ("checked", "reason"),
+    [
+        (result("passed"), ""),
+        (result("unanswered", "unanswered"), "the answer is empty"),
+        (result("passed", "unanswered", "failed"), "b: no answer"),
+        (result("passed", "failed", "failed", notes=NOTES), "b: Not so."),
+        (result("passed", notes=NOTES), "rule violation: Gone."),
+        (
+            result("failed", problem={"kind": "not built", "text": "No FROM.", "line": None}),
+            "the image cannot be built: No FROM.",
+        ),
+    ],
+)
+def test_the_reason_is_a_problem_or_else_the_first_lost_goal_or_else_a_violation(checked: dict, reason: str) -> None:
+    assert first_reason(checked) == reason
+
+
+def test_waiving_a_goal_keeps_the_other_goals_and_the_penalty() -> None:
+    waived = with_waived_goals(result("passed", "failed", "failed", penalty=1), ["b"])
+    assert [goal["verdict"] for goal in waived["goals"]] == ["passed", "passed", "failed"]
+    assert waived["earned"] == 3
