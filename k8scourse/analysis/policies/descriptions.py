@@ -49,6 +49,9 @@ def _describe_cluster_policy(policy: Policy) -> list[str]:
 
 def subject_text(policy: Policy) -> str:
     """Describe the pods that a policy selects, as the start of a sentence."""
+    if policy.tier != NAMESPACED:
+        text = _pods_text(policy.subject, "")
+        return text[0].upper() + text[1:]
     if policy.subject.pods == EVERYTHING:
         return f"All pods in namespace {policy.namespace}"
     return f"Pods in namespace {policy.namespace} with {_labels_text(policy.subject.pods)}"
@@ -86,7 +89,7 @@ def _pods_text(peer: Pods, home: str) -> str:
     if peer.namespaces == EVERYTHING:
         return f"{pods} in every namespace"
     names = [one.values[0] for one in peer.namespaces.requirements if one.key == _NAME_LABEL and len(one.values) == 1]
-    if len(names) == len(peer.namespaces.requirements) == 1:
+    if len(names) == len(peer.namespaces.requirements) == 1 and peer.namespaces.matches({_NAME_LABEL: names[0]}):
         return f"{pods} in namespace {names[0]}"
     return f"{pods} in namespaces with {_labels_text(peer.namespaces)}"
 
