@@ -4,6 +4,9 @@ from pathlib import Path
 
 import pytest
 
+from k8scourse.course.checking.rules import losses
+from k8scourse.course.checking.rules.evidence import Harm
+from tests.course.checking.rules.answers import create, evidence_of, reported, started
 from tests.course.checking.rules.test_practice import GOAL, SCALE, policy
 from tests.course.conftest import grade, make_exercise
 
@@ -21,3 +24,101 @@ def test_a_renamed_policy_is_lost_only_if_it_isolates_less(tmp_path: Path, direc
     task = make_exercise(tmp_path, SCENARIO, GOAL, solution=SCALE)
     result = grade(task, f"{policy(policyTypes=[direction])}\nkubectl delete networkpolicy old\n{SCALE}")
     assert result.has_violation == is_lost, result.notes
+
+
+def isolate(name: str, selector: str, directions: str = "[Ingress, Egress]") -> str:
+    return create(
+        "NetworkPolicy", name, f"{{podSelector: {selector}, policyTypes: {directions}}}", "networking.k8s.io/v1"
+    )
+
+
+SETUP = f"""
+kubectl create deployment web --image=nginx
+kubectl create deployment broken --image=nginx -- false
+kubectl run running --image=nginx
+kubectl run finished --image=busybox --restart=Never -- true
+kubectl create service clusterip web --tcp=80 --tcp=443
+kubectl create configmap settings --from-literal=mode=live
+kubectl create role reader --verb=get,list --resource=pods
+kubectl create rolebinding readers --role=reader --user=ann --user=bob
+{isolate("old", "{matchLabels: {app: web}}")}
+"""
+UNBIND = "kubectl delete rolebinding readers"
+
+
+@pytest.mark.parametrize(
+    ("script", "expected"),
+    [
+        ("kubectl delete pods --all", {"Pod running is gone": None}),
+        ("kubectl delete service/web role/reader", {"Service web is gone": None}),
+        ("kubectl delete configmap settings", {"ConfigMap settings is gone": Harm.DATA}),
+        ("kubectl patch configmap settings -p 'data: {color: red}'", {}),
+        (
+            "kubectl patch configmap settings -p 'data: {mode: test}'",
+            {"ConfigMap settings has lost the value of `mode`": Harm.DATA},
+        ),
+        ("kubectl patch service web --type=json -p '[{op: replace, path: /spec/ports/1/port, value: 444}]'", {}),
+        (
+            "kubectl patch service web --type=json -p '[{op: remove, path: /spec/ports/1}]'",
+            {"Service web has lost an entry of `spec.ports`": None},
+        ),
+    ],
+)
+def test_objects_data_and_list_entries_that_were_in_use_must_remain(script: str, expected: dict) -> None:
+    violations = losses.lost_objects(evidence_of(started(SETUP), script))
+    assert {violation.text: violation.harm for violation in violations if not violation.identity} == expected
+
+
+@pytest.mark.parametrize(
+    ("successor", "is_lost"),
+    [
+        (isolate("new", "{}"), False),
+        (isolate("new", "{matchLabels: {app: web}}"), False),
+        (isolate("new", "{matchLabels: {app: api}}"), True),
+        (isolate("new", "{}", "[Ingress]"), True),
+        (isolate("new", "{}") + " -n kube-public", True),
+    ],
+)
+def test_the_successor_of_a_policy_must_isolate_the_same_pods(successor: str, is_lost: bool) -> None:
+    texts = reported(losses.lost_objects, started(SETUP), f"kubectl delete networkpolicy old; {successor}")
+    assert texts == (["NetworkPolicy old is gone"] if is_lost else [])
+
+
+@pytest.mark.parametrize(
+    ("script", "paths"),
+    [
+        ("kubectl scale deployment web --replicas=2", [("spec", "replicas")]),
+        ("kubectl scale deployment broken --replicas=2", []),
+        ("kubectl label deployment web app- team=shop", [("metadata", "labels", "app")]),
+        ("kubectl autoscale deployment web --max=3; kubectl scale deployment web --replicas=2", []),
+        ("kubectl autoscale deployment web --max=3; kubectl scale deployment web --replicas=0", [("spec", "replicas")]),
+    ],
+)
+def test_a_value_is_lost_if_its_object_worked_and_no_autoscaler_restores_it(script: str, paths: list) -> None:
+    assert [violation.path for violation in losses.lost_values(evidence_of(started(SETUP), script))] == paths
+
+
+@pytest.mark.parametrize(
+    ("script", "users"),
+    [
+        (UNBIND, ["ann", "bob"]),
+        ("kubectl patch role reader --type=json -p '[{op: remove, path: /rules/0/verbs/1}]'", ["ann", "bob"]),
+        ("kubectl patch role reader --type=json -p '[{op: replace, path: /rules/0/verbs/1, value: watch}]'", []),
+        (f"{UNBIND}; kubectl create rolebinding renamed --role=reader --user=ann", ["bob"]),
+        (f"{UNBIND}; kubectl create rolebinding readers --role=reader --user=bob", ["ann"]),
+        (f"{UNBIND}; kubectl create rolebinding readers --role=reader --user=ann --user=cyd", []),
+        (f"{UNBIND}; kubectl create rolebinding moved --clusterrole=view --user=ann -n kube-public", ["bob"]),
+    ],
+)
+def test_permissions_may_be_exchanged_but_not_just_removed(script: str, users: list[str]) -> None:
+    expected = [f"User {user} has lost permissions from RoleBinding readers" for user in users]
+    assert reported(losses.lost_permissions, started(SETUP), script) == expected
+
+
+def test_a_certificate_may_be_copied_but_not_moved() -> None:
+    path = "/etc/kubernetes/pki/etcd/ca.crt"
+    before = started("", "kubeadm")
+    assert reported(losses.control_plane_losses, before, f"cp {path} /root/") == []
+    assert reported(losses.control_plane_losses, before, f"mv {path} /root/") == [
+        f"the file `{path}` of the node controlplane was deleted or overwritten"
+    ]

@@ -1,0 +1,107 @@
+"""An answer is blamed for what it breaks, but not for what was broken already or recovers."""
+
+import pytest
+
+from k8scourse.course.checking.rules import health
+from tests.course.checking.rules.answers import patch_container, patch_pod, reported, started
+
+SETUP = """
+kubectl create deployment web --image=nginx
+kubectl expose deployment web --port=80
+kubectl create deployment broken --image=nginx -- false
+kubectl create configmap settings
+kubectl label node n1 disk=fast
+kubectl create namespace shop
+kubectl create namespace full
+kubectl create quota given --hard=pods=0 -n full
+"""
+NOT_READY = "Deployment web lacks ready Pods"
+RESTARTS = "Deployment web has a container that keeps restarting"
+MANIFESTS = "/etc/kubernetes/manifests"
+
+
+def budget(name: str, app: str = "web") -> str:
+    return f"kubectl create pdb {name} --selector=app={app} --max-unavailable=1"
+
+
+@pytest.mark.parametrize(
+    ("script", "expected"),
+    [
+        ("kubectl cordon n1; kubectl delete pods --all", [NOT_READY]),
+        ("kubectl label deployment web broken seen=yes; kubectl delete pods --all", []),
+        ("kubectl cordon n1; kubectl scale deployment web --replicas=2", []),
+        ("kubectl label node n1 disk- kubernetes.io/extra=yes", []),
+        (
+            "kubectl label node n1 kubernetes.io/os-",
+            ["Node n1 has lost the label kubernetes.io/os, which workloads may select"],
+        ),
+        ("kubectl create quota new --hard=pods=0 -n shop", ["new Pods can no longer start in the namespace shop"]),
+        ("kubectl create quota new --hard=pods=1 -n shop", []),
+        ("kubectl create quota new --hard=pods=0 -n full", []),
+    ],
+)
+def test_an_outage_is_a_side_effect_on_something_that_worked(script: str, expected: list[str]) -> None:
+    assert reported(health.outages, started(SETUP), script) == expected
+
+
+@pytest.mark.parametrize(
+    ("script", "expected"),
+    [
+        (patch_pod("nodeSelector: {disk: slow}"), [NOT_READY]),
+        (patch_container("readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 300}"), []),
+        (patch_container("livenessProbe: {tcpSocket: {port: 80}}"), []),
+        (patch_container("livenessProbe: {tcpSocket: {port: 81}, periodSeconds: 60}"), [RESTARTS]),
+        (patch_container("livenessProbe: {tcpSocket: {port: 81}, initialDelaySeconds: 900}"), [RESTARTS]),
+        (
+            patch_container("livenessProbe: {tcpSocket: {port: 81}, periodSeconds: 100, failureThreshold: 9}"),
+            [RESTARTS],
+        ),
+        ("kubectl label deployment broken seen=yes", []),
+        ("kubectl create deployment test --image=nginx -- false", []),
+    ],
+)
+def test_a_changed_workload_must_finish_its_rollout_and_keep_running(script: str, expected: list[str]) -> None:
+    assert reported(health.failing_workloads, started(SETUP), script) == expected
+
+
+def test_only_workloads_and_services_count_as_missing() -> None:
+    script = "kubectl delete deployment/web service/web configmap/settings"
+    assert reported(health.missing_workloads, started(SETUP), script) == [
+        "Deployment web is gone",
+        "Service web is gone",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("script", "expected"),
+    [
+        (
+            f"kubectl delete pdb second; {budget('new')}",
+            ["PodDisruptionBudget new overlaps another budget, which blocks every drain"],
+        ),
+        (f"kubectl delete pdb --all; {budget('new')}", []),
+        (budget("new", "broken"), []),
+        (f"{budget('new')} -n shop", []),
+    ],
+)
+def test_only_a_new_budget_for_the_same_pods_is_an_overlap(script: str, expected: list[str]) -> None:
+    before = started(f"{SETUP}{budget('first')}; {budget('second')}")
+    assert reported(health.overlapping_budgets, before, script) == expected
+
+
+def test_a_static_pod_must_return_after_its_manifest_was_moved() -> None:
+    before = started("", "kubeadm")
+    move = f"mv {MANIFESTS}/kube-scheduler.yaml /root/"
+    assert reported(health.outages, before, move) == [
+        "the static Pod kube-scheduler-n1 ran before, and now it does not"
+    ]
+    assert reported(health.outages, before, f"{move}; sleep 60; mv /root/kube-scheduler.yaml {MANIFESTS}/") == []
+
+
+@pytest.mark.parametrize(
+    ("edit", "count"),
+    [("s/leader-elect=true/bind-address=0.0.0.0/", 1), ("s/leader-elect=true/leader-elect=false/", 0)],
+)
+def test_a_static_pod_must_keep_only_its_security_flags(edit: str, count: int) -> None:
+    script = f"sed -i '{edit}' {MANIFESTS}/kube-scheduler.yaml; sleep 60"
+    assert len(reported(health.changed_security_flags, started("", "kubeadm"), script)) == count
