@@ -9,7 +9,7 @@ from k8scourse.kube.images.builder.errors import BuildError
 from k8scourse.kube.images.builder.instruction_parser import read_instruction
 from k8scourse.kube.images.builder.parser import parse
 
-_QUOTED = re.compile(r"""["']([^"']+)["']""")
+_QUOTED = re.compile(r"""(?<!\w)["']([^"']+)["']""")  # The apostrophe in "can't" opens no quotation.
 
 
 def syntax_diagnostics(text: str) -> list[Diagnostic]:
