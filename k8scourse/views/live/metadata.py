@@ -90,10 +90,16 @@ class MetadataSceneBuilder(SceneBuilder):
         rows: list[Row | Entry] = []
         for key, value in sorted({**earlier, **present}.items()):
             change = "gone" if key not in present else "new" if earlier.get(key) != value else ""
-            rows.append(Entry(key, shorten(value, _MAX_VALUE_LENGTH, placeholder=" …"), change))
+            rows.append(Entry(key, _shortened(value), change))
         if len(rows) > _MAX_ANNOTATIONS:
             rows[_MAX_ANNOTATIONS - 1 :] = [Row(f"{len(rows) - _MAX_ANNOTATIONS + 1} more annotations")]
         return rows
+
+
+def _shortened(value: str) -> str:
+    """Cut a long value between words, or inside the first if that alone is too long, as a URL can be."""
+    text = shorten(value, _MAX_VALUE_LENGTH, placeholder=" …")
+    return f"{value[: _MAX_VALUE_LENGTH - 2]} …" if text == "…" else text
 
 
 def _annotations(obj: Object | None) -> dict[str, str]:
