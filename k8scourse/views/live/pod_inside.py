@@ -102,7 +102,7 @@ class PodSceneBuilder(SceneBuilder):
             if target := containers[-1].get("targetContainerName"):
                 shared.append(f"the processes of {target}")
             members.append(Box("//shared", "", rows=[Row(f"They share {' and '.join(shared)}")], shape="shared"))
-        others = sum(other["metadata"].get("labels") == pod["metadata"].get("labels") for other in pods) - 1
+        others = sum(_likeness(other) == _likeness(pod) for other in pods) - 1
         aside = f"and {others} like it" if others else ""
         self._note_assumed_probes(cluster, {key_of(pod): pod})
         if self._is_assumed(pod):
@@ -179,6 +179,12 @@ class PodSceneBuilder(SceneBuilder):
             inside = inside._replace(last_words=_log_of(cluster, pod, container, 1) or inside.last_words)
         self._insides = {**self._insides, key: inside}
         return inside
+
+
+def _likeness(pod: Object) -> tuple[object, ...]:
+    """Return what the replicas of a Pod have in common."""
+    images = [container["image"] for container in pod["spec"]["containers"]]
+    return pod["metadata"]["namespace"], pod["metadata"].get("labels"), images
 
 
 def _log_of(cluster: BaseCluster, pod: Object, container: Object, lines: int) -> str:
