@@ -5,7 +5,7 @@ import re
 import pytest
 
 from k8scourse.kube.machinery.well_known import LAST_APPLIED_ANNOTATION
-from k8scourse.views.live.changes import change_text
+from k8scourse.views.live.changes import change_text, entry_text
 
 
 @pytest.mark.parametrize(("kind", "is_shown"), [("ConfigMap", True), ("Secret", False)])
@@ -35,3 +35,28 @@ def test_only_the_few_fields_that_a_client_has_changed_are_quoted(before: dict, 
     text = change_text(obj | before, obj | after)
     assert text
     assert re.findall("`(.*?)`", text) == quoted
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "words"),
+    [
+        ({"spec": {"a": 1}}, {"spec": {"a": 1, "b": {"x": 1, "y": 2}}}, "set `b.x=1` and `b.y=2` in "),
+        ({"spec": {"a": 1}}, {"spec": {"a": 1, "b": dict.fromkeys("xyz", 1)}}, "added `b` to "),
+        ({"spec": {"a": 1, "b": 1}}, {"spec": {"a": 2, "c": 1}}, "set `a=2`, added `c` and removed `b` from "),
+        ({}, {"spec": {"persistentVolumeReclaimPolicy": "Retain"}}, "set the reclaim policy `Retain` in "),
+        ({"rules": []}, {"rules": [{"verbs": ["get"]}]}, "changed the rules of "),
+        ({"metadata": {"finalizers": ["a"]}}, {}, "changed the finalizers of "),
+        ({"metadata": {"labels": {"b": "", "a": ""}}}, {}, "removed the labels `a` and `b` from "),
+        ({}, {"metadata": {"annotations": {"a": "{}"}}}, "set the annotation `a={ }` on "),
+        ({}, {"status": {"phase": "Bound"}}, ""),
+    ],
+)
+def test_the_verb_says_whether_a_field_was_set_added_or_removed(before, after, words):
+    obj = {"kind": "Example", "metadata": {}}
+    assert change_text(obj | before, obj | after) == words
+    assert change_text(obj | after, obj | after) == ""
+
+
+@pytest.mark.parametrize(("value", "shown"), [("a\n  b", "a b"), ("x" * 26, "x" * 26), ("x" * 27, "x" * 26 + "…")])
+def test_a_value_is_one_short_line(value, shown):
+    assert entry_text("key", value) == f"key={shown}"

@@ -5,7 +5,17 @@ import json
 import pytest
 
 from k8scourse import Cluster, MemoryWorkspace
+from k8scourse.views.live.connections import ConnectionSceneBuilder
 from k8scourse.widgets import PolicyGraph
+from tests.views.live.building import (
+    box_named,
+    cluster_after,
+    labels_of,
+    lines_of,
+    observed,
+    scene_of,
+    wire_styles,
+)
 from tests.views.live.playing import assert_fits, play, wires
 
 
@@ -77,3 +87,111 @@ def test_each_frame_has_the_policies_of_its_moment(picture):
 def test_dns_is_reached_over_udp(picture, protocol, verdict):
     play(picture, policy("db", egress=[{"ports": [{"port": 53, "protocol": protocol}]}]))
     assert f"db → DNS is {verdict}" in picture.describe()
+
+
+def watching(script: str = "") -> tuple[ConnectionSceneBuilder, Cluster]:
+    """Return a builder that has seen the Pods web and db, and the effects of a script."""
+    cluster = cluster_after(f"kubectl run web --image=nginx; kubectl run db --image=nginx --port=80 --expose; {script}")
+    builder = ConnectionSceneBuilder()
+    observed(builder, cluster)
+    scene_of(builder, cluster)
+    return builder, cluster
+
+
+def test_only_changed_connections_are_told_beginning_with_the_blocked_ones():
+    builder, cluster = watching()
+    assert observed(builder, cluster) == []
+    assert observed(builder, cluster, policy("db", ingress=[])) == [
+        "The network plugin now blocks web → db and Internet → db."
+    ]
+    [caption] = observed(builder, cluster, policy("db", ingress=[{"from": [pods("typo")]}]))
+    assert caption.startswith("None of these connections changes.")
+    assert observed(builder, cluster) == []
+    script = f"{policy('db', ingress=[{'from': [pods('web')]}])}; {policy('web', ingress=[{'from': [pods('db')]}])}"
+    assert observed(builder, cluster, script) == [
+        "The network plugin now blocks Internet → web.",
+        "The network plugin now allows web → db.",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("rule", "name", "ports", "words"),
+    [
+        ({"from": [pods("typo")]}, "run=typo", "any port", "from Pods with `run=typo` in the same namespace"),
+        ({"ports": [{"port": 81, "endPort": 89}]}, "anyone", "81–89/TCP", "from anywhere on 81–89/TCP"),
+        (
+            {"from": [{"namespaceSelector": {}}], "ports": [{"port": "dns", "protocol": "UDP"}]},
+            "all Pods",
+            "dns/UDP",
+            "from all Pods in any namespace on dns/UDP",
+        ),
+        (
+            {"from": [{"namespaceSelector": {"matchLabels": {"team": "a"}}}, {"ipBlock": {"cidr": "192.0.2.0/24"}}]},
+            "team=a, 192.0.2.0/24",
+            "any port",
+            "from all Pods in namespaces with `team=a` or `192.0.2.0/24`",
+        ),
+    ],
+)
+def test_a_rule_that_no_connection_uses_says_whom_it_would_allow(rule, name, ports, words):
+    scene = scene_of(*watching(policy("db", ingress=[rule])))
+    assert box_named(scene, name).relation == f"The policy db allows connections {words}."
+    assert labels_of(scene) == ["Callers", ports, "Destinations"]
+
+
+def test_the_most_blocked_workload_stands_between_its_callers_and_its_destinations():
+    scene = scene_of(*watching(policy("web", ingress=[{"from": [pods("db")], "ports": [{"port": 80}]}])))
+    assert lines_of(scene) == [
+        "web: run=web, port 80",
+        "Ingress is isolated: by web",
+        "db: db → web is allowed",
+        "Internet: Internet → web is blocked",
+        "Egress is open: no policy restricts it",
+        "db: web → db is allowed",
+        "DNS: web → DNS is allowed",
+        "Internet: web → Internet is allowed",
+    ]
+    assert labels_of(scene) == ["Callers", "80", "Destinations"]
+    assert box_named(scene, "web").note.details[0].startswith("Internet → web is blocked on port 80.")
+    assert [pair for pair, is_allowed in scene.connections.items() if not is_allowed] == [("Internet", "web")]
+    assert wire_styles(scene.from_outside()) == ["allowed", "broken", "allowed"]
+
+
+def test_a_blocked_connection_is_blamed_on_the_side_that_denies_it():
+    builder, cluster = watching(policy("web", egress=[{}]))
+    cluster.shell(policy("db", ingress=[]))
+    [caption] = builder.observe(cluster)
+    assert "no ingress rule" in caption.cause
+    assert "egress" not in caption.cause
+
+
+@pytest.mark.parametrize(
+    ("rules", "verdict", "result"), [([{}], "allowed", "got through"), ([], "blocked", "timed out")]
+)
+def test_a_request_marks_its_own_connection_until_the_next_command(rules, verdict, result):
+    namesakes = "kubectl create ns test; kubectl run web --image=nginx -n test; kubectl run db --image=nginx -n test"
+    builder, cluster = watching(f"{policy('db', ingress=rules)}; {namesakes}")
+    assert observed(builder, cluster, "kubectl exec web -- curl -m 1 db") == [
+        f"web tried to connect to db, which is {verdict}."
+    ]
+    scene = scene_of(builder, cluster)
+    assert {f"web: {result}, web → db is {verdict}", f"web: in test, web → db is {verdict}"} <= set(lines_of(scene))
+    assert scene.connections["test/web", "default/db"] == bool(rules)
+    builder.begin_story()
+    assert observed(builder, cluster) == []
+    assert f"web: web → db is {verdict}" in lines_of(scene_of(builder, cluster))
+
+
+def test_an_addon_is_drawn_only_as_a_blocked_caller_or_behind_a_rule():
+    cluster = cluster_after(
+        "kubectl run db --image=nginx; kubectl create ingress db --rule=/=db:80", addons=["ingress-nginx"]
+    )
+    builder = ConnectionSceneBuilder()
+    for script, verdicts in [
+        ("", []),
+        (policy("db", ingress=[], egress=[]), ["blocked"]),
+        (policy("db", ingress=[{}]), ["allowed"]),
+    ]:
+        observed(builder, cluster, script)
+        lines = lines_of(scene_of(builder, cluster))
+        assert [line.split()[-1] for line in lines if line.startswith("ingress-nginx")] == verdicts

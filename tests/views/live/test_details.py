@@ -6,7 +6,9 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.views.live.details import details
-from k8scourse.views.live.scene import Scene, SceneBuilder
+from k8scourse.views.live.disclosure import SymptomsOnly
+from k8scourse.views.live.scene import Card, Scene, SceneBuilder
+from tests.views.reading import texts, values
 
 
 @pytest.mark.parametrize(
@@ -27,3 +29,24 @@ def test_the_offered_command_finds_its_subject_from_any_namespace(current_namesp
     assert f'data-command="kubectl {command}"' in html.unescape(
         str(details(cluster, key, SceneBuilder(), Scene(), list))
     )
+
+
+def test_a_pod_is_explained_in_its_own_namespace_unless_causes_are_hidden():
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl create ns shop; kubectl run web --image=nginx; kubectl run web --image=nginx:typo -n shop")
+    arguments = (cluster, "Pod/shop/web", SceneBuilder(), Scene(), list)
+    headline, *facts = texts(details(*arguments), "p")
+    assert headline.startswith("Pod shop/web")
+    assert facts[:2] == ["Container web: nginx:typo", "Labels: run=web"]
+    assert values(details(*arguments), "data-command").count("kubectl describe pod web -n shop") == 1
+    assert "typo" not in details(*arguments, SymptomsOnly())
+
+
+@pytest.mark.parametrize(
+    ("key", "text", "commands"), [("b", "about b", ["show b"]), ("gone", "This object is not in the cluster now.", [])]
+)
+def test_a_card_that_is_no_object_brings_its_own_details(key, text, commands):
+    layers = [Card(name, name, "Layer", name, details=[f"about {name}"], command=f"show {name}") for name in "ab"]
+    scene = Scene(nodes=[Card("gone", "1", "Node", "gone", members=[None, *layers])])
+    shown = details(Cluster(nodes=1), key, SceneBuilder(), scene, list)
+    assert (texts(shown, "p"), values(shown, "data-command")) == ([text], commands)

@@ -16,9 +16,17 @@ from k8scourse.course.authoring.help_validation import fault_variants
 from k8scourse.course.loader import find_task, task_ids
 from k8scourse.kube.machinery.fieldpath import all_fields, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.views.live.diagram import Arrow, Box, Dots, Entry, Meter, Rect, Row, Tags, diagram_scene
 from k8scourse.views.live.disclosure import SymptomsOnly
-from k8scourse.views.live.scene import key_of
+from k8scourse.views.live.placed import Wire, placed_scene
+from k8scourse.views.live.scene import Badge, Caption, Card, Note, Scene, key_of
+from k8scourse.views.live.wording import Event
 from k8scourse.widgets.panels import FIELDS, PANELS, LivePanel, find_panels
+from tests.views.live.building import (
+    arrow_styles,
+    box_named,
+    lines_of,
+)
 
 SETTINGS = [field for field in FIELDS if field not in ("namespaces", "strangers")]
 PICTURES = ["+".join([title, *SETTINGS]) for title, panel in PANELS.items() if isinstance(panel, LivePanel)]
@@ -109,3 +117,98 @@ def test_no_picture_shows_the_cause_of_any_fault(name: str, tmp_path) -> None:
 )
 def test_the_same_pictures_show_the_cause_if_it_is_not_hidden(name: str, tmp_path) -> None:
     assert leaks(Attempt.open(name, tmp_path), hides_causes=False)
+
+
+def test_a_card_keeps_its_symptoms_and_loses_everything_else():
+    causes = {
+        "aside": "cause",
+        "notes": ["cause"],
+        "tags": ["cause"],
+        "details": ["cause"],
+        "finding": "failing",
+        "is_strained": True,
+    }
+    replica = Card(
+        "Pod/default/web",
+        "1",
+        "Pod",
+        "web",
+        "unready",
+        "Not ready",
+        ["1 restart"],
+        badges=[Badge("cause", 1, True)],
+        **causes,
+    )
+    owner = Card(
+        "Job/default/a",
+        "2",
+        "Job",
+        "a",
+        badges=[Badge("", 2, True), Badge("", -1, False)],
+        links=[("x", "owns"), ("y", "uses")],
+    )
+    telling = [
+        Card(f"{kind}/default/cause", "3", kind, "cause") for kind in ("Request", "Queue", "PodDisruptionBudget")
+    ]
+    group = Card("Node//n1", "4", "Node", "n1", members=[None, replica, *telling])
+    scene = SymptomsOnly().scene(
+        Scene(nodes=[group], owners=[owner, *telling], legend={"none": "cause", "size": "size"})
+    )
+    assert lines_of(scene) == ["Node n1", "  Pod web: Not ready, 1 restart", "Job a"]
+    assert "'cause'" not in repr(scene)
+    _, shown = scene.nodes[0].members
+    assert (shown.state, shown.finding, shown.is_strained) == ("unready", None, False)
+    assert ([badge.color for badge in scene.owners[0].badges], scene.owners[0].links) == ([0, -1], [("y", "uses")])
+    assert scene.legend == {"size": "size"}
+
+
+@pytest.mark.parametrize(
+    ("key", "state", "text"),
+    [
+        ("Pod/default/web", "failing", "web: Down, 2 waiting, labels a=1"),
+        ("ScaledObject/default/web", "plain", "web: 2 waiting, labels a=1"),
+        ("Program//kube-scheduler", "plain", "web: 2 waiting"),
+    ],
+)
+def test_a_box_shows_its_status_unless_that_is_the_cause(key, state, text):
+    rows = [
+        Row("Down", style="status"),
+        Row("cause"),
+        Meter("cause", 1),
+        Entry("cause", ""),
+        Dots(2, "2 waiting"),
+        Tags("labels", {"a=1": "a=1", "b=2": "b=2"}),
+    ]
+    box = Box(key, "web", aside="cause", rows=rows, state="failing", note=Note("web", ["cause"], ""))
+    parts = [
+        Box("//group", "", members=[box]),
+        Box("b", "cause", shape="source"),
+        Arrow("source", "down"),
+        Arrow("read", "up", "cause", "broken"),
+        Arrow("serve", "up", style="flow"),
+    ]
+    disclosure = SymptomsOnly()
+    disclosure.printed = ["web a=1"]
+    scene = disclosure.scene(diagram_scene("any", parts))
+    assert (lines_of(scene), box_named(scene, "web").state) == ([text], state)
+    assert arrow_styles(scene) == {"read": "plain", "serve": "flow"}
+    assert "cause" not in scene.figure.notes[key].details
+
+
+def test_a_finding_is_hidden_with_the_wire_that_leads_to_it():
+    missing = Box("a", "a", at=Rect(10, 10, 10, 10), is_finding=True)
+    other = Wire("other", [(0, 0), (50, 50)])
+    scene = placed_scene("any", [missing, Wire("loose", [(0, 0), missing.at.left]), other])
+    assert SymptomsOnly().scene(scene).figure.parts == [other]
+
+
+def test_a_caption_loses_its_cause_and_a_finding_is_not_told():
+    disclosure = SymptomsOnly()
+    assert disclosure.told(Caption("It fails.", cause="A typo.")) == Caption("It fails.")
+    assert disclosure.told(Caption("A typo.", is_finding=True)) is None
+    assert disclosure.told(Event("You changed {}.", "it", "PodDisruptionBudget/default/web")) is None
+    assert disclosure.traffic({"trouble": {"a": "b"}, "blame": "c", "failed": 1}) == {
+        "trouble": {},
+        "blame": "",
+        "failed": 1,
+    }

@@ -1,10 +1,18 @@
 """The settings on a card, and the output that reveals them in a diagnosis task."""
 
+import re
+
 import pytest
 
 from k8scourse.views.live.disclosure import SymptomsOnly
 from k8scourse.views.live.scene import Card, Scene
 from k8scourse.views.live.settings import labels, named_settings
+from tests.views.live.building import (
+    container,
+    node,
+    pod,
+    stored,
+)
 
 SIDECAR = {"name": "proxy", "livenessProbe": {}, "resources": {"limits": {"memory": "64Mi"}}}
 POD = {
@@ -46,3 +54,40 @@ def test_a_hidden_label_appears_once_it_has_been_printed_with_its_object(printed
     disclosure = SymptomsOnly()
     disclosure.printed = printed
     assert disclosure.scene(Scene(services=[card])).services[0].tags == shown
+
+
+@pytest.mark.parametrize(
+    ("obj", "field", "text", "output"),
+    [
+        (
+            pod(spec={"containers": [container(lifecycle={"preStop": {"sleep": {"seconds": 5}}})]}),
+            "hooks",
+            "preStop waits 5s",
+            "preStop:",
+        ),
+        (
+            pod(spec={"containers": [container(lifecycle={"preStop": {"exec": {}}})]}),
+            "hooks",
+            "preStop hook",
+            "preStop:",
+        ),
+        (POD, "probes", "liveness probe", "Liveness:  http-get"),
+        (
+            stored("Deployment", "a", {"strategy": {"type": "Recreate"}}),
+            "strategy",
+            "Recreate",
+            "StrategyType:  Recreate",
+        ),
+        (node(labels={"disk": "ssd", "kubernetes.io/os": "linux"}), "node-labels", "disk=ssd", "disk=ssd,zone=a"),
+        (
+            stored("Ingress", "a", annotations={"a.io/target": "/$2", "kubectl.kubernetes.io/b": ""}),
+            "annotations",
+            "target: /$2",
+            "a.io/target:  /$2",
+        ),
+    ],
+)
+def test_a_setting_has_a_pattern_that_finds_it_in_the_output_of_kubectl(obj, field, text, output):
+    facts = named_settings(obj, [field])
+    assert list(facts) == [text]
+    assert re.search(facts[text], output)

@@ -5,7 +5,23 @@ import json
 import pytest
 
 from k8scourse.course.learner.lesson_start import lesson_cluster, lesson_start
+from k8scourse.kube.machinery.well_known import ZONE_LABEL
+from k8scourse.views.live.storage import StorageSceneBuilder
 from k8scourse.widgets import StorageMap
+from tests.views.live.building import (
+    DELETED,
+    box_named,
+    cluster_after,
+    labels_of,
+    lines_of,
+    node,
+    observed,
+    pod,
+    scene_of,
+    scene_with,
+    stored,
+    wire_styles,
+)
 from tests.views.live.playing import assert_fits, line_of, play, wires
 
 RETAIN = """kubectl patch $(kubectl get pv -o name) -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}'"""
@@ -63,3 +79,116 @@ def test_each_frame_has_the_data_of_its_moment(picture):
     removal = "kubectl exec deployment/albums -- rm /data/alps.svg"
     play(picture, f"kubectl label pvc pictures a=1; {removal}; kubectl label pvc pictures b=2")
     assert [step["scene"].count("<img") for step in picture.story] == [6, 5]
+
+
+BOUND_TO_DATA = {"claimRef": {"name": "data", "uid": "PersistentVolumeClaim data"}}
+
+
+def claim_in(phase: str, name: str = "data", **metadata) -> dict:
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "storageClassName": "fast"}
+    return stored("PersistentVolumeClaim", name, spec, {"phase": phase}, **metadata)
+
+
+def volume_in(phase: str, name: str = "disk", **spec) -> dict:
+    offer = {
+        "accessModes": ["ReadWriteMany"],
+        "capacity": {"storage": "5Gi"},
+        "persistentVolumeReclaimPolicy": "Retain",
+    }
+    return stored("PersistentVolume", name, offer | spec, {"phase": phase})
+
+
+def mounting(*claims: str) -> dict:
+    return {"volumes": [{"name": name, "persistentVolumeClaim": {"claimName": name}} for name in claims]}
+
+
+def test_each_row_leads_from_the_pods_to_their_claim_and_its_volume():
+    volumes = volume_in("Available", "big"), volume_in("Bound", **BOUND_TO_DATA)
+    pods = pod("stateless"), pod("web", mounting("data")), pod("late", {**mounting("logs", "data"), "nodeName": ""}, {})
+    scene = scene_with(StorageSceneBuilder(), *volumes, claim_in("Pending", "logs"), claim_in("Bound"), *pods)
+    assert lines_of(scene) == [
+        "Pod web: Ready · n1, mounts data",
+        "PersistentVolumeClaim data: 1Gi, RWO, fast, Bound",
+        "PersistentVolume disk: 5Gi, reclaim policy: Retain, Bound",
+        "Pod late: Pending · no node, mounts logs, data",
+        "PersistentVolumeClaim logs: 1Gi, RWO, fast, Pending",
+        "PersistentVolume big: 5Gi, no class, RWX, reclaim policy: Retain, Available",
+    ]
+    assert labels_of(scene)[3:] == ["Bound", "Pending", "Available"]
+    assert sorted(wire_styles(scene)) == ["faint", "faint", "plain", "plain"]
+
+
+@pytest.mark.parametrize(
+    ("claim", "state"),
+    [
+        (claim_in("Bound"), "plain"),
+        (claim_in("Pending"), "pending"),
+        (claim_in("Lost"), "failing"),
+        (claim_in("Bound", **DELETED), "unready"),
+    ],
+)
+def test_a_claim_is_drawn_in_its_state(claim, state):
+    assert box_named(scene_with(StorageSceneBuilder(), claim), "data").state == state
+
+
+def test_a_pod_cannot_mount_a_claim_of_another_namespace():
+    scene = scene_with(StorageSceneBuilder(), claim_in("Bound"), pod("web", mounting("data"), namespace="shop"))
+    assert lines_of(scene)[1:] == ["Pod web: Ready · n1", "PersistentVolumeClaim data: does not exist"]
+
+
+def test_a_released_volume_does_not_belong_to_a_new_claim_of_the_same_name():
+    scene = scene_with(StorageSceneBuilder(), claim_in("Pending", uid="new"), volume_in("Released", **BOUND_TO_DATA))
+    assert lines_of(scene)[1] == "PersistentVolumeClaim data: claim deleted"
+    assert (labels_of(scene)[3:], wire_styles(scene)) == (["Pending", "Released"], [])
+    assert box_named(scene, "disk").rows[0].style == "cause"
+
+
+@pytest.mark.parametrize(("other_zone", "matters"), [("east", False), ("", False), ("west", True)])
+def test_zones_are_shown_only_if_there_are_several(other_zone, matters):
+    term = {"matchExpressions": [{"key": ZONE_LABEL, "operator": "In", "values": ["east"]}]}
+    volume = volume_in("Available", nodeAffinity={"required": {"nodeSelectorTerms": [term]}})
+    nodes = node(labels={ZONE_LABEL: "east"}), node("n2", labels={ZONE_LABEL: other_zone})
+    scene = scene_with(StorageSceneBuilder(), *nodes, volume, pod(labels={"app": "redis"}))
+    assert ["east" in line for line in lines_of(scene)] == [matters, matters]
+
+
+def test_the_default_class_appears_with_the_first_claim_and_the_oldest_classes_are_folded():
+    classes = [stored("StorageClass", f"c{number}", resourceVersion=str(number)) for number in (1, 2, 3)]
+    default = stored(
+        "StorageClass",
+        "usual",
+        resourceVersion="10",
+        annotations={"storageclass.kubernetes.io/is-default-class": "true"},
+    )
+    assert lines_of(scene_with(StorageSceneBuilder(), default, *classes)) == [
+        f"StorageClass c{number}" for number in "123"
+    ]
+    scene = scene_with(StorageSceneBuilder(), default, *classes, claim_in("Pending"))
+    assert lines_of(scene)[1:] == ["StorageClass c3", "StorageClass usual: default", "2 more"]
+
+
+def test_free_volumes_unused_claims_and_the_oldest_pods_are_folded_first():
+    claims = [claim_in("Pending", name) for name in "abcz"]
+    pods = [pod(f"p{number}", mounting("z")) for number in range(4)]
+    scene = scene_with(StorageSceneBuilder(), *claims, *pods, volume_in("Available"))
+    assert [text.partition(":")[0] for text in box_named(scene, "3 more").note.details] == [
+        "Pod p0",
+        "PersistentVolume disk",
+        "PersistentVolumeClaim c",
+    ]
+
+
+def test_data_is_told_once_when_it_appears_and_once_when_it_is_lost():
+    start = "kubectl run albums --image=photo-shop:1.0 -l app=albums"
+    cluster = cluster_after(start)
+    builder = StorageSceneBuilder()
+    assert observed(builder, cluster, "kubectl exec albums -- touch /tmp/alps.svg") == [
+        "The Pod albums now holds 1 picture."
+    ]
+    assert observed(builder, cluster) == []
+    scene_of(builder, cluster)
+    assert observed(builder, cluster, f"kubectl delete pod albums; {start}") == [
+        "The Pod albums is gone, and with it 1 picture."
+    ]
+    assert observed(builder, cluster) == []
+    assert labels_of(scene_of(builder, cluster))[3:] == ["The data was only in the Pod"]

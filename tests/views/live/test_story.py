@@ -9,8 +9,11 @@ from hypothesis import strategies as st
 from k8scourse import Cluster
 from k8scourse.views.live.drawing import to_text
 from k8scourse.views.live.scene import SceneBuilder
-from k8scourse.views.live.story import MAX_STEPS, Step, steps_since
+from k8scourse.views.live.story import MAX_STEPS, Step, before_last_command, objects_at, steps_since
 from k8scourse.widgets.panels import find_panels
+from tests.views.live.building import (
+    unmarked,
+)
 from tests.views.live.playing import assert_in_order, play
 
 COMMANDS = [
@@ -99,3 +102,48 @@ def test_a_plain_story_names_no_component() -> None:
     captions = play(panel(cluster), script)
     assert_in_order(captions, "Kubernetes counted too few Pods", "The node cannot pull the image")
     assert not re.search("kubelet|scheduler|controller|ReplicaSet", captions)
+
+
+def test_requests_of_one_moment_share_a_step_and_each_step_highlights_its_actor():
+    _, steps = story(
+        "kubectl create cm a; kubectl create cm b; sleep 1; kubectl cordon n1; kubectl run c --image=nginx; sleep 5"
+    )
+    assert unmarked(steps[0].caption) == "You created the ConfigMap a and the ConfigMap b."
+    assert [(step.keys, step.is_command) for step in steps[2:]] == [
+        (["Pod/default/c", "Program//kubectl"], True),
+        (["Pod/default/c", "Program//kube-scheduler"], False),
+        (["Pod/default/c", "Program//kubelet of n2"], False),
+    ]
+    assert [step.is_main for step in (steps[2], steps[-1])] == [True, False]
+    assert ["Pod/default/c" in step.objects for step in steps[:3]] == [False, False, True]
+
+
+def test_a_cause_is_given_once_and_again_after_a_new_command():
+    cluster = Cluster(nodes=2)
+    revision = cluster.revision
+    cluster.shell("kubectl cordon n1; sleep 1; kubectl cordon n2")
+    first, second = steps_since(cluster, revision, SceneBuilder())
+    assert first.cause and not second.cause
+    assert steps_since(cluster, revision, SceneBuilder(), told=[first.cause])[0].cause == first.cause
+
+
+@pytest.mark.parametrize(("count", "fourth"), [(MAX_STEPS, "ConfigMap/default/c3"), (MAX_STEPS + 1, "")])
+def test_only_a_story_that_is_too_long_skips_its_middle(count, fourth):
+    cluster = Cluster(nodes=1)
+    revision = cluster.revision
+    cluster.shell("; sleep 1; ".join(f"kubectl create configmap c{number}" for number in range(count)))
+    keys = [f"ConfigMap/default/c{number}" for number in range(count)]
+    assert [step.keys[0] for step in steps_since(cluster, revision, SceneBuilder())] == [*keys[:3], fourth, *keys[-8:]]
+
+
+def test_the_last_command_and_an_earlier_moment_are_found_in_the_history():
+    cluster = Cluster(nodes=1, start_delays=True)
+    assert before_last_command(cluster) == cluster.revision
+    start = cluster.now
+    cluster.shell("kubectl create cm a; sleep 1")
+    revision = cluster.revision
+    cluster.shell("kubectl delete cm a; kubectl run b --image=nginx; sleep 5; kubectl create cm c -n kube-system")
+    assert before_last_command(cluster) == revision
+    earlier = objects_at(cluster, SceneBuilder(), cluster.view.initial_revision, start)
+    assert "ConfigMap/default/a" in earlier
+    assert "Pod/default/b" not in earlier

@@ -10,6 +10,12 @@ from k8scourse import Cluster
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.views.live.disclosure import SymptomsOnly
 from k8scourse.views.live.traffic import Audience, shows_result
+from tests.views.live.building import (
+    DELETED,
+    by_key,
+    pod,
+    stored,
+)
 
 ADD_BROKEN_POD = "kubectl label pod broken app=web"
 
@@ -108,3 +114,25 @@ def test_failing_orders_are_shown_beside_a_working_gallery(cluster: Cluster) -> 
     traffic = traffic_of(cluster, "orders")
     assert not traffic["error"]
     assert "order" in traffic["share"]
+
+
+def test_the_page_is_that_of_the_newest_pod_that_the_picture_shows(cluster: Cluster) -> None:
+    old_pods = by_key(*cluster.list("pods"))
+    cluster.shell("kubectl run new --image=httpd -l app=web; sleep 30")
+    assert "nginx" not in Audience().at(cluster, by_key(*cluster.list("pods")), cluster.now)["page"]
+    step = Audience().at(cluster, old_pods, cluster.now, is_result=False)
+    assert "nginx" in step["page"]
+    assert {request["path"][-1] for request in step["requests"]} == old_pods.keys() - {"Pod/default/broken"}
+
+
+def test_a_total_outage_has_no_share_and_shows_strangers_nothing(cluster: Cluster) -> None:
+    assert traffic_of(cluster, "strangers")["share"] == "Strangers see this"
+    cluster.shell("kubectl delete service web; sleep 80")
+    traffic = traffic_of(cluster, "strangers")
+    assert (traffic["error"], traffic["share"], traffic["bar_seconds"]) == ("Server not found", "", 1)
+
+
+def test_a_terminating_pod_still_serves_and_other_kinds_do_not_delay_the_result() -> None:
+    assert not shows_result(by_key(pod(**DELETED)), start=by_key(pod()), end={})
+    assert shows_result(by_key(pod()), start={}, end=by_key(pod(), stored("Deployment", "web")))
+    assert not shows_result(by_key(pod()), start={}, end=by_key(pod(), stored("Service", "web")))
