@@ -60,3 +60,16 @@ def test_an_invalid_step_is_rejected(line: str, said: str) -> None:
 
 def test_every_step_is_explained() -> None:
     assert all(name in RaftLab.help() for name in STEPS)
+
+
+def test_the_script_has_only_valid_steps_and_the_reasons_are_those_of_the_last_call() -> None:
+    lab = RaftLab([4, 5]).do("# elect\n campaign 4\n\nsettle")
+    assert lab.reasons
+    with pytest.raises(StepError):
+        lab.do("crash 1")
+    assert (lab.script, lab.reasons) == (["campaign 4", "settle"], [])
+
+
+@pytest.mark.parametrize(("check_quorum", "leader"), [(True, 0), (False, 1)])
+def test_a_lone_leader_steps_down_only_with_check_quorum(check_quorum: bool, leader: int) -> None:
+    assert RaftLab(2, check_quorum=check_quorum).do("campaign 1", "settle", "crash 2", "run 30").leader == leader
