@@ -7,6 +7,8 @@ from typing import Any
 import pytest
 
 from k8scourse.api import Cluster
+from k8scourse.views.images.dockerfile_errors import syntax_diagnostics
+from k8scourse.views.images.instruction_help import instruction_completions, instruction_help
 from k8scourse.views.language_service import HANDLERS
 from tests.workspace_files import with_files
 
@@ -36,3 +38,16 @@ def test_the_editor_marks_the_wrong_word_and_knows_the_instructions(cluster: Clu
 @pytest.mark.parametrize("text", ["", "\n", "# Write your Dockerfile here.\n"])
 def test_a_dockerfile_that_has_not_been_started_has_no_error(cluster: Cluster, text: str) -> None:
     assert HANDLERS["lint"](cluster, {"language": "dockerfile", "text": text}) == {"diagnostics": []}
+
+
+@pytest.mark.parametrize(
+    ("text", "places"),
+    [(NODE, []), ("# app\n\nFROM scratch\n  COPY a", [(4, 3)]), ("FROM b\nENV ab=1 \\\n    b", [(3, 5)])],
+)
+def test_an_error_is_marked_at_the_quoted_word_or_else_at_its_instruction(text: str, places: list) -> None:
+    assert [(error["line"], error["column"]) for error in syntax_diagnostics(text)] == places
+
+
+def test_instructions_are_completed_and_explained_on_the_line_of_the_cursor() -> None:
+    assert [column for column in range(1, 9) if instruction_completions(NODE, 2, column)] == [1, 2, 3, 4, 5]
+    assert instruction_help(NODE, 2).startswith("<p><code>COPY</code>")

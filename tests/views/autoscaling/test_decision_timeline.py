@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
+import json
+
 from k8scourse import Cluster
+from k8scourse.analysis.clock import SECOND
 from k8scourse.views import scaling_timeline
+from k8scourse.views.autoscaling.decision_timeline import AUTOSCALER, KEDA, ScalingEntry, ScalingTimeline
 from tests.analysis.autoscaling.test_explain_scaling import DEPLOYMENT, SCALED
+from tests.views.reading import values
 
 
 def test_each_change_belongs_to_one_loop() -> None:
@@ -36,3 +41,30 @@ def test_failed_syncs_of_a_plain_hpa_are_shown_until_they_succeed() -> None:
     cluster.shell("kubectl set resources deploy web --requests=cpu=100m; sleep 120")
     found = scaling_timeline(cluster, "web")
     assert found.turns and not found.failures
+
+
+def test_each_controller_shades_its_own_wait_which_ends_at_zero_replicas() -> None:
+    decisions = [(10, KEDA, 2, False), (20, AUTOSCALER, 2, True), (30, KEDA, 2, True), (40, KEDA, 0, True)]
+    turns = tuple(ScalingEntry(time * SECOND, name, 2, after, "", (), waits) for time, name, after, waits in decisions)
+    [spec] = values(ScalingTimeline("web", turns, 60 * SECOND, {})._repr_html_(), "data-spec")
+    chart = json.loads(spec)
+    assert [(band["name"], band["start"], band["end"]) for band in chart["bands"]] == [
+        ("Stabilization window", 20, 40),
+        ("Cooldown", 30, 40),
+    ]
+    assert chart["panels"][0]["series"][0]["points"] == [[10, 2], [20, 2], [30, 2], [40, 0]]
+    assert chart["extent"] == [10, 60]
+
+
+def test_repeated_decisions_are_listed_once_in_the_given_namespace_and_period() -> None:
+    cluster = Cluster(nodes=1)
+    cluster.kubectl("create namespace shop")
+    cluster.kubectl("apply -n shop -f -", DEPLOYMENT)
+    cluster.kubectl("autoscale deploy web -n shop --max=4 --cpu=50%")
+    for used in ("250m", "50m"):
+        cluster.set_metric(kind="Deployment", name="web", namespace="shop", resource="cpu", value=used)
+        cluster.run("1m")
+    timeline = scaling_timeline(cluster, "web", namespace="shop")
+    assert [(turn.time // SECOND, turn.delayed) for turn in timeline.turns] == [(15, False), (75, True)]
+    assert list(timeline.metrics.values()) == [[(15, 50), (75, 10)]]
+    assert scaling_timeline(cluster, "web", namespace="shop", last="45s").turns == timeline.turns[1:]

@@ -4,11 +4,18 @@ from __future__ import annotations
 
 import pytest
 
-from k8scourse.analysis.autoscaling.forecast import CPUScaling, FixedReplicas, QueueScaling
+from k8scourse.analysis.autoscaling.forecast import (
+    CPUScaling,
+    DayForecast,
+    FixedReplicas,
+    LoadSample,
+    QueueScaling,
+    Worker,
+)
 from k8scourse.analysis.autoscaling.strategies import UnsupportedScalingError, strategy_from_manifest
 from k8scourse.kube.autoscaling.load.arrivals import RETAIL_DAY
 from k8scourse.kube.machinery.yaml import read_documents
-from k8scourse.views.autoscaling.forecast_comparison import forecast_strategies
+from k8scourse.views.autoscaling.forecast_comparison import ForecastComparison, describe_curve, forecast_strategies
 
 SCALED = """
 apiVersion: keda.sh/v1alpha1
@@ -65,3 +72,13 @@ def test_the_retail_day_as_a_table() -> None:
     drawn = days.to_html()
     assert "176,400 requests" in drawn and "00:00 0/s, 07:00 2/s, 12:00 40/s, 12:30 2/s, 22:00 0/s" in drawn
     assert "always 40: 40 all day. by the queue: from 0 to 60, peaking at 12:0" in drawn
+
+
+def test_a_row_has_the_range_of_the_hours_the_mean_wait_and_the_highest_peak() -> None:
+    days = DayForecast(10 * 3600, requests=1, waited=1, peak=2000), DayForecast(20 * 3600, requests=1, waited=4, peak=5)
+    [row] = ForecastComparison(RETAIL_DAY, {"mine": days}, Worker(cpu=2)).rows()
+    assert row == ("mine", "15 (10 to 20)", "1.20", "2.5", "2,000")
+    assert (
+        describe_curve([LoadSample(0, 3, 9), LoadSample(3900, 7, 0), LoadSample(4000, 2, 0)])
+        == "from 2 to 7, peaking at 01:05"
+    )

@@ -9,11 +9,20 @@ from typing import Any
 
 import pytest
 
-from k8scourse.analysis.deletion.steps import POLICIES
+from k8scourse.analysis.deletion.steps import (
+    ADOPTED,
+    CREATED,
+    DELETED,
+    ORPHANED,
+    POLICIES,
+    DeletionStep,
+    PendingDeletion,
+)
 from k8scourse.api import Cluster
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
-from k8scourse.views.deletion.consequences import DeletionPreview, what_would_be_deleted
+from k8scourse.views.deletion.consequences import MAX_STEPS_SHOWN, DeletionPreview, what_would_be_deleted
+from tests.views.reading import table_rows, texts
 
 SECOND = 1_000_000_000
 CONTROL_PLANE = {"nodes": [], "components": ["etcd", "kube-apiserver", "kube-controller-manager"]}
@@ -162,3 +171,38 @@ def test_pods_of_a_silent_node_are_left_waiting(web: Cluster):
     web.run("1m")
     (left,) = what_would_be_deleted(web, "deployment/web").left
     assert left.reason == "waits for its kubelet"
+
+
+def test_the_headline_counts_each_object_by_its_final_fate():
+    steps = []
+    for what, names in {ORPHANED: "abcd", ADOPTED: "ab", DELETED: "ac", CREATED: "xyz"}.items():
+        steps += [DeletionStep(0, what, ("Pod", "shop", name), "you", "") for name in names]
+    stuck = PendingDeletion(("Pod", "shop", "e"), "waits")
+    preview = DeletionPreview(("Job", "shop", "j"), "Orphan", tuple(steps), (stuck,))
+    assert preview.headline.partition(": ")[2].split(", ") == [
+        "2 objects would be deleted",
+        "1 object would be orphaned",
+        "1 object would be adopted",
+        "3 would be created",
+        "1 would be stuck terminating.",
+    ]
+    assert str(preview).endswith("Still terminating: pod shop/e waits")
+    assert texts(preview._repr_html_(), "li") == ["pod shop/e waits"]
+
+
+@pytest.mark.parametrize(("extra", "rest"), [(0, []), (2, ["... and 2 steps more: 2 x gone Pod"])])
+def test_steps_beyond_the_limit_are_counted(extra, rest):
+    step = DeletionStep(SECOND, DELETED, ("Pod", "shop", "a"), "kubelet", "stopped")
+    preview = DeletionPreview(step.object, "Background", (step,) * (MAX_STEPS_SHOWN + extra), ())
+    assert str(preview).splitlines()[1:] == ["00:00:01  gone  pod shop/a  kubelet: stopped"] * MAX_STEPS_SHOWN + rest
+    assert (
+        table_rows(preview._repr_html_())[1:]
+        == [["00:00:01", "gone", "pod shop/a", "kubelet", "stopped"]] * MAX_STEPS_SHOWN
+    )
+
+
+def test_a_preview_looks_in_the_given_namespace_for_the_given_time():
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl create namespace shop; kubectl run slow -n shop --image=busybox -- sleep 999")
+    gone = [what_would_be_deleted(cluster, "pod/slow", namespace="shop", within=time).gone for time in ("5s", "40s")]
+    assert gone == [[], [("Pod", "shop", "slow")]]

@@ -69,3 +69,10 @@ def test_workloads_that_do_not_fit_are_counted():
         cluster.kubectl(f"run web-{number} --image=nginx")
     graph = connection_graph(cluster)
     assert (sum(peer.replicas for peer in graph.clients), graph.omitted) == (MAX_WORKLOADS, 1)
+
+
+def test_an_addon_is_a_peer_only_once_an_object_makes_it_connect():
+    cluster = Cluster(nodes=1, addons=["ingress-nginx"])
+    assert [peer.name for peer in connection_graph(cluster).clients] == ["Internet"]
+    cluster.kubectl("create ingress web --rule=/=web:80")
+    assert [peer.group for peer in connection_graph(cluster).clients] == ["ingress-nginx", "outside"]

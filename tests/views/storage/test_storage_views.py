@@ -7,7 +7,9 @@ import pytest
 from k8scourse import views
 from k8scourse.api import Cluster
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.views.storage.match_table import match_table
 from tests.analysis.explain.manifests import codes
+from tests.views.reading import table_rows, texts, values
 
 CLAIM = """apiVersion: v1
 kind: PersistentVolumeClaim
@@ -92,3 +94,23 @@ def test_a_pod_whose_claim_has_no_volume_yet_can_be_explained(cluster: Cluster) 
     spec = {"containers": [{"name": "main", "image": "nginx"}], "volumes": volumes}
     cluster.create({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "reader"}, "spec": spec})
     assert "pod has unbound immediate PersistentVolumeClaims" in str(cluster.explain("pod/reader"))
+
+
+def test_a_claim_that_only_names_a_volume_is_not_bound_to_it(cluster: Cluster) -> None:
+    assert str(match_table(cluster)).startswith("Nothing to match")
+    cluster.kubectl("create namespace shop")
+    cluster.apply(CLAIM.replace("album", "album, namespace: shop") + "  volumeName: small")
+    cluster.create(volume("spare", "8Gi", "gold"))
+    cluster.apply(CLAIM.replace("silver", "gold"))
+    table = match_table(cluster)
+    html = table._repr_html_()
+    assert table_rows(html)[0] == ["claim", "golden", "plain", "small", "spare"]
+    assert [row[1:] for row in table_rows(html)[1:]] == table.to_dict()["cells"]
+    assert values(html, "data-row") == ["album", "shop/album"]
+    assert [line.split() for line in str(table).splitlines()[1:]] == table_rows(html)[1:]
+    assert texts(html, "td[@class='k8s-yes']") == ["bound"]
+    assert (table.field("album", "golden"), table.field("shop/album", "small")) == (
+        "",
+        "spec.resources.requests.storage",
+    )
+    assert match_table(cluster, waiting=True).to_dict()["claims"] == ["shop/album"]
