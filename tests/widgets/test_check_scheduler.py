@@ -1,9 +1,13 @@
 """A result and its feedback apply only to the work that was checked."""
 
+from types import SimpleNamespace
+
 import pytest
 
 from k8scourse.course import Attempt
+from k8scourse.session.actions import Action
 from k8scourse.widgets.check_scheduler import CheckScheduler, Purpose
+from tests.small_tasks import create, goal, question, small_attempt
 
 
 @pytest.fixture
@@ -55,3 +59,43 @@ def test_a_second_edit_of_a_file_is_new_work_although_it_shares_its_undo_step(at
         assert not scheduler.is_judged
         scheduler.check_now()
         assert scheduler.is_judged
+
+
+@pytest.mark.parametrize(
+    ("goals", "kind", "is_live"),
+    [
+        ([goal("a"), goal("b", withheld=True)], "exercise", True),
+        ([goal("b", withheld=True)], "exercise", False),
+        ([goal("a"), question("b")], "exercise", False),
+        ([goal("a"), question("b")], "assigned incident", True),
+        ([goal("a")], "exam", False),
+    ],
+)
+def test_goals_are_checked_without_a_request_unless_that_would_give_something_away(tmp_path, goals, kind, is_live):
+    scheduler = CheckScheduler(small_attempt(tmp_path, *goals, type=kind), lambda: iter(()))
+    assert scheduler.is_due(has_draft=True) == is_live
+    scheduler.request(Purpose.VERDICT)
+    assert scheduler.is_due(has_draft=True)
+
+
+@pytest.mark.parametrize(("name", "is_checked_again"), [("a", False), ("b", True)])
+def test_a_cluster_that_changes_by_itself_is_checked_after_a_pause_unless_it_is_solved(
+    tmp_path, monkeypatch, name, is_checked_again
+):
+    clock = SimpleNamespace(seconds=0, monotonic=lambda: clock.seconds)
+    monkeypatch.setattr("k8scourse.widgets.check_scheduler.time", clock)
+
+    def take_a_second():
+        clock.seconds += 1
+        yield
+
+    attempt = small_attempt(tmp_path)
+    scheduler = CheckScheduler(attempt, take_a_second)
+    attempt.run(f"{create(name)}; kubectl run web --image=nginx")
+    while scheduler.advance() is None:
+        pass
+    attempt.do(Action("wait", seconds=10))
+    clock.seconds += 4
+    assert not scheduler.is_due(has_draft=False)
+    clock.seconds += 1
+    assert scheduler.is_due(has_draft=False) == is_checked_again

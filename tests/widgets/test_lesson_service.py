@@ -139,3 +139,46 @@ def test_a_lesson_shows_its_picture_to_a_reader_without_the_extension(
     shell.run_line_magic("lesson", OPEN["lesson"])
     # nbval ignores this type, and would compare any other with the stored notebook.
     assert [list(bundle) for bundle in shown] == [["application/vnd.jupyter.widget-view+json"]] * count
+
+
+def test_another_notebook_gets_a_new_cluster_and_a_reloaded_one_keeps_its_terminal(service: LessonService) -> None:
+    assert not service.has_docks
+    assert service.perform("follow", {}) == {"has_new_cluster": False}
+    service.perform("open", OPEN)
+    assert service.has_docks
+    first = service.workbench("")
+    first.model.run("kubectl create namespace shop")
+    assert service.perform("plan", {"cells": CELLS})["missing"] == []
+    service.perform("open", OPEN)
+    assert service.workbench("") is first
+    assert first.comm is not None
+
+    assert service.perform("open", {**OPEN, "notebook": "b.ipynb"}) == {"is_new": True}
+    assert service.perform("plan", {"cells": CELLS})["missing"] == ["create"]
+    assert service.workbench("").model.run("kubectl create namespace shop").ok
+    assert service.perform("plan", {"cells": CELLS})["missing"] == []
+    assert first.comm is None
+
+
+def test_the_draft_of_a_cell_is_previewed_until_a_cell_runs(shell: Any, service: LessonService) -> None:
+    service.perform("open", OPEN)
+    draft = {"question": "draft", "path": "a.yaml", "text": "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}"}
+    assert service.perform("assist", {**draft, "text": "kind: ["})["diagnostics"]
+    picture = service.workbench("").panels.live
+    assert service.perform("assist", draft) == {"diagnostics": []}
+    assert picture.preview
+    shell.run_cell("%%shell\nkubectl run web --image=nginx")
+    assert not picture.preview
+    assert "web" in picture.describe()
+
+
+def test_a_report_has_the_commands_since_the_lesson_last_started_in_their_order(
+    shell: Any, service: LessonService
+) -> None:
+    service.perform("open", OPEN)
+    for source in ("%%shell\necho forgotten", CELLS[0]["source"], "%%shell\necho first"):
+        shell.run_cell(source)
+    service.workbench("").model.run("echo second")
+    shell.run_cell("%%shell\necho third")
+    text = service.perform("report", {"lesson": OPEN["lesson"]})["text"]
+    assert [line.split()[-1] for line in text.splitlines() if "echo" in line] == ["first", "second", "third"]

@@ -3,7 +3,11 @@
 import pytest
 
 from k8scourse import Cluster, MemoryWorkspace
+from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.widgets import LivePicture, Workbench
+from k8scourse.widgets.drafts import Draft, Previewer
+from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
+from tests.small_tasks import create, goal, small_task
 
 SERVICE = "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}"
 
@@ -112,3 +116,180 @@ def test_an_outage_of_the_api_server_is_told_once_and_so_is_its_end():
     assert "no longer answers" in stopped[-1]
     assert captions_after(picture, "sleep 30") == stopped
     assert "answers again" in captions_after(picture, "mv /root/etcd.yaml /etc/kubernetes/manifests/; sleep 60")[-1]
+
+
+@pytest.fixture
+def picture():
+    return LivePicture(Cluster(nodes=1))
+
+
+def one_by_one(*names):
+    """Return commands with pauses between them, without which they would share a step."""
+    return "; sleep 1; ".join(map(create, names))
+
+
+def marks(*goals):
+    return Marks(frozenset(goals))
+
+
+def played(cluster, name, captions=("Before.", "After."), failure="", **more):
+    task = small_task(goal(name, test="Cut the power"))
+    [tested] = task.instance(task.variant("1")).goals
+    return PlayedTest(tested, [(caption, cluster) for caption in captions], 7 * SECOND, failure, **more)
+
+
+def play(picture, tests, *met, stays=False, is_on_new_cluster=False):
+    picture.play(tests, marks(*met), stays=stays, is_on_new_cluster=is_on_new_cluster)
+    return picture.test["steps"]
+
+
+def values(steps, key):
+    return [step[key] for step in steps]
+
+
+@pytest.mark.parametrize("has_history", [False, True])
+def test_a_new_picture_plays_at_most_the_last_command(has_history):
+    cluster = Cluster(nodes=1)
+    cluster.shell(one_by_one("earlier", "later"))
+    story = " ".join(values(LivePicture(cluster, has_history=has_history).story, "caption"))
+    assert ("earlier" in story, "later" in story) == (False, has_history)
+
+
+def test_a_long_story_keeps_its_end(picture, monkeypatch):
+    monkeypatch.setattr("k8scourse.widgets.live_picture.MAX_STORY_LENGTH", 2)
+    second, third = captions_after(picture, one_by_one("first", "second", "third"))
+    assert "second" in second
+    assert "third" in third
+
+
+@pytest.mark.parametrize(("seconds", "delay"), [(4, ""), (5, "+5s")])
+def test_a_step_shows_a_noticeable_delay_since_the_latest_command(picture, seconds, delay):
+    run = f"kubectl run once --image=busybox:1.37 --restart=Never -- sleep {seconds}"
+    captions_after(picture, f"{create('a')}; sleep 20; {run}")
+    captions_after(picture, "sleep 10")
+    *earlier, last = picture.story
+    assert set(values(earlier, "delay")) == {""}
+    assert (last["delay"], last["action"]) == (delay, "")
+    assert picture.present["seconds"] - last["seconds"] == 10 - seconds
+    assert [step["keys"][0] for step in earlier if step["action"]] == ["ConfigMap/default/a", "Pod/default/once"]
+
+
+@pytest.mark.parametrize(("wait", "last"), [("true", ["kept", "new"]), ("sleep 1", ["kept"])])
+def test_frames_before_the_present_tick_only_what_held_throughout(picture, wait, last):
+    picture.show_marks(marks("kept", "lost"))
+    picture.cluster.shell(f"{one_by_one('a', 'b')}; {wait}")
+    picture.refresh(marks("kept", "new"))
+    assert values(picture.story, "met") == [["kept"], last]
+    picture.refresh()
+    assert picture.present["met"] == ["kept", "new"]
+
+
+def test_an_outage_is_told_once_and_takes_the_ticks_that_need_a_page(cluster):
+    cluster.shell("kubectl run web --image=nginx --port=80 --expose; sleep 10")
+    picture = LivePicture(cluster, has_history=False)
+    online = Marks(frozenset({"online", "other"}), need_page=frozenset({"online"}))
+    picture.show_marks(online)
+    assert picture.present["met"] == ["online", "other"]
+    patch = """kubectl patch service web -p '{"spec": {"ports": [{"port": 80, "targetPort": PORT}]}}'; sleep 5"""
+    broken = captions_after(picture, patch.replace("PORT", "81"))
+    assert captions_after(picture, "sleep 5") == broken
+    assert picture.present["met"] == ["other"]
+    picture.show_marks(online)
+    assert picture.present["met"] == ["other"]
+    recovery = "The <b>visitors</b> now get the page."
+    assert recovery not in captions_after(picture, "kubectl label pod web run-; sleep 5")
+    captions_after(picture, "kubectl label pod web run=web; sleep 5")
+    assert captions_after(picture, patch.replace("PORT", "80")).count(recovery) == 1
+
+
+@pytest.mark.parametrize(
+    ("ticked", "outcome", "verdict", "met", "awaited", "refuted"),
+    [
+        ([], {}, "passed", ["a"], ["a"], []),
+        (["a"], {}, "passed", ["a"], [], []),
+        ([], {"failure": "It is down."}, "failed", [], ["a"], ["a"]),
+        (["a"], {"failure": "It is down."}, "failed", ["a"], ["a"], ["a"]),
+        ([], {"is_premature": True}, "", [], ["a"], []),
+    ],
+)
+def test_only_the_last_frame_of_a_test_has_its_result(picture, ticked, outcome, verdict, met, awaited, refuted):
+    picture.show_marks(marks(*ticked))
+    steps = play(picture, [played(picture.cluster, "a", **outcome)])
+    assert values(steps, "verdict") == ["", verdict]
+    assert values(steps, "met") == [ticked, met]
+    assert values(steps, "awaited") == [awaited, []]
+    assert values(steps, "refuted") == [[], refuted]
+    assert values(steps, "since") == [7, 7]
+    first, last = values(steps, "caption")
+    assert first == "Before."
+    assert ("It is down." in last) == ("failure" in outcome)
+    assert ("earlier goals" in last) == ("is_premature" in outcome)
+
+
+@pytest.mark.parametrize(("stays", "last"), [(False, ["a", "b", "c"]), (True, ["a", "b", "c", "d"])])
+def test_ticks_add_up_from_test_to_test_and_a_frame_that_stays_has_all(picture, stays, last):
+    tests = [played(picture.cluster, "a"), played(picture.cluster, "b", settled=frozenset({"c"}))]
+    assert values(play(picture, tests, "d", stays=stays), "met") == [[], ["a"], ["a", "c"], last]
+    assert (picture.test["stays"], picture.present["met"]) == (stays, ["d"])
+
+
+@pytest.mark.parametrize(
+    ("is_new", "place"), [(False, "a copy of your cluster"), (True, "a new cluster with your files")]
+)
+def test_the_banner_names_the_test_and_where_it_runs(picture, is_new, place):
+    [step] = play(picture, [played(picture.cluster, "a", [""])], is_on_new_cluster=is_new)
+    assert step["banner"] == f"<b>Cut the power</b> · on {place}"
+    assert step["caption"] == "<code>a</code> exists."
+
+
+def test_a_step_of_a_test_has_a_minimum_duration_and_a_long_caption_stays_longer(picture):
+    steps = play(picture, [played(picture.cluster, "a", ["x", "x" * 10, "x" * 100, "x" * 200])])
+    shortest, short, long, longest = values(steps, "duration")
+    assert shortest == short < long == longest / 2
+
+
+def test_only_the_first_success_follows_the_story_and_each_play_has_a_new_number(picture):
+    plays = []
+    for met in ("a", SOLVED, SOLVED):
+        play(picture, [], met, stays=True)
+        plays.append(picture.test)
+    assert [bool(lead) for lead in values(plays, "lead")] == [False, True, False]
+    assert len(set(values(plays, "number"))) == 3
+
+
+@pytest.mark.parametrize(
+    ("test_steps", "numbers"), [(0, [1, 2, 3, 4, 5, 6, 7, 8]), (1, [1, 2, 4, 6, 7, 8]), (2, [1, 4, 8]), (6, [8])]
+)
+def test_a_success_with_little_time_keeps_the_end_then_the_turns_then_the_main_steps(picture, test_steps, numbers):
+    story = []
+    for number in range(1, 9):
+        traffic = {"error": "refused" if number < 4 else ""}
+        story.append(
+            {"number": number, "traffic": traffic, "met": ["a"] if number >= 6 else [], "is_main": number == 7}
+        )
+    picture.story = story
+    steps = play(picture, [played(picture.cluster, "a", ["Done."])] * test_steps, SOLVED)
+    lead = picture.test["lead"]
+    assert lead["numbers"] == numbers
+    assert len(numbers) * lead["duration"] + sum(values(steps, "duration")) <= 7500
+
+
+def test_a_frame_of_a_test_and_its_details_show_the_copy(picture):
+    copy = picture.cluster.fork()
+    copy.shell("kubectl taint node n1 gpu:NoSchedule; kubectl run web --image=nginx; sleep 3")
+    [step] = play(picture, [played(copy, "a", ["Done."])])
+    key = "Pod/default/web"
+    assert (key in step["scene"], key in picture.present["scene"]) == (True, False)
+    assert step["seconds"] == picture.present["seconds"] + 3
+    details = picture.message_handlers()["details"]
+    assert "taint" in details({"key": key, "step": step["number"]})["html"]
+    assert "taint" not in details({"key": key})["html"]
+
+
+def test_a_preview_follows_the_text_and_ends_if_that_changes_nothing(picture):
+    picture.cluster.kubectl("apply -f -", f"---\n{SERVICE}")
+    previewer = Previewer(hides_causes=False)
+    for name in ("first", "second", "web"):
+        previewer.update(picture.cluster, Draft("a.yaml", f"---\n{SERVICE.replace('web', name)}"))
+        picture.show_preview(previewer.preview)
+        assert (f"Service/default/{name}" in picture.preview.get("scene", "")) == (name != "web")

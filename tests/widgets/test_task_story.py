@@ -20,10 +20,12 @@ from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.project import is_added_goal
 from k8scourse.widgets.frames import SOLVED
+from k8scourse.widgets.task_story import TaskStory
+from tests import small_tasks
 from tests.effort import long_except
-from tests.widgets.test_workbench import View, open_task
-
-pytestmark = pytest.mark.slow
+from tests.small_tasks import create, small_attempt
+from tests.widgets.test_task_workbench import open_small
+from tests.widgets.test_workbench import View, elapsed, open_task
 
 Frame = dict[str, Any]
 MAX_SUCCESS_MS = 8000
@@ -112,6 +114,7 @@ def assert_one_story(view: View) -> None:
     assert all(frame["banner"] for frame in picture.test.get("steps", ()))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [*OTHER_TASKS, *long_except(MILESTONES, "project/routing", "project/finale")])
 def test_a_solution_ends_with_solved_beside_the_recovered_shop(name: str, tmp_path: Path) -> None:
     view = open_task(name, tmp_path)
@@ -140,12 +143,14 @@ def test_a_solution_ends_with_solved_beside_the_recovered_shop(name: str, tmp_pa
     view.workbench.close()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", LESSON_TASKS)
 def test_the_first_wrong_answer_shows_no_more_than_it_achieves(name: str, tmp_path: Path) -> None:
     for wrong in load_solution(find_task(name)).wrong[:1]:
         check_wrong_answer(name, wrong.answer, tmp_path)
 
 
+@pytest.mark.slow
 @pytest.mark.long
 @pytest.mark.parametrize("name", core_tasks())
 def test_no_wrong_answer_shows_more_than_it_achieves(name: str, tmp_path: Path) -> None:
@@ -167,6 +172,7 @@ def check_wrong_answer(name: str, answer: Any, folder: Path) -> None:
     view.workbench.close()
 
 
+@pytest.mark.slow
 def test_nothing_plays_until_the_learner_asks_for_a_test_which_leaves_the_cluster_alone(tmp_path: Path) -> None:
     view = open_task("storage/keep-the-orders", tmp_path)
     goal = view.wait_until_current()["goals"][0]
@@ -186,6 +192,7 @@ def test_nothing_plays_until_the_learner_asks_for_a_test_which_leaves_the_cluste
     assert (cluster.revision, cluster.now) == state
 
 
+@pytest.mark.slow
 def test_a_goal_is_ticked_in_the_frame_in_which_the_page_returns_and_undo_passes_over_the_wait(tmp_path: Path) -> None:
     view = open_task("concepts/pod-from-nothing", tmp_path)
     view.wait_until_current()
@@ -199,6 +206,7 @@ def test_a_goal_is_ticked_in_the_frame_in_which_the_page_returns_and_undo_passes
     assert not view.wait_until_current()["solved"]
 
 
+@pytest.mark.slow
 def test_a_failure_that_comes_only_after_waiting_is_shown_on_a_copy(tmp_path: Path) -> None:
     view = open_task("concepts/pod-from-nothing", tmp_path)
     view.run("kubectl run night --image=photo-shop:2.0 --labels=app=web")
@@ -211,6 +219,7 @@ def test_a_failure_that_comes_only_after_waiting_is_shown_on_a_copy(tmp_path: Pa
     assert frame["refuted"] == [second["id"]]
 
 
+@pytest.mark.slow
 def test_a_failed_test_does_not_tell_what_the_learner_is_to_find(tmp_path: Path) -> None:
     view = open_task("annotations/find-the-release", tmp_path)
     view.run("kubectl rollout undo deployment/web --to-revision=1")
@@ -220,6 +229,7 @@ def test_a_failed_test_does_not_tell_what_the_learner_is_to_find(tmp_path: Path)
     assert "Fall" not in frame["caption"]
 
 
+@pytest.mark.slow
 def test_the_picture_does_not_name_the_list_that_a_trigger_should_read(tmp_path: Path) -> None:
     view = open_task("event-driven-scaling/nothing-is-printed", tmp_path)
     text = re.sub("<[^>]*>", " ", picture_of(view).present["scene"])
@@ -227,6 +237,7 @@ def test_the_picture_does_not_name_the_list_that_a_trigger_should_read(tmp_path:
     assert "orders" not in text
 
 
+@pytest.mark.slow
 def test_a_goal_that_holds_stays_ticked_while_the_test_of_another_breaks_the_shop(tmp_path: Path) -> None:
     view = open_task("concepts/one-pod-does-the-work", tmp_path)
     view.run("kubectl label pod web-3 tier-")
@@ -239,6 +250,7 @@ def test_a_goal_that_holds_stays_ticked_while_the_test_of_another_breaks_the_sho
     assert "kubectl" not in details({"key": "Pod/default/web-1", "step": frame["number"]})["html"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["concepts/ready-but-refused", "taints/prints-have-stopped"])
 def test_check_shows_the_present_if_the_failure_is_visible_there(name: str, tmp_path: Path) -> None:
     view = open_task(name, tmp_path)
@@ -248,6 +260,7 @@ def test_check_shows_the_present_if_the_failure_is_visible_there(name: str, tmp_
     assert resting_frame(view) is picture_of(view).present
 
 
+@pytest.mark.slow
 def test_a_success_plays_the_whole_test_even_if_an_earlier_check_has_ticked_it(tmp_path: Path) -> None:
     view = open_task("taints/shorter-outage", tmp_path)
     solution = load_solution(view.workbench.attempt.task)
@@ -261,6 +274,7 @@ def test_a_success_plays_the_whole_test_even_if_an_earlier_check_has_ticked_it(t
     assert resting_frame(view) is recovery
 
 
+@pytest.mark.slow
 def test_a_standard_goal_of_a_milestone_appears_only_when_it_fails(tmp_path: Path) -> None:
     view = open_task("project/front-page", tmp_path)
     assert view.check()["goals"][-1]["is_folded"]
@@ -269,6 +283,7 @@ def test_a_standard_goal_of_a_milestone_appears_only_when_it_fails(tmp_path: Pat
     assert not view.check()["goals"][-1]["is_folded"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [*LESSON_TASKS, "project/policies", "project/autoscaling"])
 def test_each_object_in_a_picture_offers_commands_that_run(name: str, tmp_path: Path) -> None:
     view = open_task(name, tmp_path)
@@ -292,6 +307,7 @@ def test_each_object_in_a_picture_offers_commands_that_run(name: str, tmp_path: 
     view.workbench.close()
 
 
+@pytest.mark.slow
 def test_a_test_that_passes_before_the_goal_that_it_builds_on_is_no_success(tmp_path: Path) -> None:
     view = open_task("event-driven-scaling/survive-the-rush", tmp_path)
     goal = view.wait_until_current()["goals"][1]
@@ -302,6 +318,7 @@ def test_a_test_that_passes_before_the_goal_that_it_builds_on_is_no_success(tmp_
     assert goal["id"] not in frame["met"]
 
 
+@pytest.mark.slow
 def test_a_tick_goes_with_the_frame_that_breaks_its_goal(tmp_path: Path) -> None:
     view = open_task("concepts/pod-from-nothing", tmp_path)
     view.workbench.attempt.apply_solution()
@@ -312,6 +329,7 @@ def test_a_tick_goes_with_the_frame_that_breaks_its_goal(tmp_path: Path) -> None
     assert not ticked(view, picture_of(view).present)
 
 
+@pytest.mark.slow
 def test_a_milestone_is_solved_on_the_screen_only_after_apply_and_with_its_pictures(tmp_path: Path) -> None:
     view = open_task("project/volumes", tmp_path)
     attempt = view.workbench.attempt
@@ -326,6 +344,7 @@ def test_a_milestone_is_solved_on_the_screen_only_after_apply_and_with_its_pictu
     assert picture_of(view).present["traffic"]["page"].count("<img alt=") == 6
 
 
+@pytest.mark.slow
 def test_apply_takes_every_edited_file_of_a_task_and_no_scratch_file(tmp_path: Path) -> None:
     view = open_task("storage/keep-the-orders", tmp_path)
     view.run("kubectl get deployment web -o yaml > scratch.yaml")
@@ -336,6 +355,7 @@ def test_apply_takes_every_edited_file_of_a_task_and_no_scratch_file(tmp_path: P
     assert not view.run(command)["task"]["unapplied"]
 
 
+@pytest.mark.slow
 def test_a_task_previews_only_on_request_but_always_marks_mistakes(tmp_path: Path) -> None:
     view = open_task("storage/keep-the-orders", tmp_path)
     assert view.send("draft", path="orders.yaml", text="kind: [")["diagnostics"]
@@ -347,6 +367,7 @@ def test_a_task_previews_only_on_request_but_always_marks_mistakes(tmp_path: Pat
     assert picture_of(view).preview
 
 
+@pytest.mark.slow
 def test_the_test_of_a_diagnosis_does_not_show_where_the_pictures_are(tmp_path: Path) -> None:
     view = open_task("storage/empty-gallery", tmp_path)
     view.check()
@@ -355,6 +376,7 @@ def test_the_test_of_a_diagnosis_does_not_show_where_the_pictures_are(tmp_path: 
     assert "7 pictures" not in "".join(scenes)
 
 
+@pytest.mark.slow
 def test_a_program_that_is_shipped_with_check_alone_ends_online_and_can_be_downloaded(tmp_path: Path) -> None:
     view = open_task("capstone/ship-it", tmp_path)
     attempt = view.workbench.attempt
@@ -368,3 +390,119 @@ def test_a_program_that_is_shipped_with_check_alone_ends_online_and_can_be_downl
     assert picture_of(view).present["traffic"]["is_answered"]
     archive = ZipFile(BytesIO(b64decode(view.send("export")["download"]["content"])))
     assert archive.read("guestbook/k8s/app.yaml").decode() == files["k8s/app.yaml"]
+
+
+# Each rule in a small task
+
+READY = small_tasks.goal(
+    "ready", goal="`web` is ready.", expect=[{"condition": {"kind": "Pod", "name": "web", "type": "Ready"}}]
+)
+RUN_WEB = "kubectl run web --image=nginx --port=80 --expose"
+WITH_VISITORS = {"nodes": 1, "visitors": {"url": "http://web"}}
+
+
+def with_test(name: str, steps: int = 2, **more: Any) -> dict[str, Any]:
+    return small_tasks.goal(name, test="Try it", do=[{"show": f"{name}{step}"} for step in range(steps)], **more)
+
+
+def played(view: View, key: str) -> list[Any]:
+    return [step[key] for step in picture_of(view).test["steps"]]
+
+
+def test_a_mark_follows_the_cluster_unless_its_goal_has_a_test_or_cannot_be_seen(tmp_path: Path) -> None:
+    unseen = small_tasks.goal("c", do=[{"shell": "true"}, {"run": "1s"}])
+    attempt = small_attempt(tmp_path, small_tasks.goal("a"), with_test("b"), unseen)
+    story = TaskStory(attempt)
+    for command, met in (("true", {"c"}), (create("a", "b"), {"a", "c"}), ("kubectl delete configmap a", {"c"})):
+        attempt.run(command)
+        assert story.look().met & {"a", "b", "c", SOLVED} == met
+
+
+@pytest.mark.parametrize(("created", "verdict"), [("abc", "passed"), ("ac", ""), ("ab", "failed"), ("a", "failed")])
+def test_a_requested_test_earns_a_tick_only_after_all_goals_that_it_builds_on(
+    tmp_path: Path, created: str, verdict: str
+) -> None:
+    view = open_small(tmp_path, with_test("a"), with_test("b"), with_test("c", after=["a", "b"]))
+    view.run(create(*created))
+    met = view.send("test", goal="c")["task"]["met"]
+    assert resting_frame(view)["verdict"] == verdict
+    assert "earlier goals" not in resting_frame(view)["caption"] or not verdict
+    assert set(met) & set("abc") == ({"c"} if verdict == "passed" else set())
+
+
+def test_check_plays_the_first_failed_test_and_ticks_the_passed_ones_while_they_pass(tmp_path: Path) -> None:
+    view = open_small(tmp_path, *map(with_test, "abcd"))
+    view.run(create("a", "d"))
+    assert set(view.check()["met"]) & set("abcd") == {"a", "d"}
+    assert resting_frame(view)["refuted"] == ["b"]
+    view.run("kubectl delete configmap a")
+    assert set(view.wait_until_current()["met"]) & set("abcd") == {"d"}
+
+
+@pytest.mark.parametrize(
+    ("goal", "command", "is_played"),
+    [
+        (small_tasks.goal("a"), "true", False),
+        (small_tasks.goal("a"), RUN_WEB, True),
+        (
+            small_tasks.goal("a", do=[{"run": "1m"}], expect=READY["expect"]),
+            "kubectl run web --image=busybox --restart=Never -- sleep 50; sleep 10",
+            True,
+        ),
+        (with_test("a"), "kubectl run web --image=nginx:1.277; sleep 10", False),
+        (
+            small_tasks.goal("a", test="Break more", do=[{"shell": "kubectl run other --image=nginx:1.277; sleep 10"}]),
+            "kubectl run web --image=nginx:1.277; sleep 10",
+            True,
+        ),
+    ],
+    ids=["visible", "still starting", "holds only now", "same symptom", "new symptom"],
+)
+def test_a_failure_is_played_only_if_the_present_does_not_show_it(
+    tmp_path: Path, goal: dict[str, Any], command: str, is_played: bool
+) -> None:
+    view = open_small(tmp_path, goal, wait="10s", task="Look at `web`.")
+    view.run(command)
+    view.check()
+    assert played(view, "verdict") == (["failed"] if is_played else [])
+
+
+def test_a_success_ends_with_its_longest_test_and_is_not_played_again(tmp_path: Path) -> None:
+    goals = with_test("a"), with_test("b", steps=3), with_test("c"), small_tasks.goal("d")
+    view = open_small(tmp_path, *goals)
+    view.run(create(*"abcd"))
+    view.wait_until_current()
+    assert played(view, "caption") == ["a1", "c1", "b0", "b1", "b2"]
+    assert [SOLVED in met for met in played(view, "met")] == [False, False, False, False, True]
+    assert "a copy of your cluster" in resting_frame(view)["banner"]
+    view.check()
+    assert played(view, "caption") == []
+    reopened = open_small(tmp_path, *goals)
+    assert {*"abcd", SOLVED} <= set(reopened.wait_until_current()["met"])
+    assert not picture_of(reopened).test
+
+
+@pytest.mark.parametrize(("content", "seconds", "is_on_copy"), [({}, 20, False), ({"clock": "paused"}, 0, True)])
+def test_a_success_fast_forwards_the_cluster_unless_its_clock_is_part_of_the_task(
+    tmp_path: Path, content: dict[str, str], seconds: int, is_on_copy: bool
+) -> None:
+    view = open_small(tmp_path, READY, wait="20s", **content)
+    view.run(RUN_WEB)
+    view.check()
+    assert elapsed(view.state) == seconds
+    assert ("banner" in resting_frame(view)) == is_on_copy
+    assert {"ready", SOLVED} <= set(resting_frame(view)["met"])
+
+
+@pytest.mark.parametrize("tests_the_page", [False, True])
+def test_a_success_rests_on_a_frame_with_the_promised_page(tmp_path: Path, tests_the_page: bool) -> None:
+    page = [{"page": {"contains": "nginx"}}]
+    online = small_tasks.goal("online", goal="`web` is online.", expect=page)
+    tested = with_test("a", expect=page if tests_the_page else READY["expect"])
+    view = open_small(tmp_path, online, tested, cluster=WITH_VISITORS)
+    view.run(f"{RUN_WEB}; sleep 10")
+    assert view.check()["solved"]
+    assert picture_of(view).test["stays"] == tests_the_page
+    view.run("kubectl delete service web; sleep 5")
+    view.send("update")
+    assert set(picture_of(view).present["met"]) & {"online", "a", SOLVED} == (set() if tests_the_page else {"a"})

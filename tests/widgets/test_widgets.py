@@ -102,3 +102,18 @@ def test_the_script_that_draws_graphs_is_sent_on_demand(cluster: Cluster) -> Non
     assert sent[0][0] == {"id": "v1:1"} and sent[1] == ({"id": "v1:2"}, [])
     assert len(sent[0][1][0]) > 100_000
     graph.close()
+
+
+def test_a_repeated_request_is_performed_only_if_the_first_one_was_lost(editor: ManifestEditor) -> None:
+    for number, is_repeated in ((1, False), (2, True), (1, True), (2, True)):
+        send(editor, kind="act", id=number, is_repeated=is_repeated, action=["line", f"echo {number}"])
+    assert editor.model.action_log.history == ["echo 1", "echo 2"]
+
+
+def test_a_widget_follows_the_time_until_its_updates_are_stopped(cluster: Cluster) -> None:
+    following = LivePicture(cluster)
+    stopped = LivePicture(cluster)
+    stopped.stop_updates()
+    cluster.run("1s")
+    update_all()
+    assert following.present["seconds"] == stopped.present["seconds"] + 1

@@ -13,7 +13,7 @@ from k8scourse.course.checking.answer_log import TypedCommand, actions_for, pars
 from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
-from k8scourse.widgets import TaskWorkbench, Workbench, task_workbench
+from k8scourse.widgets import TaskWorkbench, Terminal, Workbench, task_workbench
 from k8scourse.widgets.panels import PANELS, PanelTabs
 from k8scourse.widgets.workbench import BaseWorkbench
 
@@ -318,3 +318,79 @@ def test_a_file_beside_a_dockerfile_can_start_the_build() -> None:
     view.run("mkdir app; echo 'FROM scratch' > app/Dockerfile; echo .env > app/.dockerignore; echo hi > notes.txt")
     buttons = {file["path"]: file["action"] for file in view.state["files"]}
     assert buttons == {"app/Dockerfile": "Build", "app/.dockerignore": "Build", "notes.txt": ""}
+
+
+def open_terminal() -> View:
+    return View(Terminal(Cluster(nodes=1, workspace=MemoryWorkspace({"a.txt": "old"}))))
+
+
+def test_a_view_that_has_missed_output_gets_the_screen_in_place_of_its_own_output() -> None:
+    first = open_terminal()
+    second = View(first.workbench)
+    assert first.run("echo one")["output"] == "one\n"
+    response = second.run("echo two")
+    assert response["output"] == ""
+    assert response["screen"]["text"].splitlines()[1::2] == ["one", "two"]
+    assert response["screen"]["history"] == ["echo one", "echo two"]
+
+
+@pytest.mark.parametrize(
+    ("command", "is_vi", "is_object"),
+    [
+        ("vi a.txt", True, False),
+        ("vim a.txt", True, False),
+        ("nano a.txt", False, False),
+        ("KUBE_EDITOR=nano kubectl edit node n1", False, True),
+    ],
+)
+def test_a_command_opens_the_kind_of_editor_that_it_asks_for(command: str, is_vi: bool, is_object: bool) -> None:
+    view = open_terminal()
+    edit = view.run(command)["terminal"]["edit"]
+    assert (edit["is_vi"], edit["is_object"], edit["text"] == "old") == (is_vi, is_object, not is_object)
+    assert view.send("act", action=["cancel"])["terminal"]["edit"] is None
+
+
+def test_undo_names_what_it_takes_back_and_is_silent_if_there_is_nothing() -> None:
+    view = open_terminal()
+    assert "screen" not in view.send("undo")
+    view.run("echo new > a.txt")
+    [file] = view.state["files"]
+    assert (file["original"], file["text"], file["has_preview"]) == ("old", "new\n", False)
+    assert view.send("start_over")["undo"] == "Start over"
+    assert "Undone: Start over" in view.send("undo")["screen"]["text"]
+    assert (view.state["undo"], view.state["files"]) == ("echo new > a.txt", [file])
+
+
+@pytest.mark.parametrize(
+    ("kind", "content", "keeps_draft"),
+    [
+        ("tick", {}, True),
+        ("undo", {}, False),
+        ("start_over", {}, False),
+        ("act", {"action": ["line", "true"]}, False),
+        ("act", {"action": ["write", "a.txt", ""]}, False),
+    ],
+)
+def test_a_draft_outlasts_only_the_passing_of_time(kind: str, content: dict[str, Any], keeps_draft: bool) -> None:
+    view = open_terminal()
+    view.send("pause", paused=False)
+    view.send("act", action=["write", "a.yaml", "kind:"])
+    view.send("tick")
+    assert view.workbench.panels.draft.text == "kind:"
+    view.send("draft", path="a.yaml", text="kind: Pod")
+    view.send(kind, **content)
+    assert view.workbench.panels.draft == (("a.yaml", "kind: Pod", ()) if keeps_draft else None)
+
+
+def test_a_notice_is_shown_once_until_it_is_dismissed() -> None:
+    view = open_terminal()
+    view.workbench.model.notices += ["b", "a", "b"]
+    assert view.send("state")["notices"] == ["b", "a"]
+    assert view.send("dismiss")["notices"] == []
+
+
+def test_a_request_that_fails_is_reported_in_the_terminal_which_keeps_working() -> None:
+    view = open_terminal()
+    assert "nothing was changed" in view.send("act", action=["surprise"])["output"]
+    response = view.send("complete_command", line="cat a.")
+    assert (response["start"], [option.strip() for option in response["options"]]) == (4, ["a.txt"])
