@@ -8,11 +8,13 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.checking.feedback import headline
 from k8scourse.course.checking.result import AnswerProblem, GoalResult, TaskResult
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from tests.course.conftest import POD, grade, make_exercise
+from tests.course.learner.test_goals import result_of
 
 
 def result(
@@ -185,3 +187,15 @@ def test_results_show_as_their_feedback_in_a_notebook() -> None:
     found = result(PASSED)
     found._repr_pretty_(printer, False)
     assert printer.shown == str(found)
+
+
+@pytest.mark.parametrize(
+    ("verdicts", "note", "text"),
+    [
+        ("passed failed", "rule violation", "0 of 2 points (1 deducted for breaking a rule)"),
+        ("passed failed failed hidden hidden", "remark", "1 of 3 points; your instructor checks 2 more"),
+        ("hidden", "remark", "your instructor checks this answer for 1 point"),
+    ],
+)
+def test_the_headline_sets_hidden_points_and_the_penalty_apart(verdicts: str, note: str, text: str) -> None:
+    assert headline(result_of(*verdicts.split(), notes=(AnswerProblem(note, ""),)), "Small") == f"Small: {text}"

@@ -13,6 +13,7 @@ from hypothesis import strategies as st
 
 from k8scourse.course import Attempt
 from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.learner.attempt import attempt_path, check_of
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.loader import find_task, load_solution, load_task
 from k8scourse.course.tasks.answer_cells import as_answers
@@ -21,6 +22,7 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.session.actions import Action
 from k8scourse.views import language_service
 from tests.effort import examples
+from tests.small_tasks import create, goal, question, small_attempt
 
 REPAIR = "concepts/adapt-a-tutorial"
 FIX_IMAGE = "kubectl set image deployment/storefront main=photo-shop:2.0"
@@ -286,3 +288,112 @@ def test_the_only_container_of_a_pod_may_have_any_name(tmp_path: Path) -> None:
     attempt = Attempt.open("concepts/fix-a-crash", tmp_path)
     attempt.run("kubectl delete pod orders; kubectl run orders --image=postgres:17 --env=POSTGRES_PASSWORD=x")
     assert attempt.check().complete
+
+
+# Scores and help, in small tasks
+
+
+def scores_after(attempt: Attempt, command: str) -> tuple[int, int, bool]:
+    attempt.run(command)
+    attempt.check()
+    return attempt.setting("earned", int), attempt.setting("best", int), attempt.setting("solved", bool)
+
+
+def test_new_work_can_lower_the_score_but_not_the_best_one(tmp_path: Path) -> None:
+    attempt = small_attempt(tmp_path, goal("a", points=2), goal("b"))
+    assert scores_after(attempt, create("a")) == (2, 2, False)
+    assert scores_after(attempt, create("b")) == (3, 3, True)
+    assert scores_after(attempt, "kubectl delete configmap a") == (1, 3, True)
+    attempt.start_over()
+    attempt.check()
+    assert attempt.setting("earned", int) == 1
+
+
+@pytest.mark.parametrize(("new_goal", "is_lower"), [("a", False), ("c", True)])
+def test_an_update_is_announced_once_and_never_lowers_the_score(tmp_path: Path, new_goal: str, is_lower: bool) -> None:
+    scores_after(small_attempt(tmp_path), create("a"))
+    goals = goal(new_goal), goal("b")
+    updated = small_attempt(tmp_path, *goals)
+    [notice] = updated.notices
+    assert ("lower" in notice, "previous" in notice) == (is_lower, False)
+    assert scores_after(updated, "true") == (1, 1, True)
+    assert small_attempt(tmp_path, *goals).notices == []
+
+
+def test_waiting_is_not_work_and_a_log_keeps_the_id_of_its_first_work(tmp_path: Path) -> None:
+    small_attempt(tmp_path, goal("old")).do(Action("wait", seconds=1))
+    attempt = small_attempt(tmp_path)
+    assert (attempt.notices, attempt.setting("id", str)) == ([], "")
+    attempt.run("true")
+    first = attempt.setting("id", str)
+    attempt.run("true")
+    assert attempt.setting("id", str) == first != ""
+
+
+@pytest.mark.parametrize(
+    ("kind", "is_early", "retake"),
+    [("practice", True, "chapter/small 3"), ("practice", False, ""), ("exercise", True, "")],
+)
+def test_help_before_a_lessons_success_offers_the_first_unsolved_variant(
+    tmp_path: Path, kind: str, is_early: bool, retake: str
+) -> None:
+    attempt = small_attempt(tmp_path, type=kind)
+    attempt.progress.merge({"chapter/small 2": {"solved": True}, "chapter/small 3": {"solved": False}})
+    if is_early:
+        attempt.record_help()
+    assert attempt.retake == ""
+    scores_after(attempt, create("a"))
+    attempt.record_help()
+    assert (attempt.retake, attempt.progress.read()[attempt.key]["helped"]) == (retake, is_early)
+
+
+@pytest.mark.parametrize(("kind", "is_offered"), [("practice", True), ("exam", False)])
+def test_a_revealed_solution_is_help_and_stays_available_when_new_hints_appear(
+    tmp_path: Path, kind: str, is_offered: bool
+) -> None:
+    goals = goal("a"), goal("b", after=["a"], hints=["Look."])
+    attempt = small_attempt(tmp_path, *goals, type=kind, solution=create("a", "b"))
+    attempt.reveal_solution()
+    scores_after(attempt, create("a"))
+    assert attempt.offers_solution == attempt.had_help == is_offered
+
+
+@pytest.mark.parametrize(("kind", "explained"), [("practice", ["b"]), ("exam", [])])
+def test_only_the_first_failed_goal_is_explained_and_never_in_an_exam(
+    tmp_path: Path, kind: str, explained: list[str]
+) -> None:
+    attempt = small_attempt(tmp_path, goal("a", points=2), goal("b"), goal("c"), goal("d", withheld=True), type=kind)
+    attempt.run(create("a"))
+    result = attempt.check(diagnoses=True)
+    assert [outcome.id for outcome in result.goals if outcome.diagnosis] == list(attempt.observations()) == explained
+    assert check_of(result) == (attempt.task.version, [2, 0, 0, None], 2, False)
+
+
+def test_only_a_wrong_cause_is_a_miss_in_an_incident_and_it_stays_one(tmp_path: Path) -> None:
+    parts = [{"type": "shell", "name": "repair"}, {"type": "choice", "name": "cause"}]
+    attempt = small_attempt(tmp_path, goal("a"), question("why", after=["a"]), type="assigned incident", parts=parts)
+    scores_after(attempt, "true")
+    assert not attempt.is_repaired
+    assert scores_after(attempt, create("a")) == (1, 1, False)
+    assert (attempt.is_repaired, attempt.setting("missed", bool)) == (True, False)
+    for option in ("wrong", "right"):
+        attempt.choose("why", option)
+        assert not attempt.is_result_current
+        attempt.check()
+    assert (attempt.result.complete, attempt.setting("missed", bool)) == (True, True)
+
+
+def test_a_course_command_is_not_run_again_by_another_window_or_after_reopening(tmp_path: Path) -> None:
+    first = small_attempt(tmp_path)
+    first.run("true")
+    second = small_attempt(tmp_path)
+    assert first.run("course").stdout
+    assert second.run("true").stdout == small_attempt(tmp_path).run("true").stdout == ""
+
+
+@pytest.mark.parametrize(
+    ("key", "pattern"),
+    [("a/b", "a/b"), ("a/b 2", "a/b@2"), ("a/../b", "other/*"), ("../b", "other/*"), ("a/nul", "other/*")],
+)
+def test_a_key_becomes_a_path_only_if_both_of_its_parts_are_safe(key: str, pattern: str) -> None:
+    assert attempt_path(key).match(pattern)

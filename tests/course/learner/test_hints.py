@@ -5,9 +5,13 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course import Attempt
+from k8scourse.course.checking.result import Diagnosis, GoalResult, TaskResult
+from k8scourse.course.learner.hints import current_hints
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.handout import serialize_handout
 from k8scourse.course.tasks.model import Task
+from tests.course.learner.test_goals import instance_of
+from tests.small_tasks import goal, question
 
 
 @pytest.fixture
@@ -50,8 +54,8 @@ def test_a_solved_task_has_no_hint(attempt: Attempt) -> None:
 def test_hints_for_questions_skip_the_answered_ones_without_judging_them(tmp_path: Path) -> None:
     attempt = Attempt.open("etcd/quorum", tmp_path)
     first, second, third = attempt.instance.questions
-    for question in (first, second):
-        attempt.choose(question.id, question.options[0].name)
+    for asked in (first, second):
+        attempt.choose(asked.id, asked.options[0].name)
     # The first two questions share their hints.
     assert [next_key(attempt) for _ in range(4)] == [f"{third.id} 1", f"{first.id} 1", f"{first.id} 2", None]
     assert attempt.result is None
@@ -73,3 +77,24 @@ def test_the_tip_of_an_exercise_comes_with_its_first_hint_and_not_with_check(att
     tip = attempt.instance.goals[0].feedback
     assert tip not in attempt.run("course check").stdout
     assert tip in attempt.run("course hint").stdout
+
+
+@pytest.mark.parametrize(
+    ("goals", "texts"),
+    [
+        ([goal("a")], []),
+        ([goal("a", feedback="Tip.")], ["Tip."]),
+        ([goal("a", feedback="Tip.", hints=["One.", "Two."])], ["One. Tip.", "Two."]),
+        ([goal("a", feedback="Shown cause.", hints=["One."])], ["One."]),
+        ([goal("a", feedback="Shown rule.", hints=["One."])], ["One."]),
+        ([goal("a", feedback="Tip.", hints=["One."], hidden=True)], ["One."]),
+        ([question("a", feedback="Tip.")], []),
+        ([goal("a", hints=["One."], withheld=True), goal("b", hints=["Two."])], ["Two.", "One."]),
+        ([goal("a", hints=["One."], after=["met"]), goal("b", hints=["Two."], after=["met", "a"])], ["One."]),
+    ],
+)
+def test_hints_repeat_nothing_and_reveal_no_answer_or_hidden_test(goals: list, texts: list[str]) -> None:
+    diagnosis = Diagnosis("Shown cause.", rule="Shown rule.")
+    outcomes = GoalResult("met", "passed", 1, ""), GoalResult("a", "failed", 1, "", diagnosis=diagnosis)
+    hints = current_hints(instance_of(goal("met"), *goals), TaskResult("", "", "", "", outcomes), (), ())
+    assert [hint.text for hint in hints.left] == texts

@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
+
 from k8scourse.course.checking.result import GoalResult, TaskResult
 from k8scourse.course.learner.progress import Progress, working_folder
 
@@ -55,3 +57,25 @@ def test_the_working_folder_is_found_from_the_folder_where_lab_ran(tmp_path: Pat
     assert working_folder(tmp_path) == tmp_path.resolve()
     (tmp_path / "work" / "exercises" / ".k8scourse.json").write_text("{}")
     assert working_folder(tmp_path) == tmp_path.resolve() / "work"
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "merged"),
+    [
+        ({"best": 3, "helped": False}, {"best": 1, "helped": True}, {"best": 3, "helped": True}),
+        ({"due": "2026-03-09", "passes": 1}, {"due": "2026-03-02", "passes": 2}, {"due": "2026-03-09", "passes": 2}),
+        (
+            {"reviews": 1, "due": "2026-03-09", "passes": 2, "solved": True},
+            {"reviews": 2, "due": "2026-03-02", "passes": 0, "solved": False},
+            {"reviews": 2, "due": "2026-03-02", "passes": 0, "solved": True},
+        ),
+        ({"best": 0}, {"points": -1, "passes": True, "solved": 1, "opened": "x" * 201}, {"best": 0}),
+    ],
+)
+def test_merging_in_either_order_keeps_the_higher_values_and_the_later_review(
+    tmp_path: Path, first: dict, second: dict, merged: dict
+) -> None:
+    progress = Progress(tmp_path)
+    progress.merge({"a": first, "b": second, "other": {"best": 1}})
+    progress.merge({"a": second, "b": first})
+    assert progress.read() == {"a": merged, "b": merged, "other": {"best": 1}}

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import re
+from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 
-from k8scourse.course.learner.predictions import course_predictions
+from k8scourse.course.learner.predictions import Option, course_predictions
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.review import todays_review
-from k8scourse.course.learner.review_schedule import due_items, record_answer, record_incident
-from k8scourse.course.on_call.pool import all_faults
+from k8scourse.course.learner.review_schedule import due_items, record_answer, record_incident, topic_key
+from k8scourse.course.on_call.pool import all_faults, topics
 
 DAY_0 = date(2026, 3, 1)
 LATER = date(9000, 1, 1)
@@ -74,3 +76,37 @@ def test_the_page_offers_the_unsolved_incident_or_the_next_one(tmp_path: Path) -
         progress.merge({f"on-call/incident-{name}": entry})
         offered.append(todays_review(progress).incident)
     assert [name[-1] for name in offered] == ["1", "1", "2", "3"]
+
+
+def test_the_next_exam_needs_one_point_and_an_opened_incident_can_be_left(tmp_path: Path) -> None:
+    progress = Progress(tmp_path)
+
+    def offered_after(entries: dict) -> list[str]:
+        progress.merge(entries)
+        return re.findall(r'data-k8s-task="on-call/([^"]*)"', todays_review(progress)._repr_html_())
+
+    assert offered_after({"on-call/exam-1": {"best": 0}}) == ["incident-1", "exam-1"]
+    begun = {"on-call/exam-1": {"best": 1}, "on-call/incident-1": {"best": 1}}
+    assert offered_after(begun) == ["incident-1", "incident-2", "exam-2"]
+
+
+def test_each_finished_chapter_says_when_it_returns_also_in_place_of_a_scheduled_task(tmp_path: Path) -> None:
+    progress = Progress(tmp_path)
+    progress.merge({topics()[chapter].milestone: {"solved": True} for chapter in (1, 2, 3)})
+    progress.merge({topic_key("annotations"): {"solved": True, "due": "2026-03-02"}})
+    progress.merge({f"{topic}/old": {"due": "2026-02-01"} for topic in ("concepts", "annotations", "storage")})
+    todays_review(progress, DAY_0)
+    cells = re.findall(r">([^<]*)</td>", todays_review(progress, DAY_0)._repr_html_())
+    assert cells[1::3] == ["not yet", "yes", "not yet"]
+    assert cells[2::3] == ["today", "2026-03-02", "any time"]
+    assert list(due_items(progress, DAY_0)) == [topic_key("concepts")]
+
+
+def test_shuffled_options_keep_their_verdicts_and_replies(tmp_path: Path) -> None:
+    options = Option("Up", True, "Yes."), Option("Down", False, "No.")
+    prediction = next(iter(course_predictions().values()))._replace(options=options)
+    asked = tuple((prediction, f"2026-03-{day}") for day in range(10, 30))
+    text = re.sub("<[^>]*>", "", replace(todays_review(Progress(tmp_path)), predictions=asked)._repr_html_())
+    assert "A. UpCorrect. Yes.B. DownIncorrect. No." in text
+    assert "A. DownIncorrect. No.B. UpCorrect. Yes." in text
+    assert not re.search("None is due|more are due", text)

@@ -1,0 +1,45 @@
+"""Which saved files have not been used, and how they would be."""
+
+import pytest
+
+from k8scourse.course.checking.unapplied import applying, unapplied_files
+from k8scourse.session.actions import Action
+from tests.small_tasks import create, manifest, small_attempt
+
+
+@pytest.mark.parametrize(
+    ("script", "paths"),
+    [
+        ("cat a.yaml", ["a.yaml"]),
+        ("kubectl apply -f a.yaml\nkubectl delete configmap a", []),
+        ("kubectl apply -f a.yaml --dry-run=server", ["a.yaml"]),
+        ("kubectl apply -f a.yaml -n missing", ["a.yaml"]),
+        ("kubectl apply -f a.yaml\nsed -i 's/name: a/name: b/' a.yaml", ["a.yaml"]),
+        (f"{create('b')}\nkubectl get configmap b -o yaml > b.yaml\nkubectl delete configmap b", ["a.yaml"]),
+        ("echo 'a: 1' > b.yaml; cp a.yaml notes.txt\ntouch empty.sh", ["a.yaml"]),
+        ("echo true > b.sh\necho 'FROM scratch' > Dockerfile", ["Dockerfile", "b.sh", "a.yaml"]),
+    ],
+)
+def test_the_learners_files_are_listed_newest_first_until_their_text_is_used(tmp_path, script, paths):
+    attempt = small_attempt(tmp_path, files={"given.yaml": manifest("given")})
+    attempt.write("a.yaml", manifest("a"))
+    attempt.run(script)
+    assert unapplied_files(attempt.session) == paths
+
+
+@pytest.mark.parametrize(
+    ("line", "leaving"),
+    [("true", []), ("vi notes", ["cancel"]), ("kubectl get pods -w", ["interrupt"]), ("cat <<EOF", ["eof"])],
+)
+def test_applying_leaves_what_is_open_in_the_terminal_first(tmp_path, line, leaving):
+    attempt = small_attempt(tmp_path, files={"a.yaml": manifest("a")})
+    attempt.do(Action("line", line))
+    assert applying(attempt.session, ["a.yaml"]) == [*map(Action, leaving), Action("line", "kubectl apply -f a.yaml")]
+    assert not attempt.cluster.kubectl("get configmap a").ok
+
+
+def test_only_a_file_that_changes_an_immutable_field_is_replaced(tmp_path):
+    attempt = small_attempt(tmp_path, files={"a.yaml": f"{manifest('a')}immutable: true\n", "b.yaml": manifest("b")})
+    attempt.run("kubectl apply -f a.yaml; echo 'data: {a: b}' >> a.yaml")
+    commands = [action.text for action in applying(attempt.session, ["a.yaml", "b.yaml"])]
+    assert commands == ["kubectl apply -f a.yaml", "kubectl replace --force -f a.yaml", "kubectl apply -f b.yaml"]
