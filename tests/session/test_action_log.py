@@ -6,7 +6,17 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.session.action_log import RESUME, START_OVER, ActionLog, drop, merge_logs, setting
+from k8scourse.session.action_log import (
+    MAX_HISTORY,
+    RESUME,
+    START_OVER,
+    ActionLog,
+    continues,
+    drop,
+    merge_logs,
+    setting,
+)
+from k8scourse.session.actions import Action
 
 
 def write(path: Path, *lines: str, earned: int = 0) -> bytes:
@@ -93,3 +103,47 @@ def test_half_a_line_is_no_loss_if_the_write_is_repeated(tmp_path: Path, next_li
     path.write_bytes(write(path, "first", "second")[:-5])
     write(path, next_line)
     assert ActionLog(path).damaged == damaged
+
+
+def log_of(*records: list, path: Path | None = None) -> ActionLog:
+    action_log = ActionLog(path)
+    for record in records:
+        action_log.append(record)
+    return action_log
+
+
+def test_resuming_returns_to_the_latest_log_that_was_not_empty_and_keeps_the_settings() -> None:
+    action_log = log_of(["line", "a"], setting("best", 1), START_OVER, ["line", "b"], START_OVER, START_OVER, RESUME)
+    assert (lines_of(action_log), action_log.earlier) == (["b"], [[Action("line", "a")]])
+    assert action_log.settings == {"best": 1}
+
+
+def test_dropping_an_action_joins_the_waits_around_it() -> None:
+    assert log_of(["wait", 1], ["line", "a"], ["wait", 2], drop(1, 2)).actions == [Action("wait", seconds=3)]
+
+
+def test_the_history_has_the_latest_lines_that_are_not_blank() -> None:
+    lines = [str(number) for number in range(MAX_HISTORY + 1)]
+    assert log_of(*(["line", line] for line in lines), ["line", " "], ["edit", "text"]).history == lines[1:]
+
+
+@pytest.mark.parametrize(("lines", "expected"), [("ab", True), ("abc", True), ("a", False), ("cab", False)])
+def test_a_log_continues_another_whatever_time_has_passed(lines: str, expected: bool) -> None:
+    start = [Action("line", "a"), Action("wait", seconds=1), Action("line", "b")]
+    assert continues([Action("wait", seconds=2), *(Action("line", line) for line in lines)], start) == expected
+
+
+@pytest.mark.parametrize(
+    ("ending", "current", "earlier"), [([], "other", "local"), ([setting("earned", 9), START_OVER], "local", "other")]
+)
+def test_the_other_log_wins_a_tie_but_never_when_it_is_empty(
+    tmp_path: Path, ending: list, current: str, earlier: str
+) -> None:
+    for name, more in (("local", []), ("other", ending)):
+        records = [["line", f"old {name}"], START_OVER, ["line", name], setting("id", name), setting(name, True)]
+        log_of(*records, *more, path=tmp_path / name)
+    content, _ = merge_logs((tmp_path / "local").read_bytes(), (tmp_path / "other").read_bytes())
+    merged = ActionLog.from_bytes(content)
+    assert lines_of(merged) == [current]
+    assert [log[0].text for log in merged.earlier] == [f"old {current}", f"old {earlier}", earlier]
+    assert merged.settings.items() >= {"id": current, "local": True, "other": True}.items()

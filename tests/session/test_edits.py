@@ -125,3 +125,16 @@ def test_an_edit_that_is_refused_is_not_acknowledged(tmp_path: Path) -> None:
     model.undo()
     assert model.edits.receive(edit(1, "mine", "")) == ""
     assert model.session.files.texts() == {PATH: "mine"}
+
+
+def test_each_writer_and_file_has_its_own_numbers_and_no_backup_is_overwritten(tmp_path: Path) -> None:
+    model = open_model(tmp_path / "log.jsonl")
+    for number, writer in ((4, "first"), (3, "second"), (2, "third")):
+        model.edits.receive({**edit(number, writer), "writer": writer})
+    model.edits.receive({**edit(1, "late"), "writer": "third", "path": "notes"})
+    assert model.session.files.texts() == {
+        PATH: "third",
+        f"{PATH}.bak": "first",
+        f"{PATH}.bak1": "second",
+        "notes": "late",
+    }
