@@ -43,3 +43,24 @@ def test_only_a_file_that_changes_an_immutable_field_is_replaced(tmp_path):
     attempt.run("kubectl apply -f a.yaml; echo 'data: {a: b}' >> a.yaml")
     commands = [action.text for action in applying(attempt.session, ["a.yaml", "b.yaml"])]
     assert commands == ["kubectl apply -f a.yaml", "kubectl replace --force -f a.yaml", "kubectl apply -f b.yaml"]
+
+
+@pytest.mark.parametrize(
+    ("line", "has_run"),
+    [
+        ("cat fix.sh", False),
+        ("vi fix.sh", False),
+        ("sed -i s/old/new/ fix.sh", False),
+        ("bash fix.sh", True),
+        ("source fix.sh", True),
+        ("cat fix.sh | sh", True),
+        ("cat fix.sh; sh fix.sh", True),
+    ],
+)
+def test_reading_or_editing_a_script_does_not_run_it(tmp_path, line, has_run):
+    attempt = small_attempt(tmp_path)
+    attempt.write("fix.sh", create("old"))
+    attempt.run(line)
+    if attempt.session.terminal.editor:
+        attempt.do(Action("edit", create("new")))
+    assert unapplied_files(attempt.session) == ([] if has_run else ["fix.sh"])
