@@ -146,7 +146,8 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
     if grade.at:
         submitted = datetime.fromisoformat(grade.at)
         facts.append(f"submitted {submitted.astimezone(review.settings.rules.zone):%Y-%m-%d %H:%M}")
-        facts += [f"after the deadline of {due:%Y-%m-%d %H:%M}"] if due and submitted > due else []
+        if due and submitted > due:
+            facts.append(f"after the deadline of {due.astimezone(review.settings.rules.zone):%Y-%m-%d %H:%M}")
     elif grade.late:
         facts.append("late, according to the LMS")
     if facts:
