@@ -170,6 +170,8 @@ def request_info(
     elif not name and verb == "delete":
         verb = "deletecollection"
     limited = not by_path and verb in ("list", "watch", "deletecollection")
+    # This API lists the metrics of several objects with a get request for the name "*".
+    lists_metrics = group == "custom.metrics.k8s.io" and name == "*"
     return RequestInfo(
         verb=verb,
         path=path,
@@ -181,7 +183,7 @@ def request_info(
         subresource=subresource,
         name=name,
         field_selector=(fields if limited else None) or _EVERY_FIELD,
-        label_selector=(labels if limited else None) or EVERYTHING,
+        label_selector=(labels if limited or lists_metrics else None) or EVERYTHING,
     )
 
 
