@@ -1,25 +1,43 @@
-"""Through the command line: what was issued, received, checked and graded is compared before a grade is final."""
+"""What was issued, received, checked and graded is compared before a grade is final."""
 
 import csv
 import io
 import json
 import shutil
 import zipfile
+from dataclasses import replace
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
 from k8scourse.course.learner.archive import hand_in, pack_work
 from k8scourse.course.learner.attempt import Attempt
+from k8scourse.course.tasks.handout import variant_id
+from k8scourse.course.tasks.receipt import Claim
 from k8scourse.grading import audit
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.handouts import hand_out
-from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.grading.classroom.policy import Deadline, LatePenalty
+from k8scourse.grading.classroom.roster import Learner, variant_for
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
+from k8scourse.grading.scores.grades import LearnerGrades, Standing
 from tests.exams import EXAMPLE
 from tests.grading.classes import PLACE_ID, PREDICT_ID, hide_a_goal, pod, write
 from tests.grading.downloads import SECRET, Course, open_attempt, opened, zipped
-
-pytestmark = pytest.mark.slow
+from tests.grading.raw_scores import (
+    A_DAY_LATE,
+    DUE,
+    LAB,
+    MISSING,
+    ON_TIME,
+    POLICY,
+    TASK,
+    checked,
+    handed_in,
+    scored,
+    with_result,
+)
 
 SOURCE = Path("exercises", PLACE_ID, "exercise.yaml")
 LATE = {"due": "2030-03-01 23:59", "late": {"per_day": 10}}
@@ -52,6 +70,7 @@ def losses() -> set[tuple[str, ...]]:
         return {tuple(row) for row in list(csv.reader(file))[1:]}
 
 
+@pytest.mark.slow
 def test_each_lost_point_has_one_reason(course: Course) -> None:
     course.assignment |= LATE
     hide_a_goal()
@@ -80,6 +99,7 @@ def test_each_lost_point_has_one_reason(course: Course) -> None:
     ("claim", "total"),
     [([True, 3, "", ["v", [1, 2], 3, False], ""], ""), ([False, -1, 7, None, ""], "1"), ({"a": []}, "1")],
 )
+@pytest.mark.slow
 def test_a_forged_claim_never_raises_a_grade(course: Course, claim: object, total: str) -> None:
     course.hand_out()
     answer(course, "ada", 1)
@@ -92,6 +112,7 @@ def test_a_forged_claim_never_raises_a_grade(course: Course, claim: object, tota
     assert "ada" in course.attention
 
 
+@pytest.mark.slow
 def test_a_task_that_the_learner_never_received_is_pending_until_the_instructor_decides(course: Course) -> None:
     course.hand_out()
     answer(course, "ada", 3)
@@ -104,6 +125,7 @@ def test_a_task_that_the_learner_never_received_is_pending_until_the_instructor_
     assert course.grade()["ada"] == "3"
 
 
+@pytest.mark.slow
 def test_a_task_that_was_handed_out_counts_until_it_is_dropped(course: Course) -> None:
     course.assignment["exercises"] = [PLACE_ID, PREDICT_ID]
     course.hand_out()
@@ -116,6 +138,7 @@ def test_a_task_that_was_handed_out_counts_until_it_is_dropped(course: Course) -
     assert course.grade()["ada"] == "0"
 
 
+@pytest.mark.slow
 def test_a_removed_task_that_nobody_started_is_listed(course: Course) -> None:
     course.assignment["exercises"] = [PLACE_ID, PREDICT_ID]
     course.hand_out()
@@ -127,6 +150,7 @@ def test_a_removed_task_that_nobody_started_is_listed(course: Course) -> None:
 
 
 @pytest.mark.parametrize("command", ["", "kubectl get pods"])
+@pytest.mark.slow
 def test_looking_at_a_corrected_exercise_keeps_its_recorded_version_and_result(course: Course, command: str) -> None:
     course.hand_out()
     before = answer(course, "ada", 3).action_log.settings
@@ -142,6 +166,7 @@ def test_looking_at_a_corrected_exercise_keeps_its_recorded_version_and_result(c
     assert submit(course, "ada")["ada"] == ""
 
 
+@pytest.mark.slow
 def test_a_deadline_earlier_than_the_learner_was_told_is_pending(course: Course) -> None:
     course.assignment |= LATE
     course.hand_out()
@@ -151,6 +176,7 @@ def test_a_deadline_earlier_than_the_learner_was_told_is_pending(course: Course)
     assert course.grade()["ada"] == ""
 
 
+@pytest.mark.slow
 def test_a_deadline_that_was_never_issued_hides_no_lateness(course: Course) -> None:
     course.assignment |= LATE
     course.hand_out()
@@ -160,6 +186,7 @@ def test_a_deadline_that_was_never_issued_hides_no_lateness(course: Course) -> N
     assert submit(course, "ada", at="2030-03-06 10:00")["ada"] == "1.5"
 
 
+@pytest.mark.slow
 def test_times_are_read_and_listed_in_the_time_zone_of_the_course(course: Course) -> None:
     course.settings["time_zone"] = "Europe/Berlin"
     course.assignment |= LATE
@@ -172,6 +199,7 @@ def test_times_are_read_and_listed_in_the_time_zone_of_the_course(course: Course
 
 
 @pytest.mark.parametrize("attempts", ["best", "last"])
+@pytest.mark.slow
 def test_a_late_look_at_solved_work_costs_nothing(course: Course, attempts: str) -> None:
     course.settings["attempts"] = attempts
     course.assignment |= LATE
@@ -182,6 +210,7 @@ def test_a_late_look_at_solved_work_costs_nothing(course: Course, attempts: str)
     assert submit(course, "ada", at="2030-03-06 10:00")["ada"] == "3"
 
 
+@pytest.mark.slow
 def test_starting_over_after_a_solution_is_shown_to_the_learner_and_the_instructor(course: Course) -> None:
     course.hand_out()
     attempt = answer(course, "ada", 3)
@@ -204,12 +233,14 @@ def repaired_exam(course: Course) -> Attempt:
     return attempt
 
 
+@pytest.mark.slow
 def test_a_goal_of_an_exam_that_works_but_differs_from_the_application_is_listed(course: Course) -> None:
     repaired_exam(course).run("kubectl set env deployment --all PASSWORD-")
     assert submit(course, "ada")["ada"] != "16"
     assert "differs from your application" in course.attention
 
 
+@pytest.mark.slow
 def test_a_penalty_in_an_exam_is_listed_although_the_learner_was_warned(course: Course) -> None:
     attempt = repaired_exam(course)
     attempt.run("kubectl delete serviceaccount mailer")
@@ -218,6 +249,7 @@ def test_a_penalty_in_an_exam_is_listed_although_the_learner_was_warned(course: 
     assert "mailer" in course.attention
 
 
+@pytest.mark.slow
 def test_work_whose_log_is_lost_is_not_a_silent_zero(course: Course) -> None:
     course.hand_out()
     answer(course, "ada", 3).action_log.path.unlink()
@@ -226,6 +258,7 @@ def test_work_whose_log_is_lost_is_not_a_silent_zero(course: Course) -> None:
 
 
 @pytest.mark.parametrize("change", ["reworded", "build"])
+@pytest.mark.slow
 def test_a_lost_hidden_goal_is_listed_if_the_learner_had_another_text_or_build(course: Course, change: str) -> None:
     hide_a_goal()
     course.hand_out()
@@ -239,6 +272,7 @@ def test_a_lost_hidden_goal_is_listed_if_the_learner_had_another_text_or_build(c
     assert change in course.attention
 
 
+@pytest.mark.slow
 def test_points_that_were_set_are_listed_when_the_answer_scores_more(course: Course) -> None:
     course.hand_out()
     answer(course, "ada", 3)
@@ -249,6 +283,7 @@ def test_points_that_were_set_are_listed_when_the_answer_scores_more(course: Cou
         assert "it scores 3" in course.attention
 
 
+@pytest.mark.slow
 def test_a_download_of_all_work_is_audited_too(course: Course) -> None:
     course.hand_out()
     answer(course, "ada", 1)
@@ -261,6 +296,7 @@ def test_a_download_of_all_work_is_audited_too(course: Course) -> None:
     assert "bob" in course.attention and "ada" not in course.attention
 
 
+@pytest.mark.slow
 def test_a_retake_has_its_own_log_and_grade(course: Course) -> None:
     course.other_assignments["retake"] = {"exercises": [PLACE_ID]}
     course.hand_out()
@@ -278,6 +314,7 @@ def test_a_retake_has_its_own_log_and_grade(course: Course) -> None:
     assert "ada@example.org,100,33.33," in Path("grades/course-total.csv").read_text("utf-8")
 
 
+@pytest.mark.slow
 def test_a_class_of_100_gets_a_summary_that_fits_on_one_screen(course: Course) -> None:
     learners = [f"s{number:03}" for number in range(100)]
     Path("roster.csv").write_text("\n".join(["learner", *learners]))
@@ -306,9 +343,136 @@ def test_a_class_of_100_gets_a_summary_that_fits_on_one_screen(course: Course) -
     assert Path("grades/homework/attention.txt").read_text("utf-8").count("lower than in the previous run") == 45
 
 
+@pytest.mark.slow
 def test_a_goal_that_both_of_two_learners_failed_is_listed(course: Course) -> None:
     course.hand_out()
     answer(course, "ada", 1)
     answer(course, "bob", 1)
     submit(course, "ada", "bob")
     assert f'{PLACE_ID}: 2 of 2 failed "place"' in course.attention
+
+
+def audited(grade, *hand_ins, earned=None, assignment=LAB, decision=None, roster_extension="", lms_extension=""):
+    """Return the reasons for Ada's lost points, or the text that says why her grade is pending."""
+    auditor = audit.GradeAudit(assignment, {"ada": hand_ins})
+    mark = FinalGrade(TASK.id, grade.earned if earned is None else earned, 10)
+    learner = Learner("ada", more={"extension": roster_extension})
+    record = LearnerGrades("ada", (grade,), standing=Standing(lms_extension))
+    decisions = {TASK.id: decision} if decision else {}
+    [reviewed] = auditor.review(learner, record, FinalGrades("ada", (mark,)), decisions).marks
+    if reviewed.earned is None:
+        return reviewed.attention
+    assert reviewed == mark
+    return auditor.losses.get(("ada", TASK.id), {})
+
+
+@pytest.mark.parametrize(
+    ("grade", "claim", "reasons"),
+    [
+        (scored(), checked(4, 0), {}),
+        (scored(1, 2), checked(1, 2), {audit.FAILED_GOAL: 7}),
+        (scored(4, 0), checked(0, 0), {audit.FAILED_GOAL: 6}),
+        (scored(0, 1), checked(0, None), {audit.FAILED_GOAL: 4, audit.HIDDEN_GOAL: 5}),
+        (scored(penalty=2), checked(4, None, penalty=2), {audit.RULE: 2}),
+        (scored(4, 0, penalty=2), checked(4, None), {audit.HIDDEN_GOAL: 6, audit.UNSEEN_RULE: 2}),
+        (scored(0, 0, at=A_DAY_LATE), checked(0, 0), {audit.FAILED_GOAL: 10}),
+        (MISSING, Claim(False), {audit.NOT_STARTED: 10}),
+        (scored(4, 0), Claim(False), {audit.NOT_COMPARED: 6}),
+        (scored(0, 0), None, {audit.NOT_COMPARED: 10}),
+    ],
+)
+def test_lost_points_are_divided_among_their_reasons(grade, claim, reasons) -> None:
+    assert audited(grade, handed_in(claim, variant=variant_id("s"))) == reasons
+
+
+@pytest.mark.parametrize(
+    ("grade", "receipt", "problem"),
+    [
+        (scored(4, 5), handed_in(checked(4, 6)), "9 of 10, but the learner's own Check showed 10"),
+        (scored(penalty=2), handed_in(checked(4, 6)), "Check showed 10"),
+        (scored(0, 6), handed_in(checked(4, None)), "4 of the lost points"),
+        (scored(4, 0), handed_in(checked(4)), "6 of the lost points"),
+        (scored(points=12), handed_in(None), "a maximum of 10"),
+        (MISSING, handed_in(Claim(True)), "none was found"),
+        (MISSING, handed_in(Claim(False), task="old/task"), "never received"),
+        (scored(), handed_in(None, task="old/task"), "old/task was handed out but is not graded"),
+        (scored(4, 0), handed_in(None, variant=variant_id("other")), "another task or variant"),
+        (with_result(scored(4, 0), exercise="old/task"), handed_in(None), "another task or variant"),
+        (scored(4, 0, log_checksum="x"), handed_in(checked(4, 0, log="y")), "not the one that was handed in"),
+    ],
+)
+def test_a_grade_that_contradicts_the_hand_in_is_pending(grade, receipt, problem) -> None:
+    assert problem in audited(grade, receipt)
+
+
+@pytest.mark.parametrize(("hours", "cost"), [(1, 0), (2, 1), (24, 1), (25, 2), (96, 3), (97, 10)])
+def test_lateness_explains_its_penalty_and_no_more(hours, cost) -> None:
+    late = LatePenalty(10, at_most=30, grace=timedelta(hours=1), refused_after=timedelta(days=4))
+    assignment = replace(LAB, policy=replace(POLICY, general=Deadline(DUE, late)))
+    grade = scored(at=(DUE + timedelta(hours=hours)).isoformat())
+    reasons = audited(grade, handed_in(checked(4, 6)), earned=10 - cost, assignment=assignment)
+    assert reasons == ({audit.LATE: cost} if cost else {})
+    assert "0.02 of the lost points" in audited(grade, earned=9.98 - cost, assignment=assignment)
+
+
+@pytest.mark.parametrize("extension", [{"roster_extension": "1d"}, {"lms_extension": A_DAY_LATE}])
+def test_a_penalty_within_an_extension_is_pending(extension) -> None:
+    assert "1 of the lost points" in audited(scored(at=A_DAY_LATE), earned=9, **extension)
+
+
+@pytest.mark.parametrize(("owner", "is_late"), [("", False), ("ada", False), ("bob", True)])
+def test_the_deadline_in_a_hand_in_counts_if_it_was_issued_to_the_learner(owner, is_late) -> None:
+    assignment = replace(LAB, issued_deadlines=frozenset({(owner, A_DAY_LATE)}))
+    reasons = audited(scored(at=A_DAY_LATE), handed_in(None, due=A_DAY_LATE), earned=9, assignment=assignment)
+    assert (reasons == {audit.LATE: 1}) == is_late
+
+
+def test_an_earlier_better_check_matters_only_if_its_attempt_can_count() -> None:
+    work = scored(4, 0), handed_in(checked(4, 6), ON_TIME), handed_in(checked(4, 0), A_DAY_LATE)
+    assert "Check showed 10" in audited(*work)
+    assert audited(*work, assignment=replace(LAB, policy=replace(POLICY, attempts="last"))) == {audit.FAILED_GOAL: 6}
+    assert audited(*work, decision=GradeOverride(withdrawn=("earlier",))) == {audit.FAILED_GOAL: 6}
+
+
+def test_the_best_score_is_owed_for_a_task_of_a_lesson_but_not_for_an_exercise() -> None:
+    work = scored(4, 0), handed_in(checked(4, 0, best=10))
+    practice = replace(TASK, raw={**TASK.raw, "type": "practice"})
+    assert audited(*work) == {audit.FAILED_GOAL: 6}
+    assert "Check showed 10" in audited(*work, assignment=replace(LAB, exercises=(practice,)))
+
+
+def test_a_decision_explains_only_the_answer_that_it_is_about() -> None:
+    decision = GradeOverride(8, fingerprint="f", deductions={"Vague.": 1})
+    assert audited(scored(), earned=7, decision=decision) == {audit.DECISION: 3}
+    assert "3 of the lost points" in audited(scored(fingerprint="new"), earned=7, decision=decision)
+    assert audited(scored(), earned=0, decision=GradeOverride(withdrawn=("f",))) == {audit.DECISION: 10}
+
+
+def test_entered_points_have_a_late_penalty_only_for_a_written_answer() -> None:
+    late = scored(at=A_DAY_LATE)
+    decision = GradeOverride(8, fingerprint="f")
+    assert audited(replace(late, status="written"), earned=7, decision=decision) == {audit.DECISION: 2, audit.LATE: 1}
+    assert "1 of the lost points" in audited(late, earned=7, decision=decision)
+
+
+def test_regrading_explains_a_lower_score_only_for_work_on_another_version() -> None:
+    regraded = replace(LAB, policy=replace(POLICY, regrade=frozenset({TASK.id})))
+    old = handed_in(checked(4, 6, version="old"))
+    assert audited(scored(4, 0), old, assignment=regraded) == {audit.DECISION: 6}
+    assert "Check showed 10" in audited(scored(4, 0), old)
+    assert "Check showed 10" in audited(scored(4, 0), handed_in(checked(4, 6)), assignment=regraded)
+
+
+def test_a_dropped_task_is_not_missed() -> None:
+    assignment = replace(LAB, dropped=frozenset({"old/a"}))
+    hand_ins = [handed_in(None, task=task) for task in ("old/a", "old/b", TASK.id)]
+    assert audit.GradeAudit(assignment, {"ada": hand_ins}).removed() == ["old/b"]
+    assert audited(scored(), hand_ins[0], assignment=assignment) == {}
+
+
+def test_a_second_review_forgets_the_losses_of_the_first() -> None:
+    auditor = audit.GradeAudit(LAB, {})
+    for earned, expected in ((0, [{audit.NOT_SUBMITTED: 10}]), (10, [])):
+        final = FinalGrades("ada", (FinalGrade(TASK.id, earned, 10),))
+        auditor.review(Learner("ada"), LearnerGrades("ada", (MISSING,)), final, {})
+        assert list(auditor.losses.values()) == expected

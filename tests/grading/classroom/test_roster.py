@@ -5,8 +5,11 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course.loader import TaskNotFoundError, exercise_ids, select_exercises
-from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, read_roster, read_secret
+from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, read_roster, read_secret, variant_for
+from tests.exams import example_exam
 from tests.grading.classes import PLACE_ID, PREDICT_ID, make_exercises
+from tests.small_tasks import small_task
 
 SECRET = "0123456789abcdef"
 
@@ -74,3 +77,25 @@ def test_exercises_are_chosen_by_chapter_or_by_id(root) -> None:
     assert select_exercises([PREDICT_ID], exercise_ids(root)) == [PREDICT_ID]
     with pytest.raises(TaskNotFoundError, match="did you mean demo/place"):
         select_exercises(["demo/plac"], exercise_ids(root))
+
+
+def test_a_group_shares_its_variants_except_in_an_exam(tmp_path) -> None:
+    learners = read_roster(roster(tmp_path, "learner, Group\nbob,x\nada, x\ncyd,y\ndan,\neve,\n"))
+    assert [learner.team for learner in learners] == [("ada", "bob"), ("ada", "bob"), ("cyd",), (), ()]
+    assert learners[1].variant_owners(small_task(type="exercise")) == ("ada", "bob")
+    assert learners[1].variant_owners(example_exam()) == ("bob",)
+
+
+def test_an_id_with_an_accent_is_normalized_and_needs_utf_8(tmp_path) -> None:
+    path = roster(tmp_path, "learner\nzoe\u0308\n")
+    assert read_roster(path) == [Learner("zoë")]
+    path.write_text("learner,name\nzoe,Zoë\nzoë,Zoë\n", "cp1252")
+    with pytest.raises(InvalidRosterError, match=r"^.*:3: .* save it as CSV UTF-8$"):
+        read_roster(path)
+
+
+def test_only_an_exercise_in_a_course_with_a_secret_has_personal_variants() -> None:
+    exercise = small_task(type="exercise")
+    assert variant_for(exercise, "ada", SECRET).seed != variant_for(exercise, "bob", SECRET).seed
+    assert variant_for(exercise, "ada", None).seed == SELF_STUDY
+    assert variant_for(small_task(), "ada", SECRET).seed == SELF_STUDY

@@ -4,12 +4,23 @@ from pathlib import Path
 
 import pytest
 
-from tests.grading.classes import PLACE_ID
+from k8scourse.grading.classroom.roster import Learner
+from k8scourse.grading.gradebook.history import GradebookChange
+from k8scourse.grading.reports.changes import write_changes
+from k8scourse.grading.reports.exports import JSONL_FILE, write_jsonl
+from k8scourse.grading.scores.grades import LearnerGrades
+from tests.grading.classes import PLACE_ID, with_final_grades
 from tests.grading.downloads import Course
+from tests.grading.raw_scores import (
+    TASK,
+    UNREAD,
+    csv_rows,
+    scored,
+    with_result,
+)
 
-pytestmark = pytest.mark.slow
 
-
+@pytest.mark.slow
 def test_a_new_answer_an_override_and_a_corrected_goal_are_told_apart(course: Course) -> None:
     answers = {f"{learner}/a.ipynb": course.notebook(learner, 1) for learner in ("ada", "bob")}
     course.submit(answers)
@@ -29,6 +40,7 @@ def test_a_new_answer_an_override_and_a_corrected_goal_are_told_apart(course: Co
 
 
 @pytest.mark.parametrize("content", [b"\xff", b"[]", b"{}"])
+@pytest.mark.slow
 def test_a_change_is_listed_even_if_the_previous_scores_are_damaged(course: Course, content: bytes) -> None:
     course.submit({"ada/a.ipynb": course.notebook("ada", 1)})
     course.grade()
@@ -36,3 +48,34 @@ def test_a_change_is_listed_even_if_the_previous_scores_are_damaged(course: Cour
     course.submit({"ada/a.ipynb": course.notebook("ada")})
     assert course.grade()["ada"] == "3"
     assert "grades.jsonl" in course.column("changed-grades.csv", "learner", "why")["ada"]
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "why"),
+    [
+        (scored(4, 0), scored(fingerprint="new"), "the submitted answers have changed"),
+        (scored(), scored(4, 0), 'the goal "b" earns 0 instead of 6 (none)'),
+        (scored(4, 0), with_result(scored(), version="w"), 'the task was edited; the goal "b" earns 6 instead of 0'),
+        (
+            scored(),
+            with_result(scored(penalty=2), version="w", simulator="2"),
+            "k8scourse was updated from 1 to 2; the penalty for broken rules is 2 instead of 0",
+        ),
+        (scored(), scored(points=12), "the maximum has changed"),
+        (UNREAD, scored(), "this no longer applies: a PDF"),
+        (scored(), UNREAD, "a PDF"),
+    ],
+)
+def test_a_change_is_explained_by_the_difference_between_the_runs(tmp_path, before, after, why) -> None:
+    unchanged = LearnerGrades("bob", (scored(0, 0),))
+    write_jsonl(tmp_path / JSONL_FILE, [LearnerGrades("ada", (before,)), unchanged])
+    marked = with_final_grades([LearnerGrades("ada", (after,)), unchanged])
+    write_changes(
+        tmp_path, [GradebookChange("grade", "ada", TASK.id, "old", "new")], marked, {"ada": Learner("ada", "Ada")}
+    )
+    assert csv_rows(tmp_path / "changed-grades.csv") == [["ada", "Ada", TASK.id, "old", "new", why]]
+
+
+def test_a_first_grade_is_not_a_change(tmp_path) -> None:
+    write_changes(tmp_path, [GradebookChange("grade", "ada", TASK.id, "", "1 of 3")], [], {})
+    assert not list(tmp_path.iterdir())

@@ -2,12 +2,22 @@
 
 import itertools
 
+import pytest
+
 from k8scourse.grading.classroom.roster import Learner
-from k8scourse.grading.reports.item_analysis import anonymize, class_statistics
+from k8scourse.grading.reports.item_analysis import GoalStatistics, anonymize, class_statistics
 from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.statistics import statistics_page
-from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
+from k8scourse.grading.scores.grades import UNCHANGED, Grade, LearnerGrades
 from tests.grading.classes import PLACE_ID, place, with_final_grades
+from tests.grading.raw_scores import (
+    A_DAY_LATE,
+    MISSING,
+    TASK,
+    UNREAD,
+    scored,
+)
 
 
 def record(number: int, *right: bool, misconception: str = "", text: str = "x") -> LearnerGrades:
@@ -58,3 +68,43 @@ def test_the_page_escapes_whatever_learners_write(root) -> None:
     statistics = class_statistics(with_final_grades(records), people, [place(root)])
     page = statistics_page(Site("Test", "token", ["lab"], "lab"), statistics)
     assert "<script" not in page.partition("<body")[2] and "&lt;script&gt;" in page
+
+
+@pytest.mark.parametrize(
+    ("graded", "passed", "advice"),
+    [(19, 19, ""), (20, 19, "almost all learners pass"), (20, 18, ""), (20, 2, ""), (20, 1, "almost no learners pass")],
+)
+def test_advice_needs_twenty_answers_of_which_at_most_one_differs(graded, passed, advice) -> None:
+    assert GoalStatistics("a", graded, passed, 0).advice.partition(":")[0] == advice
+
+
+def test_the_statistics_count_final_grades_and_leave_out_excused_learners() -> None:
+    rows = [
+        (MISSING, (), FinalGrade(TASK.id, 3, 10)),
+        (scored(), (scored(0, 0),) * 3, FinalGrade(TASK.id, 9, 10, submitted=A_DAY_LATE)),
+        (MISSING, (), FinalGrade(TASK.id, 0, 10)),
+        (UNREAD, (), FinalGrade(TASK.id, None, 10)),
+        (MISSING, (), FinalGrade(TASK.id, None, 10, absence="excused")),
+        (MISSING, (), FinalGrade(TASK.id, None, 10, absence="not due")),
+    ]
+    marked = [
+        (LearnerGrades("l", (grade,), earlier=earlier), FinalGrades("l", (mark,))) for grade, earlier, mark in rows
+    ]
+    [task] = class_statistics(marked, {"l": Learner("l")}, [TASK])
+    assert (task.answered, task.missing, task.pending, task.late) == (3, 1, 1, 1)
+    assert (task.mean, task.attempts, task.scores) == (4, 2, ((9, 1), (3, 1)))
+
+
+def test_a_wrong_answer_counts_for_its_first_mistake_unless_it_is_unchanged() -> None:
+    grades = [scored(), scored(penalty=1), scored(0, 0), scored(4, 0), scored(4, 0), scored(0, 0, reason=UNCHANGED)]
+    marked = with_final_grades([LearnerGrades("l", (grade,)) for grade in grades])
+    [task] = class_statistics(marked, {"l": Learner("l")}, [TASK])
+    assert [(mistake.count, mistake.text) for mistake in task.misconceptions] == [
+        (2, "Not met: `b` exists."),
+        (1, "Not met: `a` exists."),
+        (1, "The answer breaks a rule of the task."),
+    ]
+    assert task.goals == (
+        GoalStatistics("a", 5, 4, None, "`a` exists."),
+        GoalStatistics("b", 5, 2, None, "`b` exists."),
+    )

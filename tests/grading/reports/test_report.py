@@ -1,11 +1,21 @@
 """The learner's grade report."""
 
+import pytest
+
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.report import report
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from tests.exams import example_exam
 from tests.grading.classes import with_final_grades
+from tests.grading.raw_scores import (
+    MISSING,
+    TASK,
+    UNREAD,
+    scored,
+)
+from tests.views.reading import table_rows
 
 UNJUDGED = Grade("demo/place", "v", "s", 3, None, "other variant", "the learner worked with other values")
 
@@ -33,3 +43,43 @@ def test_every_failed_check_is_explained() -> None:
     assert page(Grade("demo/exam", "v", "s", 10, 0, "graded", result=result)).count(">Expected<") == len(
         result["goals"]
     )
+
+
+def rows_of(grade: Grade) -> list[list[str]]:
+    html = page(grade)
+    return table_rows(html[html.index("<body") : html.index("</html>")])
+
+
+@pytest.mark.parametrize(
+    ("grade", "status"),
+    [
+        (scored(), "✔ complete"),
+        (scored(4, 5), "◐ partly correct"),
+        (scored(0, 0), "✘ incorrect"),
+        (MISSING, "○ missing"),
+    ],
+)
+def test_the_overview_has_the_status_and_the_points(grade, status) -> None:
+    assert rows_of(grade)[1][:3] == [TASK.id, status, f"{grade.earned} of 10"]
+
+
+@pytest.mark.parametrize(("earned", "verdict"), [(0, "✘ failed"), (2, "◐ partly met")])
+def test_each_goal_has_a_verdict_and_only_a_failed_one_has_details(earned, verdict) -> None:
+    assert rows_of(scored(4, earned))[3:] == [
+        ["a", "✔ passed", "4 of 4", ""],
+        ["b", verdict, f"{earned} of 6", ""],
+        ["Expected", "one"],
+        ["Found", "none"],
+    ]
+
+
+@pytest.mark.parametrize(
+    ("grade", "earned", "is_shown"), [(scored(), 9, True), (scored(), 10, False), (UNREAD, 9, False)]
+)
+def test_the_raw_total_is_shown_if_it_is_known_and_differs(grade, earned, is_shown) -> None:
+    final = FinalGrades("ada", (FinalGrade(TASK.id, earned, 10),))
+    assert ("the latest answers" in report(LearnerGrades("ada", (grade,)), Learner("ada"), {}, final)) == is_shown
+
+
+def test_the_seed_of_the_variant_is_not_revealed() -> None:
+    assert "secret-seed" not in page(scored(variant="secret-seed"))

@@ -1,13 +1,22 @@
 """Common instructor mistakes produce a warning instead of silently changing a grade."""
 
 import csv
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from k8scourse.course.tasks.answer_cells import answer_cell
 from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.grading.reports.sanity_checks import grading_warnings
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
+from k8scourse.grading.scores.grades import LearnerGrades
 from tests.grading.classes import PLACE_ID, PREDICT_ID, answer, code, made_for, notebook, place, solved, write
+from tests.grading.raw_scores import (
+    TASK,
+    UNREAD,
+    scored,
+)
 
 LATE = b"2026-11-02 09:30:00 UTC"
 RULED = {"exercises": [PLACE_ID], "due": "2026-11-01", "late": {"per_day": 50}, "attempts": "best"}
@@ -72,3 +81,26 @@ def test_work_for_another_secret_is_pending(root, grade) -> None:
         Path("secret").write_text(letter * 20, "utf-8")
         grade("s", roster="class.csv", secret_file="secret")
         assert f",{state}," in Path("grades/lab/final-grades.csv").read_text("utf-8")
+
+
+@pytest.mark.parametrize(
+    ("raw", "final", "problem", "detail"),
+    [
+        (UNREAD, {"absence": "excused"}, "excused", "ada"),
+        (UNREAD, {"absence": "not due"}, "not due", "ada"),
+        (replace(UNREAD, status="written"), {}, "pending: a written", TASK.id),
+        (replace(UNREAD, status="written"), {"attention": "changed"}, "pending, so", "changed"),
+        (replace(UNREAD, status="other variant"), {}, "pending, so", "a PDF"),
+        (scored(), {"earned": None}, "pending, so", "an earlier attempt is pending"),
+        (scored(), {"attention": "changed"}, "check this grade", "changed"),
+        (scored(), {"released": False}, "not released", TASK.id),
+        (scored(remark="a PDF"), {}, "full points", "a PDF"),
+        (scored(remark="other", own_variant=False, notebook="a.ipynb"), {}, "created for another", "a.ipynb"),
+        (scored(other_id="bob", own_variant=False), {}, "opened with another ID", "ada used bob"),
+    ],
+)
+def test_a_doubtful_grade_is_listed_under_one_problem(raw, final, problem, detail) -> None:
+    mark = replace(FinalGrade(TASK.id, raw.earned, 10), **final)
+    [(heading, [item])] = grading_warnings([(LearnerGrades("ada", (raw,)), FinalGrades("ada", (mark,)))]).items()
+    assert heading.startswith(problem)
+    assert item.endswith(detail)

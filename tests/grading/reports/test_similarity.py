@@ -1,6 +1,7 @@
 """Similarity findings need strong evidence, and an honest class produces none."""
 
 import random
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
@@ -12,10 +13,15 @@ from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.execution.grader import Grader
 from k8scourse.grading.execution.request_handlers import handle_request
-from k8scourse.grading.reports.similarity import SimilarityFinding, find_similarities
+from k8scourse.grading.reports.similarity import IdenticalLogs, SimilarityFinding, find_similarities
+from k8scourse.grading.scores.grades import LearnerGrades
 from tests.grading.classes import PLACE, answer, pod
 from tests.grading.conftest import InProcess
 from tests.grading.execution.test_grader import SECRET, submit
+from tests.grading.raw_scores import (
+    TASK,
+    scored,
+)
 
 FEW, MANY = "[red, green, blue]", "{integer: [100000, 999999]}"
 
@@ -75,3 +81,23 @@ def test_an_honest_class_of_300_has_no_findings(tmp_path, values) -> None:
         guess = pod(f"app-{choose(['red', 'green', 'blue', choose(range(100_000, 1_000_000))])}")
         answers[name] = choose([own, own + "# from the chapter\n", solution(exercise, None), guess, pod("web")])
     assert findings(tmp_path, exercise, answers) == []
+
+
+def test_a_classmates_value_in_an_answer_that_fails_their_variant_is_not_reported(tmp_path) -> None:
+    exercise = make_exercise(tmp_path, MANY)
+    right = solution(exercise, "ada")
+    assert findings(tmp_path, exercise, {"ada": right, "eve": right.replace("fast", "slow")}) == []
+
+
+@pytest.mark.parametrize(
+    ("fields", "is_copy"),
+    [({}, True), ({"notebook": "a.zip"}, False), ({"log_digest": "e"}, False), ({"exercise": "x/y"}, False)],
+)
+def test_a_copy_is_the_same_log_of_the_same_task_in_another_file(fields, is_copy) -> None:
+    own = scored(log_digest="d", notebook="a.zip")
+    other = replace(scored(log_digest="d", notebook="b.zip"), **fields)
+    logs = IdenticalLogs()
+    logs.add(LearnerGrades("ada", (own,), earlier=(scored(notebook="a.ipynb"),)))
+    logs.add(LearnerGrades("bob", (scored(notebook="b.ipynb"),), earlier=(other,)))
+    assert logs.others_with(own) == (["bob"] if is_copy else [])
+    assert logs.describe() == ([f"ada and bob: {TASK.id}"] if is_copy else [])

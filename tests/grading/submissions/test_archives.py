@@ -9,6 +9,7 @@ import pytest
 
 from k8scourse.grading.submissions.archives import (
     MAX_MEMBERS,
+    MAX_UNPACKED,
     ExtractionResult,
     UnreadableArchiveError,
     unpack_submission,
@@ -86,3 +87,17 @@ def test_a_table_of_contents_that_fills_the_memory_is_not_read(tmp_path) -> None
     path = archive(tmp_path / "many.zip", {f"{number}": b"" for number in range(MAX_MEMBERS + 1)})
     with pytest.raises(UnreadableArchiveError, match=f"more than {MAX_MEMBERS} files"):
         unpack_submission(path, tmp_path / "target", ExtractionResult())
+
+
+@pytest.mark.parametrize(("left", "rejected"), [(6, []), (5, ["a.txt"]), (2, ["b.ipynb", "a.txt"])])
+def test_notebooks_are_the_first_to_use_the_remaining_space(tmp_path, left, rejected) -> None:
+    path = archive(tmp_path / "own.zip", {"a.txt": b"123", "b.ipynb": b"123"})
+    unpacked = ExtractionResult()
+    assert unpack_submission(path, tmp_path / "out", unpacked, MAX_UNPACKED - left) == 6 - 3 * len(rejected)
+    assert [file.name for file in unpacked.rejected] == rejected
+
+
+def test_two_members_with_the_same_path_are_reported(tmp_path) -> None:
+    assert reasons(tmp_path, {"ada/a.ipynb": b"1", "ada/./a.ipynb": b"2"}) == [
+        "ada/a.ipynb has a duplicate or invalid name in its archive"
+    ]

@@ -1,6 +1,7 @@
 """The file from Download my work, from a learner's workbench to the final grade."""
 
 import json
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -12,11 +13,11 @@ from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.grading.submissions.attempt_logs import read_attempt
 from k8scourse.session.actions import Action
+from tests import small_tasks
 from tests.grading.classes import PLACE_ID, PREDICT_ID, fill_in
 from tests.grading.downloads import NAMES, SECRET, download, opened
-
-pytestmark = pytest.mark.slow
 
 TASK, OTHER_TASK = "concepts/pod-that-returns", "concepts/one-pod-does-the-work"
 POINTS = str(find_task(TASK).points)
@@ -65,6 +66,7 @@ def hand_in(course, layout: str = "folders") -> dict[str, str]:
 
 
 @pytest.mark.parametrize("layout", ["folders", "canvas", "gradescope"])
+@pytest.mark.slow
 def test_the_log_is_graded_although_the_notebook_was_not_saved(course, layout) -> None:
     receive_handouts(course)
     apply(open_handout("ada"), course.manifest("ada"))
@@ -73,6 +75,7 @@ def test_the_log_is_graded_although_the_notebook_was_not_saved(course, layout) -
     assert "ada" not in course.attention and "bob" not in course.attention
 
 
+@pytest.mark.slow
 def test_a_log_replaces_its_older_copy_but_not_an_answer_that_was_typed_later(course) -> None:
     receive_handouts(course)
     attempt = apply(open_handout("ada"), course.manifest("ada", 0))
@@ -84,6 +87,7 @@ def test_a_log_replaces_its_older_copy_but_not_an_answer_that_was_typed_later(co
     assert hand_in(course) == {"ada": "1", "bob": "3", "cyd": "1", "eve": "0"}
 
 
+@pytest.mark.slow
 def test_self_study_work_is_never_graded_against_other_values(course) -> None:
     exercise = course.exercise
     practice = exercise.variant(SELF_STUDY)
@@ -101,6 +105,7 @@ def test_self_study_work_is_never_graded_against_other_values(course) -> None:
     assert course.column("answers.csv", "learner", "status")[first] == "other variant"
 
 
+@pytest.mark.slow
 def test_a_recorded_score_earns_nothing_and_another_version_is_pending(course) -> None:
     receive_handouts(course)
     apply(open_handout("ada"), course.manifest("ada", 1)).remember("earned", 3)
@@ -110,6 +115,7 @@ def test_a_recorded_score_earns_nothing_and_another_version_is_pending(course) -
     assert hand_in(course) == {"ada": "", "bob": "", "cyd": "", "eve": "0"}
 
 
+@pytest.mark.slow
 def test_choices_and_written_answers_are_in_the_download(course) -> None:
     rubric = {"all": {"points": 2, "description": "Everything."}}
     course.assignment = {
@@ -125,6 +131,7 @@ def test_choices_and_written_answers_are_in_the_download(course) -> None:
     assert [totals[learner] for learner in ("ada", "bob", "cyd")] == ["1", "", ""]
 
 
+@pytest.mark.slow
 def test_a_dockerfile_is_found_by_replaying_the_log(course) -> None:
     exercise = find_task("distroless-images/modernize-a-build")
     course.assignment = {"exercises": [exercise.id]}
@@ -136,6 +143,7 @@ def test_a_dockerfile_is_found_by_replaying_the_log(course) -> None:
     assert hand_in(course)["ada"] == str(exercise.points)
 
 
+@pytest.mark.slow
 def test_a_solved_task_stays_solved_and_one_that_was_not_started_earns_nothing(course) -> None:
     course.assignment = {"tasks": [TASK, OTHER_TASK]}
     receive_handouts(course)
@@ -149,6 +157,7 @@ def test_a_solved_task_stays_solved_and_one_that_was_not_started_earns_nothing(c
     assert hand_in(course) == {"ada": POINTS, "bob": POINTS, "cyd": POINTS, "eve": ""}
 
 
+@pytest.mark.slow
 def test_a_milestone_is_replayed_with_the_learners_own_earlier_files(course) -> None:
     course.assignment = {"tasks": ["project/routing"]}
     milestone = find_task("project/routing")
@@ -168,6 +177,7 @@ def test_a_milestone_is_replayed_with_the_learners_own_earlier_files(course) -> 
     assert course.grade()["cyd"] == ""  # A folder earns nothing by itself, and the instructor is asked.
 
 
+@pytest.mark.slow
 def test_a_chapter_selects_the_tasks_of_its_core_lessons(course) -> None:
     course.assignment = {"tasks": ["taints"]}
     course.submit({"ada/node-for-redis.sh": b"kubectl get pods"})
@@ -176,3 +186,42 @@ def test_a_chapter_selects_the_tasks_of_its_core_lessons(course) -> None:
     assert "taints/node-for-redis" in graded and "taints/finish-a-drain" not in graded
     course.assignment = {"exercises": ["taints/finish-a-drain"]}
     assert "`tasks`" in course.run("course", "assign", "homework", code=2)
+
+
+def read_log(attempt: Attempt, **fields: object) -> dict:
+    task = replace(attempt.task, raw={**attempt.task.raw, **fields})
+    return read_attempt(attempt.action_log.path.read_bytes(), task, task.variant(SELF_STUDY))
+
+
+@pytest.mark.parametrize(("kind", "names", "recorded"), [("practice", ["a", "b"], 1), ("exercise", ["b"], 0)])
+def test_the_best_state_before_starting_over_counts_only_in_a_lesson(tmp_path, kind, names, recorded) -> None:
+    attempt = small_tasks.small_attempt(tmp_path, type=kind)
+    attempt.run(small_tasks.create("a"))
+    attempt.check()
+    attempt.start_over()
+    attempt.run(small_tasks.create("b"))
+    attempt.check()
+    log = read_log(attempt)
+    assert [answer[""].partition("$ ")[2].strip() for answer in log["answers"]] == list(map(small_tasks.create, names))
+    assert (log["recorded"], log["version"], log["discarded"]) == (recorded, attempt.task.version, [])
+
+
+@pytest.mark.parametrize(("names", "has_more"), [("bcd", False), ("abcd", True)])
+def test_the_last_three_discarded_answers_are_kept_if_a_goal_is_hidden(tmp_path, names, has_more) -> None:
+    attempt = small_tasks.small_attempt(tmp_path, type="exercise")
+    for name in names:
+        attempt.run(small_tasks.create(name))
+        attempt.start_over()
+    log = read_log(attempt, goals=[small_tasks.goal("a", hidden=True)])
+    assert [answer[""].partition("$ ")[2].strip() for answer in log["discarded"]] == list(
+        map(small_tasks.create, "bcd")
+    )
+    assert log["has_more_discarded"] == has_more
+
+
+@pytest.mark.parametrize("score", [-1, 2, "1"])
+def test_an_impossible_recorded_score_is_ignored(tmp_path, score) -> None:
+    attempt = small_tasks.small_attempt(tmp_path)
+    attempt.run(small_tasks.create("a"))
+    attempt.remember("best", score)
+    assert read_log(attempt)["recorded"] == 0

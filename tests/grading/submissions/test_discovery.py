@@ -2,11 +2,21 @@
 
 import os
 from pathlib import Path
+from zoneinfo import ZoneInfo
 
 import pytest
 
-from k8scourse.grading.submissions.discovery import MAX_NOTEBOOKS, find_submissions, fingerprint, read_file
+from k8scourse.grading.submissions.discovery import (
+    MAX_ARCHIVES,
+    MAX_NOTEBOOKS,
+    combined,
+    find_submissions,
+    fingerprint,
+    read_file,
+)
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
+from tests.grading.classes import write
+from tests.grading.downloads import zipped
 
 
 def touch(path: Path) -> Path:
@@ -86,3 +96,54 @@ def test_a_fingerprint_changes_with_the_content_and_never_fails(tmp_path) -> Non
     path.write_text("[]", "utf-8")
     assert fingerprint(path) != before
     assert fingerprint(tmp_path / "nothing").startswith("cannot be read")
+
+
+@pytest.mark.parametrize(
+    ("files", "at", "rejected"),
+    [
+        ({"timestamp.txt": b"2030-03-01 12:00"}, "2030-03-01T11:00:00Z", []),
+        ({"timestamp.txt": b"soon"}, "", ["ada/timestamp.txt"]),
+        ({"timestamp.txt": b"2030-03-01 12:00", ".git/index": b"DIRC timestamp.txt"}, "", []),
+        ({}, "", []),
+    ],
+)
+def test_only_the_instructors_timestamp_file_is_believed(tmp_path, files, at, rejected) -> None:
+    work = zipped({"a.ipynb": b"{}", "timestamp.txt": b"2020-01-01 00:00"})
+    for name, content in {"work.zip": work, **files}.items():
+        write(tmp_path / "in/ada" / name, content)
+    [ada] = find_submissions(tmp_path / "in", extract_dir=tmp_path / "out", zone=ZoneInfo("Europe/Berlin"))
+    assert [ada.arrival(path).at for path in ada.notebooks] == [at]
+    assert [item.file for item in ada.rejected_files] == rejected
+
+
+def test_by_products_are_no_answers_but_a_hidden_notebook_is(tmp_path) -> None:
+    for name in (
+        "ada/.a.ipynb",
+        "ada/._a.ipynb",
+        "ada/__MACOSX/a.ipynb",
+        "bob/.DS_Store",
+        "bob/Thumbs.db",
+        "desktop.ini",
+    ):
+        touch(tmp_path / name)
+    assert found(tmp_path) == {"ada": ["ada/.a.ipynb"], "bob": []}
+    assert [item.reason for item in find_submissions(tmp_path)[1].rejected_files] == ["contains no answer files"]
+
+
+def test_archives_are_read_up_to_the_limit(tmp_path) -> None:
+    for number in range(MAX_ARCHIVES + 1):
+        write(tmp_path / f"in/ada/{number}.zip", zipped({"a.ipynb": b"{}"}))
+    [ada] = find_submissions(tmp_path / "in", extract_dir=tmp_path / "out")
+    assert (len(ada.notebooks), len(ada.rejected_files)) == (MAX_ARCHIVES, 1)
+
+
+def test_combined_submissions_keep_the_name_and_the_time_of_each_file(tmp_path) -> None:
+    touch(tmp_path / "lms/ada/a.yaml")
+    touch(tmp_path / "mail/king/b.yaml")
+    write(tmp_path / "mail/king/timestamp.txt", b"2030-03-01 12:00")
+    both = combined(find_submissions(tmp_path / "lms") + find_submissions(tmp_path / "mail"))
+    assert both.learner == "ada"
+    assert {both.display_path(path): both.arrival(path).at for path in both.other_files} == {
+        "ada/a.yaml": "",
+        "king/b.yaml": "2030-03-01T12:00:00Z",
+    }

@@ -95,3 +95,24 @@ def test_only_the_metadata_of_the_course_are_believed(root) -> None:
     assert read(origin=made_for(exercise, "s")).origin is not None
     with pytest.raises(UnreadableNotebookError, match="created by another version of k8scourse"):
         read(origin={**made_for(exercise, "s"), "format": 2})
+
+
+@pytest.mark.parametrize(
+    ("kind", "source", "answers", "is_unread"),
+    [
+        ("code", "\r\n # mine\r\n %%answer a/b\r\nx\r\n", {"a/b": {"": "x\n"}}, False),
+        ("code", "x = 1\n%%answer a/b\nx", {}, True),
+        ("code", "%%answer b\nx", {}, True),
+        ("code", "%%answer a/b c d\nx", {}, True),
+        ("markdown", "%%answer a/b\nx", {}, True),
+        ("markdown", "For example:\n%%answer a/b\nx", {}, False),
+    ],
+)
+def test_a_skipped_cell_is_flagged_if_it_looks_like_an_answer(kind, source, answers, is_unread) -> None:
+    content = read({"cell_type": kind, "source": source})
+    assert (content.answers, content.has_unread_answer) == (answers, is_unread)
+
+
+@pytest.mark.parametrize(("texts", "kept"), [("121", "21"), ("123456", "23456")])
+def test_the_last_five_distinct_copies_of_a_cell_are_kept(texts, kept) -> None:
+    assert read(*(answer("a/b", text) for text in texts)).copies == {"a/b": {"": list(kept)}}

@@ -1,0 +1,23 @@
+"""The table of learners by task."""
+
+from k8scourse.grading.review.layout import Site
+from k8scourse.grading.review.overview import overview_page
+from tests.grading.classes import PLACE_ID
+from tests.views.reading import table_rows, values
+
+
+def test_the_table_marks_late_pending_manual_and_missing_grades(course, review) -> None:
+    course.run("gradebook", "points", "cyd", PLACE_ID, "3", "--reason", "shown in class")
+    review.refresh()
+    page = overview_page(Site("Test", "token", ["homework"], "homework"), review)
+    table = page[page.index("<tbody") : page.index("</table>")]
+    assert [row[1:] for row in table_rows(table)] == [
+        ["? / 6", "2.7 L", "?"],
+        ["? / 6", "?", "?"],
+        ["3 / 6", "3*", "–"],
+        ["0 / 6", "–", "–"],
+        ["1.9", "0.0"],
+    ]
+    assert values(table, "class", "tbody/tr/td[2]") == ["partial", "waiting", "full", "absent"]
+    assert "Grade 3 pending answers" in page
+    assert "The files lack 1 change." in page
