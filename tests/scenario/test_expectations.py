@@ -196,7 +196,7 @@ def test_an_answer_is_not_as_expected(run, action, expectation, found):
 
 @pytest.mark.parametrize(
     ("gap", "verdict"),
-    [("{at_least: 14s, at_most: 31s}", "ok"), ("{at_least: 20s}", "FAIL"), ("{at_most: 9s}", "FAIL")],
+    [("{at_least: 15s, at_most: 15s}", "ok"), ("{at_least: 20s}", "FAIL"), ("{at_most: 9s}", "FAIL")],
 )
 def test_gaps_are_between_changes_after_the_first_value(run, gap, verdict):
     """The first value is no change: 0 -> 1 happens at 100 s, 1 -> 3 at 115 s, and a repetition does not count."""
@@ -244,3 +244,59 @@ def test_failed_pods_get_their_status(run):
     assert writes == [
         f"PATCH /Pod/default/{name}/status {options}'application/merge-patch+json'}}" for name in ("p", "q")
     ]
+
+
+@pytest.mark.parametrize(
+    "expectation",
+    [
+        "terminating: {kind: ConfigMap, name: gone}",
+        "exists: {kind: ConfigMap, name: c, namespace: other}",
+        "field: {kind: ConfigMap, name: c, path: data.a, one_of: ['2', '3']}",
+        "condition: {kind: Pod, name: gone, type: Ready}",
+        "condition: {kind: Pod, name: p, type: Ready, status: 'False', reason: W}",
+        "condition: {kind: Pod, name: p, type: Ready, status: 'False', message: not}",
+        "condition: {kind: Pod, name: p, type: Ready, status: 'False', message_contains: [not, now]}",
+        "event: {reason: BackOff, type: Normal}",
+        "event: {reason: BackOff, namespace: other}",
+        "event: {reason: BackOff, kind: Node, name: p}",
+        "replicas: {kind: Deployment, name: gone, equals: 0}",
+        "count: {kind: Pod, equals: 1}",
+        "count: {kind: Pod, where: {spec.nodeName: n1, status.phase: Failed}, equals: 1}",
+        "count: {kind: Deployment, name_matches: we, equals: 1}",
+        "list_rejected: {kind: Pod, selector: bad, message_contains: other}",
+        "scheduled: {pod: p, namespace: other}",
+        "unschedulable: {pod: gone}",
+        "unschedulable: {pod: q, reason: SchedulingGated}",
+        "unschedulable: {pod: q, message_not_contains: [node, taint]}",
+        "container: {pod: gone, container: app}",
+        "container: {pod: p, container: other}",
+        "container: {pod: p, container: app, restarts: 1}",
+        "container: {pod: p, container: app, restarts: 3}",
+        "container: {pod: p, container: app, exit_code: 0}",
+        "container: {pod: p, container: app, reason: OOMKilled}",
+        "container: {pod: p, container: app, message_contains: 40s}",
+        "container: {pod: p, container: app, state: waiting, exit_code: 3}",
+    ],
+)
+def test_one_wrong_detail_fails_an_expectation(run, expectation):
+    assert run(f"{OBJECTS}expect:\n- {expectation}").verdict == "FAIL"
+
+
+@pytest.mark.parametrize(
+    "expectation",
+    [
+        "rejected: {code: 422, reason: Forbidden}",
+        "rejected: {field: spec}",
+        "rejected: {message: other}",
+        "rejected: {message_contains: [Invalid, other]}",
+        "output: {exit: 0}",
+        "output: {stdout_contains: Invalid}",
+        "output: {stderr_contains: [Invalid, other]}",
+        "output: {contains: [Invalid, other]}",
+        "output: {not_contains: [Invalid, other]}",
+        "warning: {message_contains: Invalid}",
+    ],
+)
+def test_one_wrong_detail_fails_an_expectation_about_a_response(run, expectation):
+    action = "create: {kind: ConfigMap, metadata: {name: bad}}"
+    assert run(f"do:\n- {action}\nexpect:\n- rejected: {{}}\n- {expectation}").verdict == "FAIL"

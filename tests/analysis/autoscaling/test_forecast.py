@@ -15,6 +15,7 @@ from k8scourse.analysis.autoscaling.forecast import (
     Strategy,
     Worker,
     forecast,
+    observe,
 )
 from k8scourse.kube.autoscaling.load.arrivals import RETAIL_DAY, read_arrivals
 
@@ -69,3 +70,31 @@ def test_what_repeats_itself_is_counted_right(strategy: Strategy, phase: Phase) 
     )
     assert (day.pod_seconds, day.changes, day.peak) == pytest.approx((cut.pod_seconds, cut.changes, cut.peak), rel=1e-4)
     assert [one[:2] for one in day.samples] == [one[:2] for one in cut.samples]
+
+
+BURST = read_arrivals("01:00 0.5/s, 01:01 0/s")
+"""The poll at second 3630 is the first to find requests, 15 of them. The last one to find any is at 3660."""
+
+
+@pytest.mark.parametrize(
+    ("activation", "cooldown", "start", "end"), [(0, 60, 3630, 3750), (0, 59, 3630, 3720), (15, 60, 3660, 3750)]
+)
+def test_the_activation_threshold_and_the_cooldown_must_be_exceeded(activation, cooldown, start, end) -> None:
+    day = forecast(BURST, QueueScaling(100, activation=activation, cooldown=cooldown))
+    assert [sample[:2] for sample in day.samples] == [(0, 0), (start, 1), (end, 0), (86400, 0)]
+    assert (day.pod_seconds, day.idle) == pytest.approx((end - start, end - start - 30))
+
+
+def test_the_trace_shows_when_the_pod_is_ready_and_when_the_cooldown_runs() -> None:
+    trace = observe(BURST, QueueScaling(100, cooldown=60), Worker(start=6.5))
+    assert next(state.second for state in trace if state.ready) == 3637
+    assert next(state.second for state in trace if state.cooling) == 3690
+    assert not any(state.stabilizing for state in trace)
+    assert (trace[-1].pods, trace[-1].cooling) == (0, False)
+
+
+def test_a_workload_with_a_minimum_stabilizes_within_its_limits_and_has_no_cooldown() -> None:
+    trace = observe(read_arrivals("01:00 9/s, 01:01 0/s"), QueueScaling(1, 2, 3))
+    assert {state.pods for state in trace} == {2, 3}
+    assert any(state.stabilizing for state in trace if state.pods == 3)
+    assert not any(state.cooling for state in trace)

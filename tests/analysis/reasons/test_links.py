@@ -7,8 +7,11 @@ from pathlib import Path
 import pytest
 
 from k8scourse import Cluster, Explanation
+from k8scourse.analysis.reasons.links import Finding, distinct
+from k8scourse.analysis.reasons.words import Severity
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.simulation.journal import Reason
 from k8scourse.widgets import LivePicture, RoleGraph
 from tests.analysis.explain.manifests import codes
 from tests.analysis.reasons.auditing import Auditor
@@ -132,3 +135,23 @@ def test_a_policy_behind_blocked_dns_is_traced_from_the_real_client(allowed: str
     assert codes(explanation) == [Code.POLICY_DROPS_DNS, *second]
     assert ("app=frontend" in explanation.headline) == bool(second)
     assert not set(explanation.warnings) & set(explanation.notes)
+
+
+def finding(name: str, namespace: str = "default", kind: str = "Pod", **facts: str) -> Finding:
+    return Finding(Severity.ERROR, (Reason(Code.EVICTION_REFUSED, (kind, namespace, name), facts),))
+
+
+@pytest.mark.parametrize(
+    "other",
+    [
+        finding("db-1"),
+        finding("web-2", "shop"),
+        finding("web-2", container="proxy"),
+        finding("web-2", image="v2"),
+        finding("web-2", kind="Job"),
+    ],
+)
+def test_a_problem_is_told_once_for_all_replicas_and_at_most_twice_in_all(other: Finding) -> None:
+    first = finding("web-1")
+    assert distinct([first, finding("web-2"), other, finding("api-1")]) == [first, other]
+    assert distinct([finding("web-2"), other], known=[first]) == [other]

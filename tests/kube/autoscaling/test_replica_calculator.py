@@ -16,6 +16,7 @@ from k8scourse.kube.autoscaling.replica_calculator import (
     Sample,
     Tolerances,
     average_replicas,
+    group_pods,
     per_pod_replicas,
     requests_of,
     utilization_replicas,
@@ -103,3 +104,62 @@ def test_the_order_of_the_pods_does_not_matter(used: list[int], target: int, ran
     random.shuffle(pods)
     after = utilization_replicas(pods, samples, resource="cpu", target=target, current=len(pods), now=NOW)
     assert before == after
+
+
+@pytest.mark.parametrize(
+    ("ready", "age", "since", "counts"),
+    [
+        (True, 299, 59, False),
+        (True, 299, 60, True),
+        (True, 300, 1, True),
+        (False, 299, 100, False),
+        (False, 300, 270, True),
+        (False, 300, 271, False),
+    ],
+)
+def test_a_cpu_sample_counts_once_startup_cannot_distort_it(ready, age, since, counts) -> None:
+    subject = pod("a", ready=ready, age=age)
+    subject["status"]["conditions"][0]["lastTransitionTime"] = format_time(NOW - since * SECOND)
+    assert group_pods([subject], sampled(a=1), "cpu", NOW).ready == counts
+
+
+def test_failed_terminating_and_pending_pods_do_not_raise_the_average() -> None:
+    pods = [pod("a"), pod("b", phase="Failed"), pod("c", phase="Pending"), pod("d")]
+    pods[-1]["metadata"]["deletionTimestamp"] = format_time(NOW)
+    proposal = average_replicas(pods, sampled(a=50, b=900, c=900, d=900), target=100, current=2, now=NOW)
+    assert (proposal.replicas, proposal.current, proposal.unready, proposal.missing) == (1, 50, ("c",), ())
+
+
+@pytest.mark.parametrize(
+    ("used", "target", "current", "replicas"),
+    [
+        pytest.param(3000, 100, 4, 6, id="idle when scaling up"),
+        pytest.param(100, 200, 4, 3, id="at a target above 100 percent when scaling down"),
+        pytest.param(1200, 100, 4, 4, id="up does not become down"),
+        pytest.param(100, 20, 4, 4, id="down does not become up"),
+        pytest.param(100, 100, 2, 2, id="surge pods cause no growth"),
+        pytest.param(3000, 100, 8, 8, id="absent pods cause no shrinking"),
+    ],
+)
+def test_pods_without_metrics_only_dampen_a_change(used, target, current, replicas) -> None:
+    pods = [pod(name) for name in "abcd"]
+    proposal = utilization_replicas(
+        pods, sampled(a=used, b=used), resource="cpu", target=target, current=current, now=NOW
+    )
+    assert proposal.replicas == replicas
+
+
+def test_requests_include_sidecars_unless_the_pod_has_its_own() -> None:
+    subject = pod("a")
+    init = {"name": "init", "resources": {"requests": {"cpu": "200m"}}}
+    subject["spec"]["initContainers"] = [init, init | {"name": "proxy", "restartPolicy": "Always"}]
+    assert requests_of([subject], "cpu") == {"a": 1200}
+    subject["spec"]["resources"] = {"requests": {"cpu": "2"}}
+    assert requests_of([subject], "cpu") == {"a": 2000}
+    assert requests_of([subject], "cpu", "proxy") == {"a": 200}
+
+
+@pytest.mark.parametrize(("measured", "current", "replicas"), [(210, 0, 3), (210, 4, 5), (90, 4, 4), (89, 4, 2)])
+def test_a_value_outside_the_tolerance_is_multiplied_by_the_ready_pods(measured, current, replicas) -> None:
+    pods = [pod("a"), pod("b"), pod("c", ready=False), pod("d", phase="Failed")]
+    assert value_replicas(pods, measured=measured, target=100, current=current).replicas == replicas
