@@ -237,13 +237,17 @@ class PanelTabs:
             self.widget.close()
             self.widget = None
         self._subject = subject
+        outputs = self.terminal_text.split("\n$ ")
         try:
             if self.widget is None:
                 self.widget = self._panels[self._selected](cluster)
+                if self.live and self._hides_causes and self.terminal_text:
+                    self.live.note_printed(outputs)
+                    self.live.refresh()
                 if self.live:
                     self.live.show_marks(self._marks())
             elif self.live:
-                self.live.note_printed(self.terminal_text.split("\n$ "))
+                self.live.note_printed(outputs)
                 self.live.refresh(self._marks())
             else:
                 self.widget.refresh()

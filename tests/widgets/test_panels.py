@@ -194,3 +194,17 @@ def test_a_placeholder_stays_until_there_is_something_to_show(cluster, title, co
     cluster.shell(command)
     tabs.update(cluster)
     assert repr(tabs.widget) == shown
+
+
+def test_a_printed_setting_is_still_shown_after_a_visit_to_another_tab(cluster):
+    cluster.kubectl("run web --image=nginx --labels=tier=front")
+    tabs = PanelTabs(find_panels(["Cluster+labels", "Storage"], hides_causes=True), hides_causes=True)
+    tabs.update(cluster)
+    assert "tier=front" not in tabs.live.present["scene"]
+    tabs.terminal_text = cluster.kubectl("get pods --show-labels").stdout
+    tabs.update(cluster)
+    assert "tier=front" in tabs.live.present["scene"]
+    tabs.select("Storage", cluster)
+    tabs.select("Cluster", cluster)
+    assert "tier=front" in tabs.live.present["scene"]
+    assert tabs.live.story == []
