@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -12,15 +13,17 @@ import yaml
 from k8scourse.course.authoring.detours import Rehearsal
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.result import TaskResult
+from k8scourse.course.checking.rules.evidence import Violation
+from k8scourse.course.checking.rules.exemptions import command_violations, outcome_violations, without_excused
 from k8scourse.course.learner.exercise_notebook import public_part
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import parse_handout
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.restrictions import Restrictions
 from k8scourse.kube.machinery.fieldpath import set_path
+from tests.course.checking.rules.answers import evidence_of, started
 from tests.course.conftest import grade, make_exercise
-
-pytestmark = pytest.mark.slow
 
 POD = "spec.template.spec"
 CONTAINER = f"{POD}.containers[0]"
@@ -49,6 +52,7 @@ def grade_changed_solution(name: str, change: str | dict[str, Any]) -> TaskResul
     return grade(task, yaml.safe_dump_all([first, *rest]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "change"),
     [
@@ -93,6 +97,7 @@ def test_an_answer_that_meets_the_goals_but_is_worse_than_the_solution_loses_hal
     assert result.earned == result.points // 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "change"),
     [
@@ -115,6 +120,7 @@ def test_a_harmless_difference_costs_nothing(name: str, change: Any) -> None:
     assert result.complete, result
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("user", "line", "earned"), [("65532", "USER root", 1), ("65532", "USER 1000:1000", 2), ("0", "USER root", 2)]
 )
@@ -125,6 +131,7 @@ def test_an_image_may_run_as_root_only_if_the_solution_does(tmp_path: Path, user
     assert grade(task, solution + line).earned == earned
 
 
+@pytest.mark.slow
 def test_an_image_may_not_contain_a_copy_of_a_file_with_credentials(tmp_path: Path) -> None:
     solution = 'FROM gcr.io/distroless/static-debian13:nonroot\nCOPY app /app\nENTRYPOINT ["/app"]\n'
     settings = "{parts: [{type: dockerfile}], cluster: {files: {app: ELF, .env: DB_PASSWORD=tulip-42}}}"
@@ -132,6 +139,7 @@ def test_an_image_may_not_contain_a_copy_of_a_file_with_credentials(tmp_path: Pa
     assert grade(task, solution + "COPY .env /etc/settings").earned == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("limit", "is_correct"), [({}, True), ({"tolerationSeconds": 3600}, False)])
 def test_a_toleration_replaces_removing_a_taint_only_if_it_lasts(tmp_path: Path, limit: Any, is_correct: bool) -> None:
     steps = [
@@ -153,17 +161,20 @@ def grade_restore_followed_by(command: str) -> TaskResult:
     return check_answer(task, variant, {**answers, "restore": f"{answers['restore']}\n{command}"})
 
 
+@pytest.mark.slow
 def test_deleting_a_key_of_the_control_plane_is_a_loss() -> None:
     result = grade_restore_followed_by("rm /etc/kubernetes/pki/etcd/ca.key")
     assert (result.first_failure, result.earned) == (None, result.points // 2)
 
 
+@pytest.mark.slow
 def test_a_static_pod_flag_that_is_not_simulated_makes_the_grade_pending() -> None:
     result = grade_restore_followed_by("sed -i 's/--listen-client-urls=/&http:x,/' /etc/kubernetes/manifests/etcd.yaml")
     assert result.problem is not None
     assert result.problem.kind == "not simulated"
 
 
+@pytest.mark.slow
 def test_a_report_does_not_blame_a_goal_that_was_not_checked() -> None:
     result = grade_restore_followed_by("rm /etc/kubernetes/manifests/etcd.yaml")
     assert result.problem is None
@@ -183,6 +194,7 @@ def service_exercise(folder: Path, *types: str) -> Task:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("types", "earned"), [(["clusterip"], 1), (["nodeport"], 2), (["clusterip", "nodeport"], 2)])
 def test_grader_workbench_and_handout_allow_what_a_correct_answer_does(
     tmp_path: Path, types: list[str], earned: int
@@ -198,12 +210,14 @@ def test_grader_workbench_and_handout_allow_what_a_correct_answer_does(
     assert [result.earned for result in results] == [earned] * 3
 
 
+@pytest.mark.slow
 def test_a_headless_service_may_publish_unready_pods(tmp_path: Path) -> None:
     patch = """kubectl patch service web -p '{"spec":{"publishNotReadyAddresses":true}}'"""
     answer = f"{CREATE.format('clusterip')} --clusterip=None\n{patch}"
     assert grade(service_exercise(tmp_path, "clusterip"), answer).complete
 
 
+@pytest.mark.slow
 def test_a_lesson_task_allows_experiments_but_no_weaker_security() -> None:
     name = "concepts/pod-that-returns"
     assert grade_changed_solution(name, "\nkubectl create service nodeport extra --tcp=80").complete
@@ -243,6 +257,7 @@ def shop(tmp_path_factory: pytest.TempPathFactory) -> Task:
     return make_exercise(folder, SHOP, "exists: {kind: Service, name: web}", solution=CREATE.format("clusterip"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "is_loss"),
     [
@@ -269,3 +284,73 @@ def test_what_the_solution_keeps_must_not_be_lost(shop: Task, command: str, is_l
     rehearsal.enter({"": answer})
     for result in (grade(shop, answer), rehearsal.check()):
         assert (result.problem, result.first_failure, bool(result.penalty)) == (None, None, is_loss), result
+
+
+SETTINGS = "for name in a b; do kubectl create configmap $name --from-literal=x=1 --from-literal=y=1; done"
+EDIT = """for name in a b; do kubectl patch configmap $name -p '{"data": {"x": "2", "y": "2"}}'; done"""
+
+
+def allowing(entries: str) -> Restrictions:
+    return Restrictions.from_rules({"allow": yaml.safe_load(f"[{entries}]")}, strict=True)
+
+
+def names_in(violations: list[Violation]) -> list[str]:
+    return [violation.objects[0]["metadata"]["name"] for violation in violations]
+
+
+@pytest.mark.parametrize(
+    ("entries", "starter", "blamed"),
+    [
+        ("", [], ["a", "b"]),
+        ("{kind: Secret}", [], ["a", "b"]),
+        ("{kind: ConfigMap}", [], []),
+        ("{kind: ConfigMap, name: a, namespace: default}", [], ["b"]),
+        ("{kind: ConfigMap, namespace: shop}", [], ["a", "b"]),
+        ("{kind: ConfigMap, fields: [metadata, data]}", [], []),
+        ("{kind: ConfigMap, fields: [data.x]}, {kind: ConfigMap, name: b, fields: [data.y]}", [], ["a"]),
+        ("{kind: Secret, fields: [data.x]}", ["a"], ["b"]),
+        ("{kind: ConfigMap, fields: [data.x]}", ["a"], ["a", "b"]),
+    ],
+)
+def test_an_object_is_reported_once_unless_the_task_offers_all_changed_fields(entries, starter, blamed):
+    evidence = evidence_of(started(SETTINGS), EDIT)
+    evidence = replace(evidence, starter=[evidence.old[f"ConfigMap//{name}"] for name in starter])
+    assert names_in(command_violations(evidence, allowing(entries), ["ConfigMap"])) == blamed
+
+
+@pytest.mark.parametrize(
+    ("command", "entries", "kinds", "blamed"),
+    [
+        ("create quota few --hard=pods=1", "", ["Pod"], ["few"]),
+        ("create quota few --hard=pods=1", "", ["ResourceQuota"], []),
+        ("delete clusterrole view", "{kind: ClusterRole}", [], ["view"]),
+        ("delete clusterrole view", "{kind: ClusterRole, name: view}", [], []),
+        ("delete configmap a", "{kind: ConfigMap, fields: [data]}", [], ["a"]),
+    ],
+)
+def test_creating_and_deleting_need_a_permission_of_their_own(command, entries, kinds, blamed):
+    evidence = evidence_of(started(SETTINGS), f"kubectl {command}")
+    assert names_in(command_violations(evidence, allowing(entries), kinds)) == blamed
+
+
+@pytest.mark.parametrize(
+    ("entries", "is_solved", "blamed"),
+    [
+        ("{kind: ConfigMap}", False, ["a"]),
+        ("{kind: ConfigMap}", True, ["a", "b"]),
+        ("{kind: ConfigMap, name: a}, {kind: ConfigMap, name: b}", True, ["b"]),
+        ("{rule: settings, name: b}, {rule: data, name: b}", True, ["a"]),
+    ],
+)
+def test_a_loss_always_counts_and_a_setting_only_in_a_solution(entries, is_solved, blamed):
+    script = """kubectl delete configmap a; kubectl patch configmap b -p '{"immutable": true}'"""
+    violations = outcome_violations(evidence_of(started(SETTINGS), script), allowing(entries), is_solved=is_solved)
+    assert sorted(set(names_in(violations))) == blamed
+
+
+def test_each_solution_excuses_its_own_violations_and_without_one_nothing_counts():
+    evidence = evidence_of(started(), "")
+    first, second, third = violations = [Violation(text) for text in "abc"]
+    assert without_excused(violations, evidence, [{first.key}, {third.key}]) == [second]
+    assert without_excused(violations, evidence, [set()]) == violations
+    assert without_excused(violations, evidence, []) == []

@@ -6,8 +6,13 @@ from pathlib import Path
 
 import pytest
 
+from k8scourse.course.checking.rules.evidence import Harm
+from k8scourse.course.checking.rules.practice import weighed
+from k8scourse.course.checking.rules.scope import changed_objects
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.restrictions import Restrictions
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
+from tests.course.checking.rules.answers import evidence_of, started
 from tests.course.conftest import grade, make_exercise
 
 SETTINGS = """
@@ -123,3 +128,54 @@ def test_a_limit_must_quote_the_task(tmp_path: Path) -> None:
 def test_lost_data_is_reported_before_any_goal_is_met(task: Task, verb: str, obj: str) -> None:
     result = grade(task, f"kubectl {verb} {obj}")
     assert (result.earned, result.has_violation) == (0, True), result
+
+
+START = f"""
+kubectl create configmap prices --from-literal=tea=3
+kubectl label configmap prices season=summer
+kubectl create serviceaccount robot
+kubectl create rolebinding readers --clusterrole=view --user=ann
+kubectl label namespace default pod-security.kubernetes.io/enforce=baseline
+{policy(policyTypes=["Ingress"])}
+"""
+
+
+def grounds(command: str, *limits: dict) -> list[str]:
+    """Return the reasons for which the one change that a command makes blocks a solution."""
+    evidence = evidence_of(started(START), f"kubectl {command}")
+    [found] = changed_objects(evidence)
+    rules = Restrictions.from_rules({"limits": limits}, strict=False)
+    violation = weighed(found._replace(rule="scope"), evidence, rules)
+    return [] if violation.is_harmless else [violation.ground]
+
+
+@pytest.mark.parametrize(
+    ("remarked", "blocked", "harm"),
+    [
+        ("delete serviceaccount robot", "delete configmap prices", Harm.DATA),
+        ("label configmap prices season-", """patch configmap prices -p '{"data": {"tea": "4"}}'""", Harm.DATA),
+        ("delete rolebinding readers", "create rolebinding more --clusterrole=view --user=bob", Harm.SECURITY),
+        (
+            """patch $(kubectl get netpol -o name) -p '{"spec": {"policyTypes": ["Ingress", "Egress"]}}'""",
+            "delete netpol --all",
+            Harm.SECURITY,
+        ),
+        (
+            "label namespace kube-public pod-security.kubernetes.io/enforce=baseline",
+            "label namespace default pod-security.kubernetes.io/enforce-",
+            Harm.SECURITY,
+        ),
+    ],
+)
+def test_of_two_similar_changes_only_the_harmful_one_blocks(remarked: str, blocked: str, harm: Harm) -> None:
+    assert grounds(remarked) == []
+    assert grounds(blocked) == [harm.value]
+
+
+@pytest.mark.parametrize(
+    ("subject", "applies"),
+    [({}, True), ({"name": "other"}, False), ({"fields": ["data"]}, False), ({"fields": ["data", "metadata"]}, True)],
+)
+def test_a_limit_is_quoted_only_for_its_object_and_fields(subject: dict, applies: bool) -> None:
+    found = grounds("label configmap prices season-", {"says": "Keep it", "kind": "ConfigMap", **subject})
+    assert found == (['The task says "Keep it", but'] if applies else [])

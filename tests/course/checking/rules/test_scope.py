@@ -9,9 +9,12 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course import Attempt
+from k8scourse.course.checking.rules import scope
 from k8scourse.course.tasks.model import Task
+from tests.course.checking.rules.answers import create, evidence_of, patch_container, reported, started
 from tests.course.conftest import POD, grade, make_exercise
 from tests.exams import seed_of_second_fault
+from tests.small_tasks import small_task
 
 SETTINGS = """
 cluster: {nodes: 2}
@@ -165,3 +168,95 @@ def test_a_test_pod_does_not_replace_the_pod_of_a_starter(tmp_path: Path) -> Non
     attempt.run("kubectl run client --image=busybox -- sleep 3600")
     attempt.run("kubectl create job report --image=nginx")
     assert attempt.check().complete
+
+
+def network_policy(name: str, spec: str) -> str:
+    return create("NetworkPolicy", name, f"{{{spec}}}", "networking.k8s.io/v1")
+
+
+WEB_PODS = "podSelector: {matchLabels: {app: web}}"
+START = f"""
+kubectl create deployment web --image=nginx
+kubectl run lone --image=nginx
+kubectl expose deployment web --port=80
+{create("Service", "manual", "ports: [{port: 80}]")}
+{network_policy("closed", WEB_PODS)}
+"""
+BIND_IN_NEW_NAMESPACE = "kubectl create namespace new; kubectl create rolebinding a -n new --clusterrole=edit"
+
+
+@pytest.mark.parametrize(
+    ("harmless", "harmful"),
+    [
+        ("kubectl label pod lone app=other", "kubectl label pod lone app=web"),
+        ("kubectl label service manual app=web", "kubectl label service web app-"),
+        ("kubectl label node n1 app.kubernetes.io/name=a", "kubectl label node n1 topology.kubernetes.io/rack=a"),
+        ("kubectl set env deployment/web MODE=a", "kubectl set env deployment/web DB_MODE=a"),
+        (
+            patch_container("ports: [{containerPort: 81}]"),
+            patch_container("ports: [{containerPort: 81, hostPort: 81}]"),
+        ),
+        (patch_container("resources: {requests: {cpu: 1m}}"), patch_container("workingDir: /tmp")),
+        (f"{BIND_IN_NEW_NAMESPACE} --user=ann", f"{BIND_IN_NEW_NAMESPACE} --user=ann --group=system:authenticated"),
+        (
+            "kubectl create rolebinding a --role=view --user=ann",
+            "kubectl create rolebinding a --clusterrole=view --user=ann",
+        ),
+        ("kubectl create rolebinding a --clusterrole=view", "kubectl create quota a --hard=pods=9"),
+        (network_policy("a", WEB_PODS), network_policy("a", WEB_PODS + ", ingress: [{}]")),
+        (
+            network_policy("a", "podSelector: {matchLabels: {a: b}}"),
+            network_policy("a", WEB_PODS + ", policyTypes: [Ingress, Egress]"),
+        ),
+    ],
+)
+def test_an_addition_is_harmless_only_if_it_affects_nothing_else(harmless: str, harmful: str) -> None:
+    small = small_task(task="Repair DB_MODE.")
+    for script in (harmless, harmful):
+        evidence = replace(evidence_of(started(START), script), instance=small.instance(small.variant("1")))
+        assert [found.is_harmless for found in scope.changed_objects(evidence)] == [script == harmless]
+
+
+@pytest.mark.parametrize(
+    ("command", "texts"),
+    [
+        ("delete pods --all", ["Pod lone was deleted"]),
+        ("delete replicasets --all", []),
+        ("create configmap new", []),
+        ("label pod lone run-", ["the label run of Pod lone was removed"]),
+        ("label pod lone a=b", ["the label a of Pod lone was set to b"]),
+        ("label pod lone run=b --overwrite", ["the label run of Pod lone was changed from lone to b"]),
+    ],
+)
+def test_a_lasting_change_is_described_and_a_restart_is_not(command: str, texts: list[str]) -> None:
+    found = reported(scope.changed_objects, started(START), f"kubectl {command}")
+    assert [text.replace("`", "") for text in found] == texts
+
+
+@pytest.mark.parametrize(
+    ("arguments", "count"),
+    [
+        ("extra -l app=web,a=b", 1),
+        ("extra -l app=db", 0),
+        ("extra -l app=web -n kube-public", 0),
+        ("api -l app=web", 0),
+    ],
+)
+def test_a_decoy_is_an_unrequested_pod_behind_an_existing_service(arguments: str, count: int) -> None:
+    assert len(reported(scope.decoys, started(START), f"kubectl run --image=nginx {arguments}")) == count
+
+
+@pytest.mark.parametrize(
+    ("command", "count"),
+    [
+        ("run test --image=redis", 0),
+        ("set image pod/lone lone=redis", 1),
+        ("create deployment other --image=nginx", 0),
+        ("create deployment other --image=redis", 1),
+        ("create deployment other --image=nginx; kubectl set image deployment/web nginx=redis", 1),
+    ],
+)
+def test_the_successor_of_a_starter_must_keep_its_image(command: str, count: int) -> None:
+    evidence = evidence_of(started(START), f"kubectl {command}")
+    starter = [evidence.old["Pod//lone"], evidence.old["Deployment//web"]]
+    assert len(list(scope.replaced_references(replace(evidence, starter=starter)))) == count

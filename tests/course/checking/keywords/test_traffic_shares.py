@@ -1,0 +1,37 @@
+"""A share of the requests must be met exactly."""
+
+import pytest
+
+from k8scourse.course.checking.answer_cluster import AnswerBackend
+from k8scourse.course.checking.keywords.traffic_shares import traffic
+from k8scourse.scenario.context import ScenarioContext
+from tests.course.checking.keywords.contexts import WEB, code_of
+from tests.course.checking.rules.answers import create, started
+
+API = "gateway.networking.k8s.io/v1"
+ROUTE = """
+parentRefs: [name: public]
+rules: [backendRefs: [{name: web, port: 80, weight: 3}, {name: missing, port: 80, weight: 1}]]
+"""
+SETUP = f"""{WEB}
+{create("Gateway", "public", "{gatewayClassName: example, listeners: [{name: http, protocol: HTTP, port: 80}]}", API)}
+{create("HTTPRoute", "shop", ROUTE, API)}
+"""
+
+
+@pytest.mark.parametrize(
+    ("argument", "code"),
+    [
+        ({}, "traffic_differs"),
+        ({"percent": 74}, "traffic_differs"),
+        ({"percent": 75, "pods": "app=web", "workload": "web"}, None),
+        ({"percent": 25, "status": 500}, None),
+        ({"percent": 0, "pods": "app=db"}, None),
+        ({"percent": 0, "workload": "db"}, None),
+        ({"percent": 0, "location": "http://other.example/"}, None),
+        ({"percent": 0, "gateway": "other/public"}, "gateway_missing"),
+    ],
+)
+def test_a_request_counts_only_if_it_matches_everything_that_is_stated(argument, code):
+    context = ScenarioContext(AnswerBackend(started(SETUP, "gateway-api")).fork())
+    assert code_of(traffic(context, {"url": "http://shop.example/", "gateway": "default/public", **argument})) == code

@@ -1,0 +1,43 @@
+"""A goal counts the requests that failed after the task began."""
+
+import pytest
+
+from k8scourse.course.checking.answer_cluster import AnswerBackend
+from k8scourse.course.checking.keywords.visitor_steps import fail_node, failed_requests, start_visitors
+from k8scourse.scenario.context import ScenarioContext
+from tests.course.checking.keywords.contexts import WEB, code_of, context_after
+from tests.course.checking.rules.answers import run
+
+OUTAGE = "for count in 0 1; do kubectl scale deployment web --replicas=$count; sleep 10; done"
+
+
+def visited(url="http://web"):
+    context = context_after(WEB)
+    start_visitors(context, url)
+    context.backend.cluster.run("5s")
+    return context
+
+
+def test_the_limit_is_inclusive_and_an_outage_before_the_start_does_not_count():
+    context = visited()
+    run(context.backend.cluster, OUTAGE)
+    failed = failed_requests(context, {"at_most": 0}).found.facts["failed"]
+    assert failed_requests(context, {"at_most": failed}) is None
+    assert code_of(failed_requests(context, {"at_most": failed - 1})) == "requests_failed"
+    later = ScenarioContext(AnswerBackend(context.backend.cluster).fork())
+    assert failed_requests(later, {"at_most": 0}) is None
+
+
+def test_a_site_that_never_answers_meets_no_limit():
+    assert code_of(failed_requests(visited("http://other"), {"at_most": 1000})) == "no_request_answered"
+
+
+@pytest.mark.parametrize(
+    ("argument", "code"),
+    [({"of": "app=web"}, "requests_failed"), ({"of": "app=db"}, None), ({"of": "app=web", "silent_for": "10s"}, None)],
+)
+def test_visitors_notice_a_power_cut_but_not_a_few_missed_heartbeats(argument, code):
+    context = visited()
+    fail_node(context, argument)
+    context.backend.cluster.run("1m")
+    assert code_of(failed_requests(context, {"at_most": 0})) == code
