@@ -8,6 +8,7 @@ import json
 import shutil
 import stat
 import zipfile
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -16,13 +17,22 @@ from hypothesis import strategies as st
 
 from k8scourse.cli.main import main
 from k8scourse.course import Attempt
-from k8scourse.course.learner.archive import MAX_FILE_BYTES, ArchiveError, pack_work, restore_work
+from k8scourse.course.learner.archive import (
+    MAX_FILE_BYTES,
+    ArchiveError,
+    hand_in,
+    open_assignment,
+    pack_work,
+    restore_work,
+)
 from k8scourse.course.learner.lab import sync_work_folder
 from k8scourse.course.learner.lesson_folder import LessonFolder
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.replies import download_reply, original_reply, restore_reply
 from k8scourse.course.learner.work_folder import cell_sources
+from k8scourse.course.tasks.assignment_file import AssignmentError, Item, write_assignment_file
 from k8scourse.host.workspace import DownloadError
+from tests.course.tasks.test_assignment_file import ASSIGNMENT
 
 TASK = "concepts/adapt-a-tutorial"
 NOTEBOOK = f"exercises/{TASK}/adapt-a-tutorial.ipynb"
@@ -253,3 +263,44 @@ def test_the_files_of_a_browser_are_packed_and_merged_like_a_folder(home: Path, 
     assert reply["notes"] == restore_work(base64.b64decode(encoded), home).notes
     assert stored | reply["files"] == stored_by_browser(home, pristine)
     assert NOTEBOOK not in reply["files"]
+
+
+def test_each_different_version_of_a_note_gets_one_copy(tmp_path: Path) -> None:
+    for text in (b"1", b"2", b"3", b"2", b"1"):
+        restore_work(zipped(("a.md", text)), tmp_path)
+    notes = {path.name: path.read_bytes() for path in tmp_path.glob("*.md")}
+    assert notes == {"a.md": b"1", "a.restored.md": b"2", "a.restored2.md": b"3"}
+
+
+def test_a_download_names_the_work_that_it_leaves_out(tmp_path: Path) -> None:
+    for name in ("a.md", "b.ipynb", "c.py", ".venv/d.md", "old/my-work/e.jsonl"):
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_bytes(b"text")
+    archive, notes = pack_work(tmp_path)
+    assert zipfile.ZipFile(io.BytesIO(archive)).namelist() == ["a.md"]
+    assert notes == [
+        "Left out: b.ipynb is damaged.",
+        "Left out: old/my-work/e.jsonl is from another working folder. To include it, move it to my-work/e.jsonl.",
+    ]
+
+
+def question_file(**changes: str) -> bytes:
+    return write_assignment_file([replace(ASSIGNMENT, items=(Item("question", "why", "Why"),), **changes)])
+
+
+def test_an_earlier_id_stays_on_record_through_a_correction(tmp_path: Path) -> None:
+    first = question_file()
+    corrected = question_file(issued="2026-02-01T00:00:00+00:00")
+    steps = [(first, "ann"), (first, "ANN"), (first, "bob"), (first, "bob"), (corrected, "bob")]
+    earlier = [open_assignment(file, learner, tmp_path)[0].previous_learner for file, learner in steps]
+    assert earlier == ["", "", "ann", "ann", "ann"]
+
+
+def test_namesakes_from_two_courses_are_handed_in_by_their_folders(tmp_path: Path) -> None:
+    for digit, answer in (("a", b" \n"), ("b", b"It is so.")):
+        assignment, _ = open_assignment(question_file(course_id=digit * 16), "ann", tmp_path)
+        (tmp_path / assignment.folder / "why.md").write_bytes(answer)
+    with pytest.raises(AssignmentError, match="more than one"):
+        hand_in(tmp_path, "week-1")
+    assert hand_in(tmp_path, "week-1-aaaaaa").items == [("Why", "empty", "No answer")]
+    assert hand_in(tmp_path, "week-1-bbbbbb").items == [("Why", "done", "3 words")]

@@ -18,6 +18,7 @@ from markdown_it import MarkdownIt
 
 from k8scourse.cli.main import main
 from k8scourse.course.learner.archive import ArchiveError, hand_in, open_assignment, pack_work, restore_work
+from k8scourse.course.learner.assignments import item_status
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.learner.work_folder import cell_sources
 from k8scourse.course.tasks.assignment_file import (
@@ -27,6 +28,8 @@ from k8scourse.course.tasks.assignment_file import (
     read_assignment_file,
     write_assignment_file,
 )
+from k8scourse.course.tasks.receipt import Check, Claim
+from tests.course.tasks.test_assignment_file import ASSIGNMENT, ITEM
 from tests.effort import examples
 from tests.grading.classes import PLACE_ID, fill_in
 from tests.grading.downloads import Course, open_attempt, opened, zipped
@@ -301,3 +304,15 @@ def test_no_archive_puts_python_or_a_remote_image_into_the_working_folder(
         opened("ada", folder)  # This keeps the cells of a notebook that was waiting at its path.
         paths = [path for path in Path(folder).rglob("*") if path.is_file() and path.suffix != ".bak"]
         assert_inert({path: path.read_bytes() for path in paths})
+
+
+def test_the_status_shows_the_best_score_of_a_lesson_task_and_the_last_of_an_exercise() -> None:
+    def status(kind: str, earned: int | None, best: int, hidden: int = 0) -> tuple[str, str]:
+        claim = Claim(True, best, check=None if earned is None else Check("version", [earned], earned, False))
+        return item_status(ASSIGNMENT, replace(ITEM, kind=kind, hidden_points=hidden), claim, {}.get)[1:]
+
+    assert status("task", earned=2, best=3) == ("done", "3 of 3 points")
+    assert status("exercise", earned=2, best=3) == ("started", "2 of 3 points; you had 3 before, and Undo leads back")
+    assert status("exercise", earned=2, best=2, hidden=1) == ("done", "2 of 2 points; your instructor checks 1 more")
+    assert status("exercise", earned=None, best=3) == ("started", "Not checked; open it and select Check")
+    assert status("exercise", earned=None, best=0, hidden=3) == ("done", "Your instructor checks this")

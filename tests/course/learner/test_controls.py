@@ -79,3 +79,8 @@ def test_a_pattern_replaces_the_lines_of_its_last_match() -> None:
 def test_an_invalid_control_is_named(arguments: dict[str, Any]) -> None:
     with pytest.raises(ValueError, match="Copies"):
         Control("Copies", **arguments)
+
+
+@pytest.mark.parametrize(("options", "is_slider"), [([1, 2], False), ([0, "1s", "2m"], True), ([1, 2, "all"], False)])
+def test_a_slider_needs_three_options_that_are_all_amounts(options: list[Any], is_slider: bool) -> None:
+    assert Control("Amount", "spec.amount", options).is_slider == is_slider

@@ -126,3 +126,24 @@ def test_a_corrupt_file_does_not_stop_the_merge(text: str) -> None:
     merged = merge_files({"shop/odd.yaml": text}, STATES["front-page"], STATES["promote"])
     assert merged.files["shop/odd.yaml"]
     assert merged.files["shop/redis.yaml"] == STATES["promote"]["shop/redis.yaml"]
+
+
+@pytest.mark.parametrize(
+    ("own", "before", "after", "result", "conflicts"),
+    [
+        ("{a: 2, b: 1}", "{a: 1, b: 1}", "{a: 1, c: 1}", "{a: 2, c: 1}", []),
+        ("{a: 2, b: 3}", "{a: 1, b: 1}", "{a: 3, b: 3}", "{a: 3, b: 3}", ["a"]),
+        ("{c: 1}", "{a: 1, b: 1}", "{a: 1, b: 2}", "{b: 2, c: 1}", []),
+        ("[b, own, a, c]", "[a, b]", "[b, c, d]", "[b, own, c, d]", []),
+        ("[{name: A, value: x}]", "[]", "[{name: A, valueFrom: z}]", "[{name: A, valueFrom: z}]", ["A"]),
+        ("[{name: a, mountPath: /a}]", "[]", "[{name: b, mountPath: /a}]", "[{name: b, mountPath: /a}]", ["/a"]),
+        ("[]", "[{name: a}, {name: b}]", "[{name: a}, {name: b, x: 1}]", "[{name: b, x: 1}]", []),
+    ],
+)
+def test_the_reference_wins_only_where_it_has_changed(own, before, after, result, conflicts) -> None:
+    def files(spec: str) -> dict[str, str]:
+        return {"shop/a.yaml": yaml.dump({"kind": "Pod", "metadata": {"name": "a"}, "spec": yaml.safe_load(spec)})}
+
+    merged = merge_files(files(own), files(before), files(after))
+    assert yaml.safe_load(merged.files["shop/a.yaml"])["spec"] == yaml.safe_load(result)
+    assert merged.replaced == [f"{name} in the Pod a" for name in conflicts]

@@ -5,7 +5,13 @@ from typing import Any
 
 import pytest
 
-from k8scourse.course.learner.work_folder import HASH_RECORD_FILE, clear_outputs, copy_course
+from k8scourse.course.learner.work_folder import (
+    HASH_RECORD_FILE,
+    CourseCopies,
+    clear_outputs,
+    copy_course,
+    keep_edited_copy,
+)
 
 
 def write(folder: Path, **files: str) -> Path:
@@ -157,3 +163,15 @@ def test_a_withdrawn_lesson_is_removed_unless_it_was_edited(tmp_path: Path) -> N
         path.unlink()
     copy_course(course, work)
     assert sorted(path.stem for path in work.glob("*.ipynb")) == ["b", "own"]
+
+
+@pytest.mark.parametrize(("added", "is_edited"), [(" \n", False), ("My note", True)])
+def test_a_new_cell_is_an_edit_worth_keeping_unless_it_is_empty(tmp_path: Path, added: str, is_edited: bool) -> None:
+    copy_course(write(tmp_path / "course", a='{"cells": []}'), tmp_path / "notebooks")
+    path = tmp_path / "notebooks/a.ipynb"
+    content = json.loads(path.read_bytes()) | {"cells": [{"cell_type": "markdown", "source": added}]}
+    path.write_bytes(json.dumps(content).encode())
+    assert CourseCopies(tmp_path).is_unchanged("notebooks/a.ipynb") != is_edited
+    name = keep_edited_copy(path)
+    copies = {copy.name: json.loads(copy.read_bytes()) for copy in path.parent.glob("a-yours-*")}
+    assert copies == ({name: content} if is_edited else {})

@@ -1,0 +1,30 @@
+"""The IDs, faults and goals of incidents. Nothing is simulated."""
+
+import pytest
+
+from k8scourse.course.loader import find_task
+from k8scourse.course.on_call.incident import LASTING, assigned_ids, is_incident_id
+
+
+@pytest.mark.parametrize(
+    ("valid", "invalid"), [("chapter-10", "chapter-11"), ("incident-1", "incident-0"), ("exam-1", "exam-1a")]
+)
+def test_an_id_needs_a_possible_number(valid, invalid):
+    assert is_incident_id(f"on-call/{valid}")
+    assert not is_incident_id(f"on-call/{invalid}")
+
+
+def test_the_incidents_of_an_assignment_share_out_the_faults_of_its_chapters():
+    first, second = map(find_task, assigned_ids(2, 2, 3))
+    faults = [fault.id for fault in first.pool.values() if fault.topic.chapter in (2, 3) and not fault.is_retired]
+    assert sorted(first.raw["variables"]["faults"] + second.raw["variables"]["faults"]) == sorted(faults)
+    assert (first.title, second.title) == ("Incident 1 of 2", "Incident 2 of 2")
+
+
+def test_a_graded_incident_asks_for_the_cause_last_and_does_not_reveal_it():
+    incident = find_task(assigned_ids(2, 2, 3)[0])
+    instance = incident.instance(incident.variant("1"))
+    symptom, lasting, where, why = instance.goals
+    assert (lasting.after, where.after, why.after) == ((symptom.id,), (LASTING,), (where.id,))
+    assert instance.hidden_goals == {where.id, why.id}
+    assert len(symptom.hints) == 1
