@@ -86,7 +86,9 @@ def batches_of_check(folder: Path, changes: Changes, seconds: float) -> list[lis
     files = sorted(python, key=python.__getitem__, reverse=True)[:MAX_TEST_FILES]
     tasks = list(changes.tasks())
     lessons = _related_lessons(changes, diffs)
-    checks = [_lint(), _js_tests(folder)]
+    checks = [_lint()]
+    if any(name.startswith("js/") or name.endswith(".js") for name in diffs):
+        checks.append(_js_tests(folder))
     if files:
         selection = _selection(folder / "nearest-tests.json", python, tasks, seconds)
         checks.append(Check("nearest-tests", (*selection, *_IN_ORDER, *sorted(files))))
