@@ -137,8 +137,10 @@ def _topics(chapters: Sequence[Chapter], folder: str, columns: int) -> str:
             source = f"{folder}figures/topics/{chapter.exercises}.png"
             picture = f'<img src="{source}" alt="Experiment" width="240" loading="lazy"><br>'
             text = find_experiment(name).title
-        cells.append(f'<td><a href="{folder}{chapter.file}">{picture}<b>{chapter.title}</b><br>{text}</a></td>')
-    rows = [f"<tr>{''.join(cells[first : first + columns])}</tr>" for first in range(0, len(cells), columns)]
+        width = f' width="{100 // columns}%"' if len(cells) < columns else ""  # Otherwise the longest text decides.
+        cells.append(f'<td{width}><a href="{folder}{chapter.file}">{picture}<b>{chapter.title}</b><br>{text}</a></td>')
+    starts = range(0, len(cells), columns)
+    rows = [f'<tr valign="top">{"".join(cells[first : first + columns])}</tr>' for first in starts]
     return "\n".join(['<table class="k8s-topics">', *rows, "</table>"])
 
 
