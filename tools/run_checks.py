@@ -86,9 +86,11 @@ def batches_of_check(folder: Path, changes: Changes, seconds: float) -> list[lis
     files = sorted(python, key=python.__getitem__, reverse=True)[:MAX_TEST_FILES]
     tasks = list(changes.tasks())
     lessons = _related_lessons(changes, diffs)
-    checks = [_lint()]
+    # These come first, because a failing browser test waits for minutes before it reports the same fault.
+    quick_checks = [_lint()]
     if any(name.startswith("js/") or name.endswith(".js") for name in diffs):
-        checks.append(_js_tests(folder))
+        quick_checks.append(_js_tests(folder))
+    checks = []
     if files:
         selection = _selection(folder / "nearest-tests.json", python, tasks, seconds)
         checks.append(Check("nearest-tests", (*selection, *_IN_ORDER, *sorted(files))))
@@ -102,7 +104,7 @@ def batches_of_check(folder: Path, changes: Changes, seconds: float) -> list[lis
     print(f"Changed files: {len(diffs)}. The nearest tests run first, and each core spends {seconds:g} seconds.")
     print(f"Selected: {len(files)} test files, {len(browser)} browser tests and {len(lessons)} lessons.")
     print(f"Left to .ci/run: {len(others)} test files, the other browser tests and lessons, the solutions, and types.")
-    return [checks]
+    return [quick_checks, checks] if checks else [quick_checks]
 
 
 def batches_of_test(folder: Path) -> list[list[Check]]:
@@ -190,14 +192,19 @@ def _find_changes(since: str | None) -> Changes:
     return changes
 
 
-def run_batches(batches: Sequence[Sequence[Check]], folder: Path, at_once: int | None = None) -> int:
-    """Run all batches in order, even after a failure, with their logs in *folder*. Return the exit code.
+def run_batches(
+    batches: Sequence[Sequence[Check]], folder: Path, at_once: int | None = None, *, fail_fast: bool = False
+) -> int:
+    """Run the batches in order, with their logs in *folder*. Return the exit code.
 
     The checks of a batch run side by side. With *at_once*, only so many do, and the others follow in order.
+    With *fail_fast*, a batch in which a check has failed is the last.
     """
     results: list[Result] = []
     for checks in batches:
         results += _run_side_by_side(checks, folder, at_once or len(checks))
+        if fail_fast and any(result.counts["failed"] for result in results):
+            break
     total: Counter[str] = Counter()
     print(f"\nSummary (the logs are in {folder})")
     for result in results:
@@ -283,7 +290,8 @@ def main() -> int:
     folder.mkdir(parents=True)
     try:
         if options.tier == "check":
-            return run_batches(batches_of_check(folder, _find_changes(options.since), options.seconds), folder)
+            batches = batches_of_check(folder, _find_changes(options.since), options.seconds)
+            return run_batches(batches, folder, fail_fast=True)
         if options.tier == "test":
             return run_batches(batches_of_test(folder), folder)
         # The browser leaves idle time for one other check.

@@ -58,3 +58,12 @@ def test_a_waiting_check_takes_the_first_free_place(tmp_path: Path) -> None:
     }
     checks = [Check(name, (sys.executable, "-c", f"import os, time\n{script}")) for name, script in scripts.items()]
     assert run_batches([checks], tmp_path, at_once=2) == 0
+
+
+@pytest.mark.parametrize(("exit_code", "summary"), [(0, "2 passed, 0 failed"), (1, "0 passed, 1 failed")])
+def test_a_failure_can_cancel_the_later_batches(
+    exit_code: int, summary: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    first = Check("first", (sys.executable, "-c", f"raise SystemExit({exit_code})"))
+    assert run_batches([[first], [PASSING]], tmp_path, fail_fast=True) == exit_code
+    assert capsys.readouterr().out.splitlines()[-1] == summary
