@@ -42,3 +42,12 @@ def test_node_is_no_script_for_node():
     cluster.apply(POD)
     cluster.run("10s")
     assert "SyntaxError: Invalid or unexpected token" in cluster.kubectl("logs web").stdout
+
+
+def test_the_command_of_a_pod_discards_both_entrypoint_and_cmd():
+    dockerfile = NODE + 'CMD ["main.js"]'
+    assert 'CMD ["main.js"]  [Dockerfile:4]' in explained(dockerfile, "")
+    text = explained(dockerfile, "    command: [/missing]\n")
+    assert 'command ["/missing"] of the pod' in text
+    assert "CMD [" not in text
+    assert "ENTRYPOINT [" not in text

@@ -1,11 +1,12 @@
 """Rosters, secrets and what is handed out."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from k8scourse.course.loader import TaskNotFoundError, exercise_ids, select_exercises
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.course.tasks.variants import SELF_STUDY, AssignedVariant
 from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, read_roster, read_secret, variant_for
 from tests.exams import example_exam
 from tests.grading.classes import PLACE_ID, PREDICT_ID, make_exercises
@@ -99,3 +100,10 @@ def test_only_an_exercise_in_a_course_with_a_secret_has_personal_variants() -> N
     assert variant_for(exercise, "ada", SECRET).seed != variant_for(exercise, "bob", SECRET).seed
     assert variant_for(exercise, "ada", None).seed == SELF_STUDY
     assert variant_for(small_task(), "ada", SECRET).seed == SELF_STUDY
+
+
+def test_a_group_keeps_its_variant_when_its_first_member_leaves() -> None:
+    issued = AssignedVariant({}, learner="ada", team=("ada", "bob", "cyd"))
+    exercise = replace(small_task(type="exercise"), assigned={"seed": issued})
+    assert Learner("cyd", team=("bob", "cyd")).variant_owners(exercise) == ("ada", "bob", "cyd")
+    assert Learner("cyd", team=("cyd", "dan")).variant_owners(exercise) == ("cyd", "dan")

@@ -99,3 +99,8 @@ def test_a_rejected_vote_is_explained_and_not_told_as_a_vote():
 def test_a_restarted_follower_gets_what_it_has_missed():
     lab = RaftLab().do("campaign 1", "settle", "crash 3", "propose 1 x", "settle", "restart 3")
     assert "Node 1, the leader, sent the entries that a follower had missed." in captions(lab, "run 3; settle")
+
+
+def test_a_learner_does_not_count_toward_the_quorum():
+    lab = RaftLab().do("campaign 1", "settle", "spawn 4", "change 1 l4", "settle", "run 5", "settle")
+    assert captions(lab, "crash 2; crash 3")[-1].startswith("With 1 running, there is no quorum of 2.")
