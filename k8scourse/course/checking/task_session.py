@@ -47,9 +47,9 @@ _GROWING = (
 _WAIT_TIMEOUT = "10m"
 """The default --timeout for commands that wait for a deletion. Real kubectl would wait for days."""
 _ONLY_SHOWS = re.compile(r"kubectl (get|describe|rollout history) (?!.*-w)[\w ,./=-]*")
-_VERB = r"(?<![\w.-])(apply|create|replace|patch|install|upgrade|build|sh|bash|source)(?![\w.-])"
-_SCRIPT_AS_COMMAND = r"(^|[;&|]) *(\w+=[^\s;&|]* +)*[./~]"
-_USES_FILES = re.compile(rf"({_VERB}|{_SCRIPT_AS_COMMAND})(?!.*--dry-run[^|]*$)")
+_USES_FILES = re.compile(r"\b(apply|create|replace|patch|install|upgrade|build|sh|bash)\b(?!.*--dry-run[^|]*$)")
+_ONLY_OPENS_FILES = re.compile(r"(cat|less|head|tail|grep|sed|vim?|nano) [^|;&]*")
+"""In such a line, `_USES_FILES` has matched an argument, such as `answer.sh`."""
 _REPLACE_NOTE = (
     "This field cannot be changed in an existing object. "
     "`kubectl replace --force -f FILE` deletes the objects in a file and creates them again."
@@ -346,7 +346,9 @@ class TaskSession(Session):
     def _record(self, command: Step, result: Output) -> None:
         lines = [action.text for action in self.actions[command.start : command.end] if action.kind == "line"]
         text = re.sub(r" ?\\\n\s*", " ", "\n".join(lines)).strip()
-        read_paths = self._read_paths if _USES_FILES.search(text.partition("\n")[0][:1000]) else ()
+        first_line = text.partition("\n")[0][:1000]
+        uses_files = _USES_FILES.search(first_line) and not _ONLY_OPENS_FILES.fullmatch(first_line)
+        read_paths = self._read_paths if uses_files else ()
         absolute = self.cluster.workspace.absolute
         used_files = {path: content for path, content in self._texts.items() if absolute(path) in read_paths}
         for path in re.findall(r"> *(\S+)$", text[:1000]):
