@@ -160,12 +160,13 @@ def asks_the_same(task: Task, variant: Variant, version: str) -> bool:
 
 def versions_that_count(task: Task, seed: str, declared: str) -> list[str]:
     """Return the earlier versions whose checks a learner may rely on. Their answer names the *declared* one."""
-    versions = {entry.version for entry in received(task, seed)}
+    assigned = {entry.version for entry in received(task, seed)}
+    versions = [version for version in earlier_versions(task) if version in assigned]
     # A lesson's task comes from the learner's installation, which may be older than the record. The grader leaves
-    # points pending that only the declared version gives.
-    if not task.policy.has_notebook:
-        versions.add(declared)
-    return [version for version in earlier_versions(task) if version in versions]
+    # points pending that only the declared version gives, so it comes last.
+    if not task.policy.has_notebook and declared in earlier_versions(task) and declared not in assigned:
+        versions.append(declared)
+    return versions
 
 
 def regrading_doubt(task: Task, variant: Variant, version: str) -> str:

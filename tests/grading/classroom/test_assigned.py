@@ -128,3 +128,9 @@ def test_every_deadline_that_was_handed_out_is_kept(tmp_path: Path) -> None:
     expected = {("", first.isoformat()), ("", second.isoformat()), ("ada lovelace", second.isoformat())}
     assert assigned.read_deadlines(tmp_path, "lab") == expected
     assert assigned.read_deadlines(tmp_path, "exam") == set()
+
+
+def test_an_assigned_version_is_tried_before_one_that_is_only_declared(task: Task, tmp_path: Path) -> None:
+    changed = edited(assign(task, tmp_path), type="practice", earlier_versions={"older": {}, task.version: {}})
+    seed = variant_for(task, "ada", SECRET).seed
+    assert assigned.versions_that_count(changed, seed, "older") == [task.version, "older"]
