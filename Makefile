@@ -1,7 +1,7 @@
 # `make lab` opens the course and `make test` runs the checks. Both install what they need.
 VENV ?= .venv
 BIN := $(VENV)/bin
-PYTHON ?= $(firstword $(foreach name,python3 python3.14 python3.13 python3.12 python3.11,\
+PYTHON ?= $(firstword $(foreach name,python3 python3.15 python3.14 python3.13 python3.12 python3.11,\
 	$(shell $(name) -c 'import sys; sys.version_info >= (3, 11) and print("$(name)")' 2>/dev/null)) python3)
 START = $(PYTHON) start.py --venv $(VENV)
 # The tests start hundreds of processes, each of which would recompile the package without cached bytecode.
