@@ -46,7 +46,7 @@ export class Visitors {
     this.page = element("div", { className: "k8s-lp-page" }, this.error);
     const properties = { className: "k8s-lp-browser", role: "group", "aria-label": "What visitors see" };
     this.browser = element("div", { ...properties, "data-key": "visitors" }, this.address, this.page);
-    this.counts = element("span");
+    this.counts = element("span", { className: "k8s-lp-counts" });
     this.bars = element("div", { className: "k8s-lp-bars" });
     this.glance = element("div", { className: "k8s-lp-glance" });
     this.strip = element("div", { className: "k8s-lp-strip" }, this.glance, this.counts, this.bars);
