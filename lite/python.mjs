@@ -48,6 +48,9 @@ function raiseFailedFileRequests({ FS, ERRNO_CODES }) {
 }
 
 export async function loadPyodide(options) {
+  // Pyodide uses stack switching (JSPI) wherever it exists. The course has no need of it, some browsers lack it, and it
+  // can crash Chromium's tab: https://github.com/pyodide/pyodide/issues/6106
+  delete WebAssembly.Suspending;
   const { fetch } = globalThis;
   globalThis.fetch = watched(fetch);
   try {
