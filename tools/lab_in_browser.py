@@ -209,14 +209,16 @@ def _serving(
 
 
 def _environment(folder: Path) -> dict[str, str]:
-    settings = folder / "jupyter_config_dir" / "labconfig" / "default_setting_overrides.json"
+    configuration = folder / ".jupyter"  # The same as on Binder, where *folder* is the home.
+    settings = configuration / "labconfig" / "default_setting_overrides.json"
     settings.parent.mkdir(parents=True)
     settings.write_text(json.dumps(_SETTINGS), encoding="utf-8")
-    home = {name: str(folder / name.lower()) for name in ("JUPYTER_CONFIG_DIR", "JUPYTER_DATA_DIR", "IPYTHONDIR")}
+    home = {name: str(folder / name.lower()) for name in ("JUPYTER_DATA_DIR", "IPYTHONDIR")}
     path = os.pathsep.join(filter(None, [str(ROOT), os.environ.get("PYTHONPATH", "")]))
     return {
         **os.environ,
         **home,
+        "JUPYTER_CONFIG_DIR": str(configuration),
         "PYTHONPATH": path,
         "JUPYTER_PATH": str(jupyter_data_dir()),
         "JUPYTER_PREFER_ENV_PATH": "1",

@@ -64,7 +64,7 @@ def course_lab(course_server: Lab, page: Page) -> Lab:
         page.request.delete(f"{sessions}/{session['id']}?token={TOKEN}")
     storage = {"origin": course_server.url, "storageTypes": "local_storage,indexeddb"}
     page.context.new_cdp_session(page).send("Storage.clearDataForOrigin", storage)
-    settings_and_workspaces = course_server.work.parent.glob("jupyter_config_dir/lab/*/*")
+    settings_and_workspaces = course_server.work.parent.glob(".jupyter/lab/*/*")
     for path in [*course_server.work.iterdir(), *settings_and_workspaces]:
         if path.is_dir():
             shutil.rmtree(path)
