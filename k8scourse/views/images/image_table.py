@@ -39,4 +39,6 @@ class ImageTable:
         # The first cell is the row header, which must not be empty.
         drawn = [[prose(cell or ("" if index else "–")) for index, cell in enumerate(row)] for row in self.rows]
         sentence = element("p", prose(self.sentence)) if self.sentence else None
-        return view("images", self.title, table(self.headers, drawn, caption=self.title), sentence)
+        # Keyboard users can scroll only what can have the focus.
+        scrolling = element("div", table(self.headers, drawn, caption=self.title), style="overflow-x:auto", tabindex=0)
+        return view("images", self.title, scrolling, sentence)
