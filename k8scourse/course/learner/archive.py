@@ -8,6 +8,7 @@ An archive of work has the paths of the working folder. A submission is the part
     *.md               notes and written answers
     assignments/       the assignments that the learner has opened
     preferences.json   the path that they chose through the course
+    unsaved/           edits that the browser could not save, which the learner copies back by hand
 
 An archive is hostile input. Everything in it is validated before the first file is written. Restoring never puts a
 Python module next to a notebook, and never adds a code cell: other code than the course's comes back as text.
@@ -78,6 +79,7 @@ MAX_TOTAL_BYTES = 128 * 1024 * 1024
 MAX_PATH_BYTES = 200
 
 PROGRESS_PATH = "my-work/progress.json"
+UNSAVED_FOLDER = "unsaved/"
 _LESSON_FILES = f"notebooks/{FILES_FOLDER}/"
 _AS_TEXT = "Its code is in raw cells, which do not run. Read a cell before you change its type to Code."
 
@@ -97,7 +99,7 @@ class Restored:
     written: list[str] = field(default_factory=list)
     """The files that were added or changed, relative to the working folder."""
     notes: list[str] = field(default_factory=list)
-    """A summary, followed by a sentence for each file that was restored under another name."""
+    """A summary, followed by a sentence for each file that was not restored under its own name."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -281,6 +283,8 @@ def restore_work(archive: bytes, folder: Path) -> Restored:
         OSError: If a file cannot be read or written.
     """
     files = _read_archive(archive)
+    unsaved = [f"{name} is an edit that was not saved. Copy it from the zip file." for name in files if not _kind(name)]
+    files = {name: content for name, content in files.items() if _kind(name)}
     _check_targets(folder, files)
     merge = _Merge(folder, files)
     try:
@@ -293,7 +297,7 @@ def restore_work(archive: bytes, folder: Path) -> Restored:
         progress.merge(json.loads(files[PROGRESS_PATH]))
     solved = sum(entry.get("solved", False) and "points" in entry for entry in progress.read().values())
     summary = f"Files added or updated: {len(merge.writes)}. Tasks solved: {solved}."
-    return Restored(list(merge.writes), [summary, *merge.notes])
+    return Restored(list(merge.writes), [summary, *merge.notes, *unsaved])
 
 
 def _is_safe_path(name: str) -> bool:
@@ -307,7 +311,7 @@ def _is_safe_path(name: str) -> bool:
 
 
 def _kind(name: str) -> Kind | None:
-    """Return what a path in the working folder holds, or None if it may not be in an archive."""
+    """Return what a path in the working folder holds, or None if it may not be restored."""
     if not _is_safe_path(name):
         return None
     parts = name.split("/")
@@ -353,7 +357,8 @@ def _check_members(members: list[zipfile.ZipInfo]) -> None:
         is_file = stat.S_IFMT(member.external_attr >> 16) in (0, stat.S_IFREG)
         # The other methods decompress without a limit.
         is_bounded = member.compress_type in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
-        if not is_file or not is_bounded or _kind(member.filename) is None:
+        is_unsaved = member.filename.startswith(UNSAVED_FOLDER) and _is_safe_path(member.filename)
+        if not is_file or not is_bounded or not (is_unsaved or _kind(member.filename)):
             name = member.filename[:MAX_PATH_BYTES]
             raise ArchiveError(f"{name!r} is not course work; use the file from Download my work")
     # Some file systems ignore case and Unicode normalization.

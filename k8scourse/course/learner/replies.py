@@ -16,6 +16,7 @@ from typing import Any
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner.archive import (
     PROGRESS_PATH,
+    UNSAVED_FOLDER,
     ArchiveError,
     hand_in,
     open_assignment,
@@ -34,7 +35,7 @@ def download_reply(stored: Mapping[str, str] | None = None, unsaved: Sequence[Se
         archive, notes = pack_work(folder)
     buffer = io.BytesIO(archive)
     for number, (path, text) in enumerate(unsaved, 1):
-        name = f"unsaved/{number}-{PurePosixPath(path).name}"
+        name = f"{UNSAVED_FOLDER}{number}-{PurePosixPath(path).name}"
         with zipfile.ZipFile(buffer, "a") as packed:
             packed.writestr(name, text.encode(errors="replace"))
         notes = [*notes, f"Your latest edit of {path} is not saved in its task. The download has it as {name}."]

@@ -265,6 +265,15 @@ def test_the_files_of_a_browser_are_packed_and_merged_like_a_folder(home: Path, 
     assert NOTEBOOK not in reply["files"]
 
 
+def test_a_download_with_unsaved_text_is_restored(home: Path, binder: Path, pristine: Path) -> None:
+    run_manifest_cell(binder)
+    reply = download_reply(stored_by_browser(binder, pristine), [("web.yaml", "typed"), ("yaml.py", "import os")])
+    restored = restore_work(base64.b64decode(reply["archive"]), home)
+    assert POD in restored.written
+    assert "unsaved/1-web.yaml" in restored.notes[1]
+    assert not (home / "unsaved").exists()
+
+
 def test_each_different_version_of_a_note_gets_one_copy(tmp_path: Path) -> None:
     for text in (b"1", b"2", b"3", b"2", b"1"):
         restore_work(zipped(("a.md", text)), tmp_path)
