@@ -20,6 +20,7 @@ import io
 import json
 import posixpath
 import stat
+import textwrap
 import unicodedata
 import zipfile
 import zlib
@@ -49,6 +50,7 @@ from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.project_files import FILES_SUFFIX
 from k8scourse.course.learner.restored_notebooks import as_text, has_same_code, with_inert_notes
 from k8scourse.course.learner.work_folder import (
+    OUTLINE_FILE,
     PREFERENCES_FILE,
     CourseCopies,
     cell_sources,
@@ -167,19 +169,13 @@ def hand_in(folder: Path, name: str) -> HandIn:
         OSError: If a file cannot be read.
     """
     assignment = find_assignment(folder, name)
-    own_files = list(_files_in(folder / assignment.folder))
-    paths = list(own_files)
+    paths = list(_files_in(folder / assignment.folder))
     for item in assignment.items:
         log = folder / log_name(item)
         paths += [log, log.with_name(log.stem + FILES_SUFFIX), *other_logs(folder, item)]
-    files, notes = _collect(folder, filter(Path.exists, paths))
-    for path in own_files:
-        if (
-            _kind(path.relative_to(folder).as_posix()) is None
-            and not path.name.startswith(".")
-            and path.suffix != ".bak"
-        ):
-            notes.append(f"Left out: {path.name}. If it is a part of your answer, submit it as a separate file.")
+    files, notes, others = _collect(folder, filter(Path.exists, paths))
+    for other in map(posixpath.basename, others):
+        notes.append(f"Left out: {other}. If it is a part of your answer, submit it as a separate file.")
     for item in assignment.items:
         if other_logs(folder, item):
             notes.append(f'You did "{item.title}" with other values. Do it again, or ask your instructor to accept it.')
@@ -199,12 +195,15 @@ def pack_work(folder: Path) -> tuple[bytes, list[str]]:
         folder: The working folder.
 
     Returns:
-        The zip file, and a sentence for each file that was left out because it could not be restored.
+        The zip file, and sentences about the files that were left out because they could not be restored.
 
     Raises:
         OSError: If a file cannot be read.
     """
-    files, notes = _collect(folder, _files_in(folder))
+    files, notes, others = _collect(folder, _files_in(folder))
+    if others:
+        listed = textwrap.shorten(", ".join(others), 2 * MAX_PATH_BYTES, placeholder=" and more")
+        notes.append(f"Left out: {listed}. To include a file of your own, move it into {_LESSON_FILES}.")
     for name in list(files):
         if _kind(name) == "assignment":  # Some learners submit this file.
             _add_receipt(folder, files, parse_assignment(json.loads(files[name])), checks=False)
@@ -230,9 +229,11 @@ def _zip(files: Mapping[str, bytes]) -> bytes:
     return archive.getvalue()
 
 
-def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], list[str]]:
+def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], list[str], list[str]]:
+    """Return the work by name, a note on each part of it that is left out, and the learner's other files."""
     files: dict[str, bytes] = {}
     notes: list[str] = []
+    others: list[str] = []
     total = 0
     copies = CourseCopies(folder)
     for path in paths:
@@ -240,8 +241,12 @@ def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], lis
         if "/my-work/" in name and name.endswith(".jsonl") and _kind(name) is None:
             expected = name[name.rindex("/my-work/") + 1 :]
             notes.append(f"Left out: {name} is from another working folder. To include it, move it to {expected}.")
-        is_work = name.startswith(_LESSON_FILES) or name.endswith(".ipynb") or _kind(name)
-        if not is_work or copies.is_unchanged(name):
+            continue
+        if name == OUTLINE_FILE or (path.is_file() and copies.is_unchanged(name)):
+            continue
+        if not (name.startswith(_LESSON_FILES) or name.endswith(".ipynb") or _kind(name)):
+            if not path.name.startswith(".") and path.suffix != ".bak":
+                others.append(name)
             continue
         try:
             if path.is_symlink() or not path.is_file() or _kind(name) is None:
@@ -254,7 +259,7 @@ def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], lis
             continue
         total += len(content)
         files[name] = content
-    return files, notes
+    return files, notes, others
 
 
 def _files_in(folder: Path) -> Iterator[Path]:

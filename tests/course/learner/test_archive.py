@@ -290,7 +290,21 @@ def test_a_download_names_the_work_that_it_leaves_out(tmp_path: Path) -> None:
     assert notes == [
         "Left out: b.ipynb is damaged.",
         "Left out: old/my-work/e.jsonl is from another working folder. To include it, move it to my-work/e.jsonl.",
+        "Left out: c.py. To include a file of your own, move it into notebooks/files/.",
     ]
+
+
+def test_a_manifest_beside_a_notebook_is_named_until_it_is_moved(home: Path, binder: Path) -> None:
+    Attempt.open(TASK, binder).check()
+    run_manifest_cell(binder)
+    manifest = binder / "notebooks/manifest.yaml"
+    manifest.write_text("mine")
+    (note,) = pack_work(binder)[1]
+    assert "notebooks/manifest.yaml" in note
+    manifest.rename(binder / "notebooks/files/manifest.yaml")
+    archive, notes = pack_work(binder)
+    assert notes == []
+    assert "notebooks/files/manifest.yaml" in restore_work(archive, home).written
 
 
 def question_file(**changes: str) -> bytes:
