@@ -108,7 +108,7 @@ def _exercise_table(statistics: Sequence[ExerciseStatistics]) -> Table:
         statistics = sorted(statistics, key=lambda item: (item.mean or 0) / (item.exercise.points or 1))[:MAX_ROWS]
     table = Table(title=title, title_justify="left", caption=MEAN_NOTE, caption_justify="left")
     table.add_column("Exercise", overflow="fold")
-    for name in ("Mean", "Answered", "Missing", "Pending", "Late"):
+    for name in ("Mean", "Answered", "Missing", "Pending", "Late\npenalty"):
         table.add_column(name, justify="right")
     table.add_column("Most common misconception", max_width=44, no_wrap=True)
     for item in statistics:
