@@ -568,6 +568,8 @@ def test_tab_neither_stops_behind_pinned_goals_nor_skips_them(page: Page, course
             break
     assert stops[-2:] == ["Hint", "Check"]
     expect(pinned).to_be_hidden()
+    page.get_by_role("button", name="Download my work").focus()
+    expect(page.locator(":focus-visible")).to_have_css("outline-offset", "2px")
 
 
 @pytest.mark.long
