@@ -46,8 +46,6 @@ export class Lesson {
   #editTimer;
   /** What waits for a kernel. @type {((protocol: import("./protocol.js").Protocol) => void)[]} */
   #waiting = [];
-  /** What waits only while a kernel is starting. @type {((value?: undefined) => void)[]} */
-  #afterStart = [];
 
   /**
    * @param {NotebookPanel} panel
@@ -272,22 +270,8 @@ export class Lesson {
   /** Starts to wait for a kernel, or goes on waiting after a sign of progress. */
   #expectKernel() {
     clearTimeout(this.#startTimer);
-    this.#startTimer = setTimeout(() => {
-      this.#endStart();
-      this.#setInterruption("slow");
-    }, SLOW_MS);
+    this.#startTimer = setTimeout(() => this.#setInterruption("slow"), SLOW_MS);
     this.#setInterruption(undefined);
-  }
-
-  #endStart() {
-    clearTimeout(this.#startTimer);
-    this.#startTimer = undefined;
-    for (const resolve of this.#afterStart.splice(0)) resolve();
-  }
-
-  /** Waits until a kernel that is starting is ready, has failed or has become slow, or until the lesson is closed. */
-  async waitForStart() {
-    if (this.#startTimer) await new Promise((resolve) => this.#afterStart.push(resolve));
   }
 
   #followDownload({ bytes, hasFailed }) {
@@ -304,7 +288,7 @@ export class Lesson {
   }
 
   #dropKernel() {
-    this.#endStart();
+    clearTimeout(this.#startTimer);
     const { protocol } = this;
     this.protocol = null;
     protocol?.close();

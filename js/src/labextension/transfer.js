@@ -186,8 +186,6 @@ export class Transfer {
 
   /** Saves everything, and calls a function of replies.py with the arguments that `prepare` returns then. */
   async #request(action, prepare) {
-    // A second kernel would compete with this one, and time out on a slow computer or network.
-    await this.#navigator.currentLesson?.waitForStart();
     await this.#saveDocuments();
     return this.#withKernel(async (protocol) => {
       await protocol.ask("follow"); // A running command may still write a file.

@@ -6,7 +6,6 @@ import { EditQueue, pageEdits } from "../../src/edits.js";
 import { editAnswer } from "../../src/labextension/assignment-dialogs.js";
 import { BrowserFiles, toBase64 } from "../../src/labextension/browser-files.js";
 import { h } from "../../src/labextension/elements.js";
-import { SLOW_MS } from "../../src/labextension/protocol.js";
 import { reportProblem } from "../../src/labextension/report.js";
 import { ownerOf, RESEND_MS } from "../../src/labextension/save-status.js";
 import { Transfer } from "../../src/labextension/transfer.js";
@@ -90,25 +89,6 @@ describe("downloading and restoring", () => {
       [[], [], []],
     );
   });
-
-  for (const [outcome, endStart, usesLessonKernel] of [
-    ["is ready", (lesson) => setKernelStatus(lesson, "idle"), true],
-    ["crashes", (lesson) => setKernelStatus(lesson, "autorestarting"), false],
-    ["is slow", () => elapse(SLOW_MS), false],
-    ["is closed", (lesson) => lesson.panel.dispose(), false],
-  ]) {
-    test(`a download waits until a starting lesson ${outcome}`, async () => {
-      const { transfer, open, requests } = await startTransfer();
-      const lesson = await open("01-run");
-      await setKernelStatus(lesson, "restarting");
-      void transfer.download();
-      await elapse();
-      assert.deepEqual([requests, notifications()], [[], ["Collecting your work…"]]);
-      await endStart(lesson);
-      await elapse();
-      assert.deepEqual([downloads.length, kernelOf(lesson).asked("transfer").length > 0], [1, usesLessonKernel]);
-    });
-  }
 
   test("restoring reloads the progress, the workbenches, and only the notebooks that were written", async () => {
     const { transfer, open, course, contents, requests } = await startTransfer({
