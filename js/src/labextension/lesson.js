@@ -46,6 +46,8 @@ export class Lesson {
   #editTimer;
   /** What waits for a kernel. @type {((protocol: import("./protocol.js").Protocol) => void)[]} */
   #waiting = [];
+  /** What waits only while a kernel is starting. @type {((value?: undefined) => void)[]} */
+  #afterStart = [];
 
   /**
    * @param {NotebookPanel} panel
@@ -270,8 +272,22 @@ export class Lesson {
   /** Starts to wait for a kernel, or goes on waiting after a sign of progress. */
   #expectKernel() {
     clearTimeout(this.#startTimer);
-    this.#startTimer = setTimeout(() => this.#setInterruption("slow"), SLOW_MS);
+    this.#startTimer = setTimeout(() => {
+      this.#endStart();
+      this.#setInterruption("slow");
+    }, SLOW_MS);
     this.#setInterruption(undefined);
+  }
+
+  #endStart() {
+    clearTimeout(this.#startTimer);
+    this.#startTimer = undefined;
+    for (const resolve of this.#afterStart.splice(0)) resolve();
+  }
+
+  /** Waits until a kernel that is starting is ready, has failed or has become slow, or until the lesson is closed. */
+  async waitForStart() {
+    while (this.#startTimer) await new Promise((resolve) => this.#afterStart.push(resolve));
   }
 
   #followDownload({ bytes, hasFailed }) {
@@ -288,7 +304,7 @@ export class Lesson {
   }
 
   #dropKernel() {
-    clearTimeout(this.#startTimer);
+    this.#endStart();
     const { protocol } = this;
     this.protocol = null;
     protocol?.close();
@@ -397,7 +413,7 @@ export class Lesson {
     this.#presenter.showProgress();
   }
 
-  /** Replaces all cells, and starts again with a new cluster. */
+  /** Replaces all cells, and starts again with a new cluster. `waitForStart` waits for its kernel. */
   async reset(cells) {
     if (this.#interruption === "elsewhere") await this.#takeBack();
     this.docks.task?.close();
@@ -407,7 +423,7 @@ export class Lesson {
     this.panel.content.activeCellIndex = 0;
     void this.panel.content.scrollToItem(0);
     this.#openDocks();
-    await this.#connection.restart();
+    void this.#connection.restart();
   }
 
   writeAnswers(answers) {

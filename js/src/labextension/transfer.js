@@ -25,6 +25,8 @@ export class Transfer {
   #navigator;
   #browserFiles;
   #checked = new WeakSet();
+  /** @type {Promise<unknown>} */
+  #lastTurn = Promise.resolve();
 
   /**
    * @param {JupyterFrontEnd} app
@@ -42,7 +44,7 @@ export class Transfer {
       const isInCourse = course.pageAt(lesson.path);
       if (isInCourse && !lesson.protocol) return;
       this.#checked.add(lesson);
-      if (isInCourse) void this.#update(lesson);
+      if (isInCourse) void this.#inTurn(() => this.#update(lesson));
       else if (lesson.panel.context.model.getMetadata(VERSION_KEY)) this.#leadOn(lesson);
     });
   }
@@ -52,7 +54,7 @@ export class Transfer {
       stored: await this.#browserFiles?.read(),
       unsaved: unsavedEdits().map(({ path, text }) => [path, text]),
     });
-    const request = () => this.#request("download", collect);
+    const request = () => this.#inTurn(() => this.#request("download", collect));
     const reply = await announce("Collecting your work…", "Your work was not downloaded", request);
     if (!reply) return;
     saveFile(`k8scourse-work-${new Date().toISOString().slice(0, 10)}.zip`, reply.archive);
@@ -63,10 +65,9 @@ export class Transfer {
 
   restore() {
     chooseFile(".zip", "restore", async (_, encoded) => {
-      const reply = await announce("Restoring your work…", "Your work was not restored", () => this.#merge(encoded));
-      if (!reply) return;
-      await this.#showChanges(reply);
-      await report("Your work is restored", reply.notes);
+      const request = () => this.#changeFiles(() => this.#merge(encoded));
+      const reply = await announce("Restoring your work…", "Your work was not restored", request);
+      if (reply) await report("Your work is restored", reply.notes);
     });
   }
 
@@ -95,11 +96,8 @@ export class Transfer {
     // Any name is accepted, because an LMS or a browser may have changed the extension.
     chooseFile("", "open", async (name, encoded) => {
       const known = this.#course.assignments;
-      const reply = await askForId(name, known[0]?.learner, async (id) => {
-        const opened = await this.#request("open", () => ({ encoded, learner: id }));
-        await this.#showChanges(opened);
-        return opened;
-      });
+      const request = (learner) => this.#changeFiles(() => this.#request("open", () => ({ encoded, learner })));
+      const reply = await askForId(name, known[0]?.learner, request);
       if (!reply) return;
       const folder = PathExt.join(this.#course.root, reply.folder);
       if (known.some((assignment) => assignment.folder === folder)) await report("The assignment is open", reply.notes);
@@ -117,20 +115,24 @@ export class Transfer {
       if (lesson) throw new Error(lesson.saveError);
       return { name: PathExt.basename(assignment.folder) };
     };
-    const request = () => this.#request("hand_in", requireSaved);
+    const request = () => this.#inTurn(() => this.#request("hand_in", requireSaved));
     const reply = await announce("Collecting your answers…", "Your answers were not collected", request);
     if (reply) confirmHandIn(assignment, reply, () => saveFile(reply.name, reply.archive));
   }
 
-  /** Shows the files that the kernel has written. */
-  async #showChanges(reply) {
-    await this.#course.reload();
-    for (const lesson of this.#navigator.lessons) {
-      if (reply.written.some((path) => PathExt.join(this.#course.root, path) === lesson.path)) {
-        await lesson.reload();
+  /** Makes a request that writes files, shows them, and returns the reply. */
+  #changeFiles(request) {
+    return this.#inTurn(async () => {
+      const reply = await request();
+      await this.#course.reload();
+      for (const lesson of this.#navigator.lessons) {
+        if (reply.written.some((path) => PathExt.join(this.#course.root, path) === lesson.path)) {
+          await lesson.reload();
+        }
+        void lesson.reconnect();
       }
-      void lesson.reconnect();
-    }
+      return reply;
+    });
   }
 
   /**
@@ -146,14 +148,17 @@ export class Transfer {
     });
     if (!button.accept) return;
     const name = PathExt.relative(this.#course.root, lesson.path);
-    const request = () => this.#request("original", () => ({ name }));
-    const reply = await announce("Resetting the lesson…", "The lesson was not reset", request);
-    if (reply) await lesson.reset(reply.cells);
+    const reset = async () => {
+      const { cells } = await this.#request("original", () => ({ name }));
+      await lesson.reset(cells);
+    };
+    await announce("Resetting the lesson…", "The lesson was not reset", () => this.#inTurn(reset));
   }
 
   /** Replaces a lesson or exercise that has been corrected since it was copied. A copy with edits is kept beside it. */
   async #update(lesson) {
     const { panel } = lesson;
+    if (panel.isDisposed) return;
     const name = PathExt.relative(this.#course.root, lesson.path);
     const version = this.#course.outline.versions?.[name];
     if (!version || version === panel.context.model.getMetadata(VERSION_KEY)) return;
@@ -184,8 +189,17 @@ export class Transfer {
     lesson.panel.disposed.connect(() => Notification.dismiss(notification));
   }
 
+  /** Runs `action` after the earlier ones. Some end with a new connection or kernel, which would cut off the others. */
+  #inTurn(action) {
+    const result = this.#lastTurn.then(action);
+    this.#lastTurn = result.catch(() => {});
+    return result;
+  }
+
   /** Saves everything, and calls a function of replies.py with the arguments that `prepare` returns then. */
   async #request(action, prepare) {
+    // A second kernel would compete with this one, and time out on a slow computer or network.
+    await this.#navigator.currentLesson?.waitForStart();
     await this.#saveDocuments();
     return this.#withKernel(async (protocol) => {
       await protocol.ask("follow"); // A running command may still write a file.

@@ -6,6 +6,7 @@ import { EditQueue, pageEdits } from "../../src/edits.js";
 import { editAnswer } from "../../src/labextension/assignment-dialogs.js";
 import { BrowserFiles, toBase64 } from "../../src/labextension/browser-files.js";
 import { h } from "../../src/labextension/elements.js";
+import { SLOW_MS } from "../../src/labextension/protocol.js";
 import { reportProblem } from "../../src/labextension/report.js";
 import { ownerOf, RESEND_MS } from "../../src/labextension/save-status.js";
 import { Transfer } from "../../src/labextension/transfer.js";
@@ -88,6 +89,35 @@ describe("downloading and restoring", () => {
       [downloads, kernelOf(lesson).asked("transfer"), app.serviceManager.sessions.running()],
       [[], [], []],
     );
+  });
+
+  for (const [outcome, endStart, usesLessonKernel] of [
+    ["is ready", (lesson) => setKernelStatus(lesson, "idle"), true],
+    ["crashes", (lesson) => setKernelStatus(lesson, "autorestarting"), false],
+    ["is slow", () => elapse(SLOW_MS), false],
+    ["is closed", (lesson) => lesson.panel.dispose(), false],
+  ]) {
+    test(`a download waits until a starting lesson ${outcome}`, async () => {
+      const { transfer, open, requests } = await startTransfer();
+      const lesson = await open("01-run");
+      await setKernelStatus(lesson, "restarting");
+      void transfer.download();
+      await elapse();
+      await setKernelStatus(lesson, "restarting"); // One restart can be reported several times.
+      assert.deepEqual([requests, notifications()], [[], ["Collecting your work…"]]);
+      await endStart(lesson);
+      await elapse();
+      assert.deepEqual([downloads.length, kernelOf(lesson).asked("transfer").length > 0], [1, usesLessonKernel]);
+    });
+  }
+
+  test("a failed download does not hold up the next one", async () => {
+    const reply = { error: "No space." };
+    const { transfer } = await startTransfer(reply);
+    await transfer.download();
+    reply.error = "";
+    await transfer.download();
+    assert.equal(downloads.length, 1);
   });
 
   test("restoring reloads the progress, the workbenches, and only the notebooks that were written", async () => {
@@ -219,6 +249,38 @@ describe("resetting and updating a page", () => {
     assert.deepEqual(requests, [["update", { name }]]);
     assert.deepEqual([sourcesIn(panel), panel.context.model.getMetadata("k8scourse_version")], [["Corrected"], "2"]);
     assert.deepEqual(notifications(), ["This page was updated. Your earlier copy is copy.ipynb. Your tasks are kept."]);
+  });
+
+  for (const change of ["an update", "Reset"]) {
+    test(`a download during ${change} waits for the new kernel`, async () => {
+      const { transfer, course, open, responses } = await startTransfer();
+      responses.transfer = async () => {
+        await new Promise((resolve) => setTimeout(resolve, 100));
+        return { cells, archive: btoa("zip"), notes: [] };
+      };
+      if (change === "an update") course.outline.versions = { [name]: "2" };
+      const lesson = await open("01-run");
+      shown.choice = "Reset";
+      if (change === "Reset") void transfer.reset(lesson);
+      await elapse();
+      void transfer.download();
+      for (const time of [0, 100, 100]) await elapse(time);
+      assert.deepEqual(
+        [sourcesIn(lesson.panel), downloads.length, kernelOf(lesson).asked("transfer").length],
+        [["Corrected"], 1, 1],
+      );
+    });
+  }
+
+  test("a page that is closed while its update waits for a download is left alone", async () => {
+    const { transfer, course, open, responses } = await startTransfer();
+    responses.transfer = mock.fn(() => new Promise((resolve) => setTimeout(resolve, 100, { error: "No space." })));
+    course.outline.versions = { [name]: "2" };
+    void transfer.download();
+    await elapse();
+    (await open("01-run")).panel.dispose();
+    await elapse(100);
+    assert.deepEqual([responses.transfer.mock.callCount(), notifications()], [1, []]);
   });
 
   test("an update starts again if the learner types meanwhile", async () => {
