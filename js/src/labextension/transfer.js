@@ -25,8 +25,8 @@ export class Transfer {
   #navigator;
   #browserFiles;
   #checked = new WeakSet();
-  /** @type {Promise<unknown>} */
-  #lastTurn = Promise.resolve();
+  /** Each lesson's latest transfer. @type {WeakMap<object, Promise<unknown>>} */
+  #lastTurns = new WeakMap();
 
   /**
    * @param {JupyterFrontEnd} app
@@ -54,7 +54,7 @@ export class Transfer {
       stored: await this.#browserFiles?.read(),
       unsaved: unsavedEdits().map(({ path, text }) => [path, text]),
     });
-    const request = () => this.#inTurn(() => this.#request("download", collect));
+    const request = () => this.#pack("download", collect);
     const reply = await announce("Collecting your work…", "Your work was not downloaded", request);
     if (!reply) return;
     saveFile(`k8scourse-work-${new Date().toISOString().slice(0, 10)}.zip`, reply.archive);
@@ -115,9 +115,20 @@ export class Transfer {
       if (lesson) throw new Error(lesson.saveError);
       return { name: PathExt.basename(assignment.folder) };
     };
-    const request = () => this.#inTurn(() => this.#request("hand_in", requireSaved));
+    const request = () => this.#pack("hand_in", requireSaved);
     const reply = await announce("Collecting your answers…", "Your answers were not collected", request);
     if (reply) confirmHandIn(assignment, reply, () => saveFile(reply.name, reply.archive));
+  }
+
+  /** Makes a request for an archive. It is repeated if the learner leaves the lesson, which ends its kernel. */
+  async #pack(action, prepare) {
+    const lesson = this.#navigator.currentLesson;
+    try {
+      return await this.#inTurn(() => this.#request(action, prepare));
+    } catch (error) {
+      if (!lesson?.panel.isDisposed) throw error;
+      return this.#pack(action, prepare);
+    }
   }
 
   /** Makes a request that writes files, shows them, and returns the reply. */
@@ -152,7 +163,7 @@ export class Transfer {
       const { cells } = await this.#request("original", () => ({ name }));
       await lesson.reset(cells);
     };
-    await announce("Resetting the lesson…", "The lesson was not reset", () => this.#inTurn(reset));
+    await announce("Resetting the lesson…", "The lesson was not reset", () => this.#inTurn(reset), lesson.panel);
   }
 
   /** Replaces a lesson or exercise that has been corrected since it was copied. A copy with edits is kept beside it. */
@@ -189,10 +200,11 @@ export class Transfer {
     lesson.panel.disposed.connect(() => Notification.dismiss(notification));
   }
 
-  /** Runs `action` after the earlier ones. Some end with a new connection or kernel, which would cut off the others. */
+  /** Runs `action` after the current lesson's earlier ones, because some end with a new connection or kernel. */
   #inTurn(action) {
-    const result = this.#lastTurn.then(action);
-    this.#lastTurn = result.catch(() => {});
+    const owner = this.#navigator.currentLesson ?? this;
+    const result = Promise.allSettled([this.#lastTurns.get(owner)]).then(action);
+    this.#lastTurns.set(owner, result);
     return result;
   }
 

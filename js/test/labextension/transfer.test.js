@@ -44,6 +44,7 @@ function upload(action, size = 3) {
 
 const typeEdit = (notebook, file) => pageEdits().type(ownerOf(notebook, "pods/create"), file, "", "new");
 const downloaded = () => Promise.all(downloads.map(async ({ name, blob }) => [name, await blob.text()]));
+const neverRespond = () => new Promise(() => {});
 const notifications = () => shown.notifications.map(({ message }) => message);
 
 describe("downloading and restoring", () => {
@@ -110,6 +111,27 @@ describe("downloading and restoring", () => {
       assert.deepEqual([downloads.length, kernelOf(lesson).asked("transfer").length > 0], [1, usesLessonKernel]);
     });
   }
+
+  test("a download goes on when the learner leaves the lesson", async () => {
+    const { transfer, open, responses } = await startTransfer();
+    await open("01-run");
+    mock.method(responses, "transfer", neverRespond, { times: 1 });
+    void transfer.download();
+    await elapse();
+    await open("03-labels");
+    assert.deepEqual([downloads.length, shown.dialogs], [1, []]);
+  });
+
+  test("a stuck lesson does not hold up a download from the Sandbox", async () => {
+    const { transfer, open, responses } = await startTransfer();
+    mock.method(responses, "transfer", neverRespond, { times: 1 });
+    for (const page of ["01-run", "sandbox"]) {
+      await open(page);
+      void transfer.download();
+      await elapse();
+    }
+    assert.equal(downloads.length, 1);
+  });
 
   test("a failed download does not hold up the next one", async () => {
     const reply = { error: "No space." };
@@ -273,14 +295,15 @@ describe("resetting and updating a page", () => {
   }
 
   test("a page that is closed while its update waits for a download is left alone", async () => {
-    const { transfer, course, open, responses } = await startTransfer();
-    responses.transfer = mock.fn(() => new Promise((resolve) => setTimeout(resolve, 100, { error: "No space." })));
+    const { app, course, navigator, open, responses, requests } = await startTransfer();
+    const lesson = await open("01-run");
+    await setKernelStatus(lesson, "restarting");
     course.outline.versions = { [name]: "2" };
-    void transfer.download();
-    await elapse();
-    (await open("01-run")).panel.dispose();
-    await elapse(100);
-    assert.deepEqual([responses.transfer.mock.callCount(), notifications()], [1, []]);
+    mock.method(responses, "transfer", neverRespond, { times: 1 });
+    void new Transfer(app, course, navigator).download(); // Unlike the first, it has yet to check the page.
+    await setKernelStatus(lesson, "idle");
+    await open("03-labels");
+    assert.deepEqual([requests, notifications()], [[["download", { unsaved: [] }]], []]);
   });
 
   test("an update starts again if the learner types meanwhile", async () => {
