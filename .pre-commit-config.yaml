@@ -35,7 +35,7 @@ repos:
         types: [python]
       - id: javascript
         name: JavaScript
-        entry: .venv/bin/python tools/lint_js.py
+        entry: .venv/bin/python -m tools.checks.lint_js
         language: system
         pass_filenames: false
         types: [javascript]

@@ -38,20 +38,20 @@ dev:
 	@$(START) --install test
 
 check: dev
-	@$(BIN)/python tools/run_checks.py check --since "$(SINCE)" $(if $(BUDGET),--seconds $(BUDGET))
+	@$(BIN)/python -m tools.checks.run check --since "$(SINCE)" $(if $(BUDGET),--seconds $(BUDGET))
 
 test: dev
-	@$(BIN)/python tools/run_checks.py test
+	@$(BIN)/python -m tools.checks.run test
 
 # `.ci/run` calls this after it has installed the programs that the tests need.
 ci: dev
-	@$(BIN)/python tools/run_checks.py ci --since "$(SINCE)"
+	@$(BIN)/python -m tools.checks.run ci --since "$(SINCE)"
 
 nightly: dev
-	@BIN="$(BIN)" PYTHON="$(PYTHON)" tools/nightly.sh $(ONLY)
+	@BIN="$(BIN)" PYTHON="$(PYTHON)" tools/checks/nightly.sh $(ONLY)
 
 lessons: dev
-	@$(BIN)/python tools/update_lessons.py $(if $(ALL),--all) $(if $(SINCE),--since $(SINCE))
+	@$(BIN)/python -m tools.lessons.update $(if $(ALL),--all) $(if $(SINCE),--since $(SINCE))
 
 lint: dev
 	@$(BIN)/ruff check --quiet .
@@ -59,25 +59,25 @@ lint: dev
 	@$(BIN)/lint-imports >/dev/null || $(BIN)/lint-imports
 	@found=$$($(BIN)/radon cc --min D --show-complexity $(PLAIN_PACKAGES)) && [ -z "$$found" ] || \
 		{ echo "$$found"; echo "These functions have a complexity above 20. Give their steps names of their own."; exit 1; }
-	@$(BIN)/python tools/lint_js.py
+	@$(BIN)/python -m tools.checks.lint_js
 
 types: dev
 	@$(BIN)/pyright --pythonpath $(BIN)/python
-	@$(BIN)/python tools/lint_js.py --types
+	@$(BIN)/python -m tools.checks.lint_js --types
 
 format: dev
 	@$(BIN)/ruff check --quiet --fix .
 	@$(BIN)/ruff format --quiet .
-	@$(BIN)/python tools/lint_js.py --write
+	@$(BIN)/python -m tools.checks.lint_js --write
 
 figures: dev
 	@node js/figures.mjs notebooks/figures/*.dot docs/images/*.dot
 
 pictures: dev
-	@$(BIN)/python tools/readme_pictures.py
-	@$(BIN)/python tools/widget_gallery.py
-	@$(BIN)/python tools/lesson_stills.py
-	@$(BIN)/python tools/experiment_stills.py
+	@$(BIN)/python -m tools.screenshots.readme
+	@$(BIN)/python -m tools.screenshots.widget_gallery
+	@$(BIN)/python -m tools.screenshots.lessons
+	@$(BIN)/python -m tools.screenshots.experiments
 
 lock:
 	@PATH="$(BIN):$$PATH" uv pip compile pyproject.toml --all-extras --group build --group binder --universal --python-version 3.11 \
@@ -88,17 +88,17 @@ lock:
 
 lite:
 	@$(START) --install grading,lite,docs
-	@$(BIN)/python tools/build_site.py
+	@$(BIN)/python -m tools.build.static_site
 
 docs:
 	@$(START) --install test,docs
 	@NO_MKDOCS_2_WARNING=1 $(BIN)/python -m mkdocs build --strict && echo "The documentation is in dist/docs."
 
 transfer: dev
-	@$(BIN)/python tools/check_transfer.py $(if $(REAL),--kubeconfig $(REAL))
+	@$(BIN)/python -m tools.parity.transfer $(if $(REAL),--kubeconfig $(REAL))
 
 parity: dev
-	@$(BIN)/python tools/parity_scenarios.py $(REAL) --write; found=$$?; [ $$found -le 1 ] && $(BIN)/python tools/parity.py $(firstword $(REAL)) --write && exit $$found
+	@$(BIN)/python -m tools.parity.scenarios $(REAL) --write; found=$$?; [ $$found -le 1 ] && $(BIN)/python -m tools.parity.responses $(firstword $(REAL)) --write && exit $$found
 
 bench: dev
 	@missed=0; for name in $(BENCHMARKS); do echo "== $$name"; $(BIN)/python -m benchmarks.$$name || missed=1; done; exit $$missed

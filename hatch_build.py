@@ -52,8 +52,8 @@ class CourseBuildHook(BuildHookInterface[Any]):
 
 
 def _load(root: str, name: str) -> ModuleType:
-    """Load a module from tools/ by path, because it is not importable in an isolated build."""
-    spec = importlib.util.spec_from_file_location(f"k8scourse_{name}", Path(root, "tools", f"{name}.py"))
+    """Load a module from tools/build by path, because it is not importable in an isolated build."""
+    spec = importlib.util.spec_from_file_location(f"k8scourse_{name}", Path(root, "tools", "build", f"{name}.py"))
     assert spec is not None and spec.loader is not None  # noqa: S101 - a file path always has a loader
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)

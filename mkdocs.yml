@@ -16,13 +16,13 @@ theme:
   - {media: "(prefers-color-scheme: dark)", scheme: slate, primary: custom, accent: custom}
 extra_css: [theme.css]
 extra_javascript: [theme.js]
-hooks: [tools/docs_pages.py] # generated pages
+hooks: [tools/build/docs_pages.py] # generated pages
 plugins:
 - search
 - mkdocstrings:
     handlers:
       python:
-        options: {extensions: [tools/docs_examples.py], show_source: false, show_root_heading: true, show_root_full_path: false, heading_level: 2, members_order: source, inherited_members: true, filters: ["!^_", "^__init__$"]}
+        options: {extensions: [tools/build/docs_examples.py], show_source: false, show_root_heading: true, show_root_full_path: false, heading_level: 2, members_order: source, inherited_members: true, filters: ["!^_", "^__init__$"]}
 markdown_extensions: [tables, md_in_html, toc, pymdownx.highlight, pymdownx.superfences]
 validation:
   links: {anchors: warn}

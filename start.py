@@ -76,7 +76,7 @@ def find_uv(venv: Path) -> str:
 
 def install(venv: Path, extras: str) -> None:
     """Install the project in editable mode with locked dependencies, unless the installation is current."""
-    from tools import bundle
+    from tools.build import bundle
 
     create(venv)
     inputs = b"".join((ROOT / name).read_bytes() for name in ("pyproject.toml", "hatch_build.py", LOCK))

@@ -11,13 +11,10 @@ from collections.abc import Sequence
 from pathlib import Path
 from statistics import median
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tools"))
-
-from lab_in_browser import notebook_of, running_browser, running_lab
-from widget_gallery import example
-from workbench_in_browser import WorkbenchPage
-
 from benchmarks.measure import Measurement, report
+from tools.browser.lab import notebook_of, running_browser, running_lab
+from tools.browser.workbench import WorkbenchPage
+from tools.screenshots.widget_gallery import example
 
 EDITS = 40
 DEBOUNCE = 200  # milliseconds, as in js/src/editor/lint.js

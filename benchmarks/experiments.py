@@ -9,11 +9,6 @@ from functools import partial
 from pathlib import Path
 from statistics import median
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tools"))
-
-from experiment_in_browser import ExperimentPage
-from lab_in_browser import TOKEN, running_browser, running_course
-
 from benchmarks.measure import Measurement, best_of, report
 from benchmarks.opening import CLOSE_NOTEBOOKS, open_start_page
 from k8scourse.course.learner.attempt import Attempt
@@ -22,6 +17,8 @@ from k8scourse.course.loader import experiment_ids, find_experiment
 from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.widgets.experiment import ExperimentWidget
+from tools.browser.experiment import ExperimentPage
+from tools.browser.lab import TOKEN, running_browser, running_course
 
 _OPEN = "(path) => void jupyterapp.commands.execute('docmanager:open', { path })"
 _ROUND_TRIP = """async () => {

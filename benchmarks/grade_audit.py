@@ -16,8 +16,6 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
-
 from benchmarks.answers import learner_id
 from benchmarks.measure import Measurement, child_cpu_seconds, report
 from k8scourse.cli import grade

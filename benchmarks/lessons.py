@@ -13,16 +13,14 @@ import time
 from pathlib import Path
 from statistics import median
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tools"))
-
 import psutil
-from build_site import build
-from lab_in_browser import TOKEN, notebook_of, running_browser, running_course
 from playwright.sync_api import Page
-from site_in_browser import served_site
 
 from benchmarks.measure import Measurement, report
 from k8scourse.course.outline import course_outline
+from tools.browser.lab import TOKEN, notebook_of, running_browser, running_course
+from tools.browser.static_site import served_site
+from tools.build.static_site import build
 
 LESSON = ("notebooks/01-core-concepts/01-first-application.ipynb", "kubectl get nodes", "Ready")
 REFERENCE = ("reference.ipynb", "1 + 1", "2")

@@ -19,8 +19,6 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
-
 from benchmarks.answers import SECRET, answers_of, learner_id, with_unique_request
 from benchmarks.grading import grading_command
 from benchmarks.measure import Measurement, child_cpu_seconds, report

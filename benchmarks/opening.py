@@ -17,15 +17,13 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from statistics import median
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tools"))
-
-from lab_in_browser import TOKEN, running_browser, running_checkout
 from playwright.sync_api import BrowserContext, Page
-from site_in_browser import served_site
 
 from benchmarks.baseline import BASELINE, baseline_checkout
 from benchmarks.lessons import REFERENCE, built_site, save_reference, waiting_time
 from benchmarks.measure import Measurement, report
+from tools.browser.lab import TOKEN, running_browser, running_checkout
+from tools.browser.static_site import served_site
 
 CHAPTERS = (1, 4, 5, 6, 8)
 """The first lesson of each is opened, then its first task, and then the next lesson."""
@@ -149,8 +147,7 @@ def downloaded_kilobytes(browser: BrowserContext, folder: Path) -> float:
 def measure_download(browser: BrowserContext, folder: Path) -> list[Measurement]:
     with installed_baseline() as root:
         if not (root / "dist/lite").is_dir():
-            code = "import build_site; build_site.build(build_site.ROOT / 'dist/lite')"
-            subprocess.run([root / ".venv/bin/python", "-c", code], cwd=root / "tools", check=True)
+            subprocess.run(["make", "lite"], cwd=root, check=True)
         before = downloaded_kilobytes(browser, root / "dist/lite")
     now = downloaded_kilobytes(browser, built_site(folder))
     return [Measurement("download for the first task", now, 1.05, BASELINE, before, limit=1.05, unit="kB")]

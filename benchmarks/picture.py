@@ -8,13 +8,10 @@ import tempfile
 from pathlib import Path
 from statistics import median
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tools"))
-
-from lab_in_browser import running_browser, running_lab
-
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, best_of, report, side_by_side
 from k8scourse import Cluster
+from tools.browser.lab import running_browser, running_lab
 
 DEPLOY = "kubectl create deploy web --image=nginx --replicas={}; kubectl expose deploy web --port=80; sleep 10"
 CELL = f"""

@@ -16,8 +16,6 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
-
 from distributed import Client, LocalCluster
 
 from benchmarks.answers import SECRET, with_unique_comment, with_unique_request

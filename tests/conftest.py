@@ -1,13 +1,15 @@
 """Shared configuration: property tests use the same examples in every run."""
 
 import gc
+from pathlib import Path
 
 import pytest
 from hypothesis import HealthCheck, settings
 
 from k8scourse.cluster import base
 from k8scourse.cluster.control_plane import ControlPlane
-from tests.started_clusters import fork_of_started, needs_a_real_start
+from tests.support.grading.classes import make_exercises
+from tests.support.started_clusters import fork_of_started, needs_a_real_start
 
 # Whoever looks for new examples runs `make nightly ONLY=fuzz`, or gives another profile.
 settings.register_profile(
@@ -30,3 +32,9 @@ def pytest_collection_finish() -> None:
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
     vars(base)["ControlPlane"] = ControlPlane if needs_a_real_start(item) else fork_of_started
+
+
+@pytest.fixture(scope="session")
+def root(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A folder with the two exercises of support/grading/classes.py."""
+    return make_exercises(tmp_path_factory.mktemp("course") / "exercises")

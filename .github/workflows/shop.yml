@@ -22,7 +22,7 @@ jobs:
           version: v0.32.0
           install_only: true
       - run: make dev
-      - run: .venv/bin/python tools/export_shop.py
+      - run: .venv/bin/python -m tools.build.export_shop
       - run: shellcheck --external-sources ./*.sh kind/*.sh
         working-directory: photo-shop
       - run: sudo sysctl -w fs.inotify.max_user_instances=512 fs.inotify.max_user_watches=524288

@@ -31,7 +31,7 @@ def missing_bundle_note() -> str:
         return ""
     return (
         f"This widget is not interactive, because its JavaScript is not built in {_FOLDER}. In a clone of the "
-        "repository, run `make dev` or `python tools/bundle.py`, and restart the kernel."
+        "repository, run `make dev` or `python -m tools.build.bundle`, and restart the kernel."
     )
 
 

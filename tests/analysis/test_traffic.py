@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.analysis.traffic import Probe, destination, route_probes, send
-from tests.analysis.gateways import with_route
+from tests.support.analysis.gateways import with_route
 
 
 @pytest.mark.parametrize(

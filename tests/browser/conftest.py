@@ -9,13 +9,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from build_site import build
-from find_browser import BrowserNotFoundError, find_browser
-from lab_in_browser import TIMEOUT_MS, TOKEN, Lab, notebook_of, running_browser, running_course, running_lab
 from playwright.sync_api import BrowserContext, Page, expect
-from site_in_browser import Site, served_site
 
 from k8scourse.course.learner.lab import sync_work_folder
+from tools.browser.chromium import BrowserNotFoundError, find_browser
+from tools.browser.lab import TIMEOUT_MS, TOKEN, Lab, notebook_of, running_browser, running_course, running_lab
+from tools.browser.static_site import Site, served_site
+from tools.build.static_site import build
 
 V8_OPTIONS = "--js-flags=--max-opt=1 --min-semi-space-size=32 --initial-old-space-size=256 --single-threaded-gc"
 """A test's page closes before optimizing its scripts or collecting its garbage would pay off."""

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from lab_in_browser import axe_findings_in_both_themes
 from playwright.sync_api import Page, expect
 
-from tests.analysis.access.policies import POLICY
+from tests.support.analysis.policies import POLICY
+from tools.browser.lab import axe_findings_in_both_themes
 
 MAKE = f"""
 from k8scourse import Cluster

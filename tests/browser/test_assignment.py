@@ -8,15 +8,15 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
-from lab_in_browser import Lab, axe_findings, running_course
 from playwright.sync_api import Locator, Page, Route, expect
-from site_in_browser import Site
 
 from k8scourse.grading.classroom.scaffold import create_course
 from k8scourse.grading.gradebook import history
-from tests.browser.test_journey import Learner
-from tests.grading.downloads import Course, download, open_attempt, opened
-from tests.grading.reviewing import QUESTION
+from tests.support.browser.learner import Learner
+from tests.support.grading.downloads import Course, download, open_attempt, opened
+from tests.support.grading.reviewing import QUESTION
+from tools.browser.lab import Lab, axe_findings, running_course
+from tools.browser.static_site import Site
 
 EXERCISE = "deployments/scale-out"
 FILE = Path("handouts/homework/homework.assignment")

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 
 import pytest
-from lab_in_browser import Lab
 from playwright.sync_api import Page, expect
+
+from tools.browser.lab import Lab
 
 SETUP = 'from k8scourse.course import new_cluster\ncluster = new_cluster("cells", addons=["keda"])'
 SOURCE = "() => jupyterapp.shell.currentWidget.content.activeCell.model.sharedModel.source"

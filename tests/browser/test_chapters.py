@@ -11,10 +11,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from lab_in_browser import axe_findings, notebook_of
 from playwright.sync_api import Locator, Page
 
 from k8scourse.course.outline import course_notebooks
+from tools.browser.lab import axe_findings, notebook_of
 
 
 def representative(notebooks: list[Path]) -> list[Path]:

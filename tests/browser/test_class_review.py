@@ -5,13 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from lab_in_browser import axe_findings
 from playwright.sync_api import Page, expect
 
 from k8scourse.cli import grade
-from tests.grading.conftest import HereWorkers
-from tests.grading.downloads import Course, download
-from tests.grading.reviewing import QUESTION, reviewing
+from tests.support.grading.downloads import Course, download
+from tests.support.grading.in_process import HereWorkers
+from tests.support.grading.reviewing import QUESTION, reviewing
+from tools.browser.lab import axe_findings
 
 
 def test_the_queue_and_the_replay_work_by_keyboard(page: Page, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

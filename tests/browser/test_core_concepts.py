@@ -5,8 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 
-from lab_in_browser import axe_findings_in_both_themes
 from playwright.sync_api import Locator, Page, expect
+
+from tools.browser.lab import axe_findings_in_both_themes
 
 MAKE = """
 from k8scourse.api import Cluster

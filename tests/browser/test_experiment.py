@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 import pytest
-from experiment_in_browser import ExperimentPage
-from lab_in_browser import TOKEN, Lab, axe_findings_in_both_themes
 from playwright.sync_api import Page, expect
+
+from tools.browser.experiment import ExperimentPage
+from tools.browser.lab import TOKEN, Lab, axe_findings_in_both_themes
 
 Run = Callable[[Sequence[str]], Page]
 

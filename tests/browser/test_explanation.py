@@ -1,10 +1,10 @@
 """Explanations pass the axe accessibility checks."""
 
 import pytest
-from lab_in_browser import axe_findings
 from playwright.sync_api import Page
 
 from k8scourse import Cluster
+from tools.browser.lab import axe_findings
 
 POD = """\
 apiVersion: v1

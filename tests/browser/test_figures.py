@@ -2,9 +2,10 @@
 
 import re
 
-from lab_in_browser import axe_findings, set_theme
 from playwright.sync_api import expect
-from widget_gallery import example, rendered
+
+from tools.browser.lab import axe_findings, set_theme
+from tools.screenshots.widget_gallery import example, rendered
 
 
 def assert_accessible(root):

@@ -16,8 +16,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from lab_in_browser import TIMEOUT_MS, TOKEN, running_checkout
-from site_in_browser import Site
+
+from tools.browser.lab import TIMEOUT_MS, TOKEN, running_checkout
+from tools.browser.static_site import Site
 
 LEARNER_VENV = os.environ.get("K8SCOURSE_LEARNER_VENV", "")
 pytestmark = pytest.mark.skipif(not LEARNER_VENV, reason="make nightly ONLY=firefox runs it")

@@ -7,7 +7,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from lab_in_browser import axe_findings
 from playwright.sync_api import Page
 
 from k8scourse.course.loader import find_task
@@ -19,7 +18,17 @@ from k8scourse.grading.reports.report import report
 from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.statistics import statistics_page
 from k8scourse.grading.submissions.discovery import find_submissions
-from tests.grading.classes import PLACE_ID, PREDICT_ID, answer, make_exercises, notebook, pod, with_final_grades, write
+from tests.support.grading.classes import (
+    PLACE_ID,
+    PREDICT_ID,
+    answer,
+    make_exercises,
+    notebook,
+    pod,
+    with_final_grades,
+    write,
+)
+from tools.browser.lab import axe_findings
 
 
 class InProcess:

@@ -6,8 +6,9 @@ import socket
 from collections.abc import Callable, Sequence
 
 import pytest
-from lab_in_browser import axe_findings
 from playwright.sync_api import Page, expect
+
+from tools.browser.lab import axe_findings
 
 MAKE = """
 from k8scourse.api import Cluster

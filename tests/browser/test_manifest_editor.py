@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 import pytest
-from lab_in_browser import Lab, axe_findings_in_both_themes
 from playwright.sync_api import Locator, Page, expect
-from workbench_in_browser import WorkbenchPage
 
 from k8scourse.widgets.bundle import bundle_id, loader
+from tools.browser.lab import Lab, axe_findings_in_both_themes
+from tools.browser.workbench import WorkbenchPage
 
 MAKE = """
 from k8scourse import Cluster, MemoryWorkspace

@@ -10,7 +10,6 @@ from collections.abc import Iterator
 
 import pytest
 from IPython.core.interactiveshell import InteractiveShell
-from lab_in_browser import TOKEN, running_course
 from playwright.sync_api import BrowserContext, FloatRect, Page, expect
 
 import k8scourse
@@ -19,7 +18,8 @@ from k8scourse.course.outline import course_outline
 from k8scourse.widgets import LivePicture
 from k8scourse.widgets.bundle import bundle
 from k8scourse.widgets.panels import LivePanel, find_panels
-from tests.widgets.test_workbench import open_task
+from tests.support.widgets.workbench import open_task
+from tools.browser.lab import TOKEN, running_course
 
 pytestmark = pytest.mark.long
 

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import json
 
-from lab_in_browser import TOKEN, Lab
 from playwright.sync_api import Page, expect
+
+from tools.browser.lab import TOKEN, Lab
 
 LESSON = "notebooks/01-core-concepts/03-pods-and-manifests.ipynb"
 

@@ -16,12 +16,7 @@ from typing import Any, Literal
 
 import nbformat
 import pytest
-from execute_notebooks import serialize_notebook
-from experiment_in_browser import ExperimentPage
-from lab_in_browser import axe_findings, notebook_of
 from playwright.sync_api import BrowserContext, Page, Route, expect
-from site_in_browser import Site
-from workbench_in_browser import WorkbenchPage
 
 from k8scourse.course.learner.archive import pack_work
 from k8scourse.course.learner.sandbox import open_sandbox
@@ -31,6 +26,11 @@ from k8scourse.course.outline import course_notebooks
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.host.build import build_id
+from tools.browser.experiment import ExperimentPage
+from tools.browser.lab import axe_findings, notebook_of
+from tools.browser.static_site import Site
+from tools.browser.workbench import WorkbenchPage
+from tools.lessons.execute_notebooks import serialize_notebook
 
 pytestmark = [pytest.mark.long, pytest.mark.xdist_group("site")]  # in one process, so that it is built once
 ROOT = Path(__file__).resolve().parents[2]

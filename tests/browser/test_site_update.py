@@ -5,13 +5,13 @@ from __future__ import annotations
 import shutil
 from pathlib import Path
 
-import build_site
 import pytest
 from playwright.sync_api import Page, expect
-from site_in_browser import served_site
 
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner import lab
+from tools.browser.static_site import served_site
+from tools.build import static_site
 
 START = "notebooks/00-start.ipynb"
 SAVE_AN_EDIT = """async () => {
@@ -37,7 +37,7 @@ def test_a_second_build_corrects_a_lesson_and_keeps_the_work(page: Page, tmp_pat
     start.write_text(start.read_text("utf-8").replace("without a cluster", "without a clutser"), "utf-8")
     with monkeypatch.context() as patch:
         patch.setattr(lab, "content_dir", lambda name: earlier if name == "notebooks" else content_dir(name))
-        build_site.build(tmp_path / "site")
+        static_site.build(tmp_path / "site")
     with served_site(tmp_path / "site") as site:
         site.open_notebook(page, START)
         expect(page.get_by_role("heading", name="Kubernetes without a clutser")).to_be_visible()
@@ -47,7 +47,7 @@ def test_a_second_build_corrects_a_lesson_and_keeps_the_work(page: Page, tmp_pat
         page.evaluate(SAVE_AN_EDIT)
         page.goto("about:blank")
 
-        build_site.build(tmp_path / "site")
+        static_site.build(tmp_path / "site")
         page.goto(f"{site.url}lab/index.html?path={START}")
         expect(page.get_by_role("heading", name="Kubernetes without a cluster")).to_be_visible(timeout=120_000)
         expect(page.locator(".k8s-task-solved")).to_be_visible()

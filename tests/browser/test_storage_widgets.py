@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from lab_in_browser import axe_findings_in_both_themes
 from playwright.sync_api import Page, expect
+
+from tools.browser.lab import axe_findings_in_both_themes
 
 MAKE = """
 from k8scourse import Cluster

@@ -1,12 +1,13 @@
-"""Typed text survives stalled kernels, failed writes and every way of leaving a task. See tools/random_walk.py."""
+"""Typed text survives stalled kernels, failed writes and every way of leaving a task."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
-from lab_in_browser import running_course
 from playwright.sync_api import BrowserContext
-from random_walk import Walk, write_assignment
+
+from tests.support.browser.random_walk import Walk, write_assignment
+from tools.browser.lab import running_course
 
 STOP_CLOCK = "Object.defineProperty(document, 'hidden', { value: true })"
 """Until the next reload, no tick tells the page that there is room again."""

@@ -9,10 +9,10 @@ import shutil
 from pathlib import Path
 
 import pytest
-from lab_in_browser import TOKEN, Lab, axe_findings
 from playwright.sync_api import Locator, Page, Route, expect
 
 from k8scourse.course.content import content_dir
+from tools.browser.lab import TOKEN, Lab, axe_findings
 
 LESSON = "notebooks/01-core-concepts/01-first-application.ipynb"
 CRASH_KERNEL = """(path) => {

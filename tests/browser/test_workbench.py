@@ -7,9 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from lab_in_browser import TIMEOUT_MS, Lab, axe_findings
 from playwright.sync_api import Page, expect
-from workbench_in_browser import WorkbenchPage
 
 from k8scourse.course import Attempt
 from k8scourse.course.checking.checker import check_answer
@@ -19,7 +17,9 @@ from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import parse_handout
 from k8scourse.course.tasks.variants import SELF_STUDY
-from tests.exams import example_exam
+from tests.support.exams import example_exam
+from tools.browser.lab import TIMEOUT_MS, Lab, axe_findings
+from tools.browser.workbench import WorkbenchPage
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: main, image: nginx}]}\n"
 

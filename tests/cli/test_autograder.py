@@ -13,8 +13,8 @@ import k8scourse.cli.main
 from k8scourse.cli.autograder import write_autograder
 from k8scourse.course.learner.archive import hand_in
 from k8scourse.grading.classroom.course import load_course
-from tests.grading.classes import PLACE_ID, PREDICT_ID, write
-from tests.grading.downloads import Course, open_attempt, opened
+from tests.support.grading.classes import PLACE_ID, PREDICT_ID, write
+from tests.support.grading.downloads import Course, open_attempt, opened
 
 pytestmark = pytest.mark.slow
 

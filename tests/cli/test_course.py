@@ -24,11 +24,11 @@ from k8scourse.grading.execution.dask_pool import _remote_request
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import make_check_request
 from k8scourse.grading.gradebook import history
-from tests.exams import EXAMPLE
-from tests.grading.classes import PREDICT, fill_in
-from tests.grading.conftest import HereWorkers
-from tests.grading.downloads import handed_out, opened
-from tests.host.folders import snapshot
+from tests.support.exams import EXAMPLE
+from tests.support.folders import snapshot
+from tests.support.grading.classes import PREDICT, fill_in
+from tests.support.grading.downloads import handed_out, opened
+from tests.support.grading.in_process import HereWorkers
 
 pytestmark = pytest.mark.slow
 

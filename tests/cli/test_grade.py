@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.grading.workshop import run_grade, write_workshop
+from tests.support.grading.workshop import run_grade, write_workshop
 
 
 @pytest.mark.parametrize(

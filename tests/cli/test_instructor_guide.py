@@ -13,8 +13,8 @@ import yaml
 from k8scourse.cli import grade, review
 from k8scourse.cli.main import main
 from k8scourse.course.learner.archive import hand_in
-from tests.grading.conftest import HereWorkers
-from tests.grading.downloads import Course, open_attempt, opened
+from tests.support.grading.downloads import Course, open_attempt, opened
+from tests.support.grading.in_process import HereWorkers
 
 GUIDE = Path(__file__).parents[2] / "docs/for-instructors.md"
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli.cluster_options import make_cluster
-from tests.kube.http_server.plain_client import PlainClient
+from tests.support.http_server.plain_client import PlainClient
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: c, image: nginx}]}\n"
 

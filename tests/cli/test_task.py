@@ -10,8 +10,7 @@ import pytest
 
 from k8scourse.cli.main import main as run_command_line
 from k8scourse.cli.task import add_parser, main
-from tests.course.authoring.test_validation import GOOD
-from tests.course.conftest import EXERCISE, SOLUTION, write_exercise
+from tests.support.course.exercises import EXERCISE, GOOD, SOLUTION, write_exercise
 
 
 def call(*words: str) -> tuple[int, str]:

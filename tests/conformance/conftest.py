@@ -5,7 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from scenario_plugin import GrammarCollector, ScenarioCollector
+
+from tests.support.scenario_plugin import GrammarCollector, ScenarioCollector
 
 
 class Judged(ScenarioCollector):

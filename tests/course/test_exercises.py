@@ -1,7 +1,7 @@
 """Validates every task in one variant, and every exercise with two variants and some mutants.
 
 CI takes a sample and the changed tasks. `make nightly` takes all, and also uses five variants and all mutants.
-`make test` runs each solution; see tools/exercise_notebooks.py.
+`make test` runs each solution; see tools/lessons/exercise_notebooks.py.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import FAULT, Variant, substitute_variables
-from tests.effort import long_except, sampled
+from tests.support.effort import long_except, sampled
 
 NAMES = exercise_ids(content_dir("exercises"))
 EXAMPLES = (

@@ -18,8 +18,8 @@ from k8scourse.course.loader import (
 from k8scourse.course.tasks.handout import serialize_handout
 from k8scourse.course.tasks.model import Task
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
-from tests.course.conftest import EXERCISE, POD, SOLUTION, grade, write_exercise
-from tests.exams import EXAMPLE
+from tests.support.course.exercises import EXERCISE, POD, SOLUTION, grade, write_exercise
+from tests.support.exams import EXAMPLE
 
 
 def faults(folder: Path, text: str) -> str:

@@ -1,39 +1,19 @@
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
 from k8scourse.cli import grade as command
-from k8scourse.grading.execution.request_handlers import handle_request
-from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.gradebook import history
-from tests.grading.classes import make_exercises
-from tests.grading.downloads import Course
-from tests.grading.workshop import run_grade, write_workshop
-
-
-class InProcess:
-    """Does requests where it stands, and counts them."""
-
-    def __init__(self) -> None:
-        self.calls: list[str] = []
-
-    def call(self, request: WorkerRequest) -> Reply:
-        self.calls.append(request["do"])
-        return handle_request(request)
+from tests.support.grading.downloads import Course
+from tests.support.grading.in_process import HereWorkers, InProcess
+from tests.support.grading.workshop import run_grade, write_workshop
 
 
 @pytest.fixture
 def here() -> InProcess:
     return InProcess()
-
-
-@pytest.fixture(scope="session")
-def root(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A folder with the two exercises of `classes`."""
-    return make_exercises(tmp_path_factory.mktemp("course") / "exercises")
 
 
 @pytest.fixture(autouse=True)
@@ -45,22 +25,6 @@ def end_of_term(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture(autouse=True)
 def no_leftovers() -> None:
     assert not Path("owned-by-an-answer").exists()
-
-
-class HereWorkers:
-    """Stands in for worker processes: does requests where it stands, which takes no time to start."""
-
-    def __init__(self, count: int) -> None:
-        self.count = count
-
-    @contextmanager
-    def borrow(self) -> Iterator[InProcess]:
-        yield InProcess()
-
-    def interrupt(self) -> None:
-        pass
-
-    close = interrupt
 
 
 Grade = Callable[..., str]

@@ -12,9 +12,9 @@ from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.workers import WorkerDiedError
 from k8scourse.grading.gradebook import history
 from k8scourse.grading.submissions.attempt_logs import MAX_DISCARDED_LOGS
-from tests.grading.classes import PLACE_ID, PREDICT_ID, hide_a_goal, write
-from tests.grading.conftest import InProcess
-from tests.grading.downloads import MOODLE_HEADER, NAMES, SECRET, Course, download, open_attempt, opened, zipped
+from tests.support.grading.classes import PLACE_ID, PREDICT_ID, hide_a_goal, write
+from tests.support.grading.downloads import MOODLE_HEADER, NAMES, SECRET, Course, download, open_attempt, opened, zipped
+from tests.support.grading.in_process import InProcess
 
 pytestmark = pytest.mark.slow
 

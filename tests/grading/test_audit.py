@@ -22,10 +22,10 @@ from k8scourse.grading.classroom.policy import Deadline, LatePenalty
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
 from k8scourse.grading.scores.grades import LearnerGrades, Standing
-from tests.exams import EXAMPLE
-from tests.grading.classes import PLACE_ID, PREDICT_ID, hide_a_goal, pod, write
-from tests.grading.downloads import SECRET, Course, open_attempt, opened, zipped
-from tests.grading.raw_scores import (
+from tests.support.exams import EXAMPLE
+from tests.support.grading.classes import PLACE_ID, PREDICT_ID, hide_a_goal, pod, write
+from tests.support.grading.downloads import SECRET, Course, open_attempt, opened, zipped
+from tests.support.grading.raw_scores import (
     A_DAY_LATE,
     DUE,
     LAB,

@@ -10,8 +10,17 @@ import shutil
 
 import pytest
 
-from tests.grading.downloads import LAYOUTS, MOODLE_HEADER, NAMES, NUMBERS, Course, download, nested_archives, zipped
-from tests.grading.test_hostile import damage, hostile
+from tests.support.grading.downloads import (
+    LAYOUTS,
+    MOODLE_HEADER,
+    NAMES,
+    NUMBERS,
+    Course,
+    download,
+    nested_archives,
+    zipped,
+)
+from tests.support.grading.hostile import damage, hostile
 
 COUNT = int(os.environ.get("HOSTILE_DOWNLOADS", "6"))
 

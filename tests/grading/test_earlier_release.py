@@ -14,7 +14,7 @@ from k8scourse.cli import grade
 from k8scourse.cli.main import main
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.handouts import hand_out
-from tests.grading.conftest import HereWorkers
+from tests.support.grading.in_process import HereWorkers
 
 
 def columns(file: str, *names: str) -> list[tuple[str, ...]]:

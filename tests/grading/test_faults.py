@@ -14,8 +14,8 @@ from pathlib import Path
 import pytest
 
 from k8scourse.grading.execution.grade_log import FILE
-from tests.grading.classes import PLACE_ID, answer, notebook, place, pod, write
-from tests.grading.workshop import OUT, write_workshop
+from tests.support.grading.classes import PLACE_ID, answer, notebook, place, pod, write
+from tests.support.grading.workshop import OUT, write_workshop
 
 
 @pytest.fixture

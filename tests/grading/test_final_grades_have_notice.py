@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli import grade
-from tests.grading.classes import PLACE_ID, PREDICT_ID, answer, code, notebook
-from tests.grading.conftest import HereWorkers
-from tests.grading.downloads import MOODLE_HEADER, Course, download, nested_archives, zipped
+from tests.support.grading.classes import PLACE_ID, PREDICT_ID, answer, code, notebook
+from tests.support.grading.downloads import MOODLE_HEADER, Course, download, nested_archives, zipped
+from tests.support.grading.in_process import HereWorkers
 
 CANVAS = (
     "Student,ID,SIS Login ID,Section,Homework (9)\nPoints Possible,,,,30\n"

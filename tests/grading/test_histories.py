@@ -13,9 +13,9 @@ from hypothesis import HealthCheck, Phase, example, given, settings
 from hypothesis import strategies as st
 
 from k8scourse.course.learner.archive import hand_in, pack_work, restore_work
-from tests.effort import examples
-from tests.grading.classes import PLACE, PLACE_ID, hide_a_goal
-from tests.grading.downloads import MOODLE_HEADER, Course, download, open_attempt, opened
+from tests.support.effort import examples
+from tests.support.grading.classes import PLACE, PLACE_ID, hide_a_goal
+from tests.support.grading.downloads import MOODLE_HEADER, Course, download, open_attempt, opened
 
 pytestmark = pytest.mark.slow
 

@@ -22,8 +22,8 @@ from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.classroom.scaffold import create_course
 from k8scourse.grading.execution import request_handlers
 from k8scourse.session.actions import Action
-from tests.grading.classes import right_pod
-from tests.grading.downloads import NAMES, SECRET, Course, open_attempt, opened
+from tests.support.grading.classes import right_pod
+from tests.support.grading.downloads import NAMES, SECRET, Course, open_attempt, opened
 
 pytestmark = pytest.mark.slow
 

@@ -32,9 +32,9 @@ from k8scourse.grading.execution import request_handlers
 from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import Grader
 from k8scourse.grading.scores.final_grades import compute_final_grades
-from tests.effort import examples
-from tests.grading.conftest import HereWorkers
-from tests.grading.downloads import Course, open_attempt, opened
+from tests.support.effort import examples
+from tests.support.grading.downloads import Course, open_attempt, opened
+from tests.support.grading.in_process import HereWorkers
 
 EXERCISE = "deployments/scale-out"
 WRITTEN = "homework/why"

@@ -11,7 +11,7 @@ from k8scourse.grading.lms.moodle import write_feedback
 from k8scourse.grading.sanitize import file_name
 from k8scourse.grading.submissions.archives import member_parts
 from k8scourse.grading.submissions.collection import collect
-from tests.grading.classes import archive, notebook, write
+from tests.support.grading.classes import archive, notebook, write
 
 DEVICES = {"con", "nul", "com1", "lpt¹", "conout$"}
 TRICKS = [

@@ -25,8 +25,8 @@ from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.classroom.scaffold import PLANS, create_course
-from tests.grading.classes import answer, notebook, write
-from tests.grading.downloads import SECRET, open_attempt, opened
+from tests.support.grading.classes import answer, notebook, write
+from tests.support.grading.downloads import SECRET, open_attempt, opened
 
 SMALL = {"incidents": {"count": 1, "chapters": "2-2"}, "exercises": ["deployments/scale-out"]}
 EVERY_TYPE = {

@@ -4,8 +4,6 @@ tests/grading/reports/test_output_folder.py.
 
 import zipfile
 
-import build_site
-import exercise_notebooks
 import pytest
 import yaml
 
@@ -14,8 +12,10 @@ from k8scourse.course.learner.work_folder import copy_course
 from k8scourse.host.filenames import is_portable
 from k8scourse.host.output import OutputConflictError
 from k8scourse.kube.http_server.kubeconfig import KubeconfigFile, kubeconfig
-from tests.course.conftest import write_exercise
-from tests.host.folders import snapshot, user_file
+from tests.support.course.exercises import write_exercise
+from tests.support.folders import snapshot, user_file
+from tools.build import static_site
+from tools.lessons import exercise_notebooks
 
 NAME = "taints/one-replica-per-node"
 AUTOGRADER = "course autograder out"
@@ -111,7 +111,7 @@ def test_kubeconfig_with_added_credentials_or_only_comments_is_kept(tmp_path):
 
 def test_tools_refuse_a_foreign_folder(tmp_path, capsys):
     before = snapshot(tmp_path)
-    assert build_site.main([str(tmp_path)]) == 1
+    assert static_site.main([str(tmp_path)]) == 1
     assert str(tmp_path) in capsys.readouterr().err
     with pytest.raises(SystemExit, match=str(tmp_path)):
         exercise_notebooks.main([str(tmp_path), NAME])

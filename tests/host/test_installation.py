@@ -4,7 +4,16 @@ import re
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
-SOURCES = ("*.md", "*.yml", "docs/*.md", "k8scourse/**/*.py", "notebooks/**/*.ipynb", "lite/*.html", "tools/*.*")
+SOURCES = (
+    "*.md",
+    "*.yml",
+    "docs/*.md",
+    "k8scourse/**/*.py",
+    "notebooks/**/*.ipynb",
+    "lite/*.html",
+    "tools/**/*.py",
+    "tools/*/*.sh",
+)
 UNOWNED = re.compile(
     r"""(pipx? install|uv add|uvx) +(-\S+ +)*[\\'"]*k8scourse"""
     r"|(github\.com|/gh|/project)/k8scourse|k8scourse\.(github\.io|readthedocs|io|org|com|dev)\b"

@@ -7,7 +7,7 @@ import pytest
 
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.output import MANIFEST, OutputConflictError, OutputFolder, check_replaceable
-from tests.host.folders import snapshot, user_file
+from tests.support.folders import snapshot, user_file
 
 
 def rebuild(folder: Path, *names: str, text: str = "generated", command: str = "build") -> None:

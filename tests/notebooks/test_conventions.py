@@ -12,13 +12,13 @@ from typing import Any
 from urllib.parse import unquote
 
 import pytest
-from course_index import outdated_files
 
 from k8scourse.course.learner.namespace import preloaded_names
 from k8scourse.course.learner.predictions import course_predictions
 from k8scourse.course.loader import exercise_ids, find_lesson_start, task_ids
 from k8scourse.course.outline import Chapter, course_notebooks, course_outline
-from tests.lesson_needs import unmet_needs
+from tests.support.lesson_needs import unmet_needs
+from tools.lessons.course_index import outdated_files
 
 ROOT = Path(__file__).resolve().parents[2]
 NOTEBOOKS = course_notebooks(ROOT / "notebooks")

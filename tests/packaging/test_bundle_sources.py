@@ -5,9 +5,8 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-import bundle
-
 from k8scourse.widgets.bundle import loader
+from tools.build import bundle
 
 ROOT = Path(__file__).resolve().parents[2]
 LOCK = json.loads((ROOT / "js" / "package-lock.json").read_text(encoding="utf-8"))

@@ -17,10 +17,10 @@ from k8scourse.course.exam.model import Exam
 from k8scourse.course.outline import course_notebooks
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
-from tests.exams import EXAMPLE
-from tests.grading.classes import archive, fill_in
-from tests.grading.downloads import handed_out
-from tests.grading.lms.test_moodle import HEADER
+from tests.support.exams import EXAMPLE
+from tests.support.grading.classes import archive, fill_in
+from tests.support.grading.downloads import handed_out
+from tests.support.grading.moodle import HEADER
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]  # a wheel is built and installed
 ROOT = Path(__file__).resolve().parents[2]

@@ -1,4 +1,4 @@
-# Command lines that the real kubectl says to a real control plane and to the simulated one: python tools/parity.py
+# Command lines that the real kubectl says to a real control plane and to the simulated one: python -m tools.parity.responses
 - name: a rollout that gets stuck and is taken back
   run:
   - kubectl create deployment web --image=nginx:1.27 --replicas=3

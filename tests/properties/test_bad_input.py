@@ -15,7 +15,7 @@ from k8scourse.api import Cluster
 from k8scourse.cluster.manifests import ManifestRejectedError
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.simulation.engine import StepLimitError
-from tests.properties.mutations import almost_right
+from tests.support.properties.mutations import almost_right
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from k8scourse.scenario.loader import load_file
 from k8scourse.scenario.runner import run_scenarios
 from k8scourse.views.live.scene import SceneBuilder
 from k8scourse.views.live.story import MAX_STEPS, steps_since
-from tests.effort import examples
+from tests.support.effort import examples
 
 CONFORMANCE = Path(__file__).parent.parent / "conformance"
 KINDS = ("pods", "nodes", "daemonsets.apps", "replicasets.apps", "poddisruptionbudgets.policy")

@@ -7,8 +7,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tests.effort import examples
-from tests.properties.stories import NODES, PODS, STORIES, Story, act, dump, placements, tell
+from tests.support.effort import examples
+from tests.support.properties.stories import NODES, PODS, STORIES, Story, act, dump, placements, tell
 
 pytestmark = pytest.mark.slow
 
@@ -95,7 +95,7 @@ def test_the_past_stays_as_it_was(story: Story):
 
 
 SCRIPT = """
-from tests.properties.stories import dump, tell
+from tests.support.properties.stories import dump, tell
 story = [("deployment", "web", "4"), ("taint", "n1", "gpu", "NoExecute"), ("silence", "n2"), ("run", "100"),
          ("pod", "a", "gpu", "", ""), ("run", "100"), ("run", "100"), ("wake", "n2"), ("run", "30")]
 cluster = tell(story)

@@ -19,8 +19,8 @@ from k8scourse.course.tasks.earlier_versions import at_version, earlier_versions
 from k8scourse.grading.classroom.assigned import asks_the_same
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.handouts import hand_out
-from tests.grading.conftest import HereWorkers
-from tests.releases.term import ASSIGNMENTS, LATER_LEARNERS, RECORDED_LEARNERS, do_assignment, open_item, run
+from tests.support.grading.in_process import HereWorkers
+from tests.support.term import ASSIGNMENTS, LATER_LEARNERS, RECORDED_LEARNERS, do_assignment, open_item, run
 
 HERE = Path(__file__).parent
 RELEASES = sorted(path.stem.removeprefix("term-") for path in HERE.glob("term-*.zip"))

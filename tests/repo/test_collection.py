@@ -1,5 +1,6 @@
 """pytest silently skips folders such as `build` and `dist`, and everything outside its `testpaths`."""
 
+import re
 import subprocess
 from fnmatch import fnmatch
 from pathlib import Path
@@ -27,3 +28,8 @@ def test_every_tracked_file_that_defines_tests_is_collected(pytestconfig: pytest
 @pytest.mark.parametrize("name", ["tests/images/build/test_copy.py", "tools/test_copy.py", "tests/copying.py"])
 def test_a_file_that_pytest_would_skip_is_detected(name: str, pytestconfig: pytest.Config) -> None:
     assert not is_collected(Path(name), pytestconfig)
+
+
+def test_tests_share_code_only_through_the_support_package() -> None:
+    other_import = re.compile(r"^ *(?:from \.\w* import|(?:from|import) tests\b(?!\.support))", re.M)
+    assert [path for path in (ROOT / "tests").rglob("*.py") if other_import.search(path.read_text("utf-8"))] == []

@@ -12,8 +12,8 @@ import pytest
 from k8scourse.cli.main import main
 from k8scourse.course import Attempt
 from k8scourse.grading.classroom.course import load_course
+from tests.support.documents import ROOT, fences
 
-ROOT = Path(__file__).parent.parent.parent
 GUIDES = (
     "for-instructors",
     "private-exams",
@@ -23,11 +23,6 @@ GUIDES = (
     "architecture",
 )
 DOCUMENTS = ["README.md", "CONTRIBUTING.md", *(f"docs/{name}.md" for name in GUIDES)]
-
-
-def fences(text: str, language: str = "") -> list[str]:
-    """The contents of fenced blocks in a language."""
-    return re.findall(rf"^```{language}\n(.*?)^```$", text, re.MULTILINE | re.DOTALL)
 
 
 EXAMPLES = [

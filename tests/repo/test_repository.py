@@ -12,7 +12,7 @@ import yaml
 from k8scourse.cli import lab
 
 ROOT = Path(__file__).parent.parent.parent
-DOCUMENTS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").glob("*.md")])
+DOCUMENTS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").glob("*.md"), ROOT / "tools/README.md"])
 
 
 def read(name: str) -> str:

@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.kube.shell.limits import MAX_TEXT
-from tests.security.canary import watch
+from tests.support.security.canary import watch
 
 BOMBS = r"""
 while :; do :; done

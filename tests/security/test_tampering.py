@@ -16,7 +16,7 @@ from k8scourse.grading.submissions import archives
 from k8scourse.grading.submissions.collection import collect
 from k8scourse.host.workspace.host import HostWorkspace
 from k8scourse.kube.controllers.job_policies import match_failure_policy
-from tests.grading.classes import archive, notebook, write
+from tests.support.grading.classes import archive, notebook, write
 
 TEMPLATE = "{0.__class__}"
 

@@ -33,9 +33,16 @@ from k8scourse.scenario.runner import run_scenario
 from k8scourse.session.action_log import ActionLog
 from k8scourse.session.actions import Action
 from k8scourse.session.session import Session
-from tests.grading.classes import answer, notebook, write
-from tests.security.attacks import POD, dockerfiles, etcd_commands, helm_commands, kubectl_commands, kubectl_flag
-from tests.security.canary import Canary, watch
+from tests.support.grading.classes import answer, notebook, write
+from tests.support.security.attacks import (
+    POD,
+    dockerfiles,
+    etcd_commands,
+    helm_commands,
+    kubectl_commands,
+    kubectl_flag,
+)
+from tests.support.security.canary import Canary, watch
 
 CONFIG = {"nodes": 1}
 SETUP = [{"apply": json.dumps(POD)}, {"run": "30s"}]

@@ -5,7 +5,6 @@ from __future__ import annotations
 import errno
 import shutil
 import tempfile
-from functools import cache
 from pathlib import Path
 from typing import Any
 from unittest import mock
@@ -14,22 +13,8 @@ from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule
 
-from k8scourse import Cluster
-from k8scourse.session.action_log import ActionLog
-from k8scourse.session.event_sourcing import EventSourcedSession
-from k8scourse.session.session import Session
-from tests.effort import examples
-
-PATH = "pod.yaml"
-
-
-@cache
-def empty_cluster() -> Cluster:
-    return Cluster.from_config({"nodes": 1})
-
-
-def open_model(log: Path) -> EventSourcedSession:
-    return EventSourcedSession(lambda _: Session(empty_cluster().fork(), [PATH]), ActionLog(log))
+from tests.support.editing import PATH, open_model
+from tests.support.effort import examples
 
 
 def edit(number: int, text: str, *bases: str) -> dict[str, Any]:

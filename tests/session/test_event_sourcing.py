@@ -10,7 +10,7 @@ from k8scourse import Cluster, HostWorkspace
 from k8scourse.session.actions import Action
 from k8scourse.session.event_sourcing import Sandbox
 from k8scourse.session.session import Session
-from tests.session.test_edits import open_model
+from tests.support.editing import open_model
 
 
 def sandbox_in(folder: Path) -> Sandbox:

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from k8scourse import Cluster
 from k8scourse.session.actions import Action
 from k8scourse.session.event_sourcing import Sandbox
-from tests.effort import examples
+from tests.support.effort import examples
 
 # Each command changes something different, and `{n}` makes it a change every time.
 CHANGES = {

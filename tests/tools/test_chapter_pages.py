@@ -1,6 +1,7 @@
 import nbformat
-from chapter_pages import chapter_page
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook, new_output
+
+from tools.build.chapter_pages import chapter_page
 
 
 def test_cells_become_pasteable_blocks_and_links_point_to_pages(tmp_path):

@@ -1,6 +1,7 @@
 import nbformat
-from check_transfer import compare_shells
 from nbformat.v4 import new_code_cell, new_notebook
+
+from tools.parity.transfer import compare_shells
 
 
 def test_a_command_that_only_the_built_in_shell_knows_is_reported(tmp_path):

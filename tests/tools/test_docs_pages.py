@@ -6,9 +6,9 @@ from urllib.parse import urljoin
 
 import pytest
 import yaml
-from docs_pages import api_page, lesson_page
 
 import k8scourse
+from tools.build.docs_pages import api_page, lesson_page
 
 ROOT = Path(__file__).parent.parent.parent
 

@@ -6,8 +6,9 @@ import json
 from pathlib import Path
 from typing import Any
 
-import execute_notebooks as tool
 import pytest
+
+from tools.lessons import execute_notebooks as tool
 
 
 def code(source: str, **more: Any) -> dict[str, Any]:

@@ -6,10 +6,10 @@ import json
 from pathlib import Path
 
 import nbformat
-from exercise_notebooks import main, solutions_notebook
 
 from k8scourse.course.authoring.notebook_runner import run_notebook
 from k8scourse.host.output import MANIFEST
+from tools.lessons.exercise_notebooks import main, solutions_notebook
 
 NAME = "garbage-collection/rename-a-deployment"
 

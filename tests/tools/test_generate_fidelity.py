@@ -1,25 +1,25 @@
 """docs/fidelity.md is up to date."""
 
-import generate_fidelity
 import pytest
-from fidelity.admission import NOT_SIMULATED as ADMISSION
-from fidelity.controllers import NOT_SIMULATED as CONTROLLERS
 
 from k8scourse.cluster.components import PROGRAMS
 from k8scourse.kube.apiserver.admission import DEFAULT_PLUGINS
 from k8scourse.kube.kinds.catalog import stored_only
 from k8scourse.kube.kinds.registry import Registry
+from tools.generate import fidelity
+from tools.generate.fidelity_tables.admission import NOT_SIMULATED as ADMISSION
+from tools.generate.fidelity_tables.controllers import NOT_SIMULATED as CONTROLLERS
 
 
 def test_the_page_is_in_step_with_the_code() -> None:
-    stored = generate_fidelity.PAGE.read_text(encoding="utf-8")
-    assert stored == generate_fidelity.page(), "run python tools/generate_fidelity.py"
+    stored = fidelity.PAGE.read_text(encoding="utf-8")
+    assert stored == fidelity.page(), "run python -m tools.generate.fidelity"
 
 
 def test_a_stale_page_is_noticed(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
-    monkeypatch.setattr(generate_fidelity, "page", lambda: "other")
+    monkeypatch.setattr(fidelity, "page", lambda: "other")
     monkeypatch.setattr("sys.argv", ["generate_fidelity.py", "--check"])
-    assert generate_fidelity.main() == 1
+    assert fidelity.main() == 1
     assert "fidelity.md is out of date" in capsys.readouterr().err
 
 
@@ -30,7 +30,7 @@ def test_nothing_is_both_simulated_and_not() -> None:
 
 
 def test_every_kind_is_on_the_page_once_per_group() -> None:
-    head, _, rest = generate_fidelity.page().partition("## Kinds that are only stored")
+    head, _, rest = fidelity.page().partition("## Kinds that are only stored")
     for resource in Registry():
         stored = resource in stored_only(Registry())
         start = f"| {resource.group or 'core'} |"

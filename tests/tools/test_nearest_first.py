@@ -6,7 +6,9 @@ import sys
 from pathlib import Path
 
 import pytest
-from run_checks import ROOT, Check, run_batches
+
+from tools import ROOT
+from tools.checks.run import Check, run_batches
 
 TESTS = """
 import pytest
@@ -26,14 +28,23 @@ ORDER = ["test_task[rbac/changed]", "test_near", "test_slow", "test_far"]
 def run_selection(folder: Path, monkeypatch: pytest.MonkeyPatch, seconds: float) -> list[str]:
     """Return the tests that have passed, in order."""
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
-    monkeypatch.setenv("PYTHONPATH", str(ROOT / "tools"))
+    monkeypatch.setenv("PYTHONPATH", str(ROOT))
     monkeypatch.delenv("PYTEST_ADDOPTS", raising=False)
     (folder / "pytest.ini").touch()
     (folder / "test_example.py").write_text(TESTS, encoding="utf-8")
     scores = {f"test_example.py::{name}": score for name, score in SCORES.items()}
     file = folder / "tests.json"
     file.write_text(json.dumps({"scores": scores, "tasks": ["rbac/changed"], "seconds": seconds}), encoding="utf-8")
-    command = (sys.executable, "-m", "pytest", "-v", "-p", "nearest_first", f"--selection={file}", str(folder))
+    command = (
+        sys.executable,
+        "-m",
+        "pytest",
+        "-v",
+        "-p",
+        "tools.checks.nearest_first",
+        f"--selection={file}",
+        str(folder),
+    )
     assert run_batches([[Check("tests", command)]], folder) == 0
     return re.findall(r"::(\S+) PASSED", (folder / "tests.log").read_text("utf-8"))
 

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-import real_backend
 
 from k8scourse import Cluster
+from tools.parity import real_backend
 
 SCENARIOS = """\
 scenarios:

@@ -4,8 +4,9 @@ from fnmatch import filter as matching
 from pathlib import Path
 
 import pytest
-from related_tests import TESTED_BY, Suite
-from run_checks import ROOT
+
+from tools import ROOT
+from tools.checks.related_tests import TESTED_BY, Suite
 
 FILES = {
     "k8scourse/grades/late.py": "RULES = read('penalties.yaml')",

@@ -4,7 +4,8 @@ import sys
 from pathlib import Path
 
 import pytest
-from run_checks import Check, run_batches
+
+from tools.checks.run import Check, run_batches
 
 PASSING = Check("passing", (sys.executable, "-c", "pass"))
 TESTS = """

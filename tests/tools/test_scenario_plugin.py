@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 import pytest
-import scenario_plugin
 
 from k8scourse.scenario import runner
+from tests.support import scenario_plugin
 
 pytest_plugins = ["pytester"]
 
 CONFTEST = """
 import pytest
-import scenario_plugin
+from tests.support import scenario_plugin
 from k8scourse.scenario.keywords import NotSimulatedError
 
 def refuse(config):

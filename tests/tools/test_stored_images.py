@@ -5,7 +5,8 @@ from pathlib import Path
 
 import pytest
 from PIL import Image
-from stored_images import store_image
+
+from tools.screenshots.stored_images import store_image
 
 
 def picture(*, dot: int = 0, background: int = 255, width: int = 40) -> Image.Image:

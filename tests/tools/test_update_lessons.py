@@ -7,13 +7,13 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from changes import Changes
-from course_index import outdated_files
-from execute_notebooks import LessonError, read_notebook, serialize_notebook, store
 from nbformat.v4 import new_code_cell, new_markdown_cell
-from update_lessons import ROOT
 
 from k8scourse.cli.main import main
+from tools import ROOT
+from tools.checks.changes import Changes
+from tools.lessons.course_index import outdated_files
+from tools.lessons.execute_notebooks import LessonError, read_notebook, serialize_notebook, store
 
 CHAPTER = "notebooks/03-taints-and-tolerations"
 LESSON = f"{CHAPTER}/01-adding-taints.ipynb"

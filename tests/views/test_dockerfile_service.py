@@ -10,7 +10,7 @@ from k8scourse.api import Cluster
 from k8scourse.views.images.dockerfile_errors import syntax_diagnostics
 from k8scourse.views.images.instruction_help import instruction_completions, instruction_help
 from k8scourse.views.language_service import HANDLERS
-from tests.workspace_files import with_files
+from tests.support.workspace_files import with_files
 
 NODE = 'FROM gcr.io/distroless/nodejs24-debian13\nCOPY server.js /\nCMD ["server.js"]\n'
 FILES = {"server.js": 'require("http").createServer().listen(80)', ".env": "A=1"}

@@ -2,7 +2,7 @@
 
 from k8scourse import Cluster
 from k8scourse.views.language_service import HANDLERS
-from tests.views.reading import texts
+from tests.support.views.reading import texts
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec:\n  containers:\n  - name: web\n    image: nginx\n    "
 WIDGETS = """apiVersion: apiextensions.k8s.io/v1

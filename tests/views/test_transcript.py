@@ -5,10 +5,10 @@ import pytest
 from k8scourse.kube.kubectl import Output
 from k8scourse.kube.kubectl.output import format_note
 from k8scourse.views.transcript import Transcript
-from tests.views.live.building import (
+from tests.support.views.building import (
     cluster_after,
 )
-from tests.views.reading import find, text_of, texts
+from tests.support.views.reading import find, text_of, texts
 
 
 def test_commands_have_prompts_and_notes_come_last():

@@ -7,7 +7,7 @@ import pytest
 from k8scourse import Cluster
 from k8scourse.widgets import AccessMatrix, WhoCan
 from k8scourse.widgets.base import update_all
-from tests.analysis.access.policies import POLICY, binding
+from tests.support.analysis.policies import POLICY, binding
 
 
 @pytest.fixture

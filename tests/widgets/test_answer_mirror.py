@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse.session.actions import Action
 from k8scourse.widgets.answer_mirror import AnswerMirror
-from tests.small_tasks import create, small_attempt
+from tests.support.small_tasks import create, small_attempt
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ import pytest
 from k8scourse.course import Attempt
 from k8scourse.session.actions import Action
 from k8scourse.widgets.check_scheduler import CheckScheduler, Purpose
-from tests.small_tasks import create, goal, question, small_attempt
+from tests.support.small_tasks import create, goal, question, small_attempt
 
 
 @pytest.fixture

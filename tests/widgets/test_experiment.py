@@ -2,7 +2,7 @@
 
 from k8scourse.course.learner.experiment import Experiment
 from k8scourse.widgets.experiment import ExperimentWidget
-from tests.small_tasks import goal, manifest, small_task
+from tests.support.small_tasks import goal, manifest, small_task
 
 
 def test_each_text_is_played_from_the_start_and_each_goal_has_its_own_outcome_and_picture():

@@ -8,7 +8,7 @@ from k8scourse.widgets.access_matrix import AccessMatrix
 from k8scourse.widgets.etcd_performance import EtcdPerformance
 from k8scourse.widgets.explorer import field, suggestions
 from k8scourse.widgets.match_table import MatchTable
-from tests.widgets.test_storage_widgets import MANIFEST
+from tests.support.widgets.manifests import MANIFEST
 
 
 def form_of(widget):

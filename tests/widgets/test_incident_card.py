@@ -1,7 +1,7 @@
 """An incident asks for its cause only after the repair, and one question at a time."""
 
 from k8scourse.widgets.incident_card import incident_card
-from tests.small_tasks import create, goal, question, small_attempt
+from tests.support.small_tasks import create, goal, question, small_attempt
 
 GOALS = [
     {"id": "a", "verdict": "open", "test": "Visit"},

@@ -7,7 +7,7 @@ from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.widgets import LivePicture, Workbench
 from k8scourse.widgets.drafts import Draft, Previewer
 from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
-from tests.small_tasks import create, goal, small_task
+from tests.support.small_tasks import create, goal, small_task
 
 SERVICE = "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}"
 

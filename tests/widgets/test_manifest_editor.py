@@ -9,18 +9,13 @@ import pytest
 import k8scourse
 from k8scourse import Cluster, MemoryWorkspace
 from k8scourse.widgets import ManifestEditor, Workbench
-from tests.analysis.policies.shops import policy
-from tests.repo.test_documents import ROOT, fences
-from tests.widgets.test_workbench import View, open_task
+from tests.support.analysis.shops import policy
+from tests.support.documents import ROOT, fences
+from tests.support.widgets.manifests import ROLE
+from tests.support.widgets.workbench import View, open_task
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: new}\nspec: {containers: [{name: a, image: nginx}]}"
 SERVICE = "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {selector: {app: wbe}, ports: [port: 80]}"
-ROLE = """apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata: {name: support}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
-subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: annabel}]
-"""
 SCALER = """# fixed Pods: 40
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject

@@ -14,7 +14,7 @@ from k8scourse.course.learner.lesson_start import lesson_cluster, lesson_start
 from k8scourse.widgets import TaskWorkbench
 from k8scourse.widgets.live_picture import LivePicture
 from k8scourse.widgets.panels import find_panels
-from tests.widgets.test_workbench import View
+from tests.support.widgets.workbench import View
 
 ORDERS = (
     "kubectl exec client -- sh -c 'for i in $(seq 60); do curl -so /dev/null -d picture=alps http://web/orders; done'"

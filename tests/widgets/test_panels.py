@@ -9,14 +9,9 @@ from k8scourse.widgets.base import open_widgets
 from k8scourse.widgets.drafts import Draft
 from k8scourse.widgets.frames import Marks
 from k8scourse.widgets.panels import PanelTabs, Placeholder, find_panels
-from tests.small_tasks import create, manifest
-from tests.widgets.test_manifest_editor import ROLE
+from tests.support.small_tasks import create, manifest
+from tests.support.widgets.manifests import HPA, ROLE
 
-HPA = """apiVersion: autoscaling/v2
-kind: HorizontalPodAutoscaler
-metadata: {name: web}
-spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxReplicas: 3}
-"""
 STORAGE_CLASS = (
     "apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: fast}\nprovisioner: example.com/disk"
 )

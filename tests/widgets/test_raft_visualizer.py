@@ -14,7 +14,7 @@ from k8scourse.session.actions import Action
 from k8scourse.views.consensus import RaftLab
 from k8scourse.widgets import RaftVisualizer, Workbench
 from k8scourse.widgets.task_workbench import TaskWorkbench
-from tests.views.live.playing import assert_in_order, play
+from tests.support.views.playing import assert_in_order, play
 
 
 def commands(picture) -> list[str]:

@@ -6,7 +6,7 @@ from k8scourse import Cluster, MemoryWorkspace
 from k8scourse.session.event_sourcing import Sandbox
 from k8scourse.widgets.panels import PANELS
 from k8scourse.widgets.sandbox_workbench import SandboxWorkbench
-from tests.widgets.test_workbench import View
+from tests.support.widgets.workbench import View
 
 
 def test_uploads_are_decoded_and_one_that_the_browser_did_not_read_is_skipped():

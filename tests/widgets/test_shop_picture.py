@@ -11,7 +11,7 @@ from k8scourse.scenario.failure_reasons import FailureReason
 from k8scourse.views.live.shop import CLOSED_SHOP
 from k8scourse.widgets import shop_picture
 from k8scourse.widgets.shop_picture import Finale, OutsidePicture, ShopPicture
-from tests.small_tasks import goal, small_task
+from tests.support.small_tasks import goal, small_task
 
 TITLES = ("Sale", "Releases", "Intruder")
 

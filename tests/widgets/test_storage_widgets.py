@@ -4,17 +4,7 @@ from __future__ import annotations
 
 from k8scourse.api import Cluster
 from k8scourse.widgets import MatchTable
-
-MANIFEST = """apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: album}
-spec: {accessModes: [ReadWriteOnce], storageClassName: gold, resources: {requests: {storage: 4Gi}}}
----
-apiVersion: v1
-kind: PersistentVolume
-metadata: {name: plain}
-spec: {capacity: {storage: 9Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /srv/plain}}
-"""
+from tests.support.widgets.manifests import MANIFEST
 
 
 def test_a_chosen_cell_returns_the_reason_and_its_line() -> None:

@@ -7,9 +7,8 @@ import pytest
 from k8scourse.course.checking.result import Diagnosis, RemedyStep
 from k8scourse.widgets.check_scheduler import CheckScheduler, Purpose
 from k8scourse.widgets.task_pane import TaskPane
-from tests.small_tasks import create, goal, question, small_attempt
-from tests.widgets.test_task_workbench import open_small
-from tests.widgets.test_workbench import verdicts
+from tests.support.small_tasks import create, goal, question, small_attempt
+from tests.support.widgets.workbench import open_small, verdicts
 
 
 def test_during_a_check_goals_pass_one_by_one_and_fail_only_at_the_end(tmp_path):

@@ -21,11 +21,10 @@ from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.project import is_added_goal
 from k8scourse.widgets.frames import SOLVED
 from k8scourse.widgets.task_story import TaskStory
-from tests import small_tasks
-from tests.effort import long_except
-from tests.small_tasks import create, small_attempt
-from tests.widgets.test_task_workbench import open_small
-from tests.widgets.test_workbench import View, elapsed, open_task
+from tests.support import small_tasks
+from tests.support.effort import long_except
+from tests.support.small_tasks import create, small_attempt
+from tests.support.widgets.workbench import View, elapsed, open_small, open_task
 
 Frame = dict[str, Any]
 MAX_SUCCESS_MS = 8000

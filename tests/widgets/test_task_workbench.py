@@ -3,14 +3,9 @@
 import pytest
 
 from k8scourse.widgets.frames import SOLVED
-from k8scourse.widgets.task_workbench import TaskWorkbench
-from tests.small_tasks import create, goal, manifest, small_attempt
-from tests.widgets.test_panels import HPA
-from tests.widgets.test_workbench import View, elapsed, open_task, verdicts
-
-
-def open_small(folder, *goals, **more) -> View:
-    return View(TaskWorkbench(small_attempt(folder, *goals, **more)))
+from tests.support.small_tasks import create, goal, manifest
+from tests.support.widgets.manifests import HPA
+from tests.support.widgets.workbench import elapsed, open_small, open_task, verdicts
 
 
 def write(view, path, text):

@@ -15,47 +15,7 @@ from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.widgets import TaskWorkbench, Terminal, Workbench, task_workbench
 from k8scourse.widgets.panels import PANELS, PanelTabs
-from k8scourse.widgets.workbench import BaseWorkbench
-
-
-class View:
-    """Keeps the state that a browser would."""
-
-    def __init__(self, workbench: BaseWorkbench) -> None:
-        self.workbench = workbench
-        self.state = dict(workbench.initial)
-
-    def send(self, kind: str, **content: Any) -> dict[str, Any]:
-        response = self.workbench.message_handlers()[kind]({**content, "known": self.state["versions"]})
-        self.state |= response
-        return response
-
-    def run(self, line: str) -> dict[str, Any]:
-        return self.send("act", action=["line", line])
-
-    def check(self) -> dict[str, Any]:
-        """Select Check, and return the task once it has its verdict."""
-        self.send("check")
-        while self.state["task"].get("is_checking"):
-            self.send("update")
-        return self.state["task"]
-
-    def wait_until_current(self) -> dict[str, Any]:
-        while self.state["stale"]:
-            self.send("update")
-        return self.state["task"]
-
-
-def open_task(name: str, folder: Path) -> View:
-    return View(TaskWorkbench(Attempt.open(name, folder)))
-
-
-def elapsed(state: dict[str, Any]) -> int:
-    return state["seconds"] - state["started"]
-
-
-def verdicts(task: dict[str, Any]) -> list[str]:
-    return [goal["verdict"] for goal in task["goals"]]
+from tests.support.widgets.workbench import View, elapsed, open_task, verdicts
 
 
 def test_a_response_has_the_files_and_the_screen_only_if_the_view_lacks_them() -> None:

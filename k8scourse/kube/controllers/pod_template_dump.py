@@ -1,7 +1,7 @@
 """The Go struct dump from which Kubernetes computes a pod template's hash, including types and unset fields.
 
 Source: pkg/util/hash/hash.go (DeepHashObject), which prints with the spew library and ``%#v``. The structures come from
-data (tools/generate_pod_template_types.py). What the API server sends to controllers has no empty lists and maps, hence
+data (tools/generate/pod_template_types.py). What the API server sends to controllers has no empty lists and maps, hence
 they count as absent here.
 """
 

@@ -222,6 +222,6 @@ def descriptions() -> Mapping[str, Any]:
     except FileNotFoundError:
         raise DescriptionsMissingError(
             "the descriptions of fields are part of the built package only; in a checkout run "
-            f"`pip install kubernetes-validate=={RELEASE}.0` and `python tools/generate_schemas.py --descriptions`"
+            f"`pip install kubernetes-validate=={RELEASE}.0` and `python -m tools.generate.schemas --descriptions`"
         ) from None
     return json.loads(gzip.decompress(data))

@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse import Cluster
-from tests.analysis.access.policies import POLICY
+from tests.support.analysis.policies import POLICY
 
 
 @pytest.fixture

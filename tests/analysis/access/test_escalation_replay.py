@@ -6,7 +6,7 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.views import access
-from tests.analysis.access.policies import binding, role
+from tests.support.analysis.policies import binding, role
 
 RBAC = "rbac.authorization.k8s.io"
 ADMIN = binding("ClusterRole/cluster-admin", "ServiceAccount/prod/bot", "")

@@ -3,19 +3,11 @@
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.analysis.access.escalation_search import Escalation
 from k8scourse.views import access
-from tests.analysis.access.policies import binding, role
+from tests.support.analysis.escalation import way_of
+from tests.support.analysis.policies import binding, role
 
 RBAC = "rbac.authorization.k8s.io"
-ADMIN = binding("ClusterRole/cluster-admin", "ServiceAccount/prod/operator", "")
-OPERATOR = "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: operator, namespace: prod}\n---\n"
-
-
-def way_of(cluster: Cluster, manifest: str, who: str = "ann") -> Escalation:
-    """How *who* could become cluster-admin after *manifest*."""
-    cluster.apply(OPERATOR + ADMIN + manifest)
-    return access.who_could_become_admin(cluster, who).all[0]
 
 
 @pytest.mark.parametrize(

@@ -5,8 +5,8 @@ from itertools import combinations
 import pytest
 
 from k8scourse import Cluster
-from tests.analysis.access.policies import binding, role
-from tests.analysis.access.test_escalation_search import OPERATOR, way_of
+from tests.support.analysis.escalation import OPERATOR, way_of
+from tests.support.analysis.policies import binding, role
 
 TARGETS = """
 {apiVersion: v1, kind: Pod, metadata: {name: op, namespace: prod},

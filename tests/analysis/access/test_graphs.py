@@ -3,7 +3,7 @@
 from k8scourse import Cluster
 from k8scourse.views import access
 from k8scourse.views.access.graphs import escalations_graph, who_can_graph
-from tests.analysis.access.policies import binding, role
+from tests.support.analysis.policies import binding, role
 
 
 def test_the_graph_of_holders_leads_from_people_to_the_line_of_the_rule(cluster: Cluster) -> None:

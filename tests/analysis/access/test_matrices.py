@@ -6,7 +6,7 @@ from k8scourse import Cluster
 from k8scourse.analysis.access.grid import VERBS
 from k8scourse.analysis.access.request_attributes import build_request_info
 from k8scourse.views import access
-from tests.analysis.access.policies import binding, role
+from tests.support.analysis.policies import binding, role
 
 ROLES = (
     role("a", "{apiGroups: ['', apps], resources: [pods, deployments], verbs: [get, list]}")

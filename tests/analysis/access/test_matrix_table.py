@@ -9,7 +9,7 @@ from k8scourse.analysis.access.hints import hints
 from k8scourse.analysis.access.who_can import AuthorizedSubjects
 from k8scourse.views import access
 from k8scourse.views.access import matrix_table
-from tests.analysis.access.policies import binding, role
+from tests.support.analysis.policies import binding, role
 
 
 def parts(cluster: Cluster, *who: str, **chosen: str) -> list[matrix_table.SubjectRows]:

@@ -6,7 +6,7 @@ from k8scourse import Cluster
 from k8scourse.analysis.access.permissions import BindingCheck, Permission
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.views import access
-from tests.analysis.access.policies import binding, role
+from tests.support.analysis.policies import binding, role
 
 
 def trial_of(permission: Permission, name: str) -> BindingCheck:

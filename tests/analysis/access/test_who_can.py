@@ -2,7 +2,7 @@
 
 from k8scourse import Cluster
 from k8scourse.views import access
-from tests.analysis.access.policies import binding, role
+from tests.support.analysis.policies import binding, role
 
 
 def test_the_answer_names_binding_role_rule_and_line(cluster: Cluster) -> None:

@@ -6,7 +6,7 @@ from k8scourse.analysis.autoscaling.arithmetic import calculation_lines
 from k8scourse.analysis.autoscaling.what_if import what_if
 from k8scourse.api import Cluster
 from k8scourse.kube.autoscaling.horizontal_controller import HorizontalController
-from tests.analysis.autoscaling.test_explain_scaling import DEPLOYMENT
+from tests.support.analysis.scaling import DEPLOYMENT
 
 
 @pytest.mark.parametrize(

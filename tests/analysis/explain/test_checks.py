@@ -6,7 +6,7 @@ import pytest
 
 from k8scourse import Cluster, Explanation
 from k8scourse.analysis.tones import BAD, GOOD, PLAIN
-from tests.analysis.explain.manifests import codes
+from tests.support.analysis.manifests import codes
 
 WEB = """
 apiVersion: apps/v1

@@ -9,7 +9,7 @@ import pytest
 
 from k8scourse import ApiError, Cluster
 from k8scourse.kube.machinery.yaml import read_documents
-from tests.analysis.explain.manifests import codes
+from tests.support.analysis.manifests import codes
 
 GPU_NODES = [
     {"name": "n1", "taints": ["gpu=true:NoSchedule"]},

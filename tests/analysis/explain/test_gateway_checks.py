@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.analysis.explain.gateway_checks import check_parents
-from tests.analysis.gateways import with_route
+from tests.support.analysis.gateways import with_route
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse import Cluster
-from tests.analysis.explain.manifests import explain_last
+from tests.support.analysis.manifests import explain_last
 
 
 def manifest(api: str, kind: str, spec: str, metadata: str = "name: web") -> str:

@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse import Cluster
-from tests.analysis.explain.manifests import explain_last
+from tests.support.analysis.manifests import explain_last
 
 WORKER = """
 apiVersion: apps/v1

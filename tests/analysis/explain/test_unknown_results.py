@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from k8scourse import Cluster
-from tests.analysis.explain.manifests import explain_last
+from tests.support.analysis.manifests import explain_last
 
 Spec = dict[str, Any]
 MOUNT = {"volumeMounts": [{"name": "v", "mountPath": "/d"}]}

@@ -6,7 +6,7 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.kube.kubelet.kubelet import MAX_REJECTIONS
-from tests.analysis.explain.manifests import codes
+from tests.support.analysis.manifests import codes
 
 NGINX = {"name": "c", "image": "nginx"}
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}

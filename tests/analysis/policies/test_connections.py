@@ -5,7 +5,7 @@ import pytest
 from k8scourse.api import Cluster
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views import policies
-from tests.analysis.policies.shops import SHOP, shop
+from tests.support.analysis.shops import SHOP, shop
 
 FROM_WEB = (
     "api: {podSelector: {matchLabels: {app: api}}, ingress: [{from: [{podSelector: {matchLabels: {app: web}}}]}]}"

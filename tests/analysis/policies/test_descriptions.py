@@ -5,7 +5,7 @@ import pytest
 from k8scourse.analysis.policies.descriptions import describe_policy, peer_text, port_text, subject_text
 from k8scourse.api import Cluster
 from k8scourse.kube.networking.policies.rules import INGRESS, Policy
-from tests.analysis.policies.shops import policy
+from tests.support.analysis.shops import policy
 
 NAME = "kubernetes.io/metadata.name"
 

@@ -1,6 +1,6 @@
 """`cluster.explain` about policies and about the pods that they select."""
 
-from tests.analysis.policies.shops import shop
+from tests.support.analysis.shops import shop
 
 DENY = "deny: {podSelector: {matchLabels: {app: db}}, policyTypes: [Ingress, Egress]}"
 

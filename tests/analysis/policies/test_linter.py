@@ -6,7 +6,7 @@ import pytest
 
 from k8scourse.analysis.policies.linter import PolicyLinter
 from k8scourse.api import Cluster
-from tests.analysis.policies.shops import policy, shop
+from tests.support.analysis.shops import policy, shop
 
 API = "podSelector: {matchLabels: {app: api}}"
 WEB = "podSelector: {matchLabels: {app: web}}"

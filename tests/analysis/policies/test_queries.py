@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8scourse.views import policies
-from tests.analysis.policies.shops import PODS, policy, shop
+from tests.support.analysis.shops import PODS, policy, shop
 
 DENY = "deny: {podSelector: {}, policyTypes: [Ingress]}"
 

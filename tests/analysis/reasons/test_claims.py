@@ -27,10 +27,10 @@ from k8scourse.kube.machinery.reasons import Code
 from k8scourse.views.live.scene import SceneBuilder
 from k8scourse.views.live.story import steps_since
 from k8scourse.widgets import LivePicture, RoleGraph
-from tests.analysis.reasons.auditing import Auditor
-from tests.analysis.reasons.predicates import PREDICATES, is_ready
-from tests.effort import sampled
-from tests.views.live.playing import play
+from tests.support.effort import sampled
+from tests.support.reasons.auditing import Auditor
+from tests.support.reasons.predicates import PREDICATES, is_ready
+from tests.support.views.playing import play
 
 FAULTS = yaml.safe_load(Path(__file__).with_name("faults.yaml").read_text(encoding="utf-8"))
 LESSONS = sorted(content_dir("notebooks").glob("*/*.ipynb"))

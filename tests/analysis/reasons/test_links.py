@@ -13,9 +13,9 @@ from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.simulation.journal import Reason
 from k8scourse.widgets import LivePicture, RoleGraph
-from tests.analysis.explain.manifests import codes
-from tests.analysis.reasons.auditing import Auditor
-from tests.views.live.playing import play
+from tests.support.analysis.manifests import codes
+from tests.support.reasons.auditing import Auditor
+from tests.support.views.playing import play
 
 SETTINGS = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n"
 SCALER = """

@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.analysis.storage.explain import running_drivers
-from tests.analysis.storage.test_next_action import CLAIM, CLASS, POD, cluster_with
+from tests.support.analysis.storage import CLAIM, CLASS, POD, cluster_with
 
 
 def volume(name: str = "v", size: str = "1Gi", **spec: object) -> dict:

@@ -2,28 +2,14 @@
 
 from __future__ import annotations
 
-from k8scourse import Cluster
-from tests.analysis.explain.manifests import codes
+from tests.support.analysis.manifests import codes
+from tests.support.analysis.storage import CLAIM, CLASS, POD, cluster_with
 
-CLASS = """{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: slow}, provisioner: %s,
-  volumeBindingMode: WaitForFirstConsumer}"""
-CLAIM = """{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c},
-  spec: {accessModes: [ReadWriteOnce], storageClassName: slow, resources: {requests: {storage: 1Gi}}}}"""
 VOLUME = """{apiVersion: v1, kind: PersistentVolume, metadata: {name: v},
   spec: {accessModes: [ReadWriteOnce], storageClassName: slow, capacity: {storage: 1Gi},
     iscsi: {targetPortal: "10.0.0.1:3260", iqn: "iqn.2001-04.com.example:disk", lun: 0},
     nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [
       {key: kubernetes.io/hostname, operator: In, values: [n1]}]}]}}}}"""
-POD = """{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {nodeSelector: {kubernetes.io/hostname: %s},
-  containers: [{name: c, image: nginx, volumeMounts: [{name: d, mountPath: /d}]}],
-  volumes: [{name: d, persistentVolumeClaim: {claimName: c}}]}}"""
-
-
-def cluster_with(*manifests: str) -> Cluster:
-    cluster = Cluster.from_config({"nodes": 2, "provisioners": ["disks.example.com"]})
-    for manifest in manifests:
-        cluster.apply(manifest)
-    return cluster
 
 
 def test_a_volume_that_came_after_its_claim_waits_for_the_binder() -> None:

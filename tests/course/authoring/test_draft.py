@@ -11,7 +11,7 @@ import pytest
 from k8scourse.cli.main import main
 from k8scourse.course.authoring.validation import validate_task
 from k8scourse.course.loader import load_solution, load_task
-from tests.course.conftest import grade
+from tests.support.course.exercises import grade
 
 pytestmark = pytest.mark.slow
 

@@ -15,7 +15,7 @@ from k8scourse.course.loader import exercise_ids, find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY
-from tests.effort import long_except
+from tests.support.effort import long_except
 
 NAMES = exercise_ids(content_dir("exercises"))
 CASES = long_except(NAMES, "annotations/configure-ingresses", "etcd/quorum", "network-policies/quarantine-a-pod")

@@ -13,9 +13,7 @@ from k8scourse.course.loader import load_solution, load_task
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.solution import Solution
-from tests.course.conftest import EXERCISE, SOLUTION, make_exercise, write_exercise
-
-GOOD = SOLUTION.replace('- {mutation: "drop spec.tolerations[0].effect", reason: never happens}\n', "")
+from tests.support.course.exercises import EXERCISE, GOOD, SOLUTION, make_exercise, write_exercise
 
 
 def proof(folder: Path, text: str = EXERCISE, solution: str = GOOD) -> ValidationReport:

@@ -10,7 +10,7 @@ from k8scourse.course import Attempt
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.answer_cells import as_answers
-from tests.course.conftest import grade, make_exercise
+from tests.support.course.exercises import grade, make_exercise
 
 RESTART = "annotations/restart-with-a-change-cause"
 COMMANDS = """\

@@ -14,7 +14,7 @@ from k8scourse.course.checking.answers import (
 )
 from k8scourse.course.checking.result import AnswerProblem
 from k8scourse.course.tasks.model import AnswerPart, Goal, Option, Task
-from tests.course.conftest import grade
+from tests.support.course.exercises import grade
 
 MANIFEST = AnswerPart("", "manifest", kinds=("Pod", "Deployment"))
 SHELL = AnswerPart("", "shell")

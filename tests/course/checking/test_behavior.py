@@ -14,7 +14,7 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.kube.machinery.cron import parse_schedule
 from k8scourse.kube.machinery.duration import parse_duration
-from tests.course.conftest import grade
+from tests.support.course.exercises import grade
 
 WEB = """\
 kubectl apply -f - <<'EOF'

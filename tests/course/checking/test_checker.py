@@ -16,7 +16,7 @@ from k8scourse.course.loader import find_task, load_solution, load_task
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY
-from tests.course.conftest import EXERCISE, POD, write_exercise
+from tests.support.course.exercises import EXERCISE, POD, write_exercise
 
 QUESTION = """\
 title: A question

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from k8scourse.course.tasks.model import Task
-from tests.course.conftest import grade, make_exercise
+from tests.support.course.exercises import grade, make_exercise
 
 SETTINGS = """
 task: Protect `db`.

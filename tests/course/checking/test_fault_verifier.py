@@ -6,7 +6,7 @@ import pytest
 
 from k8scourse.course.checking.fault_verifier import fault_errors
 from k8scourse.course.exam.model import Exam, Fault
-from tests.small_tasks import create, small_task
+from tests.support.small_tasks import create, small_task
 
 FAULT = Fault("a", "gone", "It was deleted.", create("a"))
 

@@ -13,8 +13,8 @@ from k8scourse.course.checking.result import AnswerProblem, GoalResult, TaskResu
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
-from tests.course.conftest import POD, grade, make_exercise
-from tests.course.learner.test_goals import result_of
+from tests.support.course.exercises import POD, grade, make_exercise
+from tests.support.course.goals import result_of
 
 
 def result(

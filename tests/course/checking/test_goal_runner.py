@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from k8scourse.kube.machinery.duration import SECOND
-from tests.course.conftest import grade, make_exercise
-from tests.small_tasks import create, goal, small_attempt
+from tests.support.course.exercises import grade, make_exercise
+from tests.support.small_tasks import create, goal, small_attempt
 
 VISITORS = {"start_visitors": "http://web"}
 

@@ -9,7 +9,7 @@ import pytest
 from k8scourse.course.checking.locations import MAX_ERROR_LENGTH, MAX_NOTES
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.execution.sandbox import run_sandboxed
-from tests.course.conftest import grade, make_exercise
+from tests.support.course.exercises import grade, make_exercise
 
 SCENARIO = """
 cluster: {nodes: 2}

@@ -3,7 +3,7 @@
 from k8scourse.course.checking.answer_log import parse_answer
 from k8scourse.course.checking.goal_runner import Effort
 from k8scourse.course.checking.replay import Replay
-from tests.small_tasks import create, small_task
+from tests.support.small_tasks import create, small_task
 
 
 def test_a_failure_needs_both_an_exit_code_and_an_error_message():

@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse.course.checking.starting_state import BrokenTaskError, correct_options, prepare
 from k8scourse.course.tasks.variants import SELF_STUDY
-from tests.small_tasks import create, goal, question, small_task
+from tests.support.small_tasks import create, goal, question, small_task
 
 
 def test_each_option_is_tried_on_its_own_copy_of_its_own_variant():

@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.session.actions import Action
-from tests.small_tasks import create, manifest, small_task
+from tests.support.small_tasks import create, manifest, small_task
 
 
 def open_session(**content):

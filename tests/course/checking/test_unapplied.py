@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse.course.checking.unapplied import applying, unapplied_files
 from k8scourse.session.actions import Action
-from tests.small_tasks import create, manifest, small_attempt
+from tests.support.small_tasks import create, manifest, small_attempt
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ import pytest
 from k8scourse.course.authoring.detours import Rehearsal
 from k8scourse.course.tasks.model import Task
 from k8scourse.session.actions import Action, format_log
-from tests.course.conftest import grade, make_exercise
+from tests.support.course.exercises import grade, make_exercise
 
 CREATE = "kubectl create deployment web --image="
 

@@ -22,8 +22,8 @@ from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from k8scourse.course.tasks.schema import task_schema
 from k8scourse.course.tasks.variants import Variant, substitute_variables
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
-from tests.effort import long_except
-from tests.exams import EXAMPLE
+from tests.support.effort import long_except
+from tests.support.exams import EXAMPLE
 
 pytestmark = pytest.mark.slow
 

@@ -32,7 +32,7 @@ from k8scourse.course.learner.replies import download_reply, original_reply, res
 from k8scourse.course.learner.work_folder import cell_sources
 from k8scourse.course.tasks.assignment_file import AssignmentError, Item, write_assignment_file
 from k8scourse.host.workspace import DownloadError
-from tests.course.tasks.test_assignment_file import ASSIGNMENT
+from tests.support.course.assignments import ASSIGNMENT
 
 TASK = "concepts/adapt-a-tutorial"
 NOTEBOOK = f"exercises/{TASK}/adapt-a-tutorial.ipynb"

@@ -29,11 +29,11 @@ from k8scourse.course.tasks.assignment_file import (
     write_assignment_file,
 )
 from k8scourse.course.tasks.receipt import Check, Claim
-from tests.course.tasks.test_assignment_file import ASSIGNMENT, ITEM
-from tests.effort import examples
-from tests.grading.classes import PLACE_ID, fill_in
-from tests.grading.downloads import Course, open_attempt, opened, zipped
-from tests.grading.reviewing import QUESTION
+from tests.support.course.assignments import ASSIGNMENT, ITEM
+from tests.support.effort import examples
+from tests.support.grading.classes import PLACE_ID, fill_in
+from tests.support.grading.downloads import Course, open_attempt, opened, zipped
+from tests.support.grading.reviewing import QUESTION
 
 FILE = Path("handouts/homework/homework.assignment")
 WORK = Path("work")

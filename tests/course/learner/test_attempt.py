@@ -21,8 +21,8 @@ from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from k8scourse.course.tasks.model import Task
 from k8scourse.session.actions import Action
 from k8scourse.views import language_service
-from tests.effort import examples
-from tests.small_tasks import create, goal, question, small_attempt
+from tests.support.effort import examples
+from tests.support.small_tasks import create, goal, question, small_attempt
 
 REPAIR = "concepts/adapt-a-tutorial"
 FIX_IMAGE = "kubectl set image deployment/storefront main=photo-shop:2.0"

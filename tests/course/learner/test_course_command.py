@@ -5,8 +5,8 @@ import pytest
 from k8scourse.course.checking.result import Diagnosis, RemedyStep
 from k8scourse.course.learner.course_command import USAGE, describe_check, run_course_command
 from k8scourse.course.learner.walkthrough import INTRODUCTION
-from tests.course.learner.test_goals import result_of
-from tests.small_tasks import create, goal, small_attempt
+from tests.support.course.goals import result_of
+from tests.support.small_tasks import create, goal, small_attempt
 
 
 def course(attempt, line):

@@ -1,7 +1,7 @@
 """The learner's own part of a debrief. The faults' part is tested with the pool."""
 
 from k8scourse.course.learner.debrief import own_commands
-from tests.small_tasks import small_attempt
+from tests.support.small_tasks import small_attempt
 
 
 def test_the_debrief_lists_the_first_lines_of_the_last_twelve_different_commands(tmp_path):

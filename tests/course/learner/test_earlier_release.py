@@ -28,8 +28,8 @@ from k8scourse.course.learner.review import todays_review
 from k8scourse.course.learner.review_schedule import due_items, topic_key
 from k8scourse.course.learner.sandbox import open_sandbox
 from k8scourse.course.loader import TaskNotFoundError, exercise_ids, find_task, replaced_tasks, task_ids
-from tests.earlier_work import download_of
-from tests.grading.downloads import open_attempt
+from tests.support.earlier_work import download_of
+from tests.support.grading.downloads import open_attempt
 
 COMMENT = "# Ada's front page\n"
 LATER = date(9000, 1, 1)

@@ -3,19 +3,10 @@
 import pytest
 
 from k8scourse.course import Attempt
-from k8scourse.course.checking.result import AnswerProblem, Diagnosis, GoalResult, TaskResult
+from k8scourse.course.checking.result import AnswerProblem, Diagnosis
 from k8scourse.course.learner.goals import goals_of, problems_of, remedy_for_rule, summary_of
-from tests.small_tasks import create, goal, manifest, question, small_attempt, small_task
-
-
-def instance_of(*goals, **more):
-    task = small_task(*goals, **more)
-    return task.instance(task.variant("1"))
-
-
-def result_of(*verdicts, problem=None, notes=(), diagnosis=None):
-    goals = [GoalResult("", verdict, 1, "Tip.", found="none", why="Why.", diagnosis=diagnosis) for verdict in verdicts]
-    return TaskResult("chapter/small", "", "", "", tuple(goals), problem, notes)
+from tests.support.course.goals import instance_of, result_of
+from tests.support.small_tasks import create, goal, manifest, question, small_attempt
 
 
 @pytest.mark.parametrize(

@@ -10,8 +10,8 @@ from k8scourse.course.learner.hints import current_hints
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.handout import serialize_handout
 from k8scourse.course.tasks.model import Task
-from tests.course.learner.test_goals import instance_of
-from tests.small_tasks import goal, question
+from tests.support.course.goals import instance_of
+from tests.support.small_tasks import goal, question
 
 
 @pytest.fixture

@@ -20,7 +20,7 @@ from k8scourse.course.learner import on_call
 from k8scourse.course.learner.archive import pack_work, restore_work
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.review_schedule import record_incident, topic_key
-from k8scourse.course.loader import find_task, reference_shop
+from k8scourse.course.loader import find_task
 from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.on_call.pool import all_faults, topics
 from k8scourse.course.outline import course_outline
@@ -28,40 +28,19 @@ from k8scourse.session.action_log import ActionLog, setting
 from k8scourse.views.live.traffic import Audience
 from k8scourse.widgets import TaskWorkbench
 from k8scourse.widgets.shop_picture import OutsidePicture
-from tests.widgets.test_workbench import View
+from tests.support.course.on_call import INCIDENT, finish, repair, save_shop
+from tests.support.widgets.workbench import View
 
 pytestmark = pytest.mark.slow
 
-INCIDENT = "on-call/incident-1"
 DAY_0 = date(2026, 3, 1)
 FAULTS = {fault.id: fault for fault in all_faults()}
-
-
-def finish(folder: Path, *chapters: int) -> Progress:
-    progress = Progress(folder)
-    progress.merge({topics()[chapter].milestone: {"solved": True} for chapter in chapters})
-    return progress
-
-
-def save_shop(folder: Path, chapter: int, old: str, new: str) -> Path:
-    """Save the files of a solved milestone, which differ from the reference in one passage."""
-    files = {path: text.replace(old, new) for path, text in reference_shop(chapter).files.items()}
-    path = finish(folder, chapter).folder / f"{topics()[chapter].milestone}.files.json"
-    path.parent.mkdir()
-    path.write_text(json.dumps(files))
-    return path
 
 
 def undrawn(name: str = INCIDENT) -> Incident:
     task = find_task(name)
     assert isinstance(task, Incident)
     return task
-
-
-def repair(attempt: Attempt) -> None:
-    assert isinstance(attempt.task, Incident)
-    for fault in attempt.task.faults(attempt.variant):
-        attempt.run(fault.fix)
 
 
 def begun_with(folder: Path, fault: str, distraction: str = "", *, is_from_0_4_0: bool = False) -> Attempt:

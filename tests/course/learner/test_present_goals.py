@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.course.learner.present_goals import holding_goals, observable_goals, seconds_in, waits_for
-from tests.small_tasks import create, goal, small_attempt, small_task
+from tests.support.small_tasks import create, goal, small_attempt, small_task
 
 RUN_ONCE = "kubectl run {} --image=busybox --restart=Never -- sleep {}"
 

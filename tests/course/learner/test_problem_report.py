@@ -22,7 +22,7 @@ from k8scourse.course.on_call.incident import Incident, assigned_ids
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from k8scourse.host.build import build_id
 from k8scourse.widgets.lesson_service import LessonService
-from tests.course.learner.test_on_call import INCIDENT, repair, save_shop
+from tests.support.course.on_call import INCIDENT, repair, save_shop
 
 TASK = "concepts/pod-that-returns"
 LESSON = "concepts/services"

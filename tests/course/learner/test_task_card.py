@@ -5,7 +5,7 @@ import re
 import pytest
 
 from k8scourse.course.learner.task_card import TaskCard
-from tests.small_tasks import goal, small_task
+from tests.support.small_tasks import goal, small_task
 
 
 def card_of(*, has_text=True, **content):

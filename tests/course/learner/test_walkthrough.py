@@ -18,7 +18,7 @@ from k8scourse.course.tasks.faults import for_variant
 from k8scourse.course.tasks.solution import has_files
 from k8scourse.course.tasks.variants import SELF_STUDY, substitute_variables
 from k8scourse.course.wording.listings import command_listing
-from tests.exams import seed_of_second_fault
+from tests.support.exams import seed_of_second_fault
 
 TASK = "concepts/ready-but-refused"
 CHAPTERS = course_outline().chapters

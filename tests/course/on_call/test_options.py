@@ -19,7 +19,7 @@ from k8scourse.course.tasks.digests import requirements_digest
 from k8scourse.course.tasks.variants import AssignedVariant, Variant, parse_options
 from k8scourse.grading.classroom.assigned import with_record, write_record
 from k8scourse.grading.classroom.roster import Learner
-from tests.earlier_work import download_of
+from tests.support.earlier_work import download_of
 
 OWN = "on-call/incident-1"
 

@@ -8,14 +8,11 @@ from k8scourse.course.tasks.assignment_file import (
     MAX_ITEMS,
     AssignmentError,
     Item,
-    LearnerAssignment,
     read_assignment_file,
     read_manifest,
     write_assignment_file,
 )
-
-ITEM = Item("exercise", "pods/first", "First", points=3, hidden_points=1, content="text")
-ASSIGNMENT = LearnerAssignment("Course", "0123456789abcdef", "week-1", "2026-01-01T00:00:00+00:00", "Zoé", (), (ITEM,))
+from tests.support.course.assignments import ASSIGNMENT, ITEM
 
 
 def test_each_id_opens_its_own_variant():

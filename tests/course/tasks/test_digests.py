@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse.course.tasks.digests import requirements_digest, start_digest
 from k8scourse.kube.machinery.fieldpath import set_path
-from tests.small_tasks import goal, question, small_task
+from tests.support.small_tasks import goal, question, small_task
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ import pytest
 from k8scourse.course.loader import find_task, load_task
 from k8scourse.grading.classroom.scaffold import copy_exercise
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
-from tests.grading.classes import PLACE_ID, make_exercises
+from tests.support.grading.classes import PLACE_ID, make_exercises
 
 
 @pytest.mark.parametrize("fields", ["{}", "{wait: 9m}", "{'goals[9].do': []}", "{goals: null}", "{goals: 3}"])

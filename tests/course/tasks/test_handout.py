@@ -1,7 +1,7 @@
 """A handout has one variant, and nothing that gives a hidden goal away."""
 
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
-from tests.small_tasks import goal, question, small_task
+from tests.support.small_tasks import goal, question, small_task
 
 
 def test_hidden_goals_keep_their_points_and_wording_but_not_their_tests():

@@ -3,7 +3,7 @@
 from k8scourse.course.tasks.model import Task, TaskInstance
 from k8scourse.course.tasks.part_groups import part_groups_of
 from k8scourse.course.tasks.variants import SELF_STUDY
-from tests.small_tasks import goal, small_task
+from tests.support.small_tasks import goal, small_task
 
 
 def instance_of(task: Task, seed: str = SELF_STUDY) -> TaskInstance:

@@ -10,7 +10,7 @@ from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from k8scourse.course.tasks.policy import POLICIES
 from k8scourse.course.tasks.schema import task_schema
 from k8scourse.course.tasks.variants import SELF_STUDY
-from tests.exams import example_exam
+from tests.support.exams import example_exam
 
 
 def handout_content(name: str) -> dict[str, object]:

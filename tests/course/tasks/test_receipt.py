@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from k8scourse.course.tasks.receipt import Check, Claim, Receipt, log_checksum, read_receipt, write_receipt
-from tests.course.tasks.test_assignment_file import ASSIGNMENT, ITEM
+from tests.support.course.assignments import ASSIGNMENT, ITEM
 
 CHECK = Check("version", [2, 0, None], 1, breaks_rule=True)
 CLAIM = Claim(True, 2, "log", CHECK, "build")

@@ -12,8 +12,8 @@ from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom import assigned
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
-from tests.grading.classes import PLACE_ID, place
-from tests.grading.downloads import SECRET
+from tests.support.grading.classes import PLACE_ID, place
+from tests.support.grading.downloads import SECRET
 
 
 @pytest.fixture(scope="module")

@@ -8,9 +8,9 @@ import pytest
 from k8scourse.course.loader import TaskNotFoundError, exercise_ids, select_exercises
 from k8scourse.course.tasks.variants import SELF_STUDY, AssignedVariant
 from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, read_roster, read_secret, variant_for
-from tests.exams import example_exam
-from tests.grading.classes import PLACE_ID, PREDICT_ID, make_exercises
-from tests.small_tasks import small_task
+from tests.support.exams import example_exam
+from tests.support.grading.classes import PLACE_ID, PREDICT_ID, make_exercises
+from tests.support.small_tasks import small_task
 
 SECRET = "0123456789abcdef"
 

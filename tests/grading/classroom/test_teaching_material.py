@@ -13,7 +13,7 @@ from k8scourse.course.outline import course_outline
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.scaffold import PLANS, create_course
 from k8scourse.grading.classroom.slides import presentation
-from tests.lesson_needs import unmet_needs
+from tests.support.lesson_needs import unmet_needs
 
 NOTES = Path(__file__).parents[3] / "docs" / "teaching-notes.md"
 DEMONSTRATIONS = re.findall(r"^```sh\n(.*?)^```$", NOTES.read_text("utf-8"), re.M | re.S)

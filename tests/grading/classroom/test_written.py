@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.grading.downloads import Course, download, opened
+from tests.support.grading.downloads import Course, download, opened
 
 RUBRIC = {"cause": {"points": 2, "description": "Names the label."}, "fix": {"points": 1, "description": "Fixes it."}}
 

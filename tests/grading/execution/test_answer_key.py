@@ -10,9 +10,9 @@ from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.scores.grades import Grade
 from k8scourse.grading.submissions.discovery import find_submissions
-from tests.grading.classes import PLACE, PLACE_ID, answer, notebook, pod, write
-from tests.grading.conftest import InProcess
-from tests.grading.downloads import SECRET
+from tests.support.grading.classes import PLACE, PLACE_ID, answer, notebook, pod, write
+from tests.support.grading.downloads import SECRET
+from tests.support.grading.in_process import InProcess
 
 
 def graded(folder: Path, solution: str | None, app: str, text: str, *, hidden: int = 1) -> Grade:

@@ -22,9 +22,9 @@ from k8scourse.grading.execution.workers import WorkerPool
 from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.grading.submissions.discovery import Submission, find_submissions
 from k8scourse.host.output import MANIFEST
-from tests.grading.classes import BROKEN, HOSTILE_ANSWERS, OVER_A_LIMIT, PLACE_ID, hostile_class, write
-from tests.grading.execution.test_grader import grader
-from tests.grading.workshop import OUT, run_grade, write_workshop
+from tests.support.grading.classes import BROKEN, HOSTILE_ANSWERS, OVER_A_LIMIT, PLACE_ID, hostile_class, write
+from tests.support.grading.in_process import grader
+from tests.support.grading.workshop import OUT, run_grade, write_workshop
 
 pytestmark = pytest.mark.slow
 

@@ -15,9 +15,8 @@ from k8scourse.grading.execution.sandbox import run_sandboxed
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.execution.workers import WorkerClosedError
 from k8scourse.grading.submissions.discovery import find_submissions
-from tests.grading.classes import place, solved, write
-from tests.grading.conftest import HereWorkers
-from tests.grading.execution.test_grader import grader
+from tests.support.grading.classes import place, solved, write
+from tests.support.grading.in_process import HereWorkers, grader
 
 pytestmark = pytest.mark.slow
 

@@ -1,7 +1,6 @@
 """Grading of one submission: variant selection, notebook selection and error handling."""
 
 import json
-from pathlib import Path
 
 import pytest
 import yaml
@@ -10,7 +9,7 @@ from k8scourse.course.loader import find_task
 from k8scourse.grading.classroom.assigned import with_record, write_record
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.execution import request_handlers
-from k8scourse.grading.execution.grader import Grader, GradingEntry
+from k8scourse.grading.execution.grader import Grader
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.execution.workers import WorkerDiedError, WorkerTimeoutError
@@ -18,9 +17,8 @@ from k8scourse.grading.scores.grades import (
     UNCHANGED,
     LearnerGrades,
 )
-from k8scourse.grading.submissions.discovery import find_submissions
 from k8scourse.kube.machinery.fieldpath import set_path
-from tests.grading.classes import (
+from tests.support.grading.classes import (
     HOSTILE_ANSWERS,
     OVER_A_LIMIT,
     PLACE,
@@ -28,25 +26,12 @@ from tests.grading.classes import (
     PREDICT_ID,
     answer,
     made_for,
-    notebook,
     place,
     pod,
     right_pod,
     write,
 )
-
-SECRET = "a secret that is long enough"
-
-
-def grader(root: Path, **options) -> Grader:
-    known = [PLACE_ID, PREDICT_ID]
-    return Grader([find_task(name, root) for name in known], known, **options)
-
-
-def submit(folder: Path, *cells, origin=None, learner: str = "ada", name: str = "place") -> GradingEntry:
-    """Hand in a notebook; gives the learner's entry."""
-    write(folder / learner / f"{name}.ipynb", notebook(*cells, origin=origin))
-    return GradingEntry(Learner(learner), next(item for item in find_submissions(folder) if item.learner == learner))
+from tests.support.grading.in_process import SECRET, grader, submit
 
 
 def grade_of(grades: LearnerGrades, exercise: str = PLACE_ID):

@@ -19,7 +19,7 @@ from k8scourse.grading.execution.workers import (
     WorkerStartError,
     WorkerTimeoutError,
 )
-from tests.grading.classes import answer, notebook, place, write
+from tests.support.grading.classes import answer, notebook, place, write
 
 
 def act(request: WorkerRequest) -> Reply:

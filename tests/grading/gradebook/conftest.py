@@ -10,7 +10,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from find_postgres import PostgresNotFoundError, find_postgres
+
+from tests.support.grading.postgres import PostgresNotFoundError, find_postgres
 
 SECONDS = 60
 

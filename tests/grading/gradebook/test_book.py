@@ -23,8 +23,8 @@ from k8scourse.grading.gradebook.database import LATEST_REVISION, GradebookError
 from k8scourse.grading.gradebook.history import Author
 from k8scourse.grading.gradebook.tables import METADATA
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
-from tests.grading.classes import PLACE_ID
-from tests.grading.workshop import write_workshop
+from tests.support.grading.classes import PLACE_ID
+from tests.support.grading.workshop import write_workshop
 
 TESS = Author("Tess", "graded", now=lambda: "2026-11-03T08:00:00Z")
 OVERRIDES = Path("overrides.yaml")

@@ -17,7 +17,7 @@ from k8scourse.grading.gradebook.tables import METADATA
 from k8scourse.grading.gradebook.uploads import EVERYONE, Uploads, run_times
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.submissions.discovery import Submission
-from tests.grading.classes import write
+from tests.support.grading.classes import write
 
 DUE = 10
 UNDATED = SubmissionTime()

@@ -12,8 +12,8 @@ from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.submissions.collection import collect
-from tests.grading.classes import archive, notebook, place, solved, write
-from tests.grading.workshop import OUT
+from tests.support.grading.classes import archive, notebook, place, solved, write
+from tests.support.grading.workshop import OUT
 
 GRADEBOOK = (
     "Student,ID,SIS Login ID,Section,Pods (9001),Essay (9002),Assignments Current Score,Final Score\r\n"

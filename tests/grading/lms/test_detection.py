@@ -10,7 +10,7 @@ from k8scourse.grading.lms.gradescope import GradescopeLayout
 from k8scourse.grading.lms.layout import PlainLayout
 from k8scourse.grading.lms.moodle import MoodleLayout
 from k8scourse.grading.lms.nbgrader import ExchangeLayout, SubmittedLayout
-from tests.grading.classes import write
+from tests.support.grading.classes import write
 
 MOODLE = "Ada_1_assignsubmission_file/a.zip"
 EXCHANGE = "ada+ps1+2030-01-01 08:00:00.0 UTC"

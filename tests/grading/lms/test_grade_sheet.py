@@ -13,7 +13,7 @@ from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.scores.grades import Standing
 from k8scourse.grading.submissions.discovery import Submission
-from tests.grading.classes import write
+from tests.support.grading.classes import write
 
 WORKSHEET = b"""\
 Identifier;Full name;Group;Status;Grade;Maximum grade;Last modified (submission);Last modified (grade)

@@ -11,8 +11,8 @@ from k8scourse.grading.lms.gradescope import results
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.submissions.collection import collect
 from k8scourse.kube.machinery.fieldpath import set_path
-from tests.grading.classes import PLACE_ID, PREDICT_ID, answer, archive, notebook, place, solved
-from tests.grading.execution.test_grader import grader
+from tests.support.grading.classes import PLACE_ID, PREDICT_ID, answer, archive, notebook, place, solved
+from tests.support.grading.in_process import grader
 
 METADATA = b"""\
 ---

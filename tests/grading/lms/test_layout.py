@@ -7,7 +7,7 @@ import pytest
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.lms.layout import Owner, SingleSubmissionLayout, WithPlainEntries, read_metadata
 from k8scourse.grading.lms.moodle import MoodleLayout
-from tests.grading.classes import write
+from tests.support.grading.classes import write
 
 
 @pytest.mark.parametrize(

@@ -16,14 +16,11 @@ from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.moodle import Worksheet, write_feedback
 from k8scourse.grading.submissions.collection import collect
-from tests.grading.classes import archive, notebook, place, solved, write
-from tests.grading.downloads import MOODLE_HEADER
-from tests.grading.workshop import OUT
+from tests.support.grading.classes import archive, notebook, place, solved, write
+from tests.support.grading.downloads import MOODLE_HEADER
+from tests.support.grading.moodle import HEADER
+from tests.support.grading.workshop import OUT
 
-HEADER = (
-    '"Identifier","Full name","ID number","Email address","Status","Grade","Maximum grade","Grade can be changed",'
-    '"Last modified (submission)","Last modified (grade)","Feedback comments"\n'
-)
 WORKSHEET = (
     "\ufeff"
     + HEADER

@@ -8,8 +8,8 @@ import pytest
 from k8scourse.grading.lms.nbgrader import check_release, release
 from k8scourse.grading.submissions.collection import collect
 from k8scourse.host.output import OutputConflictError
-from tests.grading.classes import notebook, place, solved, write
-from tests.grading.workshop import OUT
+from tests.support.grading.classes import notebook, place, solved, write
+from tests.support.grading.workshop import OUT
 
 MONDAY, TUESDAY = "2026-11-02 08:30:00.123456 UTC", "2026-11-03 08:30:00.000000 UTC"
 

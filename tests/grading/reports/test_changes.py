@@ -9,9 +9,9 @@ from k8scourse.grading.gradebook.history import GradebookChange
 from k8scourse.grading.reports.changes import write_changes
 from k8scourse.grading.reports.exports import JSONL_FILE, write_jsonl
 from k8scourse.grading.scores.grades import LearnerGrades
-from tests.grading.classes import PLACE_ID, with_final_grades
-from tests.grading.downloads import Course
-from tests.grading.raw_scores import (
+from tests.support.grading.classes import PLACE_ID, with_final_grades
+from tests.support.grading.downloads import Course
+from tests.support.grading.raw_scores import (
     TASK,
     UNREAD,
     csv_rows,

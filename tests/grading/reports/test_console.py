@@ -10,7 +10,7 @@ from k8scourse.grading.reports.item_analysis import class_statistics
 from k8scourse.grading.reports.sanity_checks import grading_warnings
 from k8scourse.grading.scores.grades import UNCHANGED, Grade, LearnerGrades
 from k8scourse.grading.submissions.discovery import RejectedFile
-from tests.grading.classes import PLACE_ID, with_final_grades
+from tests.support.grading.classes import PLACE_ID, with_final_grades
 
 
 def grade(earned: int | None, status: str = "graded", misconception: str = "", **more: str) -> Grade:

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.grading.classes import PLACE_ID, PREDICT_ID, write
-from tests.grading.downloads import MOODLE_HEADER, Course, download
+from tests.support.grading.classes import PLACE_ID, PREDICT_ID, write
+from tests.support.grading.downloads import MOODLE_HEADER, Course, download
 
 
 def totals(course: Course) -> dict[str, str]:

@@ -8,7 +8,7 @@ from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.exports import write_answers, write_final_grades
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
-from tests.grading.raw_scores import (
+from tests.support.grading.raw_scores import (
     TASK,
     UNREAD,
     csv_rows,

@@ -10,8 +10,8 @@ from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.statistics import statistics_page
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import UNCHANGED, Grade, LearnerGrades
-from tests.grading.classes import PLACE_ID, place, with_final_grades
-from tests.grading.raw_scores import (
+from tests.support.grading.classes import PLACE_ID, place, with_final_grades
+from tests.support.grading.raw_scores import (
     A_DAY_LATE,
     MISSING,
     TASK,

@@ -7,10 +7,9 @@ from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.live_view import LabProgress, lines
 from k8scourse.grading.scores.grades import LearnerGrades
-from tests.grading.classes import PLACE_ID, answer, notebook, place, pod, solved, write
-from tests.grading.conftest import HereWorkers
-from tests.grading.execution.test_grader import grader, submit
-from tests.grading.workshop import parse, write_workshop
+from tests.support.grading.classes import PLACE_ID, answer, notebook, place, pod, solved, write
+from tests.support.grading.in_process import HereWorkers, grader, submit
+from tests.support.grading.workshop import parse, write_workshop
 
 
 def test_attempts_and_minutes_count_from_the_first_failure(tmp_path, root, here) -> None:

@@ -13,8 +13,8 @@ from k8scourse.grading.reports.losses import fallen_grades, loss_warnings, summa
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.host.build import build_id
-from tests.exams import example_exam
-from tests.grading.raw_scores import (
+from tests.support.exams import example_exam
+from tests.support.grading.raw_scores import (
     A_DAY_LATE,
     DUE,
     LAB,

@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli.main import main
-from tests.grading.classes import PLACE_ID, archive, place, solved, write
-from tests.grading.workshop import OUT, write_workshop
-from tests.host.folders import snapshot, user_file
+from tests.support.folders import snapshot, user_file
+from tests.support.grading.classes import PLACE_ID, archive, place, solved, write
+from tests.support.grading.workshop import OUT, write_workshop
 
 
 @pytest.fixture

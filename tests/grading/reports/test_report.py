@@ -7,15 +7,15 @@ from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
-from tests.exams import example_exam
-from tests.grading.classes import with_final_grades
-from tests.grading.raw_scores import (
+from tests.support.exams import example_exam
+from tests.support.grading.classes import with_final_grades
+from tests.support.grading.raw_scores import (
     MISSING,
     TASK,
     UNREAD,
     scored,
 )
-from tests.views.reading import table_rows
+from tests.support.views.reading import table_rows
 
 UNJUDGED = Grade("demo/place", "v", "s", 3, None, "other variant", "the learner worked with other values")
 

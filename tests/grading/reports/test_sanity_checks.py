@@ -11,8 +11,8 @@ from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.reports.sanity_checks import grading_warnings
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
-from tests.grading.classes import PLACE_ID, PREDICT_ID, answer, code, made_for, notebook, place, solved, write
-from tests.grading.raw_scores import (
+from tests.support.grading.classes import PLACE_ID, PREDICT_ID, answer, code, made_for, notebook, place, solved, write
+from tests.support.grading.raw_scores import (
     TASK,
     UNREAD,
     scored,

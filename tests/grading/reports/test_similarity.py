@@ -15,10 +15,9 @@ from k8scourse.grading.execution.grader import Grader
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.reports.similarity import IdenticalLogs, SimilarityFinding, find_similarities
 from k8scourse.grading.scores.grades import LearnerGrades
-from tests.grading.classes import PLACE, answer, pod
-from tests.grading.conftest import InProcess
-from tests.grading.execution.test_grader import SECRET, submit
-from tests.grading.raw_scores import (
+from tests.support.grading.classes import PLACE, answer, pod
+from tests.support.grading.in_process import SECRET, InProcess, submit
+from tests.support.grading.raw_scores import (
     TASK,
     scored,
 )

@@ -7,7 +7,7 @@ import pytest
 from k8scourse.cli.grade import GradingJob
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.review.assignment import AssignmentReview, ReviewSettings
-from tests.grading.reviewing import QUESTION
+from tests.support.grading.reviewing import QUESTION
 
 
 @pytest.fixture

@@ -3,7 +3,7 @@
 from k8scourse.grading.review.answer_page import answer_page, neighbors
 from k8scourse.grading.review.assignment import Place
 from k8scourse.grading.review.layout import Site
-from tests.grading.classes import PLACE_ID
+from tests.support.grading.classes import PLACE_ID
 
 
 def test_the_links_wrap_around_and_skip_final_grades_in_the_queue(review) -> None:

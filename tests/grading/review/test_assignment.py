@@ -3,7 +3,7 @@
 from k8scourse.grading.gradebook.history import current_author
 from k8scourse.grading.review.assignment import Place
 from k8scourse.grading.scores.final_grades import GradeOverride
-from tests.grading.classes import PLACE_ID
+from tests.support.grading.classes import PLACE_ID
 
 
 def test_entered_points_are_unwritten_until_they_are_exported(review) -> None:

@@ -8,7 +8,7 @@ from k8scourse.grading.review.assignment import Answer
 from k8scourse.grading.review.grade_form import InvalidPointsError, parse_form, parse_percent, saved_fields
 from k8scourse.grading.scores.final_grades import FinalGrade, GradeOverride
 from k8scourse.grading.scores.grades import LearnerGrades
-from tests.grading.raw_scores import (
+from tests.support.grading.raw_scores import (
     TASK,
     scored,
 )

@@ -2,8 +2,8 @@
 
 from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.overview import overview_page
-from tests.grading.classes import PLACE_ID
-from tests.views.reading import table_rows, values
+from tests.support.grading.classes import PLACE_ID
+from tests.support.views.reading import table_rows, values
 
 
 def test_the_table_marks_late_pending_manual_and_missing_grades(course, review) -> None:

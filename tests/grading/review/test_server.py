@@ -9,10 +9,10 @@ import pytest
 
 from k8scourse.grading.review import server
 from k8scourse.grading.review.assignment import Place
-from tests.grading.classes import PLACE_ID
-from tests.grading.conftest import InProcess
-from tests.grading.downloads import download
-from tests.grading.reviewing import QUESTION, Client, reviewing
+from tests.support.grading.classes import PLACE_ID
+from tests.support.grading.downloads import download
+from tests.support.grading.in_process import InProcess
+from tests.support.grading.reviewing import QUESTION, Client, reviewing
 
 WHY = "homework/why"
 ATTACK = "</pre></textarea><img src=x onerror=alert(1)>"

@@ -15,7 +15,7 @@ from k8scourse.grading.submissions.archives import (
     unpack_submission,
 )
 from k8scourse.grading.submissions.collection import collect
-from tests.grading.classes import archive, notebook
+from tests.support.grading.classes import archive, notebook
 
 
 def reasons(tmp_path: Path, files: dict[str, bytes]) -> list[str]:

@@ -15,9 +15,9 @@ from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.submissions.attempt_logs import read_attempt
 from k8scourse.session.actions import Action
-from tests import small_tasks
-from tests.grading.classes import PLACE_ID, PREDICT_ID, fill_in
-from tests.grading.downloads import NAMES, SECRET, download, opened
+from tests.support import small_tasks
+from tests.support.grading.classes import PLACE_ID, PREDICT_ID, fill_in
+from tests.support.grading.downloads import NAMES, SECRET, download, opened
 
 TASK, OTHER_TASK = "concepts/pod-that-returns", "concepts/one-pod-does-the-work"
 POINTS = str(find_task(TASK).points)

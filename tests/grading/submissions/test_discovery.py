@@ -15,8 +15,8 @@ from k8scourse.grading.submissions.discovery import (
     read_file,
 )
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
-from tests.grading.classes import write
-from tests.grading.downloads import zipped
+from tests.support.grading.classes import write
+from tests.support.grading.downloads import zipped
 
 
 def touch(path: Path) -> Path:

@@ -6,7 +6,7 @@ import pytest
 
 from k8scourse.course.tasks.model import AnswerPart
 from k8scourse.grading.submissions.plain_files import answered_part
-from tests.grading.downloads import LAYOUTS, download, zipped
+from tests.support.grading.downloads import LAYOUTS, download, zipped
 
 EXERCISES = [
     SimpleNamespace(id="a/web", parts=[AnswerPart("", "manifest")]),

@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.grading.submissions.receipts import load_hand_ins, save_hand_ins
-from tests.grading.raw_scores import (
+from tests.support.grading.raw_scores import (
     A_DAY_LATE,
     ON_TIME,
     checked,

@@ -9,28 +9,10 @@ import pytest
 from k8scourse import Cluster
 from k8scourse.kube.apiserver.discovery import AGGREGATED, is_aggregated
 from k8scourse.kube.apiserver.request import JSON, Request
+from tests.support.kube.custom_resources import DEFINITION
 
 KUBECTL = f"{AGGREGATED},application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json"
 KUBECTL_1_27 = "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json"
-
-DEFINITION = """
-apiVersion: apiextensions.k8s.io/v1
-kind: CustomResourceDefinition
-metadata: {name: lamps.home.example}
-spec:
-  group: home.example
-  scope: Namespaced
-  names: {plural: lamps, kind: Lamp}
-  versions:
-  - name: v1
-    served: true
-    storage: true
-    schema:
-      openAPIV3Schema:
-        type: object
-        properties:
-          spec: {type: object, properties: {watts: {type: integer, description: How bright.}}}
-"""
 
 
 @pytest.fixture(scope="module")

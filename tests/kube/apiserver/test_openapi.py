@@ -13,7 +13,7 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.kube.apiserver.request import Request
-from tests.kube.apiserver.test_discovery import DEFINITION
+from tests.support.kube.custom_resources import DEFINITION
 
 GVK = "x-kubernetes-group-version-kind"
 

@@ -137,7 +137,7 @@ def test_descriptions_name_the_remedy_where_they_are_missing(monkeypatch: pytest
 
     monkeypatch.setattr(schemas_module.resources, "files", lambda _: Missing())
     schemas_module.descriptions.cache_clear()
-    with pytest.raises(DescriptionsMissingError, match=r"tools/generate_schemas\.py"):
+    with pytest.raises(DescriptionsMissingError, match=r"tools\.generate\.schemas"):
         _ = POD.description
 
 

@@ -5,18 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8scourse import Cluster
-
-DEPLOYMENT = """
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: web}
-spec:
-  replicas: 2
-  selector: {matchLabels: {app: web}}
-  template:
-    metadata: {labels: {app: web}}
-    spec: {containers: [{name: app, image: "nginx:1.27", resources: {requests: {cpu: 100m}}}]}
-"""
+from tests.support.kube.autoscaling import DEPLOYMENT, size
 
 
 @pytest.fixture
@@ -25,10 +14,6 @@ def cluster() -> Cluster:
     made.apply(DEPLOYMENT)
     made.kubectl("autoscale deployment web --min=2 --max=12 --cpu=50%")
     return made
-
-
-def size(cluster: Cluster) -> int:
-    return cluster.get("deployment", "web")["spec"]["replicas"]
 
 
 def test_without_metrics_the_autoscaler_says_what_is_missing(cluster: Cluster) -> None:

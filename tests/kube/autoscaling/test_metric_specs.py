@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.kube.autoscaling.metric_specs import FIELDS
-from tests.kube.autoscaling.test_horizontal_controller import DEPLOYMENT, size
+from tests.support.kube.autoscaling import DEPLOYMENT, size
 
 HITS = {"metric": {"name": "hits"}}
 INGRESS = HITS | {"describedObject": {"apiVersion": "networking.k8s.io/v1", "kind": "Ingress", "name": "shop"}}

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from k8scourse.api import Cluster
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.timestamps import parse_time
-from tests.effort import examples
+from tests.support.effort import examples
 
 IMAGES: dict[str, Object] = {
     "done": {"exits": 0},

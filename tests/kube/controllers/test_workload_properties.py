@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from k8scourse.api import Cluster
 from k8scourse.kube.controllers.deployment_rules import resolve_fenceposts
 from k8scourse.kube.machinery.objects import Object
-from tests.effort import examples
+from tests.support.effort import examples
 
 pytestmark = pytest.mark.slow
 

@@ -3,14 +3,12 @@
 import os
 import shutil
 import subprocess
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 
 from k8scourse import Cluster
-
-RealHelm = Callable[..., subprocess.CompletedProcess[str]]
+from tests.support.kube.helm import RealHelm
 
 
 @pytest.fixture

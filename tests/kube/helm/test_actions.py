@@ -6,7 +6,7 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.kube.helm import command_table
-from tests.kube.helm.conftest import RealHelm
+from tests.support.kube.helm import RealHelm
 
 INSTALL = "helm install site course/website"
 UPGRADE = "helm upgrade site course/website"

@@ -8,7 +8,7 @@ import yaml
 from k8scourse import Cluster, HostWorkspace, MemoryWorkspace, Output
 from k8scourse.kube.helm.chart import package_files
 from k8scourse.kube.machinery import go_template
-from tests.kube.helm.conftest import RealHelm
+from tests.support.kube.helm import RealHelm
 
 CASES = yaml.safe_load((Path(__file__).parent / "cases.yaml").read_text())
 FLAGS = (

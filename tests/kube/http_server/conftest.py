@@ -8,7 +8,7 @@ import pytest
 
 from k8scourse.api import Cluster
 from k8scourse.kube.http_server import ServedCluster
-from tests.kube.http_server.plain_client import PlainClient
+from tests.support.http_server.plain_client import PlainClient
 
 
 @pytest.fixture

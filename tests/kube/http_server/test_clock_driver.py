@@ -10,7 +10,7 @@ from k8scourse.api import Cluster
 from k8scourse.kube.http_server import ServedCluster
 from k8scourse.kube.http_server.clock_driver import SECOND
 from k8scourse.kube.http_server.service import ClockAheadWarning
-from tests.kube.http_server.plain_client import PODS, PlainClient
+from tests.support.http_server.plain_client import PODS, PlainClient
 
 SLOW_START = {
     "apiVersion": "v1",

@@ -11,7 +11,7 @@ import pytest
 
 from k8scourse.api import Cluster
 from k8scourse.kube.http_server import ServedCluster
-from tests.kube.http_server.plain_client import PODS, PlainClient
+from tests.support.http_server.plain_client import PODS, PlainClient
 
 pytestmark = pytest.mark.slow
 

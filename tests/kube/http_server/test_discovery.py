@@ -11,7 +11,7 @@ from k8scourse.kube.apiserver.discovery import AGGREGATED
 from k8scourse.kube.apiserver.request import JSON, Request
 from k8scourse.kube.http_server.discovery import OPENAPI_V2, HttpResponse, document_response, is_document
 from k8scourse.kube.http_server.wire_format import read_message
-from tests.kube.apiserver.test_discovery import DEFINITION
+from tests.support.kube.custom_resources import DEFINITION
 
 
 @pytest.fixture(scope="module")

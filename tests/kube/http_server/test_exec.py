@@ -13,7 +13,7 @@ import yaml
 
 from k8scourse.api import Cluster
 from k8scourse.kube.http_server import ServedCluster
-from tests.kube.http_server.plain_client import PODS, PlainClient
+from tests.support.http_server.plain_client import PODS, PlainClient
 
 NEWEST, OLDER = "v5.channel.k8s.io", "v4.channel.k8s.io"
 

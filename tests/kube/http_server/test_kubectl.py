@@ -16,7 +16,7 @@ import pytest
 
 from k8scourse.api import Cluster
 from k8scourse.kube.http_server import ServedCluster
-from tests.kube.http_server.real_kubectl import NONE, PATIENCE, RealKubectl, Result, find_kubectl
+from tests.support.http_server.real_kubectl import NONE, PATIENCE, RealKubectl, Result, find_kubectl
 
 pytestmark = pytest.mark.slow
 

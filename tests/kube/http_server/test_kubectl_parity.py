@@ -15,8 +15,8 @@ import pytest
 import yaml
 
 from k8scourse import Cluster
-from tests.kube.http_server.paired_script import Step, read_script
-from tests.kube.http_server.real_kubectl import NONE, RealKubectl, Result, find_kubectl
+from tests.support.http_server.paired_script import Step, read_script
+from tests.support.http_server.real_kubectl import NONE, RealKubectl, Result, find_kubectl
 
 SCRIPTS = sorted((Path(__file__).parent / "kubectl_parity").glob("*.txt"))
 PROGRAM, VERSION = find_kubectl()

@@ -19,8 +19,8 @@ from k8scourse.kube.http_server.protobuf import decode_protobuf
 from k8scourse.kube.kinds.registry import Registry, ResourceInfo
 from k8scourse.kube.kinds.schemas import Schemas
 from k8scourse.kube.machinery.status import ApiError
-from tests.kube.http_server.protobuf_encoder import NUMBERS, blob, count, frame, text, varint
-from tests.kube.http_server.random_objects import random_object
+from tests.support.http_server.protobuf_encoder import NUMBERS, blob, count, frame, text, varint
+from tests.support.http_server.random_objects import random_object
 
 REGISTRY, SCHEMAS = Registry(), Schemas()
 KINDS = [info for info in REGISTRY if SCHEMAS.for_kind(info.group_version, info.kind).name in NUMBERS]

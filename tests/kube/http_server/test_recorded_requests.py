@@ -19,8 +19,8 @@ from k8scourse.kube.apiserver.request import JSON, PROTOBUF, Request
 from k8scourse.kube.apiserver.watch import Watch
 from k8scourse.kube.http_server.discovery import document_response, is_document
 from k8scourse.kube.http_server.protobuf import decode_protobuf
-from tests.kube.http_server.protobuf_encoder import frame
-from tests.kube.http_server.recorded_bodies import BODIES, WORLD
+from tests.support.http_server.protobuf_encoder import frame
+from tests.support.http_server.recorded_bodies import BODIES, WORLD
 
 RECORDED = json.loads((Path(__file__).parent / "data" / "kubectl-requests.json").read_text(encoding="utf-8"))
 VERSIONS = ("1.27", "1.30", "1.33", "1.36")

@@ -10,7 +10,7 @@ from k8scourse.kube.http_server import ServedCluster
 from k8scourse.kube.http_server.handlers import MAX_BYTES
 from k8scourse.kube.http_server.translation import read_headers
 from k8scourse.kube.machinery.objects import Object
-from tests.kube.http_server.plain_client import PODS, PlainClient
+from tests.support.http_server.plain_client import PODS, PlainClient
 
 CONFIG_MAPS = "/api/v1/namespaces/default/configmaps"
 TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"

@@ -13,7 +13,7 @@ from k8scourse.api import Cluster
 from k8scourse.host.output import OutputConflictError
 from k8scourse.kube.apiserver.request import resource_path
 from k8scourse.kube.http_server import ServedCluster, service
-from tests.kube.http_server.plain_client import PODS, PlainClient
+from tests.support.http_server.plain_client import PODS, PlainClient
 
 
 def test_a_wrong_token_is_not_let_in(served: ServedCluster) -> None:

@@ -6,7 +6,7 @@ import time
 
 from k8scourse.api import Cluster
 from k8scourse.kube.http_server import ServedCluster
-from tests.kube.http_server.plain_client import PODS, PlainClient
+from tests.support.http_server.plain_client import PODS, PlainClient
 
 INITIAL = "watch=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true"
 

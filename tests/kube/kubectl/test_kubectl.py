@@ -13,8 +13,7 @@ from k8scourse.host.workspace import HostWorkspace
 from k8scourse.kube.apiserver.request import Request, Response
 from k8scourse.kube.kubectl import Kubectl, Output
 from k8scourse.kube.kubectl.command_table import COMMANDS, REAL_COMMANDS
-
-from .conftest import World
+from tests.support.kube.kubectl import World
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {containers: [{name: c, image: nginx}]}\n"
 

@@ -15,8 +15,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.kube.machinery.duration import parse_duration
-
-from .conftest import World
+from tests.support.kube.kubectl import World
 
 SCRIPTS = sorted((Path(__file__).parent / "scripts").glob("*.txt"))
 

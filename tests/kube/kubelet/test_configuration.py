@@ -7,8 +7,7 @@ from typing import Any
 import pytest
 
 from k8scourse.kube.kubelet.environment import expand
-
-from .nodes import container, make_config_map, make_pod, one_node, output, told
+from tests.support.kube.nodes import container, make_config_map, make_pod, one_node, output, told
 
 VOLUME: dict[str, Any] = {"volumes": [{"name": "v", "configMap": {"name": "conf"}}]}
 

@@ -9,8 +9,7 @@ from typing import Any
 import pytest
 
 from k8scourse.api import Cluster
-
-from .nodes import container, make_pod, one_node, restarts, told
+from tests.support.kube.nodes import container, make_pod, one_node, restarts, told
 
 IMAGES: dict[str, Any] = {
     "sparse": {"files": {"/app": ""}, "entrypoint": ["/app"]},

@@ -7,8 +7,7 @@ from typing import Any
 import pytest
 
 from k8scourse.kube.apiserver.request import Request
-
-from .nodes import make_pod, one_node, output
+from tests.support.kube.nodes import make_pod, one_node, output
 
 IMAGES: dict[str, Any] = {
     "missing": {"pull": "fails"},

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8scourse import Cluster
-from tests.analysis.policies.shops import shop
+from tests.support.analysis.shops import shop
 
 DENY = "deny: {podSelector: {matchLabels: {app: api}}, ingress: []}"
 NO_WAY_OUT = "out: {podSelector: {}, policyTypes: [Egress]}"

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from .nodes import container, make_config_map, make_pod, one_node, output, ready, restarts, told
+from tests.support.kube.nodes import container, make_config_map, make_pod, one_node, output, ready, restarts, told
 
 IMAGES: dict[str, Any] = {
     "web": {"listens": [8080]},

@@ -9,9 +9,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from k8scourse.api import Cluster
-from tests.effort import examples
-
-from .nodes import make_config_map, one_node
+from tests.support.effort import examples
+from tests.support.kube.nodes import make_config_map, one_node
 
 pytestmark = pytest.mark.slow
 

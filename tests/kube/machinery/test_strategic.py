@@ -8,7 +8,7 @@ from hypothesis import given
 
 from k8scourse.kube.machinery.strategic import PatchError, strategic_merge_patch
 from k8scourse.kube.machinery.strategic_diff import create_strategic_patch
-from tests.kube.machinery.patch_schemas import POD, PODS
+from tests.support.kube.patch_schemas import POD, PODS
 
 
 def patched(spec: dict[str, Any], patch: dict[str, Any]) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from hypothesis import given
 from k8scourse.kube.machinery.merge_patch import apply_merge_patch
 from k8scourse.kube.machinery.strategic import strategic_merge_patch
 from k8scourse.kube.machinery.three_way import three_way_merge, three_way_strategic
-from tests.kube.machinery.patch_schemas import POD, PODS
+from tests.support.kube.patch_schemas import POD, PODS
 
 A, B, C = ({"name": name, "image": name} for name in "abc")
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from k8scourse.kube.networking import dns
-from tests.kube.networking.cluster_objects import endpoint, endpoint_slice, named, service, world
+from tests.support.networking.cluster_objects import endpoint, endpoint_slice, named, service, world
 
 TEAM = dns.namespace_resolver("team")
 DEFAULT = dns.namespace_resolver("default")

@@ -16,7 +16,7 @@ from k8scourse.kube.networking.service_routing import (
     find_port,
     route,
 )
-from tests.kube.networking.cluster_objects import endpoint, endpoint_slice, service, world
+from tests.support.networking.cluster_objects import endpoint, endpoint_slice, service, world
 
 
 def routed(endpoints: list[Any], client: Client | None = None, *, external: bool = False, **spec: Any) -> Any:

@@ -10,24 +10,23 @@ from k8scourse.kube.scheduler.cached import Evaluator
 from k8scourse.kube.scheduler.cycle import evaluate
 from k8scourse.kube.scheduler.pod_info import pod_info
 from k8scourse.kube.scheduler.snapshot import snapshot_of
-from tests.effort import examples
-from tests.kube.scheduler.worlds import OTHERS, ZONE, away, cluster, info, node, nodes, pod, pods, term, worlds
+from tests.support.effort import examples
+from tests.support.scheduler.worlds import (
+    OTHERS,
+    ZONE,
+    away,
+    cluster,
+    essence,
+    info,
+    node,
+    nodes,
+    pod,
+    pods,
+    term,
+    worlds,
+)
 
 PATIENT = settings(max_examples=examples(50), deadline=None, suppress_health_check=list(HealthCheck))
-
-
-def essence(outcome):
-    return (
-        outcome.node,
-        outcome.total,
-        outcome.feasible,
-        dict(outcome.reasons),
-        outcome.score,
-        outcome.message,
-        outcome.plugins,
-        outcome.nominated,
-        [victim.key for victim in outcome.victims],
-    )
 
 
 @pytest.mark.slow

@@ -1,7 +1,7 @@
 """Details of scheduling failures that Kubernetes' messages omit."""
 
 from k8scourse.kube.scheduler.explanation import explain
-from tests.kube.scheduler.worlds import HOSTNAME, cluster, info, node, pod, spread
+from tests.support.scheduler.worlds import HOSTNAME, cluster, info, node, pod, spread
 
 
 def findings(pod_, *objects, on="n1"):

@@ -8,7 +8,7 @@ from k8scourse.kube.scheduler.cached import Evaluator
 from k8scourse.kube.scheduler.pod_info import pod_info
 from k8scourse.kube.scheduler.profile import DEFAULT_PROFILE
 from k8scourse.kube.scheduler.snapshot import snapshot_of
-from tests.kube.scheduler.worlds import ZONE, node, pod
+from tests.support.scheduler.worlds import ZONE, node, pod
 
 
 @pytest.fixture

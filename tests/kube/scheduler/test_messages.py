@@ -2,7 +2,7 @@
 
 from k8scourse.kube.scheduler import messages
 from k8scourse.kube.scheduler.cycle import evaluate
-from tests.kube.scheduler.worlds import cluster, info, node, pod
+from tests.support.scheduler.worlds import cluster, info, node, pod
 
 NOT_HELPFUL = "no new claims to deallocate, preemption: 0/{0} nodes are available: {1}"
 

@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 from k8scourse.kube.scheduler.cycle import evaluate, matrix
 from k8scourse.kube.scheduler.pod_info import pod_info
 from k8scourse.kube.scheduler.snapshot import snapshot_of
-from tests.effort import examples
-from tests.kube.scheduler.worlds import pods, worlds
+from tests.support.effort import examples
+from tests.support.scheduler.worlds import pods, worlds
 
 pytestmark = pytest.mark.slow
 

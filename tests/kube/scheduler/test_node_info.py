@@ -3,7 +3,7 @@
 from k8scourse.kube.component_helpers.topology_spread import default_constraints
 from k8scourse.kube.scheduler.node_info import NodeInfo
 from k8scourse.kube.scheduler.pod_info import pod_info
-from tests.kube.scheduler.worlds import node, pod
+from tests.support.scheduler.worlds import node, pod
 
 
 def test_counts_depend_on_the_namespace_and_the_selector() -> None:

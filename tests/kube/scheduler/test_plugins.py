@@ -7,7 +7,19 @@ from k8scourse.kube.scheduler.framework import Code
 from k8scourse.kube.scheduler.plugins.node_ports import conflicts
 from k8scourse.kube.scheduler.pod_info import HostPort
 from k8scourse.kube.scheduler.profile import DEFAULT_PROFILE, MULTI_POINT
-from tests.kube.scheduler.worlds import HOSTNAME, ZONE, away, cluster, info, node, pod, preferred, spread, term, towards
+from tests.support.scheduler.worlds import (
+    HOSTNAME,
+    ZONE,
+    away,
+    cluster,
+    info,
+    node,
+    pod,
+    preferred,
+    spread,
+    term,
+    towards,
+)
 
 MIB = 1024 * 1024
 

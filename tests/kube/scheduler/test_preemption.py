@@ -2,7 +2,7 @@
 
 from k8scourse.kube.scheduler.cycle import evaluate
 from k8scourse.kube.scheduler.preemption import split_by_budget
-from tests.kube.scheduler.worlds import HOSTNAME, away, cluster, info, node, pod, spread, term
+from tests.support.scheduler.worlds import HOSTNAME, away, cluster, info, node, pod, spread, term
 
 
 def decide(pod_, *objects):

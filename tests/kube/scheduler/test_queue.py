@@ -13,7 +13,7 @@ from k8scourse.kube.scheduler.cluster_events import (
 )
 from k8scourse.kube.scheduler.queue import NO_NODES, SECOND, QueueLocation, SchedulingQueue, backoff
 from k8scourse.kube.scheduler.snapshot import Snapshot
-from tests.kube.scheduler.worlds import HOSTNAME, ZONE, away, info, node, pod, spread, term, towards
+from tests.support.scheduler.worlds import HOSTNAME, ZONE, away, info, node, pod, spread, term, towards
 
 NOTHING = Snapshot()
 MINUTE = 60 * SECOND

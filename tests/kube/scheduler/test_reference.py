@@ -6,9 +6,9 @@ from hypothesis import HealthCheck, given, settings
 from k8scourse.kube.scheduler.cycle import matrix, score_table
 from k8scourse.kube.scheduler.pod_info import pod_info
 from k8scourse.kube.scheduler.snapshot import snapshot_of
-from tests.effort import examples
-from tests.kube.scheduler import reference
-from tests.kube.scheduler.worlds import pods, worlds
+from tests.support.effort import examples
+from tests.support.scheduler import reference
+from tests.support.scheduler.worlds import pods, worlds
 
 pytestmark = pytest.mark.slow
 

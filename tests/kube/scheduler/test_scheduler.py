@@ -7,7 +7,7 @@ from k8scourse.kube.scheduler.cycle import evaluate
 from k8scourse.kube.scheduler.pod_info import pod_info
 from k8scourse.kube.scheduler.snapshot import snapshot_of
 from k8scourse.simulation.journal import Occasion
-from tests.kube.scheduler.worlds import pod
+from tests.support.scheduler.worlds import pod
 
 SECOND = 1_000_000_000
 

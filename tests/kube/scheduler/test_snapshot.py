@@ -6,8 +6,8 @@ from hypothesis import strategies as st
 
 from k8scourse.kube.scheduler.pod_info import pod_info, traits_of
 from k8scourse.kube.scheduler.snapshot import snapshot_of
-from tests.effort import examples
-from tests.kube.scheduler.worlds import away, cluster, info, node, pod, term, worlds
+from tests.support.effort import examples
+from tests.support.scheduler.worlds import away, cluster, info, node, pod, term, worlds
 
 PATIENT = settings(max_examples=examples(30), deadline=None, suppress_health_check=list(HealthCheck))
 

@@ -9,9 +9,8 @@ from hypothesis import strategies as st
 from k8scourse.kube.scheduler.cached import Evaluator
 from k8scourse.kube.scheduler.cycle import evaluate
 from k8scourse.kube.scheduler.plugins import node_volume_limits, volume_binding
-from tests.effort import examples
-from tests.kube.scheduler.test_cached import essence
-from tests.kube.scheduler.worlds import ZONE, cluster, info, node, pod
+from tests.support.effort import examples
+from tests.support.scheduler.worlds import ZONE, cluster, essence, info, node, pod
 
 CLASSES = {
     "anywhere": {"provisioner": "d"},

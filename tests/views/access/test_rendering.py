@@ -7,10 +7,10 @@ from k8scourse.views import access
 from k8scourse.views.access import matrix_table
 from k8scourse.views.access.graphs import escalations_graph, who_can_graph
 from k8scourse.views.access.rendering import escalation_html, render_html
-from tests.views.live.building import (
+from tests.support.views.building import (
     cluster_after,
 )
-from tests.views.reading import table_rows, texts, values
+from tests.support.views.reading import table_rows, texts, values
 
 
 @pytest.fixture(scope="module")

@@ -8,8 +8,8 @@ from k8scourse import Cluster
 from k8scourse.analysis.clock import SECOND
 from k8scourse.views import scaling_timeline
 from k8scourse.views.autoscaling.decision_timeline import AUTOSCALER, KEDA, ScalingEntry, ScalingTimeline
-from tests.analysis.autoscaling.test_explain_scaling import DEPLOYMENT, SCALED
-from tests.views.reading import values
+from tests.support.analysis.scaling import DEPLOYMENT, SCALED
+from tests.support.views.reading import values
 
 
 def test_each_change_belongs_to_one_loop() -> None:

@@ -5,7 +5,7 @@ import json
 from k8scourse.analysis.autoscaling.forecast import CPUScaling, QueueScaling, Worker
 from k8scourse.kube.autoscaling.load.arrivals import read_arrivals
 from k8scourse.views.autoscaling.forecast_chart import forecast_chart
-from tests.views.reading import values
+from tests.support.views.reading import values
 
 
 def chart_of(strategy) -> dict:

@@ -4,10 +4,10 @@ import pytest
 
 from k8scourse.kube.autoscaling.load.arrivals import read_arrivals
 from k8scourse.views.autoscaling.manifest_forecast import describes_load, forecast_html
-from tests.views.live.building import (
+from tests.support.views.building import (
     cluster_after,
 )
-from tests.views.reading import table_rows, texts
+from tests.support.views.reading import table_rows, texts
 
 
 def autoscaled(replicas: int):

@@ -6,7 +6,7 @@ from k8scourse.views.consensus import RaftLab
 from k8scourse.views.consensus.drawing import as_data, figure, to_text
 from k8scourse.views.consensus.presets import preset_lab
 from k8scourse.views.consensus.ring import ETCD, RAFT
-from tests.views.reading import find, texts, values
+from tests.support.views.reading import find, texts, values
 
 
 def elected(*steps: str) -> RaftLab:

@@ -8,7 +8,7 @@ from k8scourse.views.consensus.drawing import as_data
 from k8scourse.views.consensus.narration import Recorder, narrate
 from k8scourse.views.consensus.presets import preset_lab
 from k8scourse.views.consensus.ring import RAFT
-from tests.views.live.building import (
+from tests.support.views.building import (
     unmarked,
 )
 

@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse.views.consensus import RaftLab
 from k8scourse.views.consensus.ring import ETCD, RAFT, ring
-from tests.views.reading import texts, values
+from tests.support.views.reading import texts, values
 
 
 @pytest.mark.parametrize("cut", ["cut 1 2", "cut 2 1"])

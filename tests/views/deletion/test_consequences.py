@@ -22,7 +22,7 @@ from k8scourse.api import Cluster
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.deletion.consequences import MAX_STEPS_SHOWN, DeletionPreview, what_would_be_deleted
-from tests.views.reading import table_rows, texts
+from tests.support.views.reading import table_rows, texts
 
 SECOND = 1_000_000_000
 CONTROL_PLANE = {"nodes": [], "components": ["etcd", "kube-apiserver", "kube-controller-manager"]}

@@ -10,7 +10,7 @@ from k8scourse.kube.images.builder.errors import BuildError
 from k8scourse.views import images
 from k8scourse.views.images.image_table import ImageTable
 from k8scourse.views.images.layers import hidden_bytes
-from tests.views.reading import table_rows
+from tests.support.views.reading import table_rows
 
 DOCKERFILE = """FROM node:24-slim AS deps
 WORKDIR /app

@@ -2,25 +2,15 @@
 
 from __future__ import annotations
 
-import doctest
 import re
-from functools import partial
 
 import pytest
 
 from k8scourse import Cluster, MemoryWorkspace, widgets
 from k8scourse.analysis.manifests.dry_run import dry_run
 from k8scourse.views.live.preview import preview_of
-from tests.views.live.playing import assert_in_order, line_of, play
-
-
-def example(name: str, **options: bool) -> widgets.LivePicture:
-    """Return a picture of the cluster in its own documentation."""
-    kind = getattr(widgets, name)
-    variables = {"Cluster": partial(Cluster, workspace=MemoryWorkspace())}
-    for step in doctest.DocTestParser().get_examples(kind.__doc__)[:-1]:
-        exec(step.source, variables)
-    return kind(variables["cluster"], has_history=False, **options)
+from tests.support.views.clusters import example
+from tests.support.views.playing import assert_in_order, line_of, play
 
 
 def test_a_claim_outlives_its_deletion_while_a_pod_uses_it() -> None:

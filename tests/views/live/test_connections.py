@@ -1,13 +1,11 @@
 """The picture of one workload and its connections."""
 
-import json
-
 import pytest
 
 from k8scourse import Cluster, MemoryWorkspace
 from k8scourse.views.live.connections import ConnectionSceneBuilder
 from k8scourse.widgets import PolicyGraph
-from tests.views.live.building import (
+from tests.support.views.building import (
     box_named,
     cluster_after,
     labels_of,
@@ -16,17 +14,8 @@ from tests.views.live.building import (
     scene_of,
     wire_styles,
 )
-from tests.views.live.playing import assert_fits, play, wires
-
-
-def pods(name: str) -> dict:
-    return {"podSelector": {"matchLabels": {"run": name}}}
-
-
-def policy(name: str, **rules: list) -> str:
-    spec = {**pods(name), "policyTypes": [direction.capitalize() for direction in rules], **rules}
-    manifest = {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": name}, "spec": spec}
-    return f"echo '{json.dumps(manifest)}' | kubectl apply -f -"
+from tests.support.views.clusters import pods, policy
+from tests.support.views.playing import assert_fits, play, wires
 
 
 def center(picture: PolicyGraph) -> str:

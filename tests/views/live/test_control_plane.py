@@ -5,7 +5,7 @@ import pytest
 from k8scourse.kube.control_plane_state import ControlPlaneState, MemberState, NodeInventory
 from k8scourse.views.live.control_plane import ControlPlaneSceneBuilder
 from k8scourse.views.live.diagram import Box, Row
-from tests.views.live.building import (
+from tests.support.views.building import (
     arrow_styles,
     box_named,
     cluster_after,

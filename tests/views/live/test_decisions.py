@@ -2,19 +2,17 @@
 
 from __future__ import annotations
 
-import json
-
 import pytest
 
 from k8scourse import Cluster, MemoryWorkspace, widgets
-from tests.views.live.playing import assert_in_order, play
+from tests.support.views.clusters import TRIGGER, apply
+from tests.support.views.playing import assert_in_order, play
 
 BRIEFLY_TOLERANT = {
     "nodeName": "n1",
     "tolerations": [{"key": "repair", "effect": "NoExecute", "tolerationSeconds": 0}],
     "containers": [{"name": "work", "image": "nginx"}],
 }
-TRIGGER = {"type": "rabbitmq", "metadata": {"host": "amqp://mq", "queueName": "q", "mode": "QueueLength", "value": "1"}}
 
 
 def shop(kind: type[widgets.LivePicture] = widgets.LivePicture, *, hides_causes: bool = False) -> widgets.LivePicture:
@@ -22,11 +20,6 @@ def shop(kind: type[widgets.LivePicture] = widgets.LivePicture, *, hides_causes:
     cluster.shell("kubectl create deployment web --image=nginx --replicas=2")
     cluster.shell("kubectl set resources deployment web --requests=cpu=200m; sleep 600")
     return kind(cluster, has_history=False, hides_causes=hides_causes)
-
-
-def apply(version: str, kind: str, spec: object) -> str:
-    manifest = {"apiVersion": version, "kind": kind, "metadata": {"name": "work"}, "spec": spec}
-    return f"echo '{json.dumps(manifest)}' | kubectl apply -f -"
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from k8scourse import Cluster
 from k8scourse.views.live.details import details
 from k8scourse.views.live.disclosure import SymptomsOnly
 from k8scourse.views.live.scene import Card, Scene, SceneBuilder
-from tests.views.reading import texts, values
+from tests.support.views.reading import texts, values
 
 
 @pytest.mark.parametrize(

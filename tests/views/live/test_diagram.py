@@ -16,7 +16,7 @@ from k8scourse.views.live.diagram import (
     diagram_scene,
     draw_part,
 )
-from tests.views.reading import find, texts, values
+from tests.support.views.reading import find, texts, values
 
 
 def drawn(*rows) -> str:

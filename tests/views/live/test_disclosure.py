@@ -22,7 +22,7 @@ from k8scourse.views.live.placed import Wire, placed_scene
 from k8scourse.views.live.scene import Badge, Caption, Card, Note, Scene, key_of
 from k8scourse.views.live.wording import Event
 from k8scourse.widgets.panels import FIELDS, PANELS, LivePanel, find_panels
-from tests.views.live.building import (
+from tests.support.views.building import (
     arrow_styles,
     box_named,
     lines_of,

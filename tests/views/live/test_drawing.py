@@ -6,7 +6,7 @@ from k8scourse import Cluster
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.live.drawing import Drawing, caption_html, cluster_picture
 from k8scourse.views.live.scene import MAX_CARDS, Badge, Card, Scene
-from tests.views.reading import texts, values
+from tests.support.views.reading import texts, values
 
 
 def service(name: str, namespace: str = "default", **fields) -> Card:

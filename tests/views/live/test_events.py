@@ -9,7 +9,7 @@ from k8scourse.kube.storage.well_known import SELECTED_NODE
 from k8scourse.views.live.events import event_of
 from k8scourse.views.live.story import writes_since
 from k8scourse.views.live.wording import MAIN_RANK
-from tests.views.live.building import (
+from tests.support.views.building import (
     DELETED,
     READY,
     by_key,

@@ -5,7 +5,7 @@ import pytest
 from k8scourse import Cluster
 from k8scourse.analysis.reasons.words import statement
 from k8scourse.views.live.layers import LayerSceneBuilder
-from tests.views.live.building import (
+from tests.support.views.building import (
     cluster_after,
     lines_of,
     observed,

@@ -5,7 +5,7 @@ import pytest
 from k8scourse.kube.machinery.well_known import LAST_APPLIED_ANNOTATION, REVISION_ANNOTATION
 from k8scourse.views.live.diagram import Entry, Row
 from k8scourse.views.live.metadata import MetadataSceneBuilder
-from tests.views.live.building import (
+from tests.support.views.building import (
     box_named,
     by_key,
     lines_of,

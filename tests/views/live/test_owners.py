@@ -9,7 +9,7 @@ from k8scourse.kube.machinery.well_known import JOB_TRACKING_FINALIZER, REVISION
 from k8scourse.views.live.diagram import Box, Meter, Row
 from k8scourse.views.live.owners import OwnerSceneBuilder
 from k8scourse.widgets import ObjectGraph
-from tests.views.live.building import (
+from tests.support.views.building import (
     DELETED,
     box_named,
     cluster_after,
@@ -23,7 +23,7 @@ from tests.views.live.building import (
     stored,
     wire_styles,
 )
-from tests.views.live.playing import assert_fits, line_of, play, wires
+from tests.support.views.playing import assert_fits, line_of, play, wires
 
 
 @pytest.fixture

@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse.views.live.diagram import Rect
 from k8scourse.views.live.placed import Wire, placed_scene, stacked
-from tests.views.reading import values
+from tests.support.views.reading import values
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse.views.live.diagram import Row
 from k8scourse.views.live.pod_inside import PodSceneBuilder
-from tests.views.live.building import (
+from tests.support.views.building import (
     DELETED,
     arrow_styles,
     box_named,
@@ -17,7 +17,7 @@ from tests.views.live.building import (
     scene_with,
     waiting,
 )
-from tests.views.live.test_decisions import apply
+from tests.support.views.clusters import apply
 
 LATER = {"creationTimestamp": "2025-02-01T00:00:00Z"}
 

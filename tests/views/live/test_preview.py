@@ -4,12 +4,12 @@ import pytest
 
 from k8scourse.views.live.preview import preview_caption, preview_of
 from k8scourse.views.live.scene import Scene
-from tests.views.live.building import (
+from tests.support.views.building import (
     cluster_after,
     container,
     unmarked,
 )
-from tests.views.live.test_decisions import apply
+from tests.support.views.clusters import apply
 
 UNREADY = {"containers": [container(readinessProbe={"tcpSocket": {"port": 1}})]}
 HOMELESS = {"containers": [container()], "nodeSelector": {"disk": "ssd"}}

@@ -3,7 +3,7 @@
 from k8scourse import Cluster
 from k8scourse.views.consensus.commands import run_program
 from k8scourse.views.live.raft import RaftSceneBuilder
-from tests.views.live.building import (
+from tests.support.views.building import (
     cluster_after,
     observed,
 )

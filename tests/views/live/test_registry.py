@@ -1,7 +1,7 @@
 """The picture of an image's way from the learner's computer to the Pods."""
 
 from k8scourse.views.live.registry import RegistrySceneBuilder
-from tests.views.live.building import (
+from tests.support.views.building import (
     arrow_styles,
     box_named,
     cluster_after,

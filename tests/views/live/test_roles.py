@@ -6,7 +6,7 @@ from k8scourse import Cluster
 from k8scourse.views.live.diagram import Match
 from k8scourse.views.live.roles import RoleSceneBuilder
 from k8scourse.widgets import RoleGraph
-from tests.views.live.building import (
+from tests.support.views.building import (
     box_named,
     cluster_after,
     lines_of,
@@ -14,7 +14,7 @@ from tests.views.live.building import (
     scene_of,
     wire_styles,
 )
-from tests.views.live.playing import assert_fits, line_of, play, wires
+from tests.support.views.playing import assert_fits, line_of, play, wires
 
 ROLE = "kubectl create role reader --verb=list --resource=deployments"
 BINDING = "kubectl create rolebinding readers --role=reader --user=ann"

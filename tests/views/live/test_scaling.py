@@ -7,8 +7,8 @@ import pytest
 from k8scourse import Cluster
 from k8scourse.widgets import LivePicture
 from k8scourse.widgets.panels import find_panels
-from tests.views.live.playing import play
-from tests.views.live.test_decisions import TRIGGER, apply
+from tests.support.views.clusters import TRIGGER, apply
+from tests.support.views.playing import play
 
 pytestmark = pytest.mark.parametrize("hides_causes", [False, True])
 

@@ -5,7 +5,7 @@ import pytest
 from k8scourse import Cluster
 from k8scourse.views.live.diagram import Arrow, Meter, Row
 from k8scourse.views.live.scaling import ScalingSceneBuilder
-from tests.views.live.building import (
+from tests.support.views.building import (
     arrow_styles,
     box_named,
     busy_container,
@@ -16,7 +16,7 @@ from tests.views.live.building import (
     scene_with,
     stored,
 )
-from tests.views.live.test_decisions import TRIGGER, apply
+from tests.support.views.clusters import TRIGGER, apply
 
 
 @pytest.fixture(scope="module")

@@ -17,7 +17,7 @@ from k8scourse.views.live.scene import (
     pod_state,
     tolerated,
 )
-from tests.views.live.building import (
+from tests.support.views.building import (
     DELETED,
     READY,
     busy_container,
@@ -32,7 +32,7 @@ from tests.views.live.building import (
     scene_of,
     stored,
 )
-from tests.views.live.test_decisions import TRIGGER, apply
+from tests.support.views.clusters import TRIGGER, apply
 
 
 @pytest.mark.parametrize(

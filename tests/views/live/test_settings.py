@@ -7,7 +7,7 @@ import pytest
 from k8scourse.views.live.disclosure import SymptomsOnly
 from k8scourse.views.live.scene import Card, Scene
 from k8scourse.views.live.settings import labels, named_settings
-from tests.views.live.building import (
+from tests.support.views.building import (
     container,
     node,
     pod,

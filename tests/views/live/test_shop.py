@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.views.live.shop import Orders, OutsideSceneBuilder, ShopSceneBuilder, count_orders, orders_at
-from tests.views.live.building import (
+from tests.support.views.building import (
     cluster_after,
     container,
     lines_of,

@@ -4,10 +4,10 @@ import json
 from collections import Counter
 
 from k8scourse.views.live.split import SplitSceneBuilder
-from tests.views.live.building import (
+from tests.support.views.building import (
     observed,
 )
-from tests.views.live.test_chapter_pictures import example
+from tests.support.views.clusters import example
 
 
 def set_rules(*rules: dict) -> str:

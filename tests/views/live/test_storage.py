@@ -8,7 +8,7 @@ from k8scourse.course.learner.lesson_start import lesson_cluster, lesson_start
 from k8scourse.kube.machinery.well_known import ZONE_LABEL
 from k8scourse.views.live.storage import StorageSceneBuilder
 from k8scourse.widgets import StorageMap
-from tests.views.live.building import (
+from tests.support.views.building import (
     DELETED,
     box_named,
     cluster_after,
@@ -22,7 +22,7 @@ from tests.views.live.building import (
     stored,
     wire_styles,
 )
-from tests.views.live.playing import assert_fits, line_of, play, wires
+from tests.support.views.playing import assert_fits, line_of, play, wires
 
 RETAIN = """kubectl patch $(kubectl get pv -o name) -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}'"""
 

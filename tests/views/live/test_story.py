@@ -11,10 +11,10 @@ from k8scourse.views.live.drawing import to_text
 from k8scourse.views.live.scene import SceneBuilder
 from k8scourse.views.live.story import MAX_STEPS, Step, before_last_command, objects_at, steps_since
 from k8scourse.widgets.panels import find_panels
-from tests.views.live.building import (
+from tests.support.views.building import (
     unmarked,
 )
-from tests.views.live.playing import assert_in_order, play
+from tests.support.views.playing import assert_in_order, play
 
 COMMANDS = [
     "kubectl delete pods --all",

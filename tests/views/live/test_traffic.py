@@ -10,7 +10,7 @@ from k8scourse import Cluster
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.views.live.disclosure import SymptomsOnly
 from k8scourse.views.live.traffic import Audience, shows_result
-from tests.views.live.building import (
+from tests.support.views.building import (
     DELETED,
     by_key,
     pod,

@@ -5,7 +5,7 @@ import pytest
 from k8scourse.views.live.diagram import Box
 from k8scourse.views.live.placed import WIDTH, Wire, placed_scene
 from k8scourse.views.live.walls import Lane, Side
-from tests.views.live.building import (
+from tests.support.views.building import (
     box_named,
     labels_of,
     lines_of,

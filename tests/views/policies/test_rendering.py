@@ -7,9 +7,9 @@ from k8scourse.analysis.policies.evidence import DirectionEvidence, EvidenceLine
 from k8scourse.analysis.policies.matrices import PLUGIN_LEGEND, ReachMatrix
 from k8scourse.views import policies
 from k8scourse.views.policies import rendering
-from tests.views.live.building import cluster_after
-from tests.views.live.test_connections import pods, policy
-from tests.views.reading import find, table_rows, texts, values
+from tests.support.views.building import cluster_after
+from tests.support.views.clusters import pods, policy
+from tests.support.views.reading import find, table_rows, texts, values
 
 EGRESS = DirectionEvidence("egress", "web", True, "open", ())
 INGRESS = DirectionEvidence("ingress", "db", False, "isolated", (EvidenceLine("policy"), EvidenceLine("rule", 1)))

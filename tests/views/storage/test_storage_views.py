@@ -8,8 +8,8 @@ from k8scourse import views
 from k8scourse.api import Cluster
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.views.storage.match_table import match_table
-from tests.analysis.explain.manifests import codes
-from tests.views.reading import table_rows, texts, values
+from tests.support.analysis.manifests import codes
+from tests.support.views.reading import table_rows, texts, values
 
 CLAIM = """apiVersion: v1
 kind: PersistentVolumeClaim

@@ -1,6 +1,6 @@
 """The metric names, target parameters, and activation parameters of the KEDA 2.21 scalers.
 
-All other parameters are in data/scalers.json, which tools/generate_keda.py generates.
+All other parameters are in data/scalers.json, which tools/generate/keda.py generates.
 
 Source: kedacore/keda pkg/scalers/*_scaler.go (GetMetricSpecForScaling, GetMetricsAndActivity)
 """

@@ -3,7 +3,7 @@
 Internal types have no JSON tags, so validation messages show ``{"Key":"a","TimeAdded":null}`` for ``{"key": "a"}``,
 with every field in declaration order.
 
-Source: kubernetes pkg/apis/core/types.go; the table beside this module is written by tools/internal_types.py.
+Source: kubernetes pkg/apis/core/types.go; the table beside this module is written by tools/generate/internal_types.py.
 """
 
 import difflib

@@ -20,7 +20,7 @@ from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.session.actions import Action
-from tests.course.checking.diagnosis.following import follow, gives_advice
+from tests.support.course.following import follow, gives_advice
 
 pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")
 

@@ -21,7 +21,7 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.policy import POLICIES, Policy
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.session.actions import Action
-from tests.exams import seed_of_second_fault
+from tests.support.exams import seed_of_second_fault
 
 pytestmark = pytest.mark.slow
 

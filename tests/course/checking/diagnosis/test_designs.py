@@ -9,7 +9,7 @@ import pytest
 from k8scourse.course import Attempt
 from k8scourse.course.loader import load_task
 from k8scourse.course.tasks.variants import SELF_STUDY
-from tests.course.checking.diagnosis.following import advice_for, follow
+from tests.support.course.following import advice_for, follow
 
 pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")
 

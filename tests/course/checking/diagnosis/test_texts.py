@@ -16,8 +16,8 @@ from k8scourse.course import Attempt
 from k8scourse.course.content import content_dir
 from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
 from k8scourse.course.tasks.answer_cells import as_answers
-from tests.course.checking.diagnosis.following import gives_advice
-from tests.effort import sampled
+from tests.support.course.following import gives_advice
+from tests.support.effort import sampled
 
 pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")
 

@@ -12,8 +12,8 @@ from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.loader import load_solution, load_task
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.kube.machinery.fieldpath import get_path
-from tests.course.checking.diagnosis.following import advice_for, follow
-from tests.exams import seed_of_second_fault
+from tests.support.course.following import advice_for, follow
+from tests.support.exams import seed_of_second_fault
 
 pytestmark = pytest.mark.slow
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8scourse.course.tasks.model import Task
-from tests.course.conftest import grade, make_exercise
+from tests.support.course.exercises import grade, make_exercise
 
 NETWORK = """
 setup:

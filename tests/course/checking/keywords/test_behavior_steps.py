@@ -3,8 +3,8 @@
 import pytest
 
 from k8scourse.course.checking.keywords.behavior_steps import all_ready, kept, probe, schedule
-from tests.course.checking.keywords.contexts import WEB, code_of, context_after
-from tests.course.checking.rules.answers import patch_container
+from tests.support.course.answers import patch_container
+from tests.support.course.contexts import WEB, code_of, context_after
 
 TARGET = {"kind": "Deployment", "name": "web"}
 PROBED = f"{WEB}\n" + patch_container("readinessProbe: {httpGet: {port: 80}}")

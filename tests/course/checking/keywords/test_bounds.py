@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course.tasks.model import Task
-from tests.course.conftest import grade, make_exercise
+from tests.support.course.exercises import grade, make_exercise
 
 DOOR = """
 addons: [ingress-nginx]

@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.course.checking.keywords.load_steps import generate, load_report
-from tests.course.checking.keywords.contexts import WEB, code_of, context_after
+from tests.support.course.contexts import WEB, code_of, context_after
 
 
 @pytest.mark.parametrize(("limit", "figure"), [("pod_minutes_at_most", 2), ("queue_at_most", 120)])

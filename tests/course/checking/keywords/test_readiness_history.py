@@ -1,6 +1,6 @@
 """The bounds of `ready_pods` hold at every moment."""
 
-from tests.small_tasks import goal, small_attempt
+from tests.support.small_tasks import goal, small_attempt
 
 
 def test_a_brief_dip_or_surge_counts_but_only_among_the_selected_pods(tmp_path):

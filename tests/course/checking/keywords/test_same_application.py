@@ -4,8 +4,8 @@ import pytest
 import yaml
 
 from k8scourse.course.checking.keywords.same_application import same_application
-from tests.course.checking.keywords.contexts import code_of, context_after
-from tests.course.checking.rules.answers import patch_container, patch_pod
+from tests.support.course.answers import patch_container, patch_pod
+from tests.support.course.contexts import code_of, context_after
 
 HEALTHY = """
 apiVersion: v1

@@ -9,7 +9,7 @@ import pytest
 from k8scourse.course import Attempt
 from k8scourse.course.checking.keywords import shop_steps
 from k8scourse.course.checking.keywords.visitor_steps import start_visitors
-from tests.course.checking.keywords.contexts import WEB, code_of, context_after
+from tests.support.course.contexts import WEB, code_of, context_after
 
 CLASS = """\
 apiVersion: storage.k8s.io/v1

@@ -5,8 +5,8 @@ import pytest
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.keywords.traffic_shares import traffic
 from k8scourse.scenario.context import ScenarioContext
-from tests.course.checking.keywords.contexts import WEB, code_of
-from tests.course.checking.rules.answers import create, started
+from tests.support.course.answers import create, started
+from tests.support.course.contexts import WEB, code_of
 
 API = "gateway.networking.k8s.io/v1"
 ROUTE = """

@@ -5,8 +5,8 @@ import pytest
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.keywords.visitor_steps import fail_node, failed_requests, start_visitors
 from k8scourse.scenario.context import ScenarioContext
-from tests.course.checking.keywords.contexts import WEB, code_of, context_after
-from tests.course.checking.rules.answers import run
+from tests.support.course.answers import run
+from tests.support.course.contexts import WEB, code_of, context_after
 
 OUTAGE = "for count in 0 1; do kubectl scale deployment web --replicas=$count; sleep 10; done"
 

@@ -5,8 +5,8 @@ import pytest
 from k8scourse.course.checking.rules import application
 from k8scourse.course.checking.rules.application import changed_command, changed_image, changed_settings, weakened_pod
 from k8scourse.course.checking.rules.evidence import Comparison
-from tests.course.checking.rules.answers import patch_container, patch_pod, reported, started
-from tests.course.checking.rules.test_risks import MAIN, POD, with_field
+from tests.support.course.answers import patch_container, patch_pod, reported, started
+from tests.support.course.rules import MAIN, POD, with_field
 
 
 @pytest.mark.parametrize(

@@ -22,8 +22,8 @@ from k8scourse.course.tasks.handout import parse_handout
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.restrictions import Restrictions
 from k8scourse.kube.machinery.fieldpath import set_path
-from tests.course.checking.rules.answers import evidence_of, started
-from tests.course.conftest import grade, make_exercise
+from tests.support.course.answers import evidence_of, started
+from tests.support.course.exercises import grade, make_exercise
 
 POD = "spec.template.spec"
 CONTAINER = f"{POD}.containers[0]"

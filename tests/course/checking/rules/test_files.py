@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.course.checking.rules.files import add_application_data, lost_files
-from tests.course.checking.rules.answers import create, reported, run, started
+from tests.support.course.answers import create, reported, run, started
 
 POD = """
 containers:

@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.course.checking.rules import health
-from tests.course.checking.rules.answers import patch_container, patch_pod, reported, started
+from tests.support.course.answers import patch_container, patch_pod, reported, started
 
 SETUP = """
 kubectl create deployment web --image=nginx

@@ -6,9 +6,9 @@ import pytest
 
 from k8scourse.course.checking.rules import losses
 from k8scourse.course.checking.rules.evidence import Harm
-from tests.course.checking.rules.answers import create, evidence_of, reported, started
-from tests.course.checking.rules.test_practice import GOAL, SCALE, policy
-from tests.course.conftest import grade, make_exercise
+from tests.support.course.answers import create, evidence_of, reported, started
+from tests.support.course.exercises import grade, make_exercise
+from tests.support.course.rules import GOAL, SCALE, policy
 
 SCENARIO = """
 setup:

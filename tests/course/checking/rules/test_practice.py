@@ -1,6 +1,5 @@
 """In practice, only lost data, weaker security and a stated limit block a solution."""
 
-import json
 from dataclasses import replace
 from pathlib import Path
 
@@ -12,8 +11,9 @@ from k8scourse.course.checking.rules.scope import changed_objects
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.restrictions import Restrictions
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
-from tests.course.checking.rules.answers import evidence_of, started
-from tests.course.conftest import grade, make_exercise
+from tests.support.course.answers import evidence_of, started
+from tests.support.course.exercises import grade, make_exercise
+from tests.support.course.rules import GOAL, SCALE, policy
 
 SETTINGS = """
 task: Add a replica to `web`. The quota is not yours to change, and `db` needs all its memory. Keep every image.
@@ -56,13 +56,6 @@ rules:
     fields: ["spec.template.spec.containers[0].resources"]
   - {says: Keep every image, rule: containers}
 """
-GOAL = "field: {kind: Deployment, name: web, path: spec.replicas, equals: 2}"
-SCALE = "kubectl scale deployment web --replicas=2"
-
-
-def policy(**spec: object) -> str:
-    manifest = {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "new"}}
-    return f"kubectl apply -f - <<< '{json.dumps({**manifest, 'spec': spec})}'"
 
 
 @pytest.fixture(scope="module")

@@ -1,21 +1,10 @@
 """Each risky setting, beside the nearest value that is harmless."""
 
 import pytest
-import yaml
 
 from k8scourse.course.checking.rules import risks
 from k8scourse.course.checking.rules.evidence import Comparison
-from k8scourse.kube.machinery.fieldpath import set_path
-from k8scourse.kube.machinery.objects import Object
-
-POD = "spec.template.spec"
-MAIN = f"{POD}.containers[0]"
-
-
-def with_field(kind: str, path: str, value: str) -> Object:
-    """Return an object that has a Pod template, and a YAML value at a path."""
-    obj = set_path({"kind": kind, "metadata": {"name": "web"}}, MAIN, {"name": "main", "image": "nginx"})
-    return set_path(obj, path, yaml.safe_load(value))
+from tests.support.course.rules import MAIN, POD, with_field
 
 
 @pytest.mark.parametrize(

@@ -11,10 +11,10 @@ import pytest
 from k8scourse.course import Attempt
 from k8scourse.course.checking.rules import scope
 from k8scourse.course.tasks.model import Task
-from tests.course.checking.rules.answers import create, evidence_of, patch_container, reported, started
-from tests.course.conftest import POD, grade, make_exercise
-from tests.exams import seed_of_second_fault
-from tests.small_tasks import small_task
+from tests.support.course.answers import create, evidence_of, patch_container, reported, started
+from tests.support.course.exercises import POD, grade, make_exercise
+from tests.support.exams import seed_of_second_fault
+from tests.support.small_tasks import small_task
 
 SETTINGS = """
 cluster: {nodes: 2}

@@ -7,7 +7,6 @@ staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle, each admi
 import copy
 
 import pytest
-from fidelity.admission import NOT_SIMULATED
 
 from k8scourse.kube.apiserver.admission import DEFAULT_PLUGINS, Attributes
 from k8scourse.kube.apiserver.admission.default_toleration_seconds import DefaultTolerationSeconds
@@ -19,6 +18,7 @@ from k8scourse.kube.apiserver.admission.taint_nodes_by_condition import TaintNod
 from k8scourse.kube.kinds.registry import Registry
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.simulation.names import NameGenerator
+from tools.generate.fidelity_tables.admission import NOT_SIMULATED
 
 REGISTRY = Registry()
 CLASSES = "priorityclasses.scheduling.k8s.io"

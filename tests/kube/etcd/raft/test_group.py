@@ -15,9 +15,9 @@ from k8scourse.kube.etcd.raft.invariants import (
     InvariantViolationError,
 )
 from k8scourse.kube.etcd.raft.types import FOLLOWER
-from tests.kube.etcd.raft.faults import FaultStep, minimize_schedule, run_schedule, schedule
-from tests.kube.etcd.raft.fuzz import find_violation
-from tests.kube.etcd.raft.mutants import MUTANTS
+from tests.support.raft.faults import FaultStep, minimize_schedule, run_schedule, schedule
+from tests.support.raft.fuzz import find_violation
+from tests.support.raft.mutants import MUTANTS
 
 PLAIN = {"pre_vote": False, "check_quorum": False}
 AS_ETCD = {"pre_vote": True, "check_quorum": True, "step_down_on_removal": True}

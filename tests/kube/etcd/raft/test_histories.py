@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from k8scourse.kube.etcd.raft.invariants import CheckedGroup, InvariantViolationError
 from k8scourse.kube.etcd.raft.read_only import LEASE_BASED
-from tests.kube.etcd.raft.histories import LINEARIZABLE, NEVER, Clients, Operation, first_violation, linearize
-from tests.kube.etcd.raft.mutants import MUTANTS
+from tests.support.raft.histories import LINEARIZABLE, NEVER, Clients, Operation, first_violation, linearize
+from tests.support.raft.mutants import MUTANTS
 
 PLAIN = {"pre_vote": False, "check_quorum": False}
 

@@ -1,12 +1,13 @@
-"""Scripts in the language of etcd's own Raft tests; tools/play_raft_script.py updates one after a change."""
+"""Scripts in the language of etcd's own Raft tests; tools/parity/play_raft_script.py updates one after a change."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pytest
-from play_raft_script import main
-from raft_scripts.play import play
+
+from tools.parity.play_raft_script import main
+from tools.parity.raft_scripts.play import play
 
 SCRIPTS = sorted(Path(__file__).parent.glob("scripts/*.txt"))
 

@@ -12,8 +12,7 @@ from k8scourse.kube.images.builder.builder import Builder
 from k8scourse.kube.images.builder.context import BuildContext
 from k8scourse.kube.images.builder.snapshot import apply_layer
 from k8scourse.kube.shell.tree import WHITEOUT, Directory, File, find
-
-from .building import build, contents, rebuilt
+from tests.support.kube.building import build, contents, rebuilt
 
 NODE = """
 FROM toolbox:1

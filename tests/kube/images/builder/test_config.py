@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from .building import build
+from tests.support.kube.building import build
 
 BASE = {"b:1": {"entrypoint": ["x"], "cmd": ["c"], "files": {}, "user": "5", "workdir": "/w"}}
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from .building import build, contents, failure, rights, rules
+from tests.support.kube.building import build, contents, failure, rights, rules
 
 SUB = {"foo.go": "f", "bar.go": "b", "sub/dir1/dir2/foo": "x"}
 

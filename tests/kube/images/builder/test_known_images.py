@@ -9,8 +9,7 @@ import pytest
 
 from k8scourse.kube.images.builder.known_images import known_image
 from k8scourse.kube.shell.tree import find
-
-from .building import failure
+from tests.support.kube.building import failure
 
 DISTROLESS = "gcr.io/distroless/"
 
@@ -65,7 +64,7 @@ def test_what_a_scanner_counts(name: str, count: int):
 
 
 def test_a_name_that_distroless_never_had_cannot_be_pulled():
-    from .building import build
+    from tests.support.kube.building import build
 
     assert "not found" in failure(build(f"FROM {DISTROLESS}ruby"))[1]
     assert build(f"FROM {DISTROLESS}nodejs:14").base.note

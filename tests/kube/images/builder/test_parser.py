@@ -8,8 +8,7 @@ from __future__ import annotations
 import pytest
 
 from k8scourse.kube.images.builder.parser import MAX_LINE_BYTES, parse
-
-from .building import build, contents, failure
+from tests.support.kube.building import build, contents, failure
 
 
 @pytest.mark.parametrize(

@@ -5,8 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8scourse.kube.images.builder.report import size_text
-
-from .building import build
+from tests.support.kube.building import build
 
 
 @pytest.mark.parametrize(("size", "text"), [(0, "0B"), (999, "999B"), (5410, "5.41kB"), (126_595_440, "127MB")])

@@ -8,8 +8,7 @@ from __future__ import annotations
 import pytest
 
 from k8scourse.kube.images.builder.rules import RULES
-
-from .building import build, failure, rules
+from tests.support.kube.building import build, failure, rules
 
 CASES = {
     "StageNameCasing": "FROM scratch AS Bad",

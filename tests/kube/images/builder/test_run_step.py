@@ -7,8 +7,7 @@ import pytest
 from k8scourse.kube.images.builder.builder import Builder
 from k8scourse.kube.images.builder.run_step import RunOutcome
 from k8scourse.kube.shell.tree import find
-
-from .building import build, contents, failure, rebuilt, rights
+from tests.support.kube.building import build, contents, failure, rebuilt, rights
 
 SLIM = "FROM debian:bookworm-slim\n"
 

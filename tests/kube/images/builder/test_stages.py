@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from .building import build, contents, failure, rules
+from tests.support.kube.building import build, contents, failure, rules
 
 
 def test_only_the_stages_that_are_needed_are_pulled_and_run():

@@ -3,7 +3,7 @@
 from k8scourse.kube.machinery.fieldpath import format_path
 from k8scourse.kube.networking.policies.behavior import PluginBehavior
 from k8scourse.kube.networking.policies.mismatches import mismatches
-from tests.kube.networking.policies.small_network import Object, asked, network, policy
+from tests.support.networking.small_network import Object, asked, network, policy
 
 
 def reasons(given: Object, source: str, target: str, port: int = 80, protocol: str = "TCP") -> list[tuple[str, ...]]:

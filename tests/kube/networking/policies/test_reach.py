@@ -16,8 +16,8 @@ from k8scourse.kube.networking.policies.grants import RuleCompiler
 from k8scourse.kube.networking.policies.policy_index import index_policies
 from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS, merge_matched_attributes
 from k8scourse.kube.networking.policies.verdict import Connection, evaluate_connection
-from tests.effort import examples
-from tests.kube.networking.policies.clusters import (
+from tests.support.effort import examples
+from tests.support.networking.clusters import (
     PORTS,
     PROTOCOLS,
     endpoints_of,
@@ -25,7 +25,7 @@ from tests.kube.networking.policies.clusters import (
     namespaces,
     policy_sets,
 )
-from tests.kube.networking.policies.reference import Truth
+from tests.support.networking.reference import Truth
 
 pytestmark = pytest.mark.slow
 

@@ -5,7 +5,7 @@ import pytest
 from k8scourse.kube.networking.policies import verdict as reasons
 from k8scourse.kube.networking.policies.behavior import PluginBehavior, alternatives, parse_behavior
 from k8scourse.kube.networking.policies.verdict import Connection
-from tests.kube.networking.policies.small_network import NODES, asked, incoming, network, objects, policy
+from tests.support.networking.small_network import NODES, asked, incoming, network, objects, policy
 
 CLOSED = policy("{podSelector: {}, policyTypes: [Ingress, Egress]}")
 FROM_API = incoming("db", "[{from: [{podSelector: {matchLabels: {app: api}}}]}]")

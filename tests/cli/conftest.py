@@ -1,1 +1,0 @@
-from tests.grading.conftest import root as root

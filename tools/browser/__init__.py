@@ -1,0 +1,1 @@
+"""Operates the course in a real browser, for tests, benchmarks and screenshots."""

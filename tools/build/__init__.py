@@ -1,0 +1,1 @@
+"""Builds the bundle, the package's data, the static site and the documentation."""

@@ -1,0 +1,106 @@
+"""MkDocs hook that generates reference pages from the code (`make docs`)."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import k8scourse
+from k8scourse.cli.main import COMMANDS
+from k8scourse.course.outline import START_PAGE, Page, course_notebooks, course_outline
+from tools import ROOT
+from tools.build.chapter_pages import chapter_page
+
+if TYPE_CHECKING:
+    from mkdocs.config.defaults import MkDocsConfig
+    from mkdocs.structure.files import Files
+
+NOTEBOOKS = course_notebooks(ROOT / "notebooks")
+_NOTEBOOK_LINK = re.compile(r"\]\(\.\./notebooks/([\w/-]+)\.ipynb")
+
+
+def commands_page() -> str:
+    """Return a Markdown page with the help text of every command."""
+    environment = {**os.environ, "COLUMNS": "100"}  # make wrapping independent of the terminal width
+    parts = ["# Commands", "This page shows the output of `k8scourse COMMAND --help` for each command."]
+    for name in COMMANDS:
+        command = [sys.executable, "-m", "k8scourse", name, "--help"]
+        output = subprocess.run(command, capture_output=True, text=True, check=True, env=environment).stdout
+        parts.append(f"## k8scourse {name}\n\n```text\n{output.rstrip()}\n```")
+    return "\n\n".join(parts) + "\n"
+
+
+def api_page() -> str:
+    """Return the Markdown reference page for the public API."""
+    names = [name for name in k8scourse.__all__ if not name.startswith("_")]
+    first = "# The Python API\n\nThese names are exported by `k8scourse`. Everything else may change at any time."
+    return "\n\n".join([first, *(f"::: {_qualified_name(name)}" for name in names)]) + "\n"
+
+
+def _qualified_name(name: str) -> str:
+    found = getattr(k8scourse, name)
+    return f"{found.__module__}.{name}"
+
+
+def _page_of(notebook: Path) -> str:
+    return f"course/{notebook.relative_to(ROOT / 'notebooks').with_suffix('.md').as_posix()}"
+
+
+def lesson_page(notebook: Path) -> str:
+    """Return the read-only page of a notebook. On the static site, it leads to the runnable one."""
+    title, _, body = chapter_page(notebook).partition("\n")
+    return f"{title}\n\n{_run_button(notebook, 'Run this lesson', page=_page_of(notebook))}\n{body}"
+
+
+def _run_button(notebook: Path, label: str, page: str) -> str:
+    """Return a link from a documentation page to a notebook on the same site, or "" if there is no such site."""
+    homepage = os.environ.get("K8SCOURSE_HOMEPAGE")
+    if not homepage:
+        return ""
+    depth = 0 if page == "index.md" else page.count("/") + 1  # MkDocs makes a folder of each other page.
+    address = f"{'../' * depth}{homepage}lab/index.html?path={notebook.relative_to(ROOT).as_posix()}"
+    return f'<p><a class="md-button md-button--primary" href="{address}">{label}</a></p>\n'
+
+
+def on_config(config: MkDocsConfig) -> None:
+    """Add the chapters to the navigation, after the home page, and let the logo lead to the static site, if any."""
+    config.extra["homepage"] = os.environ.get("K8SCOURSE_HOMEPAGE")
+    outline = course_outline()
+
+    def pages(*notebooks: Page | None) -> list[str]:
+        return [_page_of(ROOT / "notebooks" / notebook.file) for notebook in notebooks if notebook]
+
+    chapters = [
+        {chapter.title: pages(*chapter.pages)} if len(chapter.pages) > 1 else pages(*chapter.pages)[0]
+        for chapter in outline.chapters
+    ]
+    config.nav.insert(1, {"Course": [*pages(outline.start), *chapters, *pages(*outline.reference)]})
+
+
+def on_files(files: Files, config: MkDocsConfig) -> Files:
+    """Add the pages."""
+    from mkdocs.structure.files import File
+
+    files.append(File.generated(config, "commands.md", content=commands_page()))
+    files.append(File.generated(config, "api.md", content=api_page()))
+    security = (ROOT / "SECURITY.md").read_text(encoding="utf-8").replace("](docs/", "](")
+    files.append(File.generated(config, "security.md", content=security))
+    for notebook in NOTEBOOKS:
+        files.append(File.generated(config, _page_of(notebook), content=lesson_page(notebook)))
+    for figure in (ROOT / "notebooks" / "figures").rglob("*"):
+        if figure.suffix in (".svg", ".png"):
+            name = figure.relative_to(ROOT / "notebooks").as_posix()
+            files.append(File.generated(config, f"course/{name}", abs_src_path=str(figure)))
+    return files
+
+
+def on_page_markdown(markdown: str, **_: object) -> str:
+    """Add the home page's way into the course, and lead links to SECURITY.md and to notebooks to their pages."""
+    start = _run_button(ROOT / "notebooks" / START_PAGE, "Start the course in your browser", page="index.md")
+    markdown = markdown.replace("<!-- start -->", start)
+    markdown = _NOTEBOOK_LINK.sub(r"](course/\1.md", markdown)
+    return markdown.replace("](../SECURITY.md", "](security.md")

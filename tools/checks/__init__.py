@@ -1,0 +1,1 @@
+"""Selects and runs the tests and linters."""

@@ -1,0 +1,78 @@
+#!/usr/bin/env bash
+# Runs the named parts of `make nightly`, or all of them, and continues after a part has failed.
+# The Makefile sets BIN and PYTHON.
+set -u
+cd "$(dirname "$0")/../.."
+PARTS=(long browser pages fuzz firefox newest-jupyterlab binder transfer docs)
+
+pytest() {
+	"$BIN/python" -m pytest "$@"
+}
+
+nbval() {
+	pytest -n auto --dist loadscope --nbval --nbval-current-env "$@"
+}
+
+run_part() {
+	case "$1" in
+	long)
+		pytest -n auto --dist worksteal -m long --ignore=tests/browser
+		nbval notebooks --ignore=notebooks/files # Unlike in `make test`, the kernels import the course themselves.
+		;;
+	browser)
+		pytest -m long tests/browser --ignore=tests/browser/test_site.py --ignore=tests/browser/test_chapters.py
+		;;
+	pages)
+		K8SCOURSE_CHAPTERS=all pytest tests/browser/test_site.py tests/browser/test_chapters.py
+		;;
+	fuzz)
+		pytest -n auto --hypothesis-profile=fuzz --timeout=0 tests/properties \
+			$(grep -rl 'tests.support.effort import.* examples' tests --include='*.py')
+		HOSTILE_NOTEBOOKS=10000 pytest --timeout=0 tests/grading/test_hostile.py
+		HOSTILE_DOWNLOADS=300 pytest --timeout=0 tests/grading/test_download_fuzz.py
+		"$BIN/python" -m tests.support.raft.fuzz 100000
+		"$BIN/python" -m k8scourse task check exercises
+		"$BIN/python" -m tools.lessons.exercise_notebooks build/exercises
+		nbval build/exercises
+		;;
+	firefox)
+		"$PYTHON" start.py --venv build/learner --remove
+		"${LEARNER_PYTHON:-$PYTHON}" start.py --venv build/learner --install notebook,grading
+		K8SCOURSE_LEARNER_VENV="$PWD/build/learner" pytest tests/browser/test_firefox.py
+		;;
+	newest-jupyterlab)
+		"$PYTHON" start.py --venv build/newest --install test
+		PATH="$BIN:$PATH" uv pip install --quiet --python build/newest/bin/python --upgrade-package jupyterlab jupyterlab
+		build/newest/bin/python -m pytest tests/browser/test_journey.py tests/browser/test_window.py
+		;;
+	binder)
+		tools/checks/replay_binder.sh build/binder
+		K8SCOURSE_BINDER="$PWD/build/binder" pytest -rP tests/browser/test_journey.py \
+			tests/browser/test_assignment.py::test_work_survives_a_new_server_and_a_corrected_file
+		;;
+	transfer | docs)
+		make --no-print-directory "$1"
+		;;
+	*)
+		echo "There is no part named $1. Choose from: ${PARTS[*]}" >&2
+		return 1
+		;;
+	esac
+}
+
+export CI=true # A missing browser is then a failure, not a skip.
+[ $# -gt 0 ] || set -- "${PARTS[@]}"
+failed=""
+for part in "$@"; do
+	echo "== $part"
+	# Bash would ignore -e if the subshell were part of a condition.
+	(
+		set -e
+		run_part "$part"
+	)
+	[ $? -eq 0 ] || failed+=" $part"
+done
+if [ -n "$failed" ]; then
+	echo "These parts failed:$failed"
+	exit 1
+fi

@@ -1,0 +1,1 @@
+"""Keeps the notebooks' outputs, links and tables up to date."""
