@@ -1,9 +1,13 @@
 # `make lab` opens the course and `make test` runs the checks. Both install what they need.
 VENV ?= .venv
-BIN := $(VENV)/bin
 PYTHON ?= $(firstword $(foreach name,python3 python3.15 python3.14 python3.13 python3.12 python3.11,\
 	$(shell $(name) -c 'import sys; sys.version_info >= (3, 11) and print("$(name)")' 2>/dev/null)) python3)
 START = $(PYTHON) start.py --venv $(VENV)
+# After `pip install -e ".[test]"`, the checks use that environment and install no Python packages.
+OWN_PYTHON := $(shell for python in "$(PYTHON)" "$(VENV)/bin/python"; do \
+	"$$python" tools/checks/own_environment.py 2>/dev/null | grep . && break; done)
+RUN := "$(or $(OWN_PYTHON),$(VENV)/bin/python)"
+LINT_IMPORTS := $(RUN) -c 'from importlinter.cli import lint_imports_command; lint_imports_command()'
 # The tests start hundreds of processes, each of which would recompile the package without cached bytecode.
 unexport PYTHONDONTWRITEBYTECODE
 # `.ci/run` installs kubectl and Helm here.
@@ -35,73 +39,73 @@ lab:
 	@$(START)
 
 dev:
-	@$(START) --install test
+	@$(if $(OWN_PYTHON),$(RUN) -m tools.build.bundle,$(START) --install test)
 
 check: dev
-	@$(BIN)/python -m tools.checks.run check --since "$(SINCE)" $(if $(BUDGET),--seconds $(BUDGET))
+	@$(RUN) -m tools.checks.run check --since "$(SINCE)" $(if $(BUDGET),--seconds $(BUDGET))
 
 test: dev
-	@$(BIN)/python -m tools.checks.run test
+	@$(RUN) -m tools.checks.run test
 
 # `.ci/run` calls this after it has installed the programs that the tests need.
 ci: dev
-	@$(BIN)/python -m tools.checks.run ci --since "$(SINCE)"
+	@$(RUN) -m tools.checks.run ci --since "$(SINCE)"
 
 nightly: dev
-	@BIN="$(BIN)" PYTHON="$(PYTHON)" tools/checks/nightly.sh $(ONLY)
+	@RUN=$(RUN) PYTHON="$(PYTHON)" bash tools/checks/nightly.sh $(ONLY)
 
 lessons: dev
-	@$(BIN)/python -m tools.lessons.update $(if $(ALL),--all) $(if $(SINCE),--since $(SINCE))
+	@$(RUN) -m tools.lessons.update $(if $(ALL),--all) $(if $(SINCE),--since $(SINCE))
 
 lint: dev
-	@$(BIN)/ruff check --quiet .
-	@$(BIN)/ruff format --quiet --check .
-	@$(BIN)/lint-imports >/dev/null || $(BIN)/lint-imports
-	@found=$$($(BIN)/radon cc --min D --show-complexity $(PLAIN_PACKAGES)) && [ -z "$$found" ] || \
+	@$(RUN) -m ruff check --quiet .
+	@$(RUN) -m ruff format --quiet --check .
+	@$(LINT_IMPORTS) >/dev/null || $(LINT_IMPORTS)
+	@found=$$($(RUN) -m radon cc --min D --show-complexity $(PLAIN_PACKAGES)) && [ -z "$$found" ] || \
 		{ echo "$$found"; echo "These functions have a complexity above 20. Give their steps names of their own."; exit 1; }
-	@$(BIN)/python -m tools.checks.lint_js
+	@$(RUN) -m tools.checks.lint_js
 
 types: dev
-	@$(BIN)/pyright --pythonpath $(BIN)/python
-	@$(BIN)/python -m tools.checks.lint_js --types
+	@$(RUN) -m pyright --pythonpath $(RUN)
+	@$(RUN) -m tools.checks.lint_js --types
 
 format: dev
-	@$(BIN)/ruff check --quiet --fix .
-	@$(BIN)/ruff format --quiet .
-	@$(BIN)/python -m tools.checks.lint_js --write
+	@$(RUN) -m ruff check --quiet --fix .
+	@$(RUN) -m ruff format --quiet .
+	@$(RUN) -m tools.checks.lint_js --write
 
 figures: dev
 	@node js/figures.mjs notebooks/figures/*.dot docs/images/*.dot
 
 pictures: dev
-	@$(BIN)/python -m tools.screenshots.readme
-	@$(BIN)/python -m tools.screenshots.widget_gallery
-	@$(BIN)/python -m tools.screenshots.lessons
-	@$(BIN)/python -m tools.screenshots.experiments
+	@$(RUN) -m tools.screenshots.readme
+	@$(RUN) -m tools.screenshots.widget_gallery
+	@$(RUN) -m tools.screenshots.lessons
+	@$(RUN) -m tools.screenshots.experiments
 
 lock:
-	@PATH="$(BIN):$$PATH" uv pip compile pyproject.toml --all-extras --group build --group binder --universal --python-version 3.11 \
+	@PATH="$(VENV)/bin:$$PATH" uv pip compile pyproject.toml --all-extras --group build --group binder --universal --python-version 3.11 \
 		--generate-hashes --no-annotate --quiet --custom-compile-command "make lock" --output-file constraints.txt $(if $(UPGRADE),--upgrade)
-	@PATH="$(BIN):$$PATH" uv pip compile pyproject.toml --extra notebook --group binder --constraints constraints.txt \
+	@PATH="$(VENV)/bin:$$PATH" uv pip compile pyproject.toml --extra notebook --group binder --constraints constraints.txt \
 		--python-platform x86_64-manylinux_2_35 --python-version $$(sed s/python-// binder/runtime.txt) \
 		--generate-hashes --no-annotate --quiet --custom-compile-command "make lock" --output-file binder/requirements.txt
 
 lite:
 	@$(START) --install grading,lite,docs
-	@$(BIN)/python -m tools.build.static_site
+	@$(VENV)/bin/python -m tools.build.static_site
 
 docs:
 	@$(START) --install test,docs
-	@NO_MKDOCS_2_WARNING=1 $(BIN)/python -m mkdocs build --strict && echo "The documentation is in dist/docs."
+	@NO_MKDOCS_2_WARNING=1 $(VENV)/bin/python -m mkdocs build --strict && echo "The documentation is in dist/docs."
 
 transfer: dev
-	@$(BIN)/python -m tools.parity.transfer $(if $(REAL),--kubeconfig $(REAL))
+	@$(RUN) -m tools.parity.transfer $(if $(REAL),--kubeconfig $(REAL))
 
 parity: dev
-	@$(BIN)/python -m tools.parity.scenarios $(REAL) --write; found=$$?; [ $$found -le 1 ] && $(BIN)/python -m tools.parity.responses $(firstword $(REAL)) --write && exit $$found
+	@$(RUN) -m tools.parity.scenarios $(REAL) --write; found=$$?; [ $$found -le 1 ] && $(RUN) -m tools.parity.responses $(firstword $(REAL)) --write && exit $$found
 
 bench: dev
-	@missed=0; for name in $(BENCHMARKS); do echo "== $$name"; $(BIN)/python -m benchmarks.$$name || missed=1; done; exit $$missed
+	@missed=0; for name in $(BENCHMARKS); do echo "== $$name"; $(RUN) -m benchmarks.$$name || missed=1; done; exit $$missed
 
 clean:
 	@$(START) --remove

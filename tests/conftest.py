@@ -25,6 +25,13 @@ settings.load_profile("tests")
 gc.set_threshold(500_000)
 
 
+def pytest_configure(config: pytest.Config) -> None:
+    """Run all tests of the files that the command line names, unless it also chooses markers."""
+    names_only_files = all(Path(argument.partition("::")[0]).is_file() for argument in config.args)
+    if names_only_files and config.option.markexpr in config.getini("addopts"):
+        config.option.markexpr = ""
+
+
 def pytest_collection_finish() -> None:
     gc.freeze()
 

@@ -27,7 +27,8 @@ os.environ.setdefault("CHROMIUM", shutil.which("chromium-headless-shell") or "")
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
-    """Allow time for fixtures that start JupyterLab or build the site, whichever test comes first."""
+    item.add_marker(pytest.mark.browser)
+    # Whichever test comes first has to start JupyterLab or build the site.
     if not item.get_closest_marker("timeout"):
         item.add_marker(pytest.mark.timeout(900))
 

@@ -131,6 +131,8 @@ def _run(command: list[str], cwd: Path, env: dict[str, str], name: str) -> None:
 
 
 def main() -> int:
+    if is_up_to_date():
+        return 0
     try:
         build()
     except BundleError as error:

@@ -1,6 +1,6 @@
 """A pytest plugin that runs the tests nearest to a change first, and skips the rest when the time is up.
 
-`--selection` names a JSON file from run_checks.py, with the `scores` of related_tests.py, the changed `tasks` and the
+`--selection` names a JSON file from run.py, with the `scores` of related_tests.py, the changed `tasks` and the
 `seconds` that are available. A test that has a changed task as its parameter comes first. The tests for which no time
 was left are listed in a file beside it.
 """

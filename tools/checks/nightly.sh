@@ -1,23 +1,23 @@
 #!/usr/bin/env bash
 # Runs the named parts of `make nightly`, or all of them, and continues after a part has failed.
-# The Makefile sets BIN and PYTHON.
+# The Makefile sets RUN, the Python with the tests' packages, and PYTHON, which creates environments.
 set -u
 cd "$(dirname "$0")/../.."
 PARTS=(long browser pages fuzz firefox newest-jupyterlab binder transfer docs)
 
 pytest() {
-	"$BIN/python" -m pytest "$@"
+	"$RUN" -m pytest "$@"
 }
 
 nbval() {
-	pytest -n auto --dist loadscope --nbval --nbval-current-env "$@"
+	pytest -n auto --dist loadscope --nbval "$@"
 }
 
 run_part() {
 	case "$1" in
 	long)
 		pytest -n auto --dist worksteal -m long --ignore=tests/browser
-		nbval notebooks --ignore=notebooks/files # Unlike in `make test`, the kernels import the course themselves.
+		nbval notebooks # Unlike in `make test`, the kernels import the course themselves.
 		;;
 	browser)
 		pytest -m long tests/browser --ignore=tests/browser/test_site.py --ignore=tests/browser/test_chapters.py
@@ -26,13 +26,13 @@ run_part() {
 		K8SCOURSE_CHAPTERS=all pytest tests/browser/test_site.py tests/browser/test_chapters.py
 		;;
 	fuzz)
-		pytest -n auto --hypothesis-profile=fuzz --timeout=0 tests/properties \
+		pytest -n auto -m "" --hypothesis-profile=fuzz --timeout=0 tests/properties \
 			$(grep -rl 'tests.support.effort import.* examples' tests --include='*.py')
 		HOSTILE_NOTEBOOKS=10000 pytest --timeout=0 tests/grading/test_hostile.py
 		HOSTILE_DOWNLOADS=300 pytest --timeout=0 tests/grading/test_download_fuzz.py
-		"$BIN/python" -m tests.support.raft.fuzz 100000
-		"$BIN/python" -m k8scourse task check exercises
-		"$BIN/python" -m tools.lessons.exercise_notebooks build/exercises
+		"$RUN" -m tests.support.raft.fuzz 100000
+		"$RUN" -m k8scourse task check exercises
+		"$RUN" -m tools.lessons.exercise_notebooks build/exercises
 		nbval build/exercises
 		;;
 	firefox)
@@ -42,7 +42,7 @@ run_part() {
 		;;
 	newest-jupyterlab)
 		"$PYTHON" start.py --venv build/newest --install test
-		PATH="$BIN:$PATH" uv pip install --quiet --python build/newest/bin/python --upgrade-package jupyterlab jupyterlab
+		PATH="build/newest/bin:$PATH" uv pip install --quiet --python build/newest/bin/python --upgrade-package jupyterlab jupyterlab
 		build/newest/bin/python -m pytest tests/browser/test_journey.py tests/browser/test_window.py
 		;;
 	binder)

@@ -45,7 +45,7 @@ _PYTEST = (_PYTHON, "-m", "pytest", "-q")
 # Browsers and kernels often wait. Work that never waits gets a lower priority, and fills their gaps.
 _NICE = ("nice", "-n", "5")
 _PYTHON_TESTS = (*_NICE, *_PYTEST, "-n", "auto", "--dist", "worksteal", "--ignore=tests/browser")
-_NBVAL = ("-p", "tests.support.notebooks.forked_kernels", "--nbval", "--nbval-current-env")
+_NBVAL = ("-p", "tests.support.notebooks.forked_kernels", "--nbval")
 _IN_ORDER = ("-n", "auto", "--maxschedchunk=1")
 """Workers take one test at a time, so that none keeps a queue of the nearest tests to itself."""
 
@@ -153,11 +153,11 @@ def _preparation(folder: Path) -> list[Check]:
 
 
 def _fast_checks(folder: Path) -> list[Check]:
-    notebooks = ("notebooks", "--ignore=notebooks/files", str(folder / "solutions"))
+    notebooks = ("notebooks", str(folder / "solutions"))
     return [
         _js_tests(folder),
         Check("nbval", (*_NICE, *_PYTEST, *_NBVAL, "-n", "auto", "--dist", "loadscope", *notebooks)),
-        Check("fast-tests", (*_PYTHON_TESTS, "-m", "not slow and not long")),
+        Check("fast-tests", _PYTHON_TESTS),
     ]
 
 
@@ -170,7 +170,7 @@ def _split(scores: Scores) -> tuple[Scores, Scores]:
 def _selection(file: Path, scores: Scores, tasks: list[str], seconds: float) -> tuple[str, ...]:
     """Write the settings of nearest_first.py to *file*, and return the pytest command that uses them."""
     file.write_text(json.dumps({"scores": scores, "tasks": tasks, "seconds": seconds}), encoding="utf-8")
-    return (*_PYTEST, "-p", "tools.checks.nearest_first", f"--selection={file}", "--exitfirst", "-rfE")
+    return (*_PYTEST, "-p", "tools.checks.nearest_first", f"--selection={file}", "--exitfirst", "-rfE", "-m", "")
 
 
 def _related_lessons(changes: Changes, diffs: dict[str, str]) -> list[str]:
