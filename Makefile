@@ -14,7 +14,7 @@ unexport PYTHONDONTWRITEBYTECODE
 export PATH := $(CURDIR)/build/clients/bin:$(PATH)
 # No function here has a cyclomatic complexity above 20. The simulator is exempt, because it follows upstream's branches.
 PLAIN_PACKAGES := $(addprefix k8scourse/,analysis course grading views widgets)
-BENCHMARKS := lessons opening attempts diagnosis startup nbgrader simulator picture finale slowest incident images grading grade_audit spreading editor experiments autoscaling status
+BENCHMARKS := opening lessons tasks editor picture experiments grading nbgrader simulator
 
 .PHONY: help lab dev check test ci nightly lessons lite lint types format figures pictures lock docs transfer parity bench clean
 

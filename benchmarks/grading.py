@@ -11,7 +11,7 @@ import resource
 import subprocess
 import sys
 import tempfile
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -20,45 +20,27 @@ from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, child_cpu_seconds, report, side_by_side
 from k8scourse.course.loader import exercise_ids
 from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.model import AnswerPart, Task
-from k8scourse.grading.classroom.roster import Learner, variant_for
-from k8scourse.grading.execution.grader import GradingEntry
-from k8scourse.grading.submissions.discovery import Submission
+from k8scourse.course.tasks.model import Task
+from k8scourse.grading.classroom.roster import variant_for
 
 EXERCISES = 8
+CLASS_SIZE = 300
+MAX_MEMORY = 300
+"""In MiB."""
 
-Personalizer = Callable[[AnswerPart, str, str], str]
-"""A function that makes an answer unique to a learner (see benchmarks.answers)."""
 
-
-def notebook(exercises: Sequence[Task], learner: int, secret: str | None, own: Personalizer) -> dict[str, Any]:
+def notebook(exercises: Sequence[Task], learner: int) -> dict[str, Any]:
     """Return a notebook with one answer per exercise."""
     cells = []
     for number, exercise in enumerate(exercises):
         known = answers_of(exercise)
-        variant = variant_for(exercise, learner_id(learner), secret)
+        variant = variant_for(exercise, learner_id(learner), SECRET)
         for part, text in as_answers(exercise, known[(learner * 5 + number) % len(known)], variant).items():
             requested = exercise.part(part)
-            source = (
-                f"%%answer {exercise.id} {part}\n{own(requested, text, learner_id(learner)) if requested else text}"
-            )
+            answer = with_unique_comment(requested, text, learner_id(learner)) if requested else text
+            source = f"%%answer {exercise.id} {part}\n{answer}"
             cells.append({"cell_type": "code", "metadata": {}, "source": source})
     return {"cells": cells, "metadata": {}, "nbformat": 4, "nbformat_minor": 5}
-
-
-def write_class(
-    folder: Path, exercises: Sequence[Task], count: int, secret: str | None, own: Personalizer
-) -> Iterator[GradingEntry]:
-    """Write *count* submissions and yield their entries."""
-    for learner in range(count):
-        path = folder / f"{learner_id(learner)}.ipynb"
-        path.write_text(json.dumps(notebook(exercises, learner, secret, own)), "utf-8")
-        yield GradingEntry(Learner(learner_id(learner)), Submission(learner_id(learner), (path,), folder))
-
-
-CLASS_SIZE = 300
-MAX_MEMORY = 300
-"""In MiB."""
 
 
 def grading_command(folder: Path, exercises: Sequence[Task], learners: int, submissions: str) -> list[str]:
@@ -76,7 +58,8 @@ def whole_class(folder: Path, exercises: Sequence[Task]) -> tuple[float, float, 
     Returns the CPU seconds of each run, including the worker, and the peak memory in MiB.
     """
     (folder / "s").mkdir()
-    list(write_class(folder / "s", exercises, CLASS_SIZE, SECRET, with_unique_comment))
+    for learner in range(CLASS_SIZE):
+        (folder / "s" / f"{learner_id(learner)}.ipynb").write_text(json.dumps(notebook(exercises, learner)), "utf-8")
     command = grading_command(folder, exercises, CLASS_SIZE, "s")
     seconds = []
     for _ in range(2):

@@ -1,7 +1,7 @@
-"""What a learner waits for when opening a lesson, and the memory of a long sitting: python -m benchmarks.lessons
+"""What a learner waits for in a lesson, and the memory of a long sitting: python -m benchmarks.lessons
 
-The reference is a notebook with the cell `1 + 1`, opened in the same JupyterLab or on the same static site.
-The argument `lab` or `site` selects one of them. K8SCOURSE_SITE names a site that is already built.
+The parts `lab` and `site` compare its first output with that of a notebook with the cell `1 + 1`, and `cells` runs the
+slowest lessons. An argument selects one part. K8SCOURSE_SITE names a site that is already built.
 """
 
 from __future__ import annotations
@@ -10,13 +10,15 @@ import os
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 from pathlib import Path
 from statistics import median
 
 import psutil
 from playwright.sync_api import Page
 
-from benchmarks.measure import Measurement, report
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
+from benchmarks.measure import Measurement, report_parts, side_by_side
 from k8scourse.course.outline import course_outline
 from tools.browser.lab import TOKEN, notebook_of, running_browser, running_course
 from tools.browser.static_site import served_site
@@ -62,6 +64,47 @@ _RUN = """async ([command, output]) => {
 }"""
 _IS_LOADED = """(hasDock) => opened.sessionContext.session?.kernel?.status === 'idle'
     && (!hasDock || document.querySelector('.k8s-dock .xterm-rows')?.textContent.includes('$'))"""
+SLOWEST_LESSONS = (
+    "08-event-driven-scaling/04-scaling-behavior",
+    "08-event-driven-scaling/01-horizontal-pod-autoscaler",
+    "08-event-driven-scaling/02-keda",
+    "09-etcd/09-automated-snapshots",
+    "08-event-driven-scaling/05-credentials-and-failures",
+    "10-distroless-images/03-non-root",
+)
+"""The five with the most CPU time, and one whose many files make it slow on the static site."""
+_LESSON_PROGRAM = """
+import contextlib, io, json, pathlib, sys, tempfile, time
+import k8scourse
+from IPython.core.interactiveshell import InteractiveShell
+from traitlets.config import Config
+
+cells = json.loads(pathlib.Path(sys.argv[1]).read_bytes())["cells"]
+sources = ["".join(cell["source"]) for cell in cells if cell["cell_type"] == "code"]
+with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder), contextlib.redirect_stdout(io.StringIO()):
+    shell = InteractiveShell.instance(config=Config({"HistoryManager": {"enabled": False}}))
+    shell.run_cell("%load_ext k8scourse").raise_error()
+    magics = shell.magics_manager.registry
+    magics["WorkbenchMagics"].service.perform("warm_up", {"lesson": ""})
+    start = time.process_time()
+    for source in sources:
+        if not source.startswith("%task"):
+            shell.run_cell(source).raise_error()
+            magics["WorkbenchMagics"].service.workbench("")
+    seconds = time.process_time() - start
+print(seconds)
+"""
+
+
+def measure_cells() -> list[Measurement]:
+    """Run all cells of the slowest lessons with the picture open, in a Python that is already loaded."""
+    measurements = []
+    with baseline_checkout() as baseline:
+        for name in SLOWEST_LESSONS:
+            command = [sys.executable, "-c", _LESSON_PROGRAM, f"notebooks/{name}.ipynb"]
+            seconds, before = side_by_side(command, [ROOT, baseline])
+            measurements.append(Measurement(name, seconds, 1, BASELINE, before, limit=1.2))
+    return measurements
 
 
 def waiting_time(page: Page, notebook: tuple[str, str, str], *, reads_first: bool) -> float:
@@ -139,14 +182,13 @@ def measure_site(page: Page, folder: Path) -> list[Measurement]:
         return compare_waiting(page, "on the static site")
 
 
-def main() -> int:
-    parts = {"lab": measure_lab, "site": measure_site}
-    status = 0
+def in_browser(measure: Callable[[Page, Path], list[Measurement]]) -> list[Measurement]:
     with tempfile.TemporaryDirectory() as name, running_browser(Path(name)) as browser:
-        for part in sys.argv[1:] or parts:
-            with browser.new_page() as page:
-                status |= report(parts[part](page, Path(name)))
-    return status
+        return measure(browser.new_page(), Path(name))
+
+
+def main() -> int:
+    return report_parts(lab=lambda: in_browser(measure_lab), site=lambda: in_browser(measure_site), cells=measure_cells)
 
 
 if __name__ == "__main__":

@@ -108,3 +108,8 @@ def report(figures: list[Measurement]) -> int:
     for figure in figures:
         print(figure.line())
     return int(any(figure.status == "FAIL" for figure in figures))
+
+
+def report_parts(**parts: Callable[[], list[Measurement]]) -> int:
+    """Measure the parts that the command line names, or all of them, and return 1 if one exceeds its limit."""
+    return max(report(parts[name]()) for name in sys.argv[1:] or parts)

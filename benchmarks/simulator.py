@@ -5,13 +5,29 @@ from __future__ import annotations
 import copy
 import resource
 import sys
+from statistics import median
 
-from benchmarks.measure import Measurement, best_of, report
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
+from benchmarks.measure import Measurement, alternately, best_of, report, side_by_side, time_program
 from k8scourse.api import Cluster
 from k8scourse.kube.machinery.objects import Object
 
 CONTAINER = {"name": "web", "image": "nginx:1.27", "resources": {"requests": {"cpu": "10m", "memory": "16Mi"}}}
 MEMORY_LIMIT = 600
+STARTUP = "from k8scourse import Cluster; Cluster().kubectl('create deployment web --image=nginx:1.27')"
+
+
+def first_command() -> list[Measurement]:
+    """Measure the time until the first command in a new process has run."""
+    startup, bare = alternately(20, lambda: time_program(STARTUP), lambda: time_program("pass"))
+    command = [sys.executable, "-c", f"{STARTUP}; import time; print(time.process_time())"]
+    with baseline_checkout() as baseline:
+        side_by_side(command, [ROOT, baseline])  # The first run compiles the modules.
+        now, before = zip(*(side_by_side(command, [ROOT, baseline]) for _ in range(20)), strict=True)
+    return [
+        Measurement("the first command", median(now), 1.05, BASELINE, median(before)),
+        Measurement("the first command", startup, None, "a bare Python", bare, limit=40),
+    ]
 
 
 def deployment(replicas: int) -> Object:
@@ -62,6 +78,7 @@ def main() -> int:
     memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
     code = report(
         [
+            *first_command(),
             Measurement("Cluster(nodes=3), warm", warm, None, "deep copy of 1,000 pods", pods, limit=0.12),
             Measurement(
                 "fork of a cluster with 50 pods on 10 nodes", fork, None, "deep copy of 1,000 pods", pods, limit=0.03

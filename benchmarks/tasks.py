@@ -1,0 +1,202 @@
+"""What a learner waits for in a task: python -m benchmarks.tasks [failing] [passing] [incidents] [resuming]"""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+import time
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from itertools import cycle, islice
+from pathlib import Path
+from subprocess import PIPE, Popen
+from tempfile import TemporaryDirectory
+
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
+from benchmarks.measure import Measurement, best_of, report_parts, side_by_side
+from k8scourse.course import Attempt
+from k8scourse.course.content import content_dir
+from k8scourse.course.loader import exercise_ids, find_task, task_ids
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.session.actions import Action
+
+SLOWEST_CHECKS = (
+    "capstone/ship-it",
+    "project/finale",
+    "project/autoscaling",
+    "project/recovery",
+    "project/own-image",
+    "project/canary",
+    "project/promote",
+)
+_FAULTS = {1: "target-port", 5: "deleted-policy", 8: "paused-at-zero", 10: "root-again"}
+"""A fault for the shop of each chapter. Both releases get the same one, although they would draw different ones."""
+RESUMED_TASK = "concepts/adapt-a-tutorial"
+ACTIONS = 200
+ROUND = (
+    Action("line", "kubectl get pods -o wide"),
+    Action("line", "kubectl set image deployment/storefront main=photo-shop:2.0"),
+    Action("wait", seconds=20),
+    Action("line", "kubectl describe service storefront"),
+    Action("write", "notes", "notes.txt"),
+    Action("line", "kubectl apply -f answer.yaml"),
+    Action("wait", seconds=20),
+    Action("line", "kubectl events | tail -n 3"),
+)
+
+
+_PASSING_PROGRAM = """
+import sys, tempfile, time
+from k8scourse.course import Attempt
+
+with tempfile.TemporaryDirectory() as folder:
+    attempt = Attempt.open(sys.argv[1], folder, seed="self-study")
+    attempt.apply_solution()
+    start = time.process_time()
+    assert attempt.check().complete
+    print(time.process_time() - start)
+"""
+
+
+_INCIDENT_PROGRAM = """
+import sys, tempfile, time
+from k8scourse.course import Attempt
+from k8scourse.course.learner import on_call
+from k8scourse.widgets import TaskWorkbench
+
+step, chapter, fault = sys.argv[1:]
+on_call._candidates = lambda *_: [on_call.Draw([int(chapter)], [fault], "", {})]
+with tempfile.TemporaryDirectory() as folder:
+    start = time.process_time()
+    attempt = Attempt.open(f"on-call/chapter-{chapter}", folder)
+    TaskWorkbench(attempt).describe_state({})
+    if step == "checking":
+        start = time.process_time()
+        attempt.check()
+        attempt.apply_solution()
+        assert attempt.check().complete
+    print(time.process_time() - start)
+"""
+
+
+_FAILING_PROGRAM = """
+import gc, json, sys, tempfile, time
+from k8scourse.course import Attempt
+
+def seconds(name, answers):
+    with tempfile.TemporaryDirectory() as folder:
+        try:
+            attempt = Attempt.open(name, folder)
+        except LookupError:  # The task is newer than the baseline.
+            return 0
+        attempt.adopt(answers)
+        gc.collect()
+        gc.freeze()
+        start = time.process_time()
+        output = attempt.run("course check").stdout
+        return time.process_time() - start if "[ ]" in output else 0
+
+for line in sys.stdin:
+    print(seconds(*json.loads(line)), flush=True)
+"""
+
+
+def wrong_answers() -> Iterator[tuple[str, dict[str, str]]]:
+    """Yield the typical wrong answers that the tasks list, each with the ID of its task."""
+    for name in (*task_ids(), *exercise_ids(content_dir("exercises"))):
+        task = find_task(name)
+        if task.solution and not task.has_only_questions:
+            for wrong in task.solution.wrong:
+                yield name, dict(as_answers(task, wrong.answer, task.variant(SELF_STUDY)))
+
+
+def start_worker(checkout: Path) -> Popen[str]:
+    """Start a process that checks answers with the code in *checkout*."""
+    environment = {**os.environ, "PYTHONPATH": str(checkout)}
+    return Popen(
+        [sys.executable, "-c", _FAILING_PROGRAM], stdin=PIPE, stdout=PIPE, cwd=checkout, env=environment, text=True
+    )
+
+
+def check_seconds(worker: Popen[str], name: str, answers: dict[str, str]) -> float:
+    """Return the CPU seconds of a Check, or 0 if no goal fails."""
+    print(json.dumps([name, answers]), file=worker.stdin, flush=True)
+    return float(next(iter(worker.stdout or ())))
+
+
+def failing_checks() -> list[Measurement]:
+    """Check each answer with both versions in turn, so that they run under the same load."""
+    checks = []
+    with baseline_checkout() as checkout, start_worker(checkout) as old, start_worker(ROOT) as new:
+        for name, answers in wrong_answers():
+            before = check_seconds(old, name, answers)
+            if before and (now := check_seconds(new, name, answers)):
+                checks.append(Measurement(name, now, None, BASELINE, before))
+    return checks
+
+
+def percentile(checks: Iterable[Measurement], percent: int, name: str) -> Measurement:
+    """Return the Check at a percentile of the ratios, under a new name."""
+    ordered = sorted(checks, key=lambda check: check.ratio)
+    return replace(ordered[len(ordered) * percent // 100], name=name)
+
+
+def measure_failing() -> list[Measurement]:
+    checks = failing_checks()
+    # The first Check of a task also replays the reference solution.
+    first_checks = {check.name: check for check in reversed(checks)}.values()
+    longest = max(checks, key=lambda check: check.value)
+    return [
+        replace(percentile(checks, 50, f"a failing Check, median of {len(checks)}"), goal=1, limit=3),
+        replace(percentile(first_checks, 50, "the first Check of each task, median"), goal=1),
+        percentile(checks, 90, "the 90th percentile"),
+        replace(longest, name=f"the longest: {longest.name}"),
+    ]
+
+
+def measure_passing() -> list[Measurement]:
+    measurements = []
+    with baseline_checkout() as baseline:
+        for name in SLOWEST_CHECKS:
+            seconds, before = side_by_side([sys.executable, "-c", _PASSING_PROGRAM, name], [ROOT, baseline])
+            measurements.append(Measurement(f"checking {name}", seconds, 1, BASELINE, before, limit=1.2))
+    return measurements
+
+
+def measure_incidents() -> list[Measurement]:
+    measurements = []
+    with baseline_checkout() as baseline:
+        for step in ("opening", "checking"):
+            for chapter, fault in _FAULTS.items():
+                command = [sys.executable, "-c", _INCIDENT_PROGRAM, step, str(chapter), fault]
+                seconds, reference = side_by_side(command, [ROOT, baseline])
+                name = f"{step} an incident after chapter {chapter}"
+                measurements.append(Measurement(name, seconds, 1.25, BASELINE, reference))
+    return measurements
+
+
+def run_actions(folder: str) -> float:
+    """Return the CPU seconds of a new attempt with all its actions."""
+    start = time.process_time()
+    attempt = Attempt.open(RESUMED_TASK, folder)
+    for action in islice(cycle(ROUND), ACTIONS):
+        attempt.do(action)
+    return time.process_time() - start
+
+
+def measure_resuming() -> list[Measurement]:
+    with TemporaryDirectory() as warm_up, TemporaryDirectory() as folder:
+        run_actions(warm_up)
+        running = run_actions(folder)
+        resuming = best_of(3, lambda: Attempt.open(RESUMED_TASK, folder))
+    return [Measurement(f"resume an attempt of {ACTIONS} actions", resuming, 1.5, "running them", running, limit=1.5)]
+
+
+if __name__ == "__main__":
+    sys.exit(
+        report_parts(
+            failing=measure_failing, passing=measure_passing, incidents=measure_incidents, resuming=measure_resuming
+        )
+    )
