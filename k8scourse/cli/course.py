@@ -17,7 +17,7 @@ from rich.progress import track
 
 from k8scourse.cli import autograder, grade, review
 from k8scourse.cli.grade import GradingJob, UsageError
-from k8scourse.cli.subparsers import SubParsers
+from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.course.exam.model import Exam
 from k8scourse.course.loader import exercise_ids, find_task, load_all, load_solution, task_ids
 from k8scourse.course.outline import course_outline
@@ -52,11 +52,15 @@ PRACTICE_NOTICE = (
 
 def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     """Register the ``course`` subcommand."""
-    parser = subparsers.add_parser("course", help="create a course, assign and grade", description=__doc__)
+    parser = subparsers.add_parser(
+        "course",
+        help="create a course, assign and grade",
+        description="Create a course, and assign and grade exercises. The settings are in course.yaml.",
+    )
     verbs = parser.add_subparsers(dest="verb", required=True, metavar="VERB")
 
     def add(name: str, action: object, text: str) -> argparse.ArgumentParser:
-        verb = verbs.add_parser(name, help=text, description=f"{text[0].upper()}{text[1:]}.")
+        verb = add_verb(verbs, name, text)
         verb.set_defaults(action=action)
         if name != "init":
             verb.add_argument("-C", "--course", type=Path, default=Path(), metavar="DIR", help="the course's folder")
@@ -66,7 +70,7 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
         return verb
 
     init = add("init", _init, "create an example course")
-    init.add_argument("folder", type=Path, metavar="DIR")
+    init.add_argument("folder", type=Path, metavar="DIR", help="the folder to create")
     start = init.add_mutually_exclusive_group()
     start.add_argument("--plan", choices=PLANS, help="start with the assignments for a course of this length")
     start.add_argument(

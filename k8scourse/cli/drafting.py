@@ -11,7 +11,7 @@ from typing import TextIO
 from rich.console import Console
 from rich.progress import track
 
-from k8scourse.cli.subparsers import SubParsers
+from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.course.authoring import fault_search
 from k8scourse.course.authoring.draft import DraftError, draft_task
 from k8scourse.course.authoring.exam_validation import application_errors, stated_value_errors
@@ -26,7 +26,7 @@ from k8scourse.kube.machinery.text import pluralize
 def add_parsers(verbs: SubParsers) -> None:
     """Register `task draft` and `task faults`."""
     text = "write an exercise whose goals are the changes that your solution makes"
-    draft = verbs.add_parser("draft", help=text, description=f"{text.capitalize()}.")
+    draft = add_verb(verbs, "draft", text)
     draft.add_argument("folder", type=Path, metavar="DIR", help="the new exercise, such as exercises/apps/web")
     draft.add_argument("--solution", type=Path, required=True, metavar="FILE", help="a manifest, or a script (.sh)")
     draft.add_argument("--start", type=Path, metavar="FILE", help="a manifest with the objects that exist at the start")
@@ -34,7 +34,7 @@ def add_parsers(verbs: SubParsers) -> None:
         "--addon", action="append", default=[], choices=addon_names(), metavar="NAME", help="an addon, such as keda"
     )
     text = f"generate and verify the faults of an exam on your own application, and write {FAULTS_FILE}"
-    faults = verbs.add_parser("faults", help=text, description=f"{text.capitalize()}.")
+    faults = add_verb(verbs, "faults", text)
     faults.add_argument("folder", type=Path, metavar="DIR", help="the exam, such as exercises/exams/final")
 
 

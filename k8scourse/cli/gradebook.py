@@ -12,7 +12,7 @@ from rich.console import Console
 from rich.table import Table
 from rich.text import Text
 
-from k8scourse.cli.subparsers import SubParsers
+from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.classroom.course import COURSE_FILE, OVERRIDES_FILE, gradebook_url, load_course
 from k8scourse.grading.classroom.written import InvalidRubricScoreError
@@ -32,10 +32,10 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
         "gradebook", help="override, release and audit grades", description="Override, release and audit grades."
     )
     verbs = parser.add_subparsers(dest="verb", required=True, metavar="VERB")
-    points = verbs.add_parser("points", help="set the points or a comment for a learner's current answer")
-    withdraw = verbs.add_parser("withdraw", help="stop counting an attempt, such as work that was misfiled")
+    points = add_verb(verbs, "points", "set the points or a comment for a learner's current answer")
+    withdraw = add_verb(verbs, "withdraw", "stop counting an attempt, such as work that was misfiled")
     for verb in (points, withdraw):
-        verb.add_argument("learner", metavar="LEARNER")
+        verb.add_argument("learner", metavar="LEARNER", help="an ID in the roster")
         verb.add_argument("exercise", metavar="EXERCISE", help="chapter/slug")
     points.add_argument("points", metavar="POINTS", type=float, nargs="?", help="omit to set only the comment")
     points.add_argument("--comment", metavar="TEXT", help="comment shown to the learner")
@@ -45,26 +45,26 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     points.add_argument(
         "--deduct", nargs=2, action="append", metavar=("POINTS", "TEXT"), help="with --rubric: a reusable comment"
     )
-    deduction = verbs.add_parser("deduction", help="change a reusable comment on all written answers that have it")
+    deduction = add_verb(verbs, "deduction", "change a reusable comment on all written answers that have it")
     deduction.add_argument("exercise", metavar="QUESTION", help="assignment/slug")
     deduction.add_argument("text", metavar="TEXT", help="the present comment")
     deduction.add_argument("points", metavar="POINTS", type=float, help="the points that it deducts from now on")
     deduction.add_argument("--text", dest="new_text", metavar="TEXT", help='the new wording, or "" to remove it')
     points.add_argument("--extra-credit", action="store_true", help="allow more points than the exercise has")
     points.add_argument("--clear", action="store_true", help="remove the points and the comment")
-    settle = verbs.add_parser("settle", help="decide all of a learner's pending grades, as after a wrong upload")
-    settle.add_argument("learner", metavar="LEARNER")
-    settle.add_argument("assignment", metavar="ASSIGNMENT")
+    settle = add_verb(verbs, "settle", "decide all of a learner's pending grades, as after a wrong upload")
+    settle.add_argument("learner", metavar="LEARNER", help="an ID in the roster")
+    settle.add_argument("assignment", metavar="ASSIGNMENT", help="an assignment in course.yaml")
     settle.add_argument("percent", metavar="PERCENT", type=float, help="the share of the points, from 0 to 100")
     settle.add_argument("--comment", metavar="TEXT", help="comment shown to the learner")
     selection = withdraw.add_mutually_exclusive_group()
     selection.add_argument("--attempt", type=int, metavar="N", help="which attempt, if there are several")
     selection.add_argument("--clear", action="store_true", help="count the withdrawn attempts again")
-    release = verbs.add_parser("release", help="release grades and feedback when the release rule is `manual`")
+    release = add_verb(verbs, "release", "release grades and feedback when the release rule is `manual`")
     release.add_argument("exercises", nargs="+", metavar="EXERCISE", help="chapter, or chapter/slug")
-    history = verbs.add_parser("history", help="list changes with their author, time and reason")
-    history.add_argument("learner", nargs="?", default="", metavar="LEARNER")
-    history.add_argument("--exercise", default="", metavar="EXERCISE")
+    history = add_verb(verbs, "history", "list changes with their author, time and reason")
+    history.add_argument("learner", nargs="?", default="", metavar="LEARNER", help="list only this learner's changes")
+    history.add_argument("--exercise", default="", metavar="EXERCISE", help="list only the changes to this exercise")
     for verb in (points, settle, deduction, withdraw, release, history):
         verb.add_argument("-C", "--course", type=Path, default=Path(), metavar="DIR", help="the course's folder")
     for verb in (points, settle, deduction, withdraw, release):

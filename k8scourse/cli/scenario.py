@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import TextIO
 
-from k8scourse.cli.subparsers import SubParsers
+from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.host.output import OutputConflictError, check_replaceable
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario import report
@@ -31,12 +31,12 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
 
 def _add_arguments(parser: argparse.ArgumentParser) -> None:
     verbs = parser.add_subparsers(dest="verb", required=True, metavar="run | check")
-    run = verbs.add_parser("run", help="run scenario files and report the results")
+    run = add_verb(verbs, "run", "run scenario files and report the results")
     run.add_argument("files", nargs="+", metavar="FILE", help="a scenario file, or - for standard input")
     run.add_argument("--id", action="append", default=[], metavar="ID", help="run only this scenario (repeatable)")
     run.add_argument("--json", action="store_true", help="print the report as JSON")
     run.add_argument("--junit", metavar="PATH", help="also write the report as JUnit XML")
-    check = verbs.add_parser("check", help="validate scenario files without running them")
+    check = add_verb(verbs, "check", "validate scenario files without running them")
     check.add_argument("files", nargs="+", metavar="FILE", help="a scenario file, or - for standard input")
 
 

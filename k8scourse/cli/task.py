@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TextIO
 
 from k8scourse.cli import drafting
-from k8scourse.cli.subparsers import SubParsers
+from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.course.authoring.exam_validation import private_exam_errors
 from k8scourse.course.authoring.validation import VARIANTS, ValidationReport, validate_task, variants_of
 from k8scourse.course.checking.fault_verifier import fault_errors
@@ -29,7 +29,9 @@ _WIDTH = 24
 
 def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     """Register the ``task`` subcommand."""
-    parser = subparsers.add_parser("task", help="draft, validate, build and list tasks", description=__doc__)
+    parser = subparsers.add_parser(
+        "task", help="draft, validate, build and list tasks", description="Draft, validate, build and list tasks."
+    )
     _add_subcommands(parser)
     parser.set_defaults(run_command=main)
     return parser
@@ -49,9 +51,9 @@ def _add_subcommands(parser: argparse.ArgumentParser) -> None:
     text = f"number of variants to validate (default: {VARIANTS})"
     check.add_argument("--variants", type=int, default=VARIANTS, metavar="N", help=text)
     check.add_argument("--quick", action="store_true", help="validate one variant, without mutants")
-    build = verbs.add_parser("build", help="write the learner's notebook of each exercise")
+    build = add_verb(verbs, "build", "write the learner's notebook of each exercise")
     build.add_argument("--check", action="store_true", help="only report outdated notebooks")
-    listing = verbs.add_parser("list", help="list the tasks with their points and versions")
+    listing = add_verb(verbs, "list", "list the tasks with their points and versions")
     for verb in (check, build, listing):
         notebooks = ", or notebooks to run" if verb is check else ""
         verb.add_argument(

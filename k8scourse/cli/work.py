@@ -7,7 +7,7 @@ import sys
 from itertools import count
 from pathlib import Path
 
-from k8scourse.cli.subparsers import SubParsers
+from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.course.learner.archive import ArchiveError, hand_in, open_assignment, pack_work, restore_work
 from k8scourse.course.learner.lab import sync_work_folder
 from k8scourse.course.learner.problem_report.file_format import MAX_REPORT_BYTES, parse_report
@@ -28,16 +28,16 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     verbs = parser.add_subparsers(dest="verb", required=True, metavar="VERB")
 
     def add(name: str, action: object, text: str) -> argparse.ArgumentParser:
-        verb = verbs.add_parser(name, help=text, description=f"{text[0].upper()}{text[1:]}.")
+        verb = add_verb(verbs, name, text)
         verb.add_argument("--folder", type=Path, metavar="WORK", help="working folder (default: this one, or ./work)")
         verb.set_defaults(action=action)
         return verb
 
     opening = add("open", _open, "open an assignment file; a corrected one keeps your work")
-    opening.add_argument("file", type=Path, metavar="FILE")
+    opening.add_argument("file", type=Path, metavar="FILE", help="the file from your instructor")
     opening.add_argument("--id", required=True, help="the ID that your instructor gave you")
     handing_in = add("hand-in", _hand_in, "write the file to submit for an assignment")
-    handing_in.add_argument("name", metavar="ASSIGNMENT")
+    handing_in.add_argument("name", metavar="ASSIGNMENT", help="the name of an assignment that you have opened")
     handing_in.add_argument("--out", type=Path, default=Path(), metavar="DIR", help="where to write it (default: here)")
     download = add("download", _download, "save your progress, files and notebooks in one zip file")
     restore = add("restore", _restore, "merge such a file into your working folder, without overwriting your changes")
@@ -48,7 +48,7 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
         help="replay a file from Report a problem",
         description="Repeat the commands in a file from Report a problem, and check the result. This changes no files.",
     )
-    replaying.add_argument("file", type=Path, metavar="FILE")
+    replaying.add_argument("file", type=Path, metavar="FILE", help="the file from Report a problem")
     replaying.set_defaults(run_command=_replay)
     parser.set_defaults(run_command=main)
     return parser
