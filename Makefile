@@ -1,13 +1,16 @@
 # `make lab` opens the course and `make test` runs the checks. Both install what they need.
 VENV ?= .venv
-PYTHON ?= $(firstword $(foreach name,python3 python3.15 python3.14 python3.13 python3.12 python3.11,\
-	$(shell $(name) -c 'import sys; sys.version_info >= (3, 11) and print("$(name)")' 2>/dev/null)) python3)
+# The first Python that the course supports. If there is none, start.py says which to install.
+ifndef PYTHON
+PYTHON := $(or $(shell for python in python3 python3.15 python3.14 python3.13 python3.12 python3.11; do \
+	$$python -c 'import start; start.check_python()' 2>/dev/null && echo $$python && break; done),python3)
+endif
 START = $(PYTHON) start.py --venv $(VENV)
 # After `pip install -e ".[test]"`, the checks use that environment and install no Python packages.
-OWN_PYTHON := $(shell for python in "$(PYTHON)" "$(VENV)/bin/python"; do \
+OWN_PYTHON = $(shell for python in "$(PYTHON)" "$(VENV)/bin/python"; do \
 	"$$python" tools/checks/own_environment.py 2>/dev/null | grep . && break; done)
-RUN := "$(or $(OWN_PYTHON),$(VENV)/bin/python)"
-LINT_IMPORTS := $(RUN) -c 'from importlinter.cli import lint_imports_command; lint_imports_command()'
+RUN = "$(or $(OWN_PYTHON),$(VENV)/bin/python)"
+LINT_IMPORTS = $(RUN) -c 'from importlinter.cli import lint_imports_command; lint_imports_command()'
 # The tests start hundreds of processes, each of which would recompile the package without cached bytecode.
 unexport PYTHONDONTWRITEBYTECODE
 # `.ci/run` installs kubectl and Helm here.
@@ -16,7 +19,7 @@ export PATH := $(CURDIR)/build/clients/bin:$(PATH)
 PLAIN_PACKAGES := $(addprefix k8scourse/,analysis course grading views widgets)
 BENCHMARKS := opening lessons tasks editor picture experiments grading nbgrader simulator
 
-.PHONY: help lab dev check test ci nightly lessons lite lint types format figures pictures lock docs transfer parity bench clean
+.PHONY: help lab dev check test ci nightly lessons lite lint types format figures pictures lock wheel docs transfer parity bench clean
 
 help:
 	@echo "make lab         open the course in JupyterLab"
@@ -28,6 +31,7 @@ help:
 	@echo "make lock        update constraints.txt and Binder's list (UPGRADE=1 for newer versions)"
 	@echo "make figures     render the diagrams from their Graphviz sources (needs Node.js)"
 	@echo "make pictures    take the screenshots for the README, the widget gallery and the lessons"
+	@echo "make wheel       build the wheel, which installs without Node.js, in dist"
 	@echo "make lite        build the static site, with the documentation, in dist/lite"
 	@echo "make docs        build the documentation in dist/docs"
 	@echo "make transfer    run the chapters with real bash and kubectl (REAL=kubeconfig also checks the manifests)"
@@ -83,12 +87,12 @@ pictures: dev
 	@$(RUN) -m tools.screenshots.lessons
 	@$(RUN) -m tools.screenshots.experiments
 
+# It does not depend on `dev`, which cannot install a changed requirement before it is locked.
 lock:
-	@PATH="$(VENV)/bin:$$PATH" uv pip compile pyproject.toml --all-extras --group build --group binder --universal --python-version 3.11 \
-		--generate-hashes --no-annotate --quiet --custom-compile-command "make lock" --output-file constraints.txt $(if $(UPGRADE),--upgrade)
-	@PATH="$(VENV)/bin:$$PATH" uv pip compile pyproject.toml --extra notebook --group binder --constraints constraints.txt \
-		--python-platform x86_64-manylinux_2_35 --python-version $$(sed s/python-// binder/runtime.txt) \
-		--generate-hashes --no-annotate --quiet --custom-compile-command "make lock" --output-file binder/requirements.txt
+	@$(RUN) -m tools.generate.lock $(if $(UPGRADE),--upgrade)
+
+wheel: dev
+	@$(RUN) -m uv build --wheel --build-constraint constraints.txt --out-dir dist
 
 lite:
 	@$(START) --install grading,lite,docs

@@ -30,7 +30,11 @@ class CourseBuildHook(BuildHookInterface[Any]):
         if self.target_name != "wheel":
             return
         if self._needs_bundle():
-            self._bundle().build(Path(self.root))
+            bundle = self._bundle()
+            try:
+                bundle.build(Path(self.root))
+            except bundle.BundleError as error:
+                raise SystemExit(str(error)) from error  # A traceback would bury npm's message.
         if self._bundle().is_enabled():
             build_data["shared_data"][str(self._bundle().jupyter_data_dir(Path(self.root)))] = "share/jupyter"
         if self._needs_descriptions():

@@ -30,6 +30,7 @@ nav:
 - Home: index.md
 - Learners:
   - Taking the course: for-learners.md
+  - Installing: installing.md
   - The shell: shell.md
   - The photo shop: photo-shop.md
   - Real Kubernetes clients: your-own-kubectl.md

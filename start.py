@@ -1,47 +1,144 @@
 """Install the course into a virtual environment and open it in JupyterLab: python start.py
 
-Needs only Python 3.11 or later. Unrecognized options, such as --no-browser, are passed to `k8scourse lab`.
+If anything goes wrong, run it again. It repairs the environment, and never touches your work.
+Unrecognized options, such as --no-browser, are passed to `k8scourse lab`.
 """
 
 from __future__ import annotations
 
 import argparse
+import csv
 import hashlib
+import json
 import os
+import platform
+import re
 import shutil
 import signal
 import subprocess
 import sys
+import sysconfig
+import tempfile
 from pathlib import Path
+from typing import NamedTuple
+
+from tools.build import bundle
 
 ROOT = Path(__file__).resolve().parent
-MIN_PYTHON = (3, 11)
-UV = "uv==0.13.15"
 LOCK = "constraints.txt"
 MARKER = ".k8scourse-venv"
-"""Marks an environment as ours, and records what is installed in it."""
+"""Marks an environment as ours. It gets a fingerprint only after the environment has been seen to work."""
 
 VENV_ENTRIES = ("bin", "etc", "include", "lib", "lib64", "share", "Scripts", "pyvenv.cfg", ".gitignore", ".lock")
+OLDEST_RELEASES = {"Windows": (), "macOS": (13, 5), "glibc": (2, 28)}
+TRIAL_IMPORTS = {"notebook": "jupyterlab.labapp, ipykernel.kernelapp, anywidget", "grading": "k8scourse.cli.grade"}
+RETRY = "Correct the error above, and run this command again."
 
 
 class SetupError(Exception):
     """The environment cannot be set up. The message includes the remedy."""
 
 
-def scripts(venv: Path) -> Path:
-    """Return the folder that contains the environment's programs."""
-    return venv / ("Scripts" if os.name == "nt" else "bin")
+class Computer(NamedTuple):
+    """What decides whether a wheel can be installed. On Linux, the system is the C library."""
+
+    system: str
+    processor: str
+    release: tuple[int, ...] = ()
 
 
-def check_ownership(venv: Path) -> None:
-    """Raise SetupError unless *venv* is missing, empty or created by this script."""
+def this_computer() -> Computer:
+    """Describe the computer as this Python sees it, which may run under emulation."""
+    if sys.platform == "win32":
+        return Computer("Windows", sysconfig.get_platform().rpartition("-")[2])
+    system, release = ("macOS", platform.mac_ver()[0]) if sys.platform == "darwin" else platform.libc_ver()
+    if release == "10.16":  # A Python that was built for macOS 10, such as Anaconda's, is told this on any later one.
+        release = subprocess.getoutput("SYSTEM_VERSION_COMPAT=0 sw_vers -productVersion")
+    return Computer(system, platform.machine(), tuple(map(int, re.findall(r"\d+", release))))
+
+
+def supported_pythons(computer: Computer) -> range:
+    """Return the minor versions of Python 3 for which all locked packages have wheels. `make lock` checks this."""
+    if computer.system not in OLDEST_RELEASES or computer.release < OLDEST_RELEASES[computer.system]:
+        return range(0)
+    oldest = 12 if computer == Computer("Windows", "arm64") else 11
+    newest = 14 if computer.system == "macOS" and computer.release < (15,) else 15
+    return range(oldest, newest + 1)
+
+
+def check_python() -> None:
+    """Raise SetupError if installing with this Python would need a compiler."""
+    minors = supported_pythons(this_computer())
+    if not minors:
+        raise SetupError(
+            "The course needs Windows, macOS 13.5 or later, or Linux with glibc 2.28 or later. "
+            "Ask your instructor for a link that opens it in a browser (docs/hosting.md)."
+        )
+    is_standard = sys.implementation.name == "cpython" and not sysconfig.get_config_var("Py_GIL_DISABLED")
+    if sys.version_info[1] not in minors or sys.maxsize < 2**32 or not is_standard:
+        raise SetupError(
+            f"This computer needs a standard 64-bit Python from 3.{minors[0]} to 3.{minors[-1]}, but this one is "
+            f"{sys.version}. Install one from python.org, and run start.py with it."
+        )
+
+
+def python_of(venv: Path) -> Path:
+    """Return the environment's interpreter."""
+    return venv / ("Scripts/python.exe" if os.name == "nt" else "bin/python")
+
+
+def installed(venv: Path, pattern: str) -> list[Path]:
+    """Return the matching paths among the environment's packages."""
+    library = "Lib" if os.name == "nt" else "lib/*"
+    return sorted(venv.glob(f"{library}/site-packages/{pattern}"))
+
+
+def read_marker(venv: Path) -> dict[str, str]:
+    """Return what the last installation recorded. Raises SetupError if the folder is not ours."""
     if venv.exists() and not (venv / MARKER).is_file() and (not venv.is_dir() or any(venv.iterdir())):
-        raise SetupError(f"{venv} was not created by start.py; move it, or choose another folder with --venv")
+        raise SetupError(f"{venv} was not created by start.py. Move it, or choose another folder with --venv.")
+    try:
+        return json.loads((venv / MARKER).read_bytes())
+    except (FileNotFoundError, ValueError):
+        return {}
+
+
+def write_marker(venv: Path, facts: dict[str, str]) -> None:
+    """Record how far the installation has come. Without facts, the next run rebuilds the environment."""
+    (venv / MARKER).write_text(json.dumps(facts), "ascii")
+
+
+def identity(venv: Path) -> str:
+    """Return the environment's location and Python version, or "" if its Python no longer starts."""
+    command = [python_of(venv), "-I", "-S", "-c", "import sys; print(sys.version)"]
+    try:
+        return f"{venv.resolve()} {subprocess.check_output(command, text=True, stderr=subprocess.DEVNULL)}"
+    except (OSError, subprocess.CalledProcessError):
+        return ""
+
+
+def has_all_files(venv: Path) -> bool:
+    """Return whether every installed file still exists. Installers trust a package's list without looking."""
+    for record in installed(venv, "*.dist-info/RECORD"):
+        library = record.parent.parent
+        for row in csv.reader(record.read_text("utf-8", "replace").splitlines()):
+            if row and not row[0].endswith(".pyc") and not os.access(f"{library}/{row[0]}", os.F_OK):
+                return False
+    return True
+
+
+def fingerprint(venv: Path, extras: list[str]) -> str:
+    """Return a hash of what should be installed, and of which packages are."""
+    files = [(ROOT / name).read_bytes() for name in ("pyproject.toml", "hatch_build.py", LOCK)]
+    packages = [path.name for path in installed(venv, "*.dist-info")]
+    script = bundle.is_enabled() and (bundle.is_up_to_date(), bundle.source_hash())
+    return hashlib.sha256(ascii([ROOT, extras, files, packages, script]).encode()).hexdigest()
 
 
 def remove(venv: Path) -> None:
     """Remove the environment, except for files that the user added at its top level."""
-    check_ownership(venv)
+    if read_marker(venv):
+        write_marker(venv, {})
     for path in (venv / name for name in VENV_ENTRIES):
         if path.is_dir() and not path.is_symlink():
             shutil.rmtree(path)
@@ -52,49 +149,102 @@ def remove(venv: Path) -> None:
 
 
 def create(venv: Path) -> None:
-    """Create the environment, unless a complete one exists."""
-    check_ownership(venv)
-    if all(shutil.which(name, path=str(scripts(venv))) for name in ("python", "pip")):
-        return
-    if sys.version_info < MIN_PYTHON:
-        raise SetupError("Python 3.11 or later is required; run start.py with a newer Python (make: set PYTHON)")
+    """Create an empty environment, in place of the one that is there."""
+    check_python()
+    print(f"{'Rebuilding' if (venv / MARKER).exists() else 'Creating'} {venv}", flush=True)
+    # If the environment is active, its Python is about to be removed.
+    python = Path(getattr(sys, "_base_executable", sys.executable))
+    python = python.resolve() if python.is_symlink() else python
     remove(venv)
     venv.mkdir(parents=True, exist_ok=True)
-    (venv / MARKER).write_text("", encoding="ascii")
-    print(f"Creating {venv}", flush=True)
-    run([sys.executable, "-m", "venv", venv], "cannot create a virtual environment; on Debian, install python3-venv")
+    write_marker(venv, {})
+    if not succeeds(python, "-m", "venv", venv):
+        raise SetupError(f"Python could not create a virtual environment. {RETRY}")
 
 
-def find_uv(venv: Path) -> str:
-    """Return the path of uv, installing it into the environment if there is none."""
-    found = shutil.which("uv", path=str(scripts(venv))) or shutil.which("uv")
-    if found is None:
-        command = [scripts(venv) / "python", "-m", "pip", "install", "--quiet", "--disable-pip-version-check", UV]
-        run(command, "cannot download uv; check your network connection")
-    return found or str(scripts(venv) / "uv")
+def requirements(extras: list[str]) -> list[str]:
+    """Return the packages that pyproject.toml requires with these extras."""
+    import tomllib  # An older Python must get as far as check_python.
+
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
+    packages = set(project["dependencies"])
+    for extra in extras:
+        if extra not in project["optional-dependencies"]:
+            raise SetupError(f"There is no extra {extra!r}. Choose from {', '.join(project['optional-dependencies'])}.")
+        for package in project["optional-dependencies"][extra]:
+            included = re.fullmatch(r"k8scourse\[(.*)\]", package)
+            packages.update(requirements(included[1].split(",")) if included else [package])
+    return sorted(packages)
 
 
-def install(venv: Path, extras: str) -> None:
-    """Install the project in editable mode with locked dependencies, unless the installation is current."""
-    from tools.build import bundle
+def install_packages(venv: Path, packages: list[str]) -> list[str | Path]:
+    """Install the locked versions of the packages, and return the installer's command that worked."""
+    python = python_of(venv)
+    pins = dict(re.findall(r"^(pip|uv)==(\S+)", (ROOT / LOCK).read_text("utf-8"), re.M))
+    options = ["--only-binary=:all:", *([] if sys.stderr.isatty() else ["--quiet"])]
+    pip = [python, "-m", "pip", "install", "--no-user", "--no-compile", "--disable-pip-version-check", *options]
+    uv = [python, "-m", "uv", "pip", "install", "--reinstall-package=k8scourse", "--python", python, *options]
+    locked = ["--constraint", LOCK, *packages]
+    has_uv = installed(venv, "uv") or succeeds(*pip, f"uv=={pins['uv']}")
+    if has_uv and succeeds(*uv, *locked):
+        return uv
+    # uv is many times faster, but ignores pip's settings. An old pip cannot take hashes from a constraints file.
+    print("Trying again with pip, which uses your settings for mirrors, proxies and certificates.", flush=True)
+    if succeeds(*pip, f"pip=={pins['pip']}") and succeeds(*pip, *locked):
+        return pip
+    raise SetupError(f"pip could not download or install the packages. {RETRY}")
 
-    create(venv)
-    inputs = b"".join((ROOT / name).read_bytes() for name in ("pyproject.toml", "hatch_build.py", LOCK))
-    stamp = f"{extras} {hashlib.sha256(inputs + os.fsencode(ROOT)).hexdigest()}"
-    if stamp == (venv / MARKER).read_text(encoding="ascii") and (bundle.is_up_to_date() or not bundle.is_enabled()):
+
+def install_course(venv: Path, installer: list[str | Path], *, keep_build_tools: bool) -> None:
+    """Build the JavaScript, and install this folder in editable mode."""
+    command = [*installer, "--no-deps", "--build-constraint", LOCK, "--editable", "."]
+    if keep_build_tools:
+        is_built = succeeds(*command)
+    else:
+        with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as cache:
+            is_built = succeeds(*command, "--no-cache-dir", npm_config_cache=cache)
+        shutil.rmtree(ROOT / "js/node_modules", ignore_errors=True)
+    if not is_built:
+        raise SetupError(f"The course could not be built. {RETRY}")
+    if venv.resolve().is_relative_to(ROOT):
+        # On Windows, Python 3.11 reads this file in the local code page, which garbles a user name such as José.
+        for file in installed(venv.resolve(), "*k8scourse.pth"):
+            file.unlink()  # It may be a hard link into the installer's cache.
+            file.write_text(os.path.relpath(ROOT, file.parent), "ascii")
+
+
+def install(venv: Path, extras: list[str]) -> None:
+    """Create, repair or update the environment. It keeps the extras that it has."""
+    marker = read_marker(venv)
+    extras = sorted({*extras, *marker.get("extras", "").split()})
+    if marker.get("identity") != identity(venv) or not has_all_files(venv):
+        create(venv)
+    elif marker.get("fingerprint") == fingerprint(venv, extras):
         return
+    check_python()
+    packages = requirements(extras)
     print(f"Installing the course into {venv}", flush=True)
-    locked = ["--constraints", LOCK, "--build-constraints", LOCK]
-    project = ["--reinstall-package", "k8scourse", "--editable", f".[{extras}]"]
-    command = [find_uv(venv), "pip", "install", "--python", venv, *locked, *project]
-    run(command if sys.stderr.isatty() else [*command, "--quiet"], "the installation failed; see the error above")
-    (venv / MARKER).write_text(stamp, encoding="ascii")
+    write_marker(venv, {})
+    installer = install_packages(venv, packages)
+    marker = {"identity": identity(venv), "extras": " ".join(extras)}
+    write_marker(venv, marker)  # If only the build fails, the next run keeps the packages.
+    install_course(venv, installer, keep_build_tools="test" in extras)
+    imports = "".join(f", {modules}" for extra, modules in TRIAL_IMPORTS.items() if extra in extras)
+    if not succeeds(python_of(venv), "-I", "-c", f"import k8scourse.api, re2{imports}"):
+        write_marker(venv, {})
+        raise SetupError(f"The packages were installed, but Python cannot load them. {RETRY}")
+    write_marker(venv, {**marker, "fingerprint": fingerprint(venv, extras)})
 
 
-def run(command: list[str | Path], error: str) -> None:
-    """Run a command in the project folder, and raise SetupError with *error* if it fails."""
-    if subprocess.call(command, cwd=ROOT):
-        raise SetupError(error)
+def environment(**variables: str) -> dict[str, str]:
+    """Return the environment variables, without those that would mix other Python packages with ours."""
+    foreign = ("PYTHONPATH", "PYTHONHOME", "PIP_TARGET", "PIP_PREFIX")
+    return {name: value for name, value in {**os.environ, **variables}.items() if name not in foreign}
+
+
+def succeeds(*command: str | Path, **variables: str) -> bool:
+    """Run a command in the project folder. It prints its own errors."""
+    return subprocess.call(command, cwd=ROOT, env=environment(**variables)) == 0
 
 
 def main(arguments: list[str] | None = None) -> int:
@@ -109,20 +259,23 @@ def main(arguments: list[str] | None = None) -> int:
         if options.remove:
             remove(venv)
             return 0
-        install(venv, options.install or "notebook,grading")
-    except (SetupError, OSError) as error:
+        install(venv, (options.install or "notebook,grading").split(","))
+    except OSError as error:
+        print(f"{error}\nk8scourse: The environment could not be written. {RETRY}", file=sys.stderr)
+        return 1
+    except SetupError as error:
         print(f"k8scourse: {error}", file=sys.stderr)
         return 1
     except KeyboardInterrupt:
         return 130
     if options.install:
         return 0
-    command = [scripts(venv) / "python", "-m", "k8scourse", "lab", *lab_options]
+    command = [python_of(venv), "-m", "k8scourse", "lab", *lab_options]
     if os.name == "posix":  # Replacing this process means that ending it also ends the server.
         sys.stdout.flush()
         os.chdir(ROOT)
-        os.execv(command[0], command)
-    lab = subprocess.Popen(command, cwd=ROOT)
+        os.execve(command[0], command, environment())
+    lab = subprocess.Popen(command, cwd=ROOT, env=environment())
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # JupyterLab handles Ctrl-C and asks for confirmation.
     return lab.wait()
 

@@ -1,6 +1,9 @@
 """start.py manages only its own environment and installs locked versions."""
 
+import os
+import shutil
 import subprocess
+import sys
 import tomllib
 
 import pytest
@@ -26,7 +29,7 @@ def test_a_foreign_folder_is_rejected_unchanged(tmp_path, capsys, action, existi
 def test_removal_keeps_files_that_the_user_added(tmp_path):
     venv = tmp_path / "env"
     start.create(venv)
-    subprocess.run([start.scripts(venv) / "python", "-c", "import pip"], check=True)
+    subprocess.run([start.python_of(venv), "-c", "import pip"], check=True)
     (venv / "notes").touch()
     start.remove(venv)
     assert list(venv.glob("[!.]*")) == [venv / "notes"]
@@ -35,11 +38,80 @@ def test_removal_keeps_files_that_the_user_added(tmp_path):
     assert not venv.exists()
 
 
-def test_an_old_python_is_reported_before_anything_is_created(tmp_path, monkeypatch):
-    monkeypatch.setattr(start, "MIN_PYTHON", (99, 0))
-    with pytest.raises(start.SetupError, match="or later is required"):
-        start.create(tmp_path / "env")
+@pytest.mark.parametrize(
+    ("computer", "minor", "remedy"),
+    [
+        (start.Computer("glibc", "x86_64", (2, 36)), 9, "3.11 to 3.15"),
+        (start.Computer("Windows", "amd64"), 16, "3.11 to 3.15"),
+        (start.Computer("Windows", "arm64"), 11, "3.12 to 3.15"),
+        (start.Computer("macOS", "arm64", (14, 7, 1)), 15, "3.11 to 3.14"),
+        (start.Computer("macOS", "x86_64", (12, 7)), 12, "docs/hosting.md"),
+        (start.Computer("", "x86_64"), 12, "docs/hosting.md"),
+    ],
+)
+def test_a_python_without_wheels_is_reported_before_anything_is_created(tmp_path, monkeypatch, computer, minor, remedy):
+    with monkeypatch.context() as patch, pytest.raises(start.SetupError, match=remedy):
+        patch.setattr(start, "this_computer", lambda: computer)
+        patch.setattr(sys, "version_info", (3, minor))
+        start.install(tmp_path / "env", [])
     assert not any(tmp_path.iterdir())
+
+
+def test_an_extra_includes_the_extras_that_it_names():
+    assert set(start.requirements([])) < set(start.requirements(["server"])) < set(start.requirements(["lite"]))
+    assert not [package for package in start.requirements(["test"]) if package.startswith("k8scourse")]
+
+
+@pytest.fixture
+def clone(tmp_path):
+    """What an installation without JavaScript needs, in a folder with an accent, and a file of the learner's."""
+    folder = tmp_path / "José Müller"
+    for name in ("k8scourse", "tools"):
+        shutil.copytree(start.ROOT / name, folder / name)
+    for name in ("start.py", "hatch_build.py", "pyproject.toml", start.LOCK, "README.md", "LICENSE", "NOTICE"):
+        shutil.copy(start.ROOT / name, folder)
+    (folder / "work").mkdir()
+    (folder / "work/notes").write_text("mine")
+    return folder
+
+
+def install(clone, python=sys.executable, **variables):
+    """Run start.py, check that the course works, and return what start.py printed."""
+    environment = {**os.environ, "K8SCOURSE_NO_JS": "1", **variables}
+    output = subprocess.check_output([python, clone / "start.py", "--install=server"], env=environment)
+    subprocess.run([clone / ".venv/bin/k8scourse", "serve", "--help"], cwd=clone.parent, check=True)
+    assert (clone / "work/notes").read_text() == "mine"
+    return output
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(900)
+def test_running_again_repairs_a_damaged_environment_and_leaves_a_good_one(clone):
+    install(clone)
+    assert all(file.read_bytes().isascii() for file in start.installed(clone / ".venv", "*.pth"))
+    assert not install(clone)
+    start.installed(clone / ".venv", "yaml/parser.py")[0].unlink()
+    install(clone, python=start.python_of(clone / ".venv"))
+
+
+@pytest.mark.long
+@pytest.mark.timeout(900)
+def test_running_again_repairs_a_moved_folder_a_lost_python_and_a_removed_package(clone):
+    install(clone)
+    clone = clone.rename(clone.with_name("moved"))
+    install(clone)
+    python = start.python_of(clone / ".venv")
+    python.unlink()
+    python.symlink_to("uninstalled")
+    install(clone)
+    subprocess.run([python, "-m", "pip", "uninstall", "--yes", "pyyaml"], check=True)
+    install(clone)
+
+
+@pytest.mark.long
+@pytest.mark.timeout(900)
+def test_pip_installs_where_uv_cannot(clone):
+    install(clone, UV_OFFLINE="1", UV_NO_CACHE="1", PIP_USER="1")
 
 
 def requirements(name):
@@ -51,6 +123,9 @@ def test_the_lock_file_satisfies_the_project_and_binder():
     project = tomllib.loads((start.ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     groups = [project["dependencies"], *project["optional-dependencies"].values()]
     declared = [Requirement(line) for group in groups for line in group if not line.startswith("k8scourse")]
-    locked = {pin.name: str(pin.specifier).removeprefix("==") for pin in requirements(start.LOCK)}
-    for requirement in declared + requirements("binder/requirements.txt"):
-        assert locked[canonicalize_name(requirement.name)] in requirement.specifier, "run `make lock`"
+    locked = [(pin.name, str(pin.specifier).removeprefix("==")) for pin in requirements(start.LOCK)]
+    for requirement in declared:
+        versions = [version for name, version in locked if name == canonicalize_name(requirement.name)]
+        assert versions and all(version in requirement.specifier for version in versions), "run `make lock`"
+    for pin in requirements("binder/requirements.txt"):
+        assert (pin.name, str(pin.specifier).removeprefix("==")) in locked, "run `make lock`"

@@ -101,6 +101,13 @@ def test_field_help_is_inside(installed: dict[str, object]) -> None:
     assert "NoSchedule" in str(installed["help"])
 
 
+@pytest.mark.usefixtures("installed")
+def test_a_missing_extra_is_installed_from_the_same_wheel(wheel: Path) -> None:
+    command = [wheel.parent / "env/bin/k8scourse", "lab"]
+    done = subprocess.run(command, cwd=wheel.parent, capture_output=True, text=True, check=False)
+    assert f"{wheel.name}[notebook]" in done.stderr
+
+
 def test_the_core_needs_no_jupyter(installed: dict[str, object]) -> None:
     assert installed["heavy"] == []
 
@@ -120,7 +127,7 @@ def test_each_installation_has_what_it_imports(
 ) -> None:
     run(sys.executable, "-m", "venv", "--without-pip", tmp_path, cwd=tmp_path)
     python = tmp_path / "bin" / "python"
-    pip = (start.find_uv(Path(sys.prefix)), "pip", "install", "--python", python, "--constraints", ROOT / start.LOCK)
+    pip = (sys.executable, "-m", "uv", "pip", "install", "--python", python, "--constraints", ROOT / start.LOCK)
     run(*pip, *options, f"{wheel}{extra}", cwd=tmp_path)
     run(python, "-c", IMPORT_ALL, *packages.split(), cwd=tmp_path)
 

@@ -119,14 +119,15 @@ def _node_from_path() -> tuple[str, list[str]]:
 
 def _run(command: list[str], cwd: Path, env: dict[str, str], name: str) -> None:
     try:
-        done = subprocess.run(command, cwd=cwd, env=env, capture_output=True, text=True, check=False)
+        done = subprocess.run(
+            command, cwd=cwd, env=env, capture_output=True, encoding="utf-8", errors="replace", check=False
+        )
     except OSError as error:
         raise BundleError(f"cannot build the widget bundle: {name} failed to start: {error}") from error
     if done.returncode:
-        last = (done.stderr.strip() or done.stdout.strip() or "no output").splitlines()
         raise BundleError(
-            f"cannot build the widget bundle: {name} failed with {last[0]!r} (check the network connection, or "
-            "set K8SCOURSE_NO_JS=1 to skip the bundle)"
+            f"{done.stdout}{done.stderr}\ncannot build the widget bundle: {name} failed with the error above. "
+            "The wheel of a release needs no build: see docs/installing.md."
         )
 
 

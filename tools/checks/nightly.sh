@@ -42,7 +42,7 @@ run_part() {
 		;;
 	newest-jupyterlab)
 		"$PYTHON" start.py --venv build/newest --install test
-		PATH="build/newest/bin:$PATH" uv pip install --quiet --python build/newest/bin/python --upgrade-package jupyterlab jupyterlab
+		"$RUN" -m uv pip install --quiet --python build/newest/bin/python --upgrade-package jupyterlab jupyterlab
 		build/newest/bin/python -m pytest tests/browser/test_journey.py tests/browser/test_window.py
 		;;
 	binder)
