@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { instance } from "@viz-js/viz";
 
-/** The color of each meaning, on a light and on a dark page. The widgets use the same ones (tokens.css). */
+/** The color of each meaning, on a light and on a dark page. The widgets use the same ones (tokens/theme.css). */
 const MEANINGS = {
   object: ["#1a62c5", "#74b3ff"], // blue: an API object or a part of one, such as a Pod or its labels
   program: ["#7d44b8", "#c9a2f5"], // purple: a running program, such as the kubelet, a controller or a container

@@ -6,7 +6,7 @@ import os
 from functools import cache
 from importlib import resources
 
-from k8scourse.views.drawing.markup import style_sheet
+from k8scourse.views.drawing.style_sheets import style_sheet
 
 _FOLDER = resources.files("k8scourse.widgets")
 
@@ -45,7 +45,8 @@ def _source_hash() -> str:
 def bundle() -> tuple[bytes, bytes]:
     """Return the bundle's script and stylesheet. Raises FileNotFoundError if they were not built."""
     script, sheet = (_FOLDER.joinpath("static", f"k8scourse.{suffix}").read_bytes() for suffix in ("js", "css"))
-    return script, "".join(map(style_sheet, ("tokens", "live", "chapters", "mechanisms"))).encode() + sheet
+    pictures = "".join(map(style_sheet, ("tokens/theme", "cards", "scenes/index", "diagrams/index")))
+    return script, pictures.encode() + sheet
 
 
 def read_chunk(name: str) -> list[bytes]:

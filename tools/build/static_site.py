@@ -26,6 +26,7 @@ from k8scourse.course.outline import START_PAGE, course_outline
 from k8scourse.host.build import BUILD_FILE, build_id
 from k8scourse.host.output import OutputConflictError, OutputFolder
 from k8scourse.kube.machinery.version import RELEASE
+from k8scourse.views.drawing.style_sheets import minify, style_sheet
 from tools import ROOT
 from tools.build.bundle import find_node
 from tools.build.course_files import course_files
@@ -96,7 +97,8 @@ def add_loading_screen(page: Path) -> None:
     """Give JupyterLite's *page* the course's name and loading screen."""
     text = page.read_text(encoding="utf-8").replace("<title>JupyterLite<", "<title>k8scourse<")
     screen = (LITE / "loading.html").read_text(encoding="utf-8")
-    page.write_text(text.replace("</body>", f"{screen}</body>"), encoding="utf-8")
+    style = minify((LITE / "loading.css").read_text(encoding="utf-8"))
+    page.write_text(text.replace("</body>", f"<style>{style}</style>{screen}</body>"), encoding="utf-8")
 
 
 def write_landing_page(target: Path, *, has_docs: bool) -> None:
@@ -116,9 +118,10 @@ def write_landing_page(target: Path, *, has_docs: bool) -> None:
         downloads=sorted(f"{PYODIDE}/{path.name}" for path in (target / PYODIDE).glob("*")),
     )
     (target / "index.html").write_text(text, encoding="utf-8")
+    style = style_sheet("tokens/index") + minify((LITE / "landing.css").read_text(encoding="utf-8"))
+    (target / "landing.css").write_text(style, encoding="utf-8")
     images = ROOT / "docs" / "images"
-    tokens = ROOT / "k8scourse" / "views" / "drawing" / "tokens.css"
-    for path in (LITE / "404.html", LITE / "landing.css", tokens, images / "logo.svg", *images.glob("experiment-*")):
+    for path in (LITE / "404.html", images / "logo.svg", *images.glob("experiment-*")):
         shutil.copyfile(path, target / path.name)
 
 

@@ -1,4 +1,4 @@
-/** A lesson, an editor and a terminal need this much side by side. shell.css has the same limit. */
+/** A lesson, an editor and a terminal need this much side by side. styles/dock.css has the same limit. */
 const MIN_COLUMNS_WIDTH = 960;
 const MIN_ROWS_WIDTH = 720;
 const MIN_ROWS_HEIGHT = 900;

@@ -26,6 +26,20 @@ const SHARED = [
   "@lumino/widgets",
 ];
 
+/**
+ * Imports a style sheet as minified text, because JupyterLab loads only the extension's script.
+ * @type {import("esbuild").Plugin}
+ */
+const styleSheetsAsText = {
+  name: "style-sheets-as-text",
+  setup({ onLoad }) {
+    onLoad({ filter: /\.css$/ }, async ({ path }) => {
+      const { outputFiles } = await build({ entryPoints: [path], bundle: true, minify: true, write: false });
+      return { contents: outputFiles[0].text, loader: "text" };
+    });
+  },
+};
+
 /** Writes the prebuilt JupyterLab extension to a Jupyter data directory. @param {string} dataDirectory */
 export async function buildLabExtension(dataDirectory) {
   const container = readFileSync("src/labextension/container.js", "utf8");
@@ -37,7 +51,7 @@ export async function buildLabExtension(dataDirectory) {
     format: "cjs",
     target: "es2022",
     external: SHARED,
-    loader: { ".css": "text" },
+    plugins: [styleSheetsAsText],
     banner: {
       js: `(() => {const SHARED = ${JSON.stringify(SHARED)};\n${container}function defineExtension(require, module) {`,
     },

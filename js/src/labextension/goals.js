@@ -1,6 +1,6 @@
 import { h } from "./elements.js";
 
-/** The share of the lesson's height that pinned goals may cover. lesson.css has the same limit. */
+/** The share of the lesson's height that pinned goals may cover. styles/task-card.css has the same limit. */
 const TRAY_SHARE = 0.42;
 
 /** Keeps the live goals of a task in view: in its card or, while that is scrolled away, pinned below the text. */

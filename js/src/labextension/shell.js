@@ -5,7 +5,6 @@ import { INotebookTracker } from "@jupyterlab/notebook";
 import { IRenderMimeRegistry } from "@jupyterlab/rendermime";
 import { Widget } from "@lumino/widgets";
 import { followHistory } from "./address.js";
-import assignmentStyles from "./assignment.css";
 import { editAnswer } from "./assignment-dialogs.js";
 import { HAND_IN, OPEN_ITEM } from "./assignment-views.js";
 import { CourseBar } from "./bar.js";
@@ -14,7 +13,6 @@ import { CourseView } from "./course-view.js";
 import { h } from "./elements.js";
 import { cyclePanes, forwardSave, redirectTyping } from "./keyboard.js";
 import { DockLayout } from "./layout.js";
-import lessonStyles from "./lesson.css";
 import { recall, remember } from "./memory.js";
 import { Navigator, TOPICS_FRAGMENT } from "./navigator.js";
 import { InterruptionNotice } from "./notice.js";
@@ -22,7 +20,6 @@ import { COMMANDS, CoursePanel } from "./panel.js";
 import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
 import { reportProblem } from "./report.js";
 import { cellExecutor } from "./runner.js";
-import styles from "./shell.css";
 import {
   endLoadingScreen,
   followAddress,
@@ -32,6 +29,7 @@ import {
   linkToAddresses,
   pathInAddress,
 } from "./static-site.js";
+import styles from "./styles/index.css";
 import { Transfer } from "./transfer.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
@@ -59,7 +57,7 @@ export const shellPlugin = {
  * @param {ILabShell} shell
  */
 async function start(app, notebooks, rendermime, shell, palette, menu) {
-  document.head.append(h("style", {}, styles, lessonStyles, assignmentStyles));
+  document.head.append(h("style", {}, styles));
   const course = new Course(app.serviceManager.contents);
   if (isStaticSite()) {
     guardSessions(app, course);

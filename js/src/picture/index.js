@@ -1,4 +1,4 @@
-import "../styles/picture.css";
+import "../styles/picture/index.css";
 import { frame, watchKernel } from "../dom.js";
 import { Picture } from "./picture.js";
 

@@ -1,4 +1,4 @@
-import "../styles/workbench.css";
+import "../styles/workbench/index.css";
 import { loadChunk } from "../chunk.js";
 import { button, element, frame, watchKernel } from "../dom.js";
 import { AddFiles } from "./add-files.js";

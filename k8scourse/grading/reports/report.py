@@ -17,6 +17,7 @@ from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, t
 from k8scourse.grading.scores.final_grades import FinalGrades, points_text
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.submissions.discovery import RejectedFile
+from k8scourse.views.drawing.style_sheets import minify
 
 _VERDICT_SYMBOLS = {"passed": "✔", "partial": "◐", "failed": "✘", "pending": "○", "unanswered": "○"}
 _VERDICT_LABELS = {
@@ -52,7 +53,8 @@ def report(record: LearnerGrades, person: Learner, exercises: Mapping[str, Grade
 @cache
 def style() -> str:
     """Return the style sheet shared by all grading pages."""
-    return resources.files("k8scourse.grading.reports").joinpath("report.css").read_text("utf-8")
+    folder = resources.files("k8scourse.grading.reports")
+    return "".join(minify(folder.joinpath(name).read_text("utf-8")) for name in ("tokens.css", "report.css"))
 
 
 # Overview

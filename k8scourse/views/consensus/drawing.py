@@ -122,7 +122,7 @@ def _format_entry(entry: Data) -> str:
 def to_html(data: Data) -> Html:
     """Render a still picture of the group, with the reasons for the last step."""
     scrolling = element("div", figure(data, RAFT, False), class_="k8s-raft-still", tabindex=0)
-    return view("consensus", "Raft group", scrolling, paragraphs(data["reasons"]), style="chapters")
+    return view("consensus", "Raft group", scrolling, paragraphs(data["reasons"]), style="scenes/raft")
 
 
 def figure(data: Data, terms: Terms, is_interactive: bool) -> Html:

@@ -10,8 +10,9 @@ import re
 from collections.abc import Iterable
 from functools import cache
 from html import escape
-from importlib import resources
 from typing import NamedTuple
+
+from k8scourse.views.drawing.style_sheets import style_sheet
 
 _CODE = re.compile(r"`([^`\n]+)`")
 _VOID_ELEMENTS = frozenset({"br", "img", "input", "link", "meta", "wbr"})
@@ -159,15 +160,7 @@ def view(name: str, label: str, *parts: Child, style: str = "") -> Html:
     The ARIA role is "group" rather than "region" because landmarks need unique names, and a notebook can show the same
     view many times.
     """
-    sheet = Html(style_sheet("tokens") + style_sheet() + (style_sheet(style) if style else ""))
+    sheet = Html(style_sheet("tokens/theme") + style_sheet("views") + (style_sheet(style) if style else ""))
     return element(
         "section", element("style", sheet), *parts, class_=f"k8s-view k8s-{name}", role="group", aria_label=label
     )
-
-
-@cache
-def style_sheet(name: str = "views") -> str:
-    """Return the named style sheet without comments and line breaks."""
-    text = resources.files("k8scourse.views.drawing").joinpath(f"{name}.css").read_text(encoding="utf-8")
-    lines = [line.strip() for line in text.splitlines()]
-    return "".join(line for line in lines if line and not line.startswith("/*"))

@@ -1,6 +1,6 @@
 """The parts from which the pictures of mechanisms are built: boxes with rows, and labeled arrows between them.
 
-mechanisms.css gives each diagram a grid with named areas, so a diagram needs no layout in the browser. `placed.py`
+Each diagram's style sheet gives it a grid with named areas, so it needs no layout in the browser. `placed.py`
 is for those that have no fixed grid.
 """
 
@@ -154,7 +154,7 @@ class Box:
         key: Kind/namespace/name. For anything that is not an object, `note` says what a click shows.
         area: Its place in the grid of the diagram or of its ground, or "" for the next free one.
         kind: The word before its name.
-        shape: Selects rules in mechanisms.css.
+        shape: Selects rules in drawing/styles/diagrams.
         at: Its place in a diagram without a grid.
         uid: Identifies it from frame to frame, if its key does not.
         relation: What its wires mean, for those who cannot see them.
@@ -195,7 +195,7 @@ class Arrow(NamedTuple):
 
 
 def diagram_scene(name: str, parts: Sequence[Box | Arrow]) -> Scene:
-    """Return a scene that shows *parts* in the grid that mechanisms.css has for *name*."""
+    """Return a scene that shows *parts* in the grid of drawing/styles/diagrams/*name*.css."""
     figure = boxes_figure(partial(_diagram, name, parts), parts)
     return Scene(figure=figure._replace(parts=parts, with_parts=partial(diagram_scene, name)), style="mechanism")
 

@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING
 
 from k8scourse.analysis.scheduling.node_filtering import filter_reasons_by_node
 from k8scourse.kube.machinery.status import not_found
-from k8scourse.views.drawing.markup import Child, Html, element, prose, style_sheet, view
+from k8scourse.views.drawing.markup import Child, Html, element, prose, view
 from k8scourse.views.drawing.picture import Picture
+from k8scourse.views.drawing.style_sheets import style_sheet
 from k8scourse.views.live.scene import MAX_CARDS, Card, Scene, SceneBuilder, waiting_room
 
 if TYPE_CHECKING:
@@ -154,9 +155,9 @@ def to_text(scene: Scene) -> str:
 
 def still_html(scene: Scene, *more: Child) -> Html:
     """Render a scene with its style sheet, for a page without a kernel."""
-    name = "mechanisms" if scene.style == "mechanism" else "chapters"
+    name = "diagrams/index" if scene.style == "mechanism" else "scenes/index"
     sheet = element("style", Html(style_sheet(name))) if scene.style else None
-    return view("still", "Cluster", sheet, Drawing().html(scene), more, style="live")
+    return view("still", "Cluster", sheet, Drawing().html(scene), more, style="cards")
 
 
 def cluster_picture(cluster: BaseCluster, pod: str = "") -> Picture:

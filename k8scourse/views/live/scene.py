@@ -177,7 +177,7 @@ class Scene:
     connections: Mapping[tuple[str, str], bool] = field(default_factory=dict)
     """Whether each client may connect to each server, including those that are not drawn."""
     style: str = ""
-    """Selects rules in chapters.css."""
+    """Selects rules in drawing/styles/scenes."""
     labels_pods: bool = False
     """Whether each Pod has the word "Pod" before its name, for those who do not know its shape yet."""
     from_outside: Callable[[], Scene] | None = None
