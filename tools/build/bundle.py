@@ -48,9 +48,10 @@ def source_hash(root: Path = ROOT) -> str:
     js = root / "js"
     files = [js / "package.json", js / "package-lock.json", js / "build.mjs"]
     files += sorted(path for path in (js / "src").rglob("*") if path.is_file())
+    files += sorted(root.glob("k8scourse/views/drawing/styles/tokens/*.css"))  # The extension and slides import these.
     digest = hashlib.sha256()
     for path in files:
-        digest.update(f"{path.relative_to(js).as_posix()}\0{path.stat().st_size}\0".encode())
+        digest.update(f"{path.relative_to(root).as_posix()}\0{path.stat().st_size}\0".encode())
         digest.update(path.read_bytes())
     return digest.hexdigest()
 

@@ -58,6 +58,7 @@ export const shellPlugin = {
  */
 async function start(app, notebooks, rendermime, shell, palette, menu) {
   document.head.append(h("style", {}, styles));
+  document.body.classList.add("k8s-theme");
   const course = new Course(app.serviceManager.contents);
   if (isStaticSite()) {
     guardSessions(app, course);

@@ -54,7 +54,7 @@ def presentation(chapter: Chapter) -> str:
         element("style", _bundled("slides.css")),
     )
     deck = element("div", element("div", slides, class_="slides"), class_="reveal")
-    body = element("body", deck, element("script", _bundled("slides.js"), type="module"))
+    body = element("body", deck, element("script", _bundled("slides.js"), type="module"), class_="k8s-theme")
     return f"<!DOCTYPE html>\n{element('html', element('head', *head), body, lang='en')}\n"
 
 

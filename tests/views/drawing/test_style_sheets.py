@@ -37,4 +37,14 @@ def test_an_index_includes_every_sheet_of_its_folder(folder):
 @pytest.mark.parametrize("names", [["access"], ["scenes/raft"], ["cards", "scenes/index", "diagrams/index"]])
 def test_a_stored_view_defines_the_tokens_that_it_uses(names):
     sheet = "".join(map(style_sheet, ["tokens/theme", "views", *names]))
-    assert set(re.findall(r"var\((--k8s-[\w-]+)\)", sheet)) <= set(re.findall(r"(--k8s-[\w-]+):", sheet))
+    assert undefined_tokens(sheet) == set()
+
+
+def test_the_window_and_the_widgets_use_no_undefined_token():
+    scripts = Path(__file__).parents[3] / "js" / "src"
+    sheets = "".join(path.read_text("utf-8") for folder in (STYLES, scripts) for path in folder.rglob("*.css"))
+    assert undefined_tokens(sheets) == set()
+
+
+def undefined_tokens(css: str) -> set[str]:
+    return set(re.findall(r"var\((--k8s-[\w-]+)\)", css)) - set(re.findall(r"(--k8s-[\w-]+):", css))
