@@ -3,7 +3,7 @@
 An archive of work has the paths of the working folder. A submission is the part that one assignment needs:
 
     my-work/           progress, and the log and files of each attempt
-    notebooks/files/   the files of the lessons
+    notebooks/files/   the files of the lessons, and in own-files/ the learner's other files
     *.ipynb            notebooks that the learner changed or added, without outputs
     *.md               notes and written answers
     assignments/       the assignments that the learner has opened
@@ -46,6 +46,15 @@ from k8scourse.course.learner.assignments import (
     typed_cells,
 )
 from k8scourse.course.learner.lesson_folder import RECORD_SUFFIX, was_written_by_cell
+from k8scourse.course.learner.own_files import (
+    MAX_ARCHIVE_BYTES,
+    MAX_OWN_FILE_BYTES,
+    MAX_OWN_FILES,
+    OWN_FOLDER,
+    is_by_product,
+    is_plain_data,
+    reason_to_omit,
+)
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.project_files import FILES_SUFFIX
 from k8scourse.course.learner.restored_notebooks import as_text, has_same_code, with_inert_notes
@@ -175,7 +184,8 @@ def hand_in(folder: Path, name: str) -> HandIn:
         paths += [log, log.with_name(log.stem + FILES_SUFFIX), *other_logs(folder, item)]
     files, notes, others = _collect(folder, filter(Path.exists, paths))
     for other in map(posixpath.basename, others):
-        notes.append(f"Left out: {other}. If it is a part of your answer, submit it as a separate file.")
+        if not other.startswith(".") and not other.endswith(".bak"):
+            notes.append(f"Left out: {other}. If it is a part of your answer, submit it as a separate file.")
     for item in assignment.items:
         if other_logs(folder, item):
             notes.append(f'You did "{item.title}" with other values. Do it again, or ask your instructor to accept it.')
@@ -195,19 +205,83 @@ def pack_work(folder: Path) -> tuple[bytes, list[str]]:
         folder: The working folder.
 
     Returns:
-        The zip file, and sentences about the files that were left out because they could not be restored.
+        The zip file, and sentences about the files that were left out.
 
     Raises:
         OSError: If a file cannot be read.
     """
     files, notes, others = _collect(folder, _files_in(folder))
-    if others:
-        listed = textwrap.shorten(", ".join(others), 2 * MAX_PATH_BYTES, placeholder=" and more")
-        notes.append(f"Left out: {listed}. To include a file of your own, move it into {_LESSON_FILES}.")
     for name in list(files):
         if _kind(name) == "assignment":  # Some learners submit this file.
             _add_receipt(folder, files, parse_assignment(json.loads(files[name])), checks=False)
+    notes += _add_own_files(folder, files, others)
     return _zip(files), notes
+
+
+def _add_own_files(folder: Path, files: dict[str, bytes], names: list[str]) -> list[str]:
+    """Add to *files* those of *names* for which the course work leaves room. Return notes on the others."""
+    if not names:
+        return []
+    free_bytes = min(MAX_ARCHIVE_BYTES - len(_zip(files)), MAX_TOTAL_BYTES - sum(map(len, files.values())))
+    max_files = min(len(files) + MAX_OWN_FILES, MAX_FILES)
+    taken = _Names(files)
+    left_out: dict[str, list[str]] = {}
+    # A deep folder, such as an installed tool, must not take the room of the learner's manifests.
+    for name in sorted(names, key=lambda name: name.count("/")):
+        try:
+            content = _read_own_file(folder, name, free_bytes if len(files) < max_files else -1)
+            if files.get(OWN_FOLDER + name) != content:
+                files[taken.add_numbered(OWN_FOLDER + name)] = content
+                free_bytes -= len(content)
+        except ArchiveError as error:
+            left_out.setdefault(str(error), []).append(name)
+    return [f"Left out: {_listed(paths)}. {reason} Copy them yourself." for reason, paths in left_out.items()]
+
+
+def _read_own_file(folder: Path, name: str, free_bytes: int) -> bytes:
+    """Return the content of a learner's own file. Raises ArchiveError with the reason for leaving it out."""
+    if reason := reason_to_omit(name):
+        raise ArchiveError(reason)
+    try:
+        status = (folder / name).lstat()
+        if not stat.S_ISREG(status.st_mode):
+            raise ArchiveError("Links and special files are not read.")
+        if status.st_size > min(free_bytes, MAX_OWN_FILE_BYTES):
+            raise ArchiveError("They do not fit into the download.")
+        return (folder / name).read_bytes()
+    except OSError as error:
+        raise ArchiveError(f"They cannot be read: {error.strerror}.") from None
+
+
+def _listed(names: Iterable[str]) -> str:
+    return textwrap.shorten(", ".join(names), 2 * MAX_PATH_BYTES, placeholder=" and more")
+
+
+class _Names:
+    """Paths that can exist together, even on a file system that ignores case and Unicode normalization."""
+
+    def __init__(self, names: Iterable[str] = ()) -> None:
+        self._files: set[PurePosixPath] = set()
+        self._folders: set[PurePosixPath] = set()
+        for name in names:
+            self.add(name)
+
+    def add(self, name: str) -> bool:
+        """Add the path of a file, or return False if it conflicts with an earlier one."""
+        path = PurePosixPath(unicodedata.normalize("NFC", name).casefold())
+        if path in self._files or path in self._folders or not self._files.isdisjoint(path.parents):
+            return False
+        self._files.add(path)
+        self._folders.update(path.parents)
+        return True
+
+    def add_numbered(self, name: str) -> str:
+        """Add and return *name*, with a number if it is taken. Raises ArchiveError if it could not be restored."""
+        if _kind(name):
+            for candidate in (name, *(f"{name}.{number}" for number in range(2, 100))):
+                if _is_safe_path(candidate) and self.add(candidate):
+                    return candidate
+        raise ArchiveError("Their names cannot be restored on every system.")
 
 
 def _add_receipt(
@@ -244,8 +318,9 @@ def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], lis
             continue
         if name == OUTLINE_FILE or (path.is_file() and copies.is_unchanged(name)):
             continue
-        if not (name.startswith(_LESSON_FILES) or name.endswith(".ipynb") or _kind(name)):
-            if not path.name.startswith(".") and path.suffix != ".bak":
+        is_work = name.startswith(_LESSON_FILES) or name.endswith(".ipynb") or _kind(name)
+        if not is_work or path.is_dir():
+            if not is_by_product(path.name):
                 others.append(name)
             continue
         try:
@@ -263,11 +338,11 @@ def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], lis
 
 
 def _files_in(folder: Path) -> Iterator[Path]:
-    """Yield all files and links, except in hidden folders such as checkpoints and virtual environments."""
+    """Yield all files and links. Hidden folders and caches are yielded in place of their content."""
     for path in sorted(folder.iterdir(), key=lambda path: path.name):
-        if path.is_symlink() or not path.is_dir():
+        if path.is_symlink() or not path.is_dir() or path.name.startswith(".") or is_by_product(path.name):
             yield path
-        elif not path.name.startswith("."):
+        else:
             yield from _files_in(path)
 
 
@@ -290,6 +365,7 @@ def restore_work(archive: bytes, folder: Path) -> Restored:
     files = _read_archive(archive)
     unsaved = [f"{name} is an edit that was not saved. Copy it from the zip file." for name in files if not _kind(name)]
     files = {name: content for name, content in files.items() if _kind(name)}
+    files = _with_own_files_in_place(folder, files)
     _check_targets(folder, files)
     merge = _Merge(folder, files)
     try:
@@ -302,7 +378,36 @@ def restore_work(archive: bytes, folder: Path) -> Restored:
         progress.merge(json.loads(files[PROGRESS_PATH]))
     solved = sum(entry.get("solved", False) and "points" in entry for entry in progress.read().values())
     summary = f"Files added or updated: {len(merge.writes)}. Tasks solved: {solved}."
-    return Restored(list(merge.writes), [summary, *merge.notes, *unsaved])
+    notes = [summary, *merge.notes, *unsaved]
+    if set_aside := [name.removeprefix(OWN_FOLDER) for name in merge.writes if name.startswith(OWN_FOLDER)]:
+        notes.append(
+            f"These files are in {OWN_FOLDER}, where nothing runs them: {_listed(set_aside)}. "
+            "Read a file before you move it back."
+        )
+    return Restored(list(merge.writes), notes)
+
+
+def _with_own_files_in_place(folder: Path, files: Mapping[str, bytes]) -> dict[str, bytes]:
+    """Give the learner's own data files their original paths, and drop the own files that *folder* already has."""
+    placed: dict[str, bytes] = {}
+    taken = _Names(files)
+    for name, content in files.items():
+        original = name.removeprefix(OWN_FOLDER)
+        if original == name or not _is_possible_target(folder, original):
+            placed[name] = content
+        elif is_plain_data(original) and taken.add(original):
+            placed[original] = content
+        elif not (folder / original).is_file() or (folder / original).read_bytes() != content:
+            placed[name] = content
+    return placed
+
+
+def _is_possible_target(folder: Path, name: str) -> bool:
+    try:
+        _check_targets(folder, [name])
+    except ArchiveError:
+        return False
+    return True
 
 
 def _is_safe_path(name: str) -> bool:
@@ -366,9 +471,8 @@ def _check_members(members: list[zipfile.ZipInfo]) -> None:
         if not is_file or not is_bounded or not (is_unsaved or _kind(member.filename)):
             name = member.filename[:MAX_PATH_BYTES]
             raise ArchiveError(f"{name!r} is not course work; use the file from Download my work")
-    # Some file systems ignore case and Unicode normalization.
-    paths = [PurePosixPath(unicodedata.normalize("NFC", member.filename).casefold()) for member in members]
-    if len(set(paths)) < len(paths) or not set(paths).isdisjoint(parent for path in paths for parent in path.parents):
+    names = _Names()
+    if not all(names.add(member.filename) for member in members):
         raise ArchiveError("two entries of the archive have the same name")
 
 
@@ -501,6 +605,8 @@ class _Merge:
             self._add_lesson_file(name, local, other)
         elif kind == "text":
             self._keep_both(name, other, f"{name.removesuffix('.md')}.restored", ".md", "it is different here")
+        elif kind is None:  # One of the learner's own files.
+            self._keep_both(name, other, f"{name}.restored", "", "it is different here")
 
     def local(self, name: str) -> bytes | None:
         path = self._folder / name
@@ -512,7 +618,6 @@ class _Merge:
 
     def _add_log(self, name: str, local: bytes, other: bytes) -> None:
         merged, has_diverged = merge_logs(local, other)
-        self._write(name, merged)
         before, after = current_actions(local), current_actions(merged)
         if has_diverged:
             shown = "the work that you did here" if after == before else "the restored work"
@@ -520,6 +625,7 @@ class _Merge:
         files = name.removesuffix(".jsonl") + FILES_SUFFIX
         if files in self._files and after != before:
             self._write(files, self._files[files])
+        self._write(name, merged)  # After its files, so that repeating an interrupted restore still writes both.
 
     def _add_lesson_file(self, name: str, local: bytes, other: bytes) -> None:
         if was_written_by_cell(name, other, self._files.get):

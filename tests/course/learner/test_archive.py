@@ -282,7 +282,15 @@ def test_each_different_version_of_a_note_gets_one_copy(tmp_path: Path) -> None:
 
 
 def test_a_download_names_the_work_that_it_leaves_out(tmp_path: Path) -> None:
-    for name in ("a.md", "b.ipynb", "c.py", ".venv/d.md", "old/my-work/e.jsonl"):
+    for name in (
+        "a.md",
+        "b.ipynb",
+        ".env",
+        ".venv/d.md",
+        ".ipynb_checkpoints/a.md",
+        "__pycache__/c.pyc",
+        "old/my-work/e.jsonl",
+    ):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_bytes(b"text")
     archive, notes = pack_work(tmp_path)
@@ -290,21 +298,19 @@ def test_a_download_names_the_work_that_it_leaves_out(tmp_path: Path) -> None:
     assert notes == [
         "Left out: b.ipynb is damaged.",
         "Left out: old/my-work/e.jsonl is from another working folder. To include it, move it to my-work/e.jsonl.",
-        "Left out: c.py. To include a file of your own, move it into notebooks/files/.",
+        "Left out: .env, .venv. Hidden files and folders can contain passwords. Copy them yourself.",
     ]
 
 
-def test_a_manifest_beside_a_notebook_is_named_until_it_is_moved(home: Path, binder: Path) -> None:
+def test_a_manifest_beside_a_notebook_comes_back_and_nothing_is_left_out(home: Path, binder: Path) -> None:
     Attempt.open(TASK, binder).check()
     run_manifest_cell(binder)
-    manifest = binder / "notebooks/manifest.yaml"
-    manifest.write_text("mine")
-    (note,) = pack_work(binder)[1]
-    assert "notebooks/manifest.yaml" in note
-    manifest.rename(binder / "notebooks/files/manifest.yaml")
+    (binder / "notebooks/manifest.yaml").write_text("mine")
     archive, notes = pack_work(binder)
     assert notes == []
-    assert "notebooks/files/manifest.yaml" in restore_work(archive, home).written
+    restore_work(archive, home)
+    assert (home / "notebooks/manifest.yaml").read_text() == "mine"
+    assert not (home / "notebooks/files/own-files").exists()
 
 
 def question_file(**changes: str) -> bytes:
