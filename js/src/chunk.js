@@ -1,4 +1,5 @@
 import { Channel } from "./channel.js";
+import { element } from "./dom.js";
 
 /** Milliseconds for which a widget waits for another widget's request before it sends its own. */
 const SHARED_REQUEST_MS = 1000;
@@ -38,10 +39,7 @@ async function fetchChunk(model, name) {
 }
 
 function install([script, sheet]) {
-  if (sheet)
-    document.head.append(
-      Object.assign(document.createElement("style"), { textContent: new TextDecoder().decode(sheet) }),
-    );
+  if (sheet) document.head.append(element("style", {}, new TextDecoder().decode(sheet)));
   const url = URL.createObjectURL(new Blob([script], { type: "text/javascript" }));
   return import(url).finally(() => URL.revokeObjectURL(url));
 }

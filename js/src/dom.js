@@ -1,19 +1,42 @@
+/** @typedef {Node | string | false | null | undefined | Children} Child Empty values are left out. */
+/** @typedef {Child[]} Children */
+/** @typedef {`aria-${string}` | `data-${string}` | "role" | "for" | "popovertarget" | "sandbox" | "style"} Attribute */
 /**
- * Creates an element; properties that start with "aria-", "data-" or "role" become attributes.
+ * @template {keyof HTMLElementTagNameMap} Tag
+ * @typedef {Partial<Omit<HTMLElementTagNameMap[Tag], Attribute>> & {[Name in Attribute]?: string | number | boolean}} Properties
+ */
+
+/** The names that have no property which takes their text. */
+const ATTRIBUTE = /^(aria-.*|data-.*|role|for|popovertarget|sandbox|style)$/;
+
+/**
+ * Creates an element with DOM properties, such as `className` and `onclick`. Undefined values are left out.
  * @template {keyof HTMLElementTagNameMap} Tag
  * @param {Tag} tag
- * @param {Record<string, any>} [properties]
- * @param {...(Node|string)} children
+ * @param {Properties<Tag>} [properties]
+ * @param {Children} children
  * @returns {HTMLElementTagNameMap[Tag]}
  */
-export function element(tag, properties = {}, ...children) {
+export function element(tag, properties, ...children) {
   const node = document.createElement(tag);
-  for (const [name, value] of Object.entries(properties)) {
-    if (/^(aria-|data-|role$|for$)/.test(name)) node.setAttribute(name, String(value));
-    else node[name] = value;
+  for (const [name, value] of Object.entries(properties ?? {})) {
+    if (value === undefined) continue;
+    if (ATTRIBUTE.test(name)) node.setAttribute(name, String(value));
+    else Object.assign(node, { [name]: value });
   }
-  node.append(...children);
+  appendAll(node, children);
   return node;
+}
+
+/**
+ * @param {Element} parent
+ * @param {Children} children
+ */
+function appendAll(parent, children) {
+  for (const child of children) {
+    if (Array.isArray(child)) appendAll(parent, child);
+    else if (child) parent.append(child);
+  }
 }
 
 /**
@@ -23,9 +46,7 @@ export function element(tag, properties = {}, ...children) {
  * @returns {HTMLButtonElement}
  */
 export function button(label, press) {
-  const node = element("button", { type: "button", textContent: label, className: "k8s-button" });
-  node.addEventListener("click", press);
-  return node;
+  return element("button", { type: "button", className: "k8s-button", onclick: press }, label);
 }
 
 /**

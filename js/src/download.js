@@ -1,3 +1,5 @@
+import { element } from "./dom.js";
+
 /** Lets the browser save a ZIP file, whose content is `encoded` in base64. */
 export function saveFile(name, encoded) {
   const bytes = Uint8Array.from(atob(encoded), (character) => character.charCodeAt(0));
@@ -7,6 +9,6 @@ export function saveFile(name, encoded) {
 /** Lets the browser save any file. */
 export function saveBlob(name, blob) {
   const href = URL.createObjectURL(blob);
-  Object.assign(document.createElement("a"), { href, download: name }).click();
+  element("a", { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60000);
 }

@@ -1,9 +1,11 @@
 // The dialogs in which a learner enters their ID, writes an answer and hands in.
+
+import { element } from "../dom.js";
 import { pageEdits } from "../edits.js";
 import { dueText } from "./assignment.js";
 import { itemMark, pointsText } from "./assignment-views.js";
 import { actions, showModal } from "./dialog.js";
-import { button, h, mainButton } from "./elements.js";
+import { button, mainButton } from "./elements.js";
 
 const closing = (dialog) => new Promise((resolve) => dialog.addEventListener("close", resolve));
 
@@ -13,14 +15,14 @@ const closing = (dialog) => new Promise((resolve) => dialog.addEventListener("cl
  * @returns {Promise<any>} The result of `open`, or undefined if the learner cancels.
  */
 export function askForId(fileName, suggestion, open) {
-  const input = h("input", { value: suggestion, required: "", autocapitalize: "none", spellcheck: "false" });
-  const problem = h("p", { role: "alert" });
+  const input = element("input", { value: suggestion, required: true, autocapitalize: "none", spellcheck: false });
+  const problem = element("p", { role: "alert" });
   const submit = mainButton("Open", { type: "submit" });
-  const form = h(
+  const form = element(
     "form",
     {},
-    h("label", {}, "Your ID", input),
-    h(
+    element("label", {}, "Your ID", input),
+    element(
       "small",
       {},
       "Use the ID that your instructor gave you, and check it. A mistyped ID selects the wrong exercises.",
@@ -62,13 +64,13 @@ function showText(editor, text) {
  */
 export function editAnswer(assignment, item, question, answers) {
   const text = answers.textOf(item.path);
-  const editor = h(
+  const editor = element(
     "textarea",
-    { rows: "10", autofocus: "", oninput: () => answers.type(item.path, editor.value) },
+    { rows: 10, autofocus: true, oninput: () => answers.type(item.path, editor.value) },
     text,
   );
   editor.setSelectionRange(text.length, text.length);
-  const status = h("small", { role: "status" }, "Your answer is saved as you type.");
+  const status = element("small", { role: "status" }, "Your answer is saved as you type.");
   const follow = () => {
     if (!answers.isSaved(item.path)) showText(editor, answers.textOf(item.path));
     status.textContent = answers.error || (answers.isSaved(item.path) ? "Saved" : "Saving…");
@@ -78,7 +80,7 @@ export function editAnswer(assignment, item, question, answers) {
     item.title,
     `${assignment.name} · ${pointsText(item.points)} · ${dueText(item.due)}`,
     question,
-    h("label", {}, "Your answer", editor),
+    element("label", {}, "Your answer", editor),
     actions(status, mainButton("Done", { onclick: () => dialog.close() })),
   );
   if (!answers.isSaved(item.path)) follow();
@@ -92,23 +94,32 @@ export function confirmHandIn(assignment, { name, items, notes }, download) {
   const rows = items
     .toSorted((first, second) => order.indexOf(first.state) - order.indexOf(second.state))
     .map(({ title, state, detail }) =>
-      h("li", { "data-state": state }, itemMark(state), h("span", {}, title), h("small", {}, detail)),
+      element("li", { "data-state": state }, itemMark(state), element("span", {}, title), element("small", {}, detail)),
     );
   const empty = items.filter(({ state }) => state === "empty").length;
   const warnings = empty ? [`${empty} of ${items.length} ${empty === 1 ? "has" : "have"} no answer.`, ...notes] : notes;
-  const nextStep = h("p", { role: "status" }, "Download the file, and submit it where your instructor asks for it.");
+  const nextStep = element(
+    "p",
+    { role: "status" },
+    "Download the file, and submit it where your instructor asks for it.",
+  );
   const back = button("Keep working", { onclick: () => dialog.close() });
   const onclick = () => {
     download();
-    nextStep.replaceChildren(h("b", {}, "One step is left: "), "submit ", h("code", {}, name), " to your instructor.");
+    nextStep.replaceChildren(
+      element("b", {}, "One step is left: "),
+      "submit ",
+      element("code", {}, name),
+      " to your instructor.",
+    );
     back.textContent = "Close";
   };
   const dialog = showModal(
     `Hand in ${assignment.name}`,
     `Your ID: ${assignment.learner} · ${dueText(assignment.due)}`,
-    h("ul", { tabindex: "0", "aria-label": "Answers" }, rows),
-    ...warnings.map((text) => h("p", { role: "alert" }, text)),
+    element("ul", { tabIndex: 0, "aria-label": "Answers" }, rows),
+    ...warnings.map((text) => element("p", { role: "alert" }, text)),
     nextStep,
-    actions(back, mainButton("Download the file", { onclick, autofocus: "" })),
+    actions(back, mainButton("Download the file", { onclick, autofocus: true })),
   );
 }

@@ -1,6 +1,8 @@
 // How an assignment is shown in the Course menu, and at the end of its exercises.
+
+import { element } from "../dom.js";
 import { dueText } from "./assignment.js";
-import { h, mainButton, mark, progressBar } from "./elements.js";
+import { mainButton, mark, progressBar } from "./elements.js";
 
 /** @import {CommandRegistry} from "@lumino/commands" */
 /** @import {Assignment} from "./assignment.js" */
@@ -15,15 +17,15 @@ export const pointsText = (points) => (points === 1 ? "1 point" : `${points} poi
 
 export const scoreText = ({ solved, total }) => `${solved} of ${total} done`;
 
-export function handInButton(commands, { folder }, attributes = {}) {
+export function handInButton(commands, { folder }, properties = {}) {
   const onclick = () => commands.execute(HAND_IN, { folder });
-  return mainButton("Hand in", { "data-key": `hand in ${folder}`, onclick, ...attributes });
+  return mainButton("Hand in", { "data-key": `hand in ${folder}`, onclick, ...properties });
 }
 
-function itemButton(commands, { folder }, item, attributes, ...content) {
+function itemButton(commands, { folder }, item, properties, ...content) {
   const onclick = () => commands.execute(OPEN_ITEM, { folder, id: item.id });
   const common = { type: "button", "data-key": `${folder} ${item.id}`, disabled: !item.path, onclick };
-  return h("button", { ...common, ...attributes }, content);
+  return element("button", { ...common, ...properties }, content);
 }
 
 /**
@@ -34,12 +36,12 @@ function itemButton(commands, { folder }, item, attributes, ...content) {
 export function menuEntry(commands, assignment, currentPath) {
   const row = (item, state, note) => {
     const isCurrent = item.kind === "exercise" && item.path === currentPath;
-    const ownDeadline = item.due && item.due !== assignment.due && h("small", {}, dueText(item.due));
-    const title = h("span", { class: "k8s-course-title" }, item.title, ownDeadline);
-    const attributes = { class: "k8s-course-row", "aria-current": isCurrent && "page" };
+    const ownDeadline = item.due && item.due !== assignment.due && element("small", {}, dueText(item.due));
+    const title = element("span", { className: "k8s-course-title" }, item.title, ownDeadline);
+    const properties = { className: "k8s-course-row", "aria-current": isCurrent ? "page" : undefined };
     const whyMissing = item.isReplaced ? "replaced; ask your instructor" : "update the course";
-    const detail = h("small", {}, item.path ? note : whyMissing);
-    return h("li", {}, itemButton(commands, assignment, item, attributes, itemMark(state), title, detail));
+    const detail = element("small", {}, item.path ? note : whyMissing);
+    return element("li", {}, itemButton(commands, assignment, item, properties, itemMark(state), title, detail));
   };
   const rows = assignment.reading.map((item) => row(item, "page", "reading"));
   for (const item of assignment.items) {
@@ -47,22 +49,22 @@ export function menuEntry(commands, assignment, currentPath) {
     rows.push(row(item, assignment.stateOf(item), kind + pointsText(item.points)));
   }
   return [
-    h(
+    element(
       "summary",
       { "data-key": assignment.folder },
-      h(
+      element(
         "span",
-        { class: "k8s-course-title" },
+        { className: "k8s-course-title" },
         `Assignment: ${assignment.name}`,
-        h("small", {}, dueText(assignment.due)),
+        element("small", {}, dueText(assignment.due)),
       ),
-      h("small", {}, scoreText(assignment.score), progressBar(assignment.score)),
+      element("small", {}, scoreText(assignment.score), progressBar(assignment.score)),
     ),
-    h("ul", {}, rows),
-    h(
+    element("ul", {}, rows),
+    element(
       "div",
-      { class: "k8s-assignment-actions" },
-      h("small", {}, `Your ID: ${assignment.learner}`),
+      { className: "k8s-assignment-actions" },
+      element("small", {}, `Your ID: ${assignment.learner}`),
       handInButton(commands, assignment),
     ),
   ];
@@ -76,13 +78,17 @@ export function menuEntry(commands, assignment, currentPath) {
 export function assignmentEnding(commands, assignment) {
   const remaining = assignment.items.filter((item) => assignment.stateOf(item) !== "done");
   const rows = remaining.map((item) =>
-    h("li", {}, itemMark(assignment.stateOf(item)), itemButton(commands, assignment, item, {}, item.title)),
+    element("li", {}, itemMark(assignment.stateOf(item)), itemButton(commands, assignment, item, {}, item.title)),
   );
   return [
-    h("h2", { "data-done": rows.length === 0 }, `${assignment.name}: ${scoreText(assignment.score)}`),
-    h("ul", {}, rows),
+    element(
+      "h2",
+      { "data-done": rows.length === 0 || undefined },
+      `${assignment.name}: ${scoreText(assignment.score)}`,
+    ),
+    element("ul", {}, rows),
     progressBar(assignment.score),
-    h("p", {}, dueText(assignment.due)),
+    element("p", {}, dueText(assignment.due)),
     handInButton(commands, assignment),
   ];
 }

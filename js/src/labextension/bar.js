@@ -1,6 +1,7 @@
 import { Widget } from "@lumino/widgets";
+import { element } from "../dom.js";
 import { handInButton, scoreText } from "./assignment-views.js";
-import { commandButton, h, progressBar, progressText, redraw } from "./elements.js";
+import { commandButton, progressBar, progressText, redraw } from "./elements.js";
 import { COMMANDS, PANEL_ID } from "./panel.js";
 
 const SAVE_LABELS = { saved: "Saved", saving: "Saving…", failed: "Not saved" };
@@ -10,9 +11,9 @@ export class CourseBar extends Widget {
   #course;
   #navigator;
   #commands;
-  #place = h("div", { class: "k8s-bar-place" });
-  #tabs = h("div", { class: "k8s-bar-tabs", role: "group", "aria-label": "Show" });
-  #saved = h("span", { class: "k8s-bar-saved", role: "status" });
+  #place = element("div", { className: "k8s-bar-place" });
+  #tabs = element("div", { className: "k8s-bar-tabs", role: "group", "aria-label": "Show" });
+  #saved = element("span", { className: "k8s-bar-saved", role: "status" });
   #viewButton;
 
   /**
@@ -21,13 +22,13 @@ export class CourseBar extends Widget {
    * @param {import("@lumino/commands").CommandRegistry} commands
    */
   constructor(course, navigator, commands) {
-    super({ node: h("section", { id: "k8scourse-bar", class: "k8s-bar", "aria-label": "Course bar" }) });
+    super({ node: element("section", { id: "k8scourse-bar", className: "k8s-bar", "aria-label": "Course bar" }) });
     this.#course = course;
     this.#navigator = navigator;
     this.#commands = commands;
     this.#viewButton = commandButton(commands, COMMANDS.view);
     this.node.append(
-      h("button", { type: "button", class: "k8s-bar-menu", popovertarget: PANEL_ID }, "Course"),
+      element("button", { type: "button", className: "k8s-bar-menu", popovertarget: PANEL_ID }, "Course"),
       this.#place,
       this.#tabs,
       this.#saved,
@@ -54,20 +55,20 @@ export class CourseBar extends Widget {
     const assignment = this.#course.assignmentAt(lesson?.path);
     if (assignment) {
       redraw(this.#place, [
-        h("span", { class: "k8s-bar-title" }, `${assignment.name} › `, h("b", {}, lesson.title)),
-        h("span", { class: "k8s-bar-position" }, scoreText(assignment.score)),
-        handInButton(this.#commands, assignment, { class: "k8s-bar-action" }),
+        element("span", { className: "k8s-bar-title" }, `${assignment.name} › `, element("b", {}, lesson.title)),
+        element("span", { className: "k8s-bar-position" }, scoreText(assignment.score)),
+        handInButton(this.#commands, assignment, { className: "k8s-bar-action" }),
       ]);
       return;
     }
     const step = this.#course.stepAt(lesson?.path);
     const chapter = this.#course.chapterOf(step);
-    const chapterTitle = chapter && step !== chapter.pages[0] && h("span", {}, `${chapter.title} › `);
+    const chapterTitle = chapter && step !== chapter.pages[0] && element("span", {}, `${chapter.title} › `);
     const score = this.#course.score(this.#course.path);
     redraw(this.#place, [
-      h("span", { class: "k8s-bar-title" }, chapterTitle, h("b", {}, lesson?.title)),
-      chapter && !this.#course.isOnPath(step) && h("span", { class: "k8s-bar-position" }, "Optional"),
-      step && h("span", { class: "k8s-bar-position" }, progressBar(score), progressText(score)),
+      element("span", { className: "k8s-bar-title" }, chapterTitle, element("b", {}, lesson?.title)),
+      chapter && !this.#course.isOnPath(step) && element("span", { className: "k8s-bar-position" }, "Optional"),
+      step && element("span", { className: "k8s-bar-position" }, progressBar(score), progressText(score)),
       this.#backButton() ?? (!chapter && this.#continueButton()),
     ]);
   }
@@ -76,7 +77,7 @@ export class CourseBar extends Widget {
   #drawTabs(lesson) {
     const dock = this.#navigator.hasTabs ? lesson?.docks.selected : undefined;
     const tab = (label, { isVisible }, onclick) =>
-      h("button", { type: "button", "aria-pressed": String(isVisible), "data-key": label, onclick }, label);
+      element("button", { type: "button", "aria-pressed": String(isVisible), "data-key": label, onclick }, label);
     const showPage = () => this.#navigator.reveal(this.#navigator.currentLesson.panel);
     const showDock = () => this.#navigator.reveal(this.#navigator.currentLesson.docks.selected);
     const dockLabel = dock === lesson?.docks.task ? "Task" : "Cluster";
@@ -88,7 +89,11 @@ export class CourseBar extends Widget {
     if (!way) return undefined;
     const onclick = () => this.#navigator.moveOn(way.path, way.task);
     const label = way.task ? `Back to the task: ${way.title}` : `Back to ${way.title}`;
-    return h("button", { type: "button", class: "k8s-bar-link", "data-key": "back", title: label, onclick }, label);
+    return element(
+      "button",
+      { type: "button", className: "k8s-bar-link", "data-key": "back", title: label, onclick },
+      label,
+    );
   }
 
   #continueButton() {

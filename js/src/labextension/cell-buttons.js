@@ -1,6 +1,7 @@
 import { Clipboard } from "@jupyterlab/apputils";
 import { NotebookActions } from "@jupyterlab/notebook";
-import { button, h, mainButton } from "./elements.js";
+import { element } from "../dom.js";
+import { button, mainButton } from "./elements.js";
 import { sourceOf } from "./sources.js";
 
 const CONFIRMATION_MS = 1500;
@@ -32,5 +33,5 @@ export async function addCellButtons(cell, panel) {
       run.ariaDisabled = null;
     }
   };
-  cell.inputArea?.node.append(h("div", { class: "k8s-cell-buttons" }, copy, run));
+  cell.inputArea?.node.append(element("div", { className: "k8s-cell-buttons" }, copy, run));
 }

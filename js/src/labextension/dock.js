@@ -1,7 +1,7 @@
 import { OutputArea, OutputAreaModel } from "@jupyterlab/outputarea";
 import { Signal } from "@lumino/signaling";
 import { Panel, Widget } from "@lumino/widgets";
-import { h } from "./elements.js";
+import { element } from "../dom.js";
 import { isStaticSite } from "./static-site.js";
 
 /** How long after a key the learner is assumed to be still typing. */
@@ -32,12 +32,12 @@ export class Dock extends Panel {
   /** The controls that the workbench hands over when it can take input. @type {any} */
   #workbench = null;
   /** Has the focus in place of a workbench that is still starting, and keeps what is typed for it. */
-  #typeAhead = h("textarea", {
-    class: "k8s-dock-type-ahead",
+  #typeAhead = element("textarea", {
+    className: "k8s-dock-type-ahead",
     "aria-label": "Commands to run when the cluster has started",
     "data-lm-suppress-shortcuts": "true",
     placeholder: "Commands that you type here run when the cluster has started.",
-    spellcheck: "false",
+    spellcheck: false,
   });
   #lastKeyTime = 0;
 
@@ -62,7 +62,11 @@ export class Dock extends Panel {
     this.addWidget(new Widget({ node: this.#typeAhead }));
     const listen = (type, listener) => this.node.addEventListener(type, listener, { capture: true });
     listen("keydown", (event) => this.#noteKey(event));
-    const keys = h("div", { class: "k8s-dock-keys", hidden: true }, "F6 jumps between task, editor and terminal.");
+    const keys = element(
+      "div",
+      { className: "k8s-dock-keys", hidden: true },
+      "F6 jumps between task, editor and terminal.",
+    );
     this.addWidget(new Widget({ node: keys }));
     listen("keyup", ({ key, target }) => {
       if (key === "Tab" && target.matches("button, [role=separator]")) keys.hidden = !this.goals;
@@ -137,8 +141,8 @@ export class Dock extends Panel {
   #drawOffer({ title, start }, command) {
     const onclick = () => start(command && `${command}\n`);
     this.#offer.node.replaceChildren(
-      h("span", {}, "Commands in this terminal do not count for the task ", h("b", {}, title), "."),
-      h("button", { type: "button", title: command, onclick }, command ? "Repeat in the task" : "Go to the task"),
+      element("span", {}, "Commands in this terminal do not count for the task ", element("b", {}, title), "."),
+      element("button", { type: "button", title: command, onclick }, command ? "Repeat in the task" : "Go to the task"),
     );
   }
 
@@ -188,7 +192,7 @@ export class Dock extends Panel {
       this.#notice.hide();
     } catch (error) {
       if (output.isDisposed) return;
-      this.#show(h("p", {}, `The workbench did not open. ${error.message}`));
+      this.#show(element("p", {}, `The workbench did not open. ${error.message}`));
       this.#setInterruption("stopped");
     }
   }
@@ -206,14 +210,20 @@ export class Dock extends Panel {
   }
 
   #showProgress(step, note = "") {
-    const download = h("span", { class: "k8s-dock-download", "aria-hidden": "true" });
-    const status = h("p", { class: "k8s-dock-step" }, h("span", { class: "k8s-dock-spinner" }), step, download);
-    this.#show(h("div", { class: "k8s-dock-progress" }, this.#still, status, h("p", {}, note)));
+    const download = element("span", { className: "k8s-dock-download", "aria-hidden": "true" });
+    const status = element(
+      "p",
+      { className: "k8s-dock-step" },
+      element("span", { className: "k8s-dock-spinner" }),
+      step,
+      download,
+    );
+    this.#show(element("div", { className: "k8s-dock-progress" }, this.#still, status, element("p", {}, note)));
   }
 
   /** Empties the dock. The notice above it gives the reason and the remedy. */
   showStopped() {
-    this.#show(h("p", {}, "The workbench is disconnected."));
+    this.#show(element("p", {}, "The workbench is disconnected."));
     this.#setInterruption("stopped");
   }
 

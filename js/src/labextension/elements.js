@@ -1,34 +1,24 @@
 import { LabIcon } from "@jupyterlab/ui-components";
-
-/** Creates an element. Attributes named `on...` are listeners, and false or missing values are left out. */
-export function h(tag, attributes = {}, ...children) {
-  const element = document.createElement(tag);
-  for (const [name, value] of Object.entries(attributes)) {
-    if (name.startsWith("on")) element.addEventListener(name.slice(2), value);
-    else if (value !== false && value !== undefined) element.setAttribute(name, value);
-  }
-  element.append(...children.flat(2).filter(Boolean));
-  return element;
-}
+import { element } from "../dom.js";
 
 /** Replaces the children of `parent` if they differ, and keeps the focus on the control with the same `data-key`. */
 export function redraw(parent, children) {
-  const draft = h("div", {}, ...children);
+  const draft = element("div", {}, ...children);
   if (draft.innerHTML === parent.innerHTML) return;
   const key = parent.querySelector(":focus")?.dataset.key;
   parent.replaceChildren(...draft.childNodes);
   if (key) parent.querySelector(`[data-key="${CSS.escape(key)}"]`)?.focus({ preventScroll: true });
 }
 
-export const button = (label, attributes = {}) =>
-  h("button", { type: "button", class: "k8s-shell-button", ...attributes }, label);
+export const button = (label, properties = {}) =>
+  element("button", { type: "button", className: "k8s-shell-button", ...properties }, label);
 
-export const mainButton = (label, attributes = {}) =>
-  button(label, { class: "k8s-shell-button k8s-shell-primary", ...attributes });
+export const mainButton = (label, properties = {}) =>
+  button(label, { className: "k8s-shell-button k8s-shell-primary", ...properties });
 
 /** The symbol for the state of a task or an answer. */
 export const mark = (state, label) =>
-  h("span", { class: "k8s-course-mark", "data-state": state, role: "img", "aria-label": label });
+  element("span", { className: "k8s-course-mark", "data-state": state, role: "img", "aria-label": label });
 
 /** Calls `onChange` whenever elements are added below `node` or removed there, for as long as `widget` exists. */
 export function observe(widget, node, onChange) {
@@ -41,12 +31,16 @@ export function observe(widget, node, onChange) {
 export function commandButton(commands, id, className = "", content = commands.label(id)) {
   const onclick = () => commands.execute(id);
   const disabled = !commands.isEnabled(id);
-  return h("button", { type: "button", class: className, "data-key": id, disabled, onclick }, content);
+  return element("button", { type: "button", className, "data-key": id, disabled, onclick }, content);
 }
 
 /** The same numbers must be next to it as text. */
 export const progressBar = ({ solved, total }) =>
-  h("span", { class: "k8s-course-bar" }, h("span", { style: `width: ${total ? (100 * solved) / total : 0}%` }));
+  element(
+    "span",
+    { className: "k8s-course-bar" },
+    element("span", { style: `width: ${total ? (100 * solved) / total : 0}%` }),
+  );
 
 /** The course's one count of progress. */
 export const progressText = ({ solved, total }) => `${solved} of ${total} tasks solved`;

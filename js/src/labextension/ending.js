@@ -1,4 +1,5 @@
-import { h, mainButton, mark, progressBar, progressText } from "./elements.js";
+import { element } from "../dom.js";
+import { mainButton, mark, progressBar, progressText } from "./elements.js";
 
 /**
  * Returns the content of the card at the end of a step: what the learner has achieved, and the way on.
@@ -13,12 +14,12 @@ export function ending(course, step, navigator) {
   const { solved, total } = course.score(endsChapter ? course.pathThrough(chapter) : [step]);
   const row = (title, isDone, open) =>
     isDone
-      ? h("li", {}, mark("done", "solved"), title)
-      : h(
+      ? element("li", {}, mark("done", "solved"), title)
+      : element(
           "li",
           {},
           mark("new", "not solved"),
-          h("button", { type: "button", "data-key": title, onclick: open }, title),
+          element("button", { type: "button", "data-key": title, onclick: open }, title),
         );
   let rows;
   let complete;
@@ -42,15 +43,16 @@ export function ending(course, step, navigator) {
   const endsEssentials = step.ends_essentials;
   const toTopics = { "data-key": "topics", onclick: () => navigator.showTopics() };
   return [
-    total > 0 && h("h2", { "data-done": solved === total }, solved === total ? complete : incomplete),
-    total > 0 && h("ul", {}, rows),
+    total > 0 &&
+      element("h2", { "data-done": solved === total || undefined }, solved === total ? complete : incomplete),
+    total > 0 && element("ul", {}, rows),
     progressBar(overall),
-    h("p", {}, `${course.pathName}: ${progressText(overall)}`),
-    endsEssentials && h("p", {}, "These were the essentials. Go on with this chapter, or choose any topic."),
+    element("p", {}, `${course.pathName}: ${progressText(overall)}`),
+    endsEssentials && element("p", {}, "These were the essentials. Go on with this chapter, or choose any topic."),
     endsEssentials && mainButton("Choose a topic", toTopics),
     endsEssentials && " ",
     next
       ? mainButton(`Next: ${next.title}`, movesOn)
-      : h("p", {}, "The Course menu has more lessons, exercises and incidents for you."),
+      : element("p", {}, "The Course menu has more lessons, exercises and incidents for you."),
   ];
 }

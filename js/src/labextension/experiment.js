@@ -1,5 +1,5 @@
 import { OutputArea, OutputAreaModel } from "@jupyterlab/outputarea";
-import { h } from "./elements.js";
+import { element } from "../dom.js";
 import { isOnly, magicLine, sourceOf } from "./sources.js";
 import { isStaticSite } from "./static-site.js";
 
@@ -8,7 +8,7 @@ const FIRST_VISIT = "Starting Python in your browser. The first visit downloads 
 /** Shows a page's experiment in place of its cell. It is not an output, so nothing of it is saved with the notebook. */
 export class ExperimentHost {
   #page;
-  #node = h("div", { class: "k8s-experiment-host" });
+  #node = element("div", { className: "k8s-experiment-host" });
   /** @type {OutputArea | undefined} */
   #output;
 
@@ -16,7 +16,7 @@ export class ExperimentHost {
   constructor(page) {
     this.#page = page;
     const text = isStaticSite() ? FIRST_VISIT : "Starting the experiment…";
-    this.#node.append(h("p", { role: "status" }, h("span", { class: "k8s-dock-spinner" }), text));
+    this.#node.append(element("p", { role: "status" }, element("span", { className: "k8s-dock-spinner" }), text));
     page.panel.disposed.connect(() => this.#output?.dispose());
   }
 
@@ -27,7 +27,7 @@ export class ExperimentHost {
   /** The experiment's name, and its file if the learner has changed it. Undefined on a page without one. */
   get state() {
     if (!this.cell) return undefined;
-    const text = this.#node.querySelector("[data-file-text]")?.dataset.fileText;
+    const text = this.#node.querySelector("[data-file-text]")?.getAttribute("data-file-text") ?? undefined;
     return { name: magicLine(sourceOf(this.cell), "experiment"), text };
   }
 

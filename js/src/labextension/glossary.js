@@ -1,4 +1,5 @@
-import { h, observe } from "./elements.js";
+import { element } from "../dom.js";
+import { observe } from "./elements.js";
 
 const ID = "k8s-definition";
 /** Code is literal, a bold term is being defined on the spot, and the others are controls already. */
@@ -8,7 +9,7 @@ const SKIPPED = "a, code, pre, strong, summary, button, h1, h2, h3, th, .k8s-ter
 export class Glossary {
   #definitions;
   #pattern;
-  #tooltip = h("div", { id: ID, role: "tooltip", popover: "manual" });
+  #tooltip = element("div", { id: ID, role: "tooltip", popover: "manual" });
 
   /** @param {Record<string, string>} definitions by term */
   constructor(definitions) {
@@ -50,7 +51,7 @@ export class Glossary {
       const middle = text.splitText(match.index);
       middle.splitText(words.length);
       middle.replaceWith(
-        h("span", { class: "k8s-term", tabindex: "0", "data-term": term, "aria-describedby": ID }, words),
+        element("span", { className: "k8s-term", tabIndex: 0, "data-term": term, "aria-describedby": ID }, words),
       );
     }
   }

@@ -1,11 +1,11 @@
-import { h } from "./elements.js";
+import { element } from "../dom.js";
 
 /** The share of the lesson's height that pinned goals may cover. styles/task-card.css has the same limit. */
 const TRAY_SHARE = 0.42;
 
 /** Keeps the live goals of a task in view: in its card or, while that is scrolled away, pinned below the text. */
 export class GoalPlacement {
-  #slot = h("div", { class: "k8s-goals-slot", onfocus: (event) => this.#enterCard(event) });
+  #slot = element("div", { className: "k8s-goals-slot", onfocus: (event) => this.#enterCard(event) });
   #title;
   #tray;
   /** @type {HTMLElement | null} */
@@ -13,10 +13,11 @@ export class GoalPlacement {
 
   /** @param {{reveal: () => void, close?: () => void}} actions What the buttons above pinned goals do. */
   constructor({ reveal, close }) {
-    this.#title = h("button", { type: "button", title: "Show the task's card", onclick: reveal });
-    const closeButton = close && h("button", { type: "button", title: "Your work is kept", onclick: close }, "Close");
-    const heading = h("div", { class: "k8s-goals-heading" }, this.#title, closeButton);
-    this.#tray = h("section", { class: "k8s-goals-tray", "aria-label": "Open task" }, heading);
+    this.#title = element("button", { type: "button", title: "Show the task's card", onclick: reveal });
+    const closeButton =
+      close && element("button", { type: "button", title: "Your work is kept", onclick: close }, "Close");
+    const heading = element("div", { className: "k8s-goals-heading" }, this.#title, closeButton);
+    this.#tray = element("section", { className: "k8s-goals-tray", "aria-label": "Open task" }, heading);
   }
 
   /**

@@ -1,6 +1,7 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { Signal } from "@lumino/signaling";
 import { pageEdits } from "../edits.js";
+import { Queue } from "../queue.js";
 import { assignmentEnding } from "./assignment-views.js";
 import { isCourseView } from "./course-view.js";
 import { ending } from "./ending.js";
@@ -46,7 +47,7 @@ export class Navigator {
   #course;
   #layout;
   #spareKernel;
-  #opening = Promise.resolve();
+  #opening = new Queue();
   /** The lesson that stays open behind a reference page, because the learner is only looking something up. */
   #waiting;
 
@@ -232,8 +233,7 @@ export class Navigator {
    * @param {{task?: string, fragment?: string, movesOn?: boolean}} place
    */
   open(path, place = {}) {
-    this.#opening = this.#opening.then(() => this.#open(path, place)).catch((error) => console.warn(error));
-    return this.#opening;
+    return this.#opening.add(() => this.#open(path, place)).catch((error) => console.warn(error));
   }
 
   showTopics() {

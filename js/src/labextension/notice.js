@@ -1,5 +1,5 @@
 import { ConnectionLost, IConnectionLost } from "@jupyterlab/application";
-import { h } from "./elements.js";
+import { element } from "../dom.js";
 
 const SERVER_LOST = "k8scourse:server-lost";
 const RETRY_MS = 3000;
@@ -47,7 +47,7 @@ export function suppressStartDialogs(session, hasNotice) {
 
 /** The one place that says why the open lesson cannot go on, with one button that continues it. */
 export class InterruptionNotice {
-  node = h("div", { class: "k8s-interruption", role: "alert" });
+  node = element("div", { className: "k8s-interruption", role: "alert" });
   #course;
   #navigator;
   #isOffline = false;
@@ -125,7 +125,8 @@ export class InterruptionNotice {
     const notice = this.#notice();
     if (notice?.text === this.#text) return;
     this.#text = notice?.text;
-    const button = notice && h("button", { type: "button", onclick: notice.press }, notice.button);
-    this.node.replaceChildren(...(notice ? [h("span", {}, notice.text), button] : []));
+    if (!notice) return this.node.replaceChildren();
+    const button = element("button", { type: "button", onclick: notice.press }, notice.button);
+    this.node.replaceChildren(element("span", {}, notice.text), button);
   }
 }

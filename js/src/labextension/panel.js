@@ -1,7 +1,8 @@
 import { Widget } from "@lumino/widgets";
+import { element } from "../dom.js";
 import { menuEntry } from "./assignment-views.js";
 import { PATH_NAMES } from "./course.js";
-import { commandButton, h, progressBar, progressText, redraw } from "./elements.js";
+import { commandButton, progressBar, progressText, redraw } from "./elements.js";
 
 /** @import {CommandRegistry} from "@lumino/commands" */
 /** @import {Course} from "./course.js" */
@@ -81,17 +82,17 @@ export class CoursePanel extends Widget {
       .filter((page) => page !== review && page !== sandbox)
       .map((page) => this.#page(page));
     const due = this.#course.dueCount;
-    const list = h(
+    const list = element(
       "div",
-      { class: "k8s-course-list" },
+      { className: "k8s-course-list" },
       this.#course.assignments.map((assignment) => this.#assignment(assignment)),
       this.#replacedTasks(),
-      outline.start && h("ul", {}, this.#page(outline.start, "Start here")),
-      review && h("ul", {}, this.#page({ ...review, note: due > 0 && `${due} due` })),
+      outline.start && element("ul", {}, this.#page(outline.start, "Start here")),
+      review && element("ul", {}, this.#page({ ...review, note: due > 0 && `${due} due` })),
       this.#diagnosedTopics(),
-      sandbox && h("ul", {}, this.#page(sandbox)),
+      sandbox && element("ul", {}, this.#page(sandbox)),
       outline.chapters.map((chapter) => this.#chapter(chapter)),
-      reference.length > 0 && this.#folded("reference", "Reference", h("ul", {}, reference)),
+      reference.length > 0 && this.#folded("reference", "Reference", element("ul", {}, reference)),
     );
     expand(list, hasMoved ? this.#sectionsAt(step) : expandedIn(this.node));
     redraw(this.node, [this.#header(next), list, this.#footer()]);
@@ -113,33 +114,38 @@ export class CoursePanel extends Widget {
       this.#course.isSolved({ id: `on-call/topic-${topic}` }),
     );
     const titles = chapters.map(({ title }) => title).join(" · ");
-    return titles && h("p", { class: "k8s-course-topics" }, `Diagnosed without help: ${titles}`);
+    return titles && element("p", { className: "k8s-course-topics" }, `Diagnosed without help: ${titles}`);
   }
 
   #header(next) {
     const score = this.#course.score(this.#course.path);
-    const label = next && [h("b", {}, "Continue"), " ", h("span", {}, next.title)];
-    return h(
+    const label = next && [element("b", {}, "Continue"), " ", element("span", {}, next.title)];
+    return element(
       "div",
-      { class: "k8s-course-header" },
-      h(
+      { className: "k8s-course-header" },
+      element(
         "div",
-        { class: "k8s-course-paths", role: "radiogroup", "aria-label": "Your path" },
+        { className: "k8s-course-paths", role: "radiogroup", "aria-label": "Your path" },
         this.#pathOption(PATH_NAMES.core, false),
         this.#pathOption(PATH_NAMES.complete, true),
       ),
       progressBar(score),
-      h("p", {}, progressText(score)),
+      element("p", {}, progressText(score)),
       next
         ? commandButton(this.#commands, COMMANDS.resume, "k8s-course-continue", label)
-        : h("p", {}, "You have solved every task on this path."),
+        : element("p", {}, "You have solved every task on this path."),
     );
   }
 
   #pathOption(name, takesEverything) {
     const checked = takesEverything === this.#course.takesEverything;
     const onchange = () => (this.#course.takesEverything = takesEverything);
-    return h("label", {}, h("input", { type: "radio", name: "k8s-path", "data-key": name, checked, onchange }), name);
+    return element(
+      "label",
+      {},
+      element("input", { type: "radio", name: "k8s-path", "data-key": name, defaultChecked: checked, onchange }),
+      name,
+    );
   }
 
   #footer() {
@@ -153,7 +159,7 @@ export class CoursePanel extends Widget {
       COMMANDS.report,
     ];
     const buttons = ids.map((id) => commandButton(this.#commands, id));
-    return h("div", { class: "k8s-course-footer" }, buttons);
+    return element("div", { className: "k8s-course-footer" }, buttons);
   }
 
   /** Opens the menu at an assignment. */
@@ -174,7 +180,7 @@ export class CoursePanel extends Widget {
   }
 
   #folded(key, label, ...content) {
-    return section(key, "k8s-course-folded", h("summary", { "data-key": key }, label), ...content);
+    return section(key, "k8s-course-folded", element("summary", { "data-key": key }, label), ...content);
   }
 
   #replacedTasks() {
@@ -184,8 +190,8 @@ export class CoursePanel extends Widget {
     return this.#folded(
       "replaced",
       `An update has replaced ${tasks.length} of your tasks`,
-      h("p", {}, `These tasks are no longer in the course, and no longer count: ${titles}.`),
-      h("p", {}, "Your commands and files stay in the folder my-work, which Download my work includes."),
+      element("p", {}, `These tasks are no longer in the course, and no longer count: ${titles}.`),
+      element("p", {}, "Your commands and files stay in the folder my-work, which Download my work includes."),
     );
   }
 
@@ -204,14 +210,14 @@ export class CoursePanel extends Widget {
     return section(
       `chapter ${number}`,
       "k8s-course-chapter",
-      h(
+      element(
         "summary",
         { "data-key": `chapter ${number}` },
-        h("span", { class: "k8s-course-number", "data-done": isDone }, String(number)),
-        h("span", { class: "k8s-course-title" }, chapter.title, solved > 0 && progressBar({ solved, total })),
+        element("span", { className: "k8s-course-number", "data-done": isDone || undefined }, String(number)),
+        element("span", { className: "k8s-course-title" }, chapter.title, solved > 0 && progressBar({ solved, total })),
         solved > 0 && hidden(`, ${isDone ? STATES.done : STATES.started}`),
       ),
-      h(
+      element(
         "p",
         {},
         `${chapter.about.charAt(0).toUpperCase()}${chapter.about.slice(1)}.`,
@@ -231,22 +237,22 @@ export class CoursePanel extends Widget {
       const isExercise = chapter.exercises.includes(step);
       const heading = isExercise ? "Exercises" : step.part;
       const isMilestone = heading === "Project";
-      if (heading && !isMilestone && !headings.has(heading)) rows.push(h("li", {}, h("h2", {}, heading)));
+      if (heading && !isMilestone && !headings.has(heading)) rows.push(element("li", {}, element("h2", {}, heading)));
       headings.add(heading);
-      if (isExercise) rows.push(h("li", {}, this.#row(step, step.title, step.tasks)));
+      if (isExercise) rows.push(element("li", {}, this.#row(step, step.title, step.tasks)));
       else if (step.experiment) rows.push(this.#page(step, "Experiment and overview"));
       else if (step === chapter.pages[0])
         rows.push(this.#page(step, chapter.pages.length > 1 ? "Overview" : "Lessons"));
       else rows.push(this.#page(step));
     }
-    return h("ul", {}, rows);
+    return element("ul", {}, rows);
   }
 
   /** A page's tasks are listed while it is the open or the next page. */
   #page(page, title = page.title) {
     const tasks = page === this.#shownStep || page.path === this.#navigator.currentPath ? page.tasks : [];
-    const rows = tasks.map((task) => h("li", {}, this.#row(page, task.title, [task], task.id)));
-    return h("li", {}, this.#row(page, title, page.tasks), rows.length > 0 && h("ul", {}, rows));
+    const rows = tasks.map((task) => element("li", {}, this.#row(page, task.title, [task], task.id)));
+    return element("li", {}, this.#row(page, title, page.tasks), rows.length > 0 && element("ul", {}, rows));
   }
 
   #row(step, title, tasks, task = undefined) {
@@ -254,27 +260,27 @@ export class CoursePanel extends Widget {
     const state = isDone ? "done" : tasks.some(this.#course.isStarted) ? "started" : "new";
     const pageNote = task ? "" : step.note || (step.minutes ? `${step.minutes} min` : "");
     const note = isDone && !step.note && tasks.some(this.#course.isSolvedWithHelp) ? "with help" : pageNote;
-    return h(
+    return element(
       "button",
       {
         type: "button",
-        class: "k8s-course-row",
+        className: "k8s-course-row",
         "data-key": `${step.path} ${task}`,
-        "aria-current": !task && step.path === this.#navigator.currentPath && "page",
+        "aria-current": !task && step.path === this.#navigator.currentPath ? "page" : undefined,
         onclick: () => this.#navigator.open(step.path, { task }),
       },
-      h("span", { class: "k8s-course-mark", "data-state": tasks.length ? state : "page" }),
-      h("span", { class: "k8s-course-title" }, title),
+      element("span", { className: "k8s-course-mark", "data-state": tasks.length ? state : "page" }),
+      element("span", { className: "k8s-course-title" }, title),
       tasks.length > 0 && hidden(`, ${STATES[state]}`),
-      note && h("small", {}, note),
+      note && element("small", {}, note),
     );
   }
 }
 
-const hidden = (text) => h("span", { class: "k8s-course-hidden" }, text);
+const hidden = (text) => element("span", { className: "k8s-course-hidden" }, text);
 
 /** A chapter, an assignment or a folded list. Its `key` identifies it from one drawing to the next. */
-const section = (key, className, ...content) => h("details", { class: className, "data-section": key }, ...content);
+const section = (key, className, ...content) => element("details", { className, "data-section": key }, ...content);
 
 const expandedIn = (node) => [...node.querySelectorAll("details[open]")].map((details) => details.dataset.section);
 

@@ -1,6 +1,7 @@
 // A prediction is a paragraph that begins with "Predict:", followed by one <details> element for each option.
 import { CodeCell, MarkdownCell } from "@jupyterlab/cells";
-import { h, observe } from "./elements.js";
+import { element } from "../dom.js";
+import { observe } from "./elements.js";
 import { sourceOf, taskOf } from "./sources.js";
 
 /** @import {Cell} from "@jupyterlab/cells" */
@@ -40,7 +41,7 @@ function present(cell, paragraph, onAnswer) {
   const options = [];
   for (let node = paragraph.nextElementSibling; optionText(node); node = node.nextElementSibling) options.push(node);
   if (options.length === 0) return;
-  const card = h("div", { class: "k8s-prediction", role: "group", "aria-label": "Prediction" });
+  const card = element("div", { className: "k8s-prediction", role: "group", "aria-label": "Prediction" });
   paragraph.before(card);
   card.append(paragraph, ...options);
   let chosen = cell.model.getMetadata(CHOICES)?.[question];

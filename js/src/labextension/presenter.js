@@ -1,6 +1,7 @@
 import { CodeCell, MarkdownCell } from "@jupyterlab/cells";
+import { element } from "../dom.js";
 import { addCellButtons } from "./cell-buttons.js";
-import { h, mainButton, observe, redraw } from "./elements.js";
+import { mainButton, observe, redraw } from "./elements.js";
 import { ExperimentHost } from "./experiment.js";
 import { coverExplanations, presentPredictions } from "./predictions.js";
 import { foldRecap } from "./recap.js";
@@ -15,7 +16,7 @@ export class Presenter {
   #page;
   #course;
   #host;
-  #ending = h("section", { class: "k8s-ending", "aria-label": "Your progress" });
+  #ending = element("section", { className: "k8s-ending", "aria-label": "Your progress" });
   #decorated = new WeakSet();
   #firstUsesOfTerms = new Map();
   #activeIndex = -1;

@@ -1,4 +1,4 @@
-import { h } from "./elements.js";
+import { element } from "../dom.js";
 
 /**
  * Keeps a lesson's "To remember" folded until its tasks are solved, because it may give their answers away.
@@ -8,7 +8,11 @@ import { h } from "./elements.js";
 export function foldRecap(lesson, isSolved) {
   const list = lesson.querySelector('h2:is([id="To-remember"], [data-jupyter-id="To-remember"]) + ul');
   if (list && !isSolved) {
-    const details = h("details", { class: "k8s-recap" }, h("summary", {}, "Opens when you have solved the task"));
+    const details = element(
+      "details",
+      { className: "k8s-recap" },
+      element("summary", {}, "Opens when you have solved the task"),
+    );
     list.before(details);
     details.append(list);
   }

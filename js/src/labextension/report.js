@@ -1,7 +1,8 @@
 import { PathExt } from "@jupyterlab/coreutils";
+import { element } from "../dom.js";
 import { saveBlob } from "../download.js";
 import { actions, showModal } from "./dialog.js";
-import { button, h, mainButton } from "./elements.js";
+import { button, mainButton } from "./elements.js";
 import { withNewKernel } from "./kernel.js";
 import { REPORT_FILE, reportBody, reportHead } from "./report-text.js";
 import { isStaticSite } from "./static-site.js";
@@ -30,7 +31,7 @@ export async function reportProblem(services, course, { currentLesson: lesson, c
     status.textContent = "Your own notebooks are not included.";
     return;
   }
-  contents.append(h("li", {}, "Whether the simulator runs."));
+  contents.append(element("li", {}, "Whether the simulator runs."));
   const { protocol, reportRequest } = lesson;
   const ask = (kernel) => kernel.ask("report", reportRequest);
   const askOwnKernel = protocol ? () => lesson.sendEdits().then(() => ask(protocol)) : undefined;
@@ -38,7 +39,7 @@ export async function reportProblem(services, course, { currentLesson: lesson, c
   try {
     const body = await reportBody(askOwnKernel, () => withNewKernel(services, course.root, ask));
     text.append(body.text);
-    contents.append(...body.contents.map((sentence) => h("li", {}, sentence)));
+    contents.append(...body.contents.map((sentence) => element("li", {}, sentence)));
     status.textContent = body.contents.length ? "The file is complete." : "No task is open, so there is no log.";
   } catch (error) {
     console.warn("k8scourse: no log for the report", error);
@@ -48,15 +49,15 @@ export async function reportProblem(services, course, { currentLesson: lesson, c
 
 /** Opens the dialog, and returns the parts that change when the log arrives. */
 function showReport(head, nextStep) {
-  const text = h("pre", { tabindex: "0", role: "region", "aria-label": "Text of the file", autofocus: "" }, head);
-  const contents = h("ul", {}, h("li", {}, "The version of the course, and the name of the open page."));
-  const status = h("small", { role: "status" });
+  const text = element("pre", { tabIndex: 0, role: "region", "aria-label": "Text of the file", autofocus: true }, head);
+  const contents = element("ul", {}, element("li", {}, "The version of the course, and the name of the open page."));
+  const status = element("small", { role: "status" });
   const onclick = () => saveBlob(REPORT_FILE, new Blob([text.textContent], { type: "text/plain" }));
   const dialog = showModal(
     "Report a problem",
     "Nothing is sent. Read the file first, and do not share a real password that you have typed.",
-    h("div", { class: "k8s-report" }, h("b", {}, "The file contains:"), contents, text),
-    h("p", {}, `${nextStep} ${WHAT_TO_SAY}`),
+    element("div", { className: "k8s-report" }, element("b", {}, "The file contains:"), contents, text),
+    element("p", {}, `${nextStep} ${WHAT_TO_SAY}`),
     actions(status, button("Close", { onclick: () => dialog.close() }), mainButton("Download the file", { onclick })),
   );
   return { text, contents, status };

@@ -1,5 +1,6 @@
 import { CodeCell } from "@jupyterlab/cells";
 import { INotebookCellExecutor, runCell } from "@jupyterlab/notebook";
+import { Queue } from "../queue.js";
 import { sourceOf } from "./sources.js";
 
 const WAITING_NOTE = "This cell will run when the simulator has started.";
@@ -37,7 +38,7 @@ function setNote({ node }, note) {
 export class Runner {
   #page;
   #host;
-  #last = Promise.resolve(true);
+  #runs = new Queue();
   /** Counts the cells that have failed. Each one cancels those that were waiting behind it. */
   #failures = 0;
 
@@ -59,15 +60,17 @@ export class Runner {
     const failures = this.#failures;
     cell.model.executionState = "running";
     setNote(cell, this.#host.protocol() ? "" : WAITING_NOTE);
-    const result = this.#last.then(() => failures === this.#failures && this.#runInTurn(cell, options));
-    const finish = (hasRun) => {
-      if (!hasRun && failures === this.#failures) this.#failures++;
-      if (!hasRun && !cell.isDisposed) cell.model.executionState = "idle";
-      if (cell.node.dataset.k8sNote === WAITING_NOTE) setNote(cell, "");
-      return hasRun;
-    };
-    this.#last = result.catch(() => false).then(finish);
-    return result;
+    return this.#runs.add(async () => {
+      let hasRun = false;
+      try {
+        hasRun = failures === this.#failures && (await this.#runInTurn(cell, options));
+        return hasRun;
+      } finally {
+        if (!hasRun && failures === this.#failures) this.#failures++;
+        if (!hasRun && !cell.isDisposed) cell.model.executionState = "idle";
+        if (cell.node.dataset.k8sNote === WAITING_NOTE) setNote(cell, "");
+      }
+    });
   }
 
   async #runInTurn(cell, options) {

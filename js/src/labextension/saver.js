@@ -1,3 +1,5 @@
+import { Queue } from "../queue.js";
+
 const SAVE_DELAY_MS = 500;
 
 /** Saves a notebook shortly after each change. */
@@ -7,7 +9,7 @@ export class Saver {
   #context;
   #host;
   #timer;
-  #saving = Promise.resolve(true);
+  #saves = new Queue();
   #hasFailed = false;
 
   /**
@@ -39,14 +41,13 @@ export class Saver {
 
   /** Saves the notebook if it has changed, and resolves to whether it is saved now. */
   save() {
-    this.#saving = this.#saving.then(async () => {
+    return this.#saves.add(async () => {
       const isSaved = await this.#saveChanges().catch(() => false);
       this.#hasFailed = !isSaved;
       if (isSaved) this.error = "";
       this.#host.changed();
       return isSaved;
     });
-    return this.#saving;
   }
 
   async #saveChanges() {
@@ -85,9 +86,6 @@ function queueSaves(context, canSave) {
     // JupyterLab would call the notebook saved, although the request had left before these changes.
     if (changes !== included) context.model.dirty = true;
   };
-  let previous = Promise.resolve();
-  context.save = () => {
-    previous = previous.then(save, save);
-    return previous;
-  };
+  const saves = new Queue();
+  context.save = () => saves.add(save);
 }

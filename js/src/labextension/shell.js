@@ -4,13 +4,13 @@ import { IMainMenu } from "@jupyterlab/mainmenu";
 import { INotebookTracker } from "@jupyterlab/notebook";
 import { IRenderMimeRegistry } from "@jupyterlab/rendermime";
 import { Widget } from "@lumino/widgets";
+import { element } from "../dom.js";
 import { followHistory } from "./address.js";
 import { editAnswer } from "./assignment-dialogs.js";
 import { HAND_IN, OPEN_ITEM } from "./assignment-views.js";
 import { CourseBar } from "./bar.js";
 import { Course } from "./course.js";
 import { CourseView } from "./course-view.js";
-import { h } from "./elements.js";
 import { cyclePanes, forwardSave, redirectTyping } from "./keyboard.js";
 import { DockLayout } from "./layout.js";
 import { recall, remember } from "./memory.js";
@@ -57,7 +57,7 @@ export const shellPlugin = {
  * @param {ILabShell} shell
  */
 async function start(app, notebooks, rendermime, shell, palette, menu) {
-  document.head.append(h("style", {}, styles));
+  document.head.append(element("style", {}, styles));
   document.body.classList.add("k8s-theme");
   const course = new Course(app.serviceManager.contents);
   if (isStaticSite()) {

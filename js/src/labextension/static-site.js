@@ -2,7 +2,7 @@
 import { Notification } from "@jupyterlab/apputils";
 import { PageConfig, URLExt } from "@jupyterlab/coreutils";
 import { RenderMimeRegistry } from "@jupyterlab/rendermime";
-import { h } from "./elements.js";
+import { element } from "../dom.js";
 import { recall, remember } from "./memory.js";
 import { asks } from "./predictions.js";
 import { stillOf } from "./sources.js";
@@ -78,9 +78,15 @@ export function stillFigure(page) {
   const still = first && stillOf(first);
   if (!still) return undefined;
   const { href } = new URL(still.path, URLExt.join(PageConfig.getBaseUrl(), "files", page.path));
+  const image = element("img", { src: href, alt: still.caption, loading: "lazy" });
   // The picture of a lesson that the course has withdrawn is gone.
-  const image = h("img", { src: href, alt: still.caption, loading: "lazy", onerror: () => image.parentNode.remove() });
-  return h("figure", {}, image, h("figcaption", {}, "A picture from this lesson. Your own cluster appears here."));
+  image.onerror = () => image.parentElement?.remove();
+  return element(
+    "figure",
+    {},
+    image,
+    element("figcaption", {}, "A picture from this lesson. Your own cluster appears here."),
+  );
 }
 
 export const pathInAddress = () => new URLSearchParams(location.search).get("path");

@@ -1,11 +1,12 @@
 import { Dialog, Notification, showDialog, showErrorMessage } from "@jupyterlab/apputils";
 import { PathExt } from "@jupyterlab/coreutils";
 import { Widget } from "@lumino/widgets";
+import { element } from "../dom.js";
 import { saveFile } from "../download.js";
 import { pageEdits } from "../edits.js";
+import { Queue } from "../queue.js";
 import { askForId, confirmHandIn } from "./assignment-dialogs.js";
 import { BrowserFiles, toBase64 } from "./browser-files.js";
-import { h } from "./elements.js";
 import { withNewKernel } from "./kernel.js";
 import { locate } from "./save-status.js";
 import { isStaticSite } from "./static-site.js";
@@ -25,8 +26,8 @@ export class Transfer {
   #navigator;
   #browserFiles;
   #checked = new WeakSet();
-  /** Each lesson's latest transfer. @type {WeakMap<object, Promise<unknown>>} */
-  #lastTurns = new WeakMap();
+  /** Each lesson's transfers. @type {WeakMap<object, Queue>} */
+  #queues = new WeakMap();
 
   /**
    * @param {JupyterFrontEnd} app
@@ -203,9 +204,9 @@ export class Transfer {
   /** Runs `action` after the current lesson's earlier ones, because some end with a new connection or kernel. */
   #inTurn(action) {
     const owner = this.#navigator.currentLesson ?? this;
-    const result = Promise.allSettled([this.#lastTurns.get(owner)]).then(action);
-    this.#lastTurns.set(owner, result);
-    return result;
+    const queue = this.#queues.get(owner) ?? new Queue();
+    this.#queues.set(owner, queue);
+    return queue.add(action);
   }
 
   /** Saves everything, and calls a function of replies.py with the arguments that `prepare` returns then. */
@@ -255,14 +256,14 @@ async function announce(message, failure, action, subject) {
 /** Lets the learner choose a file, and calls `use` with its name and its content in base64. */
 function chooseFile(accept, verb, use) {
   const onchange = async () => {
-    const [file] = input.files;
+    const [file] = input.files ?? [];
     if (file.size > MAX_UPLOAD_BYTES) {
       await showErrorMessage("This file is too large for the browser", `Use the command: k8scourse work ${verb} FILE`);
       return;
     }
     await use(file.name, toBase64(new Uint8Array(await file.arrayBuffer())));
   };
-  const input = h("input", { type: "file", accept, onchange });
+  const input = element("input", { type: "file", accept, onchange });
   input.click();
 }
 
@@ -270,7 +271,7 @@ function chooseFile(accept, verb, use) {
 const unsavedEdits = () => locate([...pageEdits().pending, ...pageEdits().foreign]);
 
 function report(title, notes) {
-  const paragraphs = notes.map((note) => h("p", {}, note));
-  const body = new Widget({ node: h("div", { class: "k8s-transfer-report" }, paragraphs) });
+  const paragraphs = notes.map((note) => element("p", {}, note));
+  const body = new Widget({ node: element("div", { className: "k8s-transfer-report" }, paragraphs) });
   return showDialog({ title, body, buttons: [Dialog.okButton()] });
 }

@@ -1,5 +1,6 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { pageEdits } from "../edits.js";
+import { Queue } from "../queue.js";
 import { ownerOf, RESEND_MS } from "./save-status.js";
 
 const OTHER_VERSION = "\n\n--- Another window has saved the following version. Delete what you do not need. ---\n\n";
@@ -11,7 +12,8 @@ export class WrittenAnswers {
   /** What is on disk. @type {Map<string, string>} */
   #saved = new Map();
   #files;
-  #last = Promise.resolve();
+  /** Requests to a server can overtake each other. */
+  #requests = new Queue();
   #timer;
 
   /** @param {{read: (path: string) => Promise<string>, write: (path: string, text: string) => Promise<void>}} files */
@@ -27,7 +29,7 @@ export class WrittenAnswers {
 
   /** Reads an answer, after saving the edit that a closed page may have left. */
   load(path) {
-    return this.#inTurn(async () => {
+    return this.#requests.add(async () => {
       await this.#flush(path);
       this.#saved.set(path, await this.#files.read(path));
     });
@@ -48,18 +50,12 @@ export class WrittenAnswers {
 
   /** Writes all queued edits. One that fails stays in the queue, and is tried again. */
   save() {
-    return this.#inTurn(() => Promise.all([...this.#saved.keys()].map((path) => this.#flush(path))));
+    return this.#requests.add(() => Promise.all([...this.#saved.keys()].map((path) => this.#flush(path))));
   }
 
   #saveLater() {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.save(), RESEND_MS);
-  }
-
-  /** Requests to a server can overtake each other. */
-  #inTurn(action) {
-    this.#last = this.#last.then(action, action);
-    return this.#last;
   }
 
   #flush(path) {

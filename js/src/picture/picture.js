@@ -20,8 +20,11 @@ const MOVES = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 const playedTests = new WeakMap();
 
 function iconButton(symbol, label, onclick) {
-  const properties = { type: "button", className: "k8s-lp-icon", title: label, "aria-label": label, onclick };
-  return element("button", properties, symbol);
+  return element(
+    "button",
+    { type: "button", className: "k8s-lp-icon", title: label, "aria-label": label, onclick },
+    symbol,
+  );
 }
 
 function itemHtml({ caption, delay }) {

@@ -1,4 +1,5 @@
 import { Channel } from "../channel.js";
+import { Queue } from "../queue.js";
 
 /** A request can wait behind running cells, or for Python to download. */
 const TIMEOUT_MS = 600000;
@@ -10,7 +11,7 @@ const SLOW_MS = 8000;
  * this view shows, so that a response only has to contain what has changed.
  */
 export class Connection {
-  #queue = Promise.resolve();
+  #queue = new Queue();
   #known;
   pending = 0;
   isOpen = true;
@@ -34,9 +35,7 @@ export class Connection {
    */
   send(kind, content = {}, onResponse = () => {}) {
     this.pending++;
-    const response = this.#queue.then(() => this.#exchange(kind, content, onResponse)).finally(() => this.pending--);
-    this.#queue = response.catch(() => {});
-    return response;
+    return this.#queue.add(() => this.#exchange(kind, content, onResponse)).finally(() => this.pending--);
   }
 
   /** Asks a question that changes nothing, such as for completions. */

@@ -2,7 +2,7 @@
 import "./support/browser.js";
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { h } from "../../src/labextension/elements.js";
+import { element } from "../../src/dom.js";
 import { GoalPlacement } from "../../src/labextension/goals.js";
 import { isOpenedElsewhere } from "../../src/labextension/kernel.js";
 import { cyclePanes, redirectTyping } from "../../src/labextension/keyboard.js";
@@ -310,8 +310,8 @@ describe("following the reader", () => {
 
 describe("the goals", () => {
   function showGoals(...content) {
-    const card = h("div");
-    const dock = { goals: h("div", {}, content), title: { label: "Task" } };
+    const card = element("div");
+    const dock = { goals: element("div", {}, content), title: { label: "Task" } };
     const placement = new GoalPlacement({ reveal() {} });
     document.body.append(card);
     place(document.body, 0, 1000);
@@ -325,7 +325,7 @@ describe("the goals", () => {
   }
 
   test("they are pinned while their card is cut off, and keep the focus", () => {
-    const check = h("button", {}, "Check");
+    const check = element("button", {}, "Check");
     const { isPinnedAt } = showGoals(check);
     check.focus();
     assert.deepEqual(
@@ -341,7 +341,7 @@ describe("the goals", () => {
   });
 
   test("solved goals stay pinned, but do not follow a reader who leaves their card", () => {
-    const result = h("p");
+    const result = element("p");
     const { isPinnedAt } = showGoals(result);
     isPinnedAt(-500);
     result.className = "k8s-wb-solved";
@@ -353,7 +353,7 @@ describe("the goals", () => {
 
   test("another task's goals replace them", () => {
     const { placement } = showGoals("first");
-    placement.show({ goals: h("div", {}, "second"), title: { label: "Other" } }, undefined, document.body);
+    placement.show({ goals: element("div", {}, "second"), title: { label: "Other" } }, undefined, document.body);
     assert.equal(textOf(document.body), "Other|second");
     placement.hide();
     assert.equal(textOf(document.body), "");
@@ -403,7 +403,7 @@ describe("the keyboard", () => {
     );
     pressKey(document.body, "s");
     for (const modifier of ["ctrlKey", "metaKey", "altKey"]) pressKey(node, "x", { [modifier]: true });
-    pressKey(node.appendChild(h("input")), "y");
+    pressKey(node.appendChild(element("input")), "y");
     setProtected(lesson.panel, false);
     pressKey(node, "z");
     assert.equal(workbench.typed, "ls");
@@ -412,9 +412,12 @@ describe("the keyboard", () => {
   test("F6 cycles through the visible panes, and Shift reverses it", async () => {
     const { navigator, lesson, docks } = await openLesson();
     const text = lesson.panel.content.activeCell.node;
-    const [editor, hiddenEditor] = [h("div", { class: "cm-content" }), h("div", { class: "cm-content" })];
-    const terminal = h("textarea", { class: "xterm-helper-textarea" });
-    docks.cluster.node.append(h("div", { class: "k8s-wb-editor" }, editor, hiddenEditor), terminal);
+    const [editor, hiddenEditor] = [
+      element("div", { className: "cm-content" }),
+      element("div", { class: "cm-content" }),
+    ];
+    const terminal = element("textarea", { className: "xterm-helper-textarea" });
+    docks.cluster.node.append(element("div", { className: "k8s-wb-editor" }, editor, hiddenEditor), terminal);
     const panes = [text, editor, terminal];
     for (const pane of panes) {
       pane.tabIndex = 0;

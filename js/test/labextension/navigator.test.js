@@ -4,11 +4,11 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { Signal } from "@lumino/signaling";
 import { Widget } from "@lumino/widgets";
+import { element } from "../../src/dom.js";
 import { EditQueue, pageEdits } from "../../src/edits.js";
 import { addressPlugin, followHistory } from "../../src/labextension/address.js";
 import { CourseBar } from "../../src/labextension/bar.js";
 import { CourseView } from "../../src/labextension/course-view.js";
-import { h } from "../../src/labextension/elements.js";
 import { connectionLostPlugin, InterruptionNotice } from "../../src/labextension/notice.js";
 import { ownerOf, RESEND_MS } from "../../src/labextension/save-status.js";
 import { sourceOf } from "../../src/labextension/sources.js";
@@ -121,7 +121,7 @@ describe("the navigator", () => {
   ]) {
     test(`a widget's link to ${href} opens ${path ?? "no notebook"}`, async () => {
       const { navigator, notebooks } = await startLab();
-      assert.equal(navigator.follow({ path: "work/mine/a.ipynb" }, h("a", { href })), Boolean(path));
+      assert.equal(navigator.follow({ path: "work/mine/a.ipynb" }, element("a", { href })), Boolean(path));
       await elapse();
       assert.deepEqual([navigator.currentPath, notebooks.currentWidget?.fragment], [path, fragment]);
     });

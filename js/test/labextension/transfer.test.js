@@ -2,10 +2,10 @@
 import "./support/browser.js";
 import assert from "node:assert/strict";
 import { describe, mock, test } from "node:test";
+import { element } from "../../src/dom.js";
 import { EditQueue, pageEdits } from "../../src/edits.js";
 import { editAnswer } from "../../src/labextension/assignment-dialogs.js";
 import { BrowserFiles, toBase64 } from "../../src/labextension/browser-files.js";
-import { h } from "../../src/labextension/elements.js";
 import { SLOW_MS } from "../../src/labextension/protocol.js";
 import { reportProblem } from "../../src/labextension/report.js";
 import { ownerOf, RESEND_MS } from "../../src/labextension/save-status.js";
@@ -407,7 +407,7 @@ describe("written answers", () => {
   async function openQuestion() {
     const lab = await startLab({ files: { ...HOMEWORK, [ANSWER]: "draft" } });
     const [homework] = lab.course.assignments;
-    void editAnswer(homework, homework.items[2], h("p"), lab.course.answers);
+    void editAnswer(homework, homework.items[2], element("p"), lab.course.answers);
     const editor = document.querySelector("textarea");
     const type = (text) => {
       editor.value = text;

@@ -73,7 +73,7 @@ test("the visitors' page is loaded once, without scripts or connections", () => 
     assert.equal(visitors.address.textContent, address);
   }
   assert.deepEqual(
-    visible("iframe").map(({ sandbox, inert }) => [sandbox, inert]),
+    visible("iframe").map((frame) => [frame.getAttribute("sandbox"), frame.inert]),
     [["", true]],
   );
   assert.match(find("iframe").srcdoc, /default-src 'none'.*<p>Tea/);
