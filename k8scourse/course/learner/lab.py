@@ -19,6 +19,7 @@ from k8scourse import __version__
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner.work_folder import OUTLINE_FILE, copy_course, fingerprint
 from k8scourse.course.outline import course_notebooks, outline_data, read_outline
+from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
 from k8scourse.host.installation import install_hint
 
@@ -78,11 +79,13 @@ def open_in_hub(folder: Path = Path(FOLDER)) -> int:
 
 
 def sync_work_folder(folder: Path) -> list[str]:
-    """Update the course files in *folder* and return a message for each file left as the learner changed it."""
+    """Update the course files in *folder* and return a message for each one that was repaired or left as it is."""
     lines: list[str] = []
     for part, pattern in COPY_PATTERNS.items():
         source = content_dir(part)
         result = copy_course(source, folder / part, pattern)
+        for name, damaged in result.repaired:
+            lines.append(f"{folder / part / name} was damaged and has been restored; the damaged file is now {damaged}")
         for name in result.withdrawn:
             lines.append(f"{folder / part / name} has your changes, so it stays; the course has moved or removed it")
         for name in result.kept:
@@ -96,7 +99,8 @@ def sync_work_folder(folder: Path) -> list[str]:
     outline["build"] = build_id()
     # With these, the extension finds the copies that are out of date: edited ones, and those that a browser keeps.
     outline["versions"] = {name: fingerprint(path.read_bytes()) for name, path in original_notebooks().items()}
-    (folder / OUTLINE_FILE).write_text(json.dumps(outline, indent=1) + "\n", encoding="utf-8")
+    with atomic_write(folder / OUTLINE_FILE, durable=False) as file:
+        file.write(json.dumps(outline, indent=1) + "\n")
     return lines
 
 

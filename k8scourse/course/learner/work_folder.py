@@ -5,9 +5,10 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
+from itertools import count
 from pathlib import Path
 from typing import Any
 
@@ -45,23 +46,23 @@ class CopyResult:
     """Files that have a newer version but were skipped because the learner modified them."""
     withdrawn: tuple[str, ...]
     """Files that the course has just moved or removed, and that stay because the learner modified them."""
+    repaired: tuple[tuple[str, str], ...] = ()
+    """Files that were damaged and have been written again, each with the name under which the damaged one is kept."""
 
 
 def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult:
     """Copy the files that match *pattern* from *source* to *target*.
 
     Missing files are added, unmodified files are updated or removed with their original, and modified files are kept.
-    Notebook outputs are cleared, and running a notebook does not count as modifying it. Raises OSError.
+    Damaged files are renamed and written again. Notebook outputs are cleared, and running a notebook does not count as
+    modifying it. Raises OSError.
     """
     record = _read_record(target)
     added: list[str] = []
     updated: list[str] = []
     kept: list[str] = []
-    for path in sorted(source.glob(pattern)):
-        if not path.is_file() or path.is_relative_to(source / FILES_FOLDER):
-            continue
-        if not _GENERATED_FOLDERS.isdisjoint(path.relative_to(source).parts):
-            continue
+    repaired: list[tuple[str, str]] = []
+    for path in _course_files(source, pattern):
         name = path.relative_to(source).as_posix()
         copy, content = target / name, content_without_outputs(path)
         version = f"{_hash(content)} {fingerprint(content)}"
@@ -71,10 +72,12 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult
         recorded = record.get(name, "").split()
         if not copy.exists():
             added.append(name)
-        elif (present := copy.read_bytes()) == content or _hash(content) in recorded:
+        elif (present := copy.read_bytes()) != content and _is_damaged(present, content, recorded):
+            repaired.append((name, _set_aside(copy).name))
+        elif present == content or _began_as(present, content, recorded):
             record[name] = version
             continue
-        elif _matches(present, recorded):
+        elif _matches(present, recorded or [copied_version(present)]):
             updated.append(name)
         else:
             kept.append(name)
@@ -97,7 +100,35 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult
     target.mkdir(parents=True, exist_ok=True)
     with atomic_write(target / HASH_RECORD_FILE) as file:
         file.write(json.dumps(record, indent=1, sort_keys=True) + "\n")
-    return CopyResult(tuple(added), tuple(updated), tuple(kept), tuple(withdrawn))
+    return CopyResult(tuple(added), tuple(updated), tuple(kept), tuple(withdrawn), tuple(repaired))
+
+
+def _course_files(source: Path, pattern: str) -> Iterator[Path]:
+    for path in sorted(source.glob(pattern)):
+        is_generated = not _GENERATED_FOLDERS.isdisjoint(path.relative_to(source).parts)
+        if path.is_file() and not is_generated and not path.is_relative_to(source / FILES_FOLDER):
+            yield path
+
+
+def _is_damaged(present: bytes, original: bytes, recorded: list[str]) -> bool:
+    """Return whether a copy that differs from its original is unreadable or incomplete, and not merely edited."""
+    if _hash(present) in recorded or cell_sources(present) is not None:
+        return False
+    # After a power failure, the part of a file that never reached the disk is missing or reads as zeros.
+    return cell_sources(original) is not None or original.startswith(present.rstrip(b"\0"))
+
+
+def _began_as(present: bytes, original: bytes, recorded: list[str]) -> bool:
+    """Return whether a file was copied from this version of its original. Without a record, a notebook says so."""
+    if recorded:
+        return _hash(original) in recorded
+    return copied_version(present) == fingerprint(original)
+
+
+def _set_aside(path: Path) -> Path:
+    """Give a file a name that is not in use, and return it. A damaged notebook may still hold the learner's notes."""
+    names = (path.with_name(f"{path.name}.damaged-{number}") for number in count(1))
+    return path.rename(next(name for name in names if not name.exists()))
 
 
 class CourseCopies:
@@ -126,8 +157,15 @@ def cell_sources(content: bytes) -> list[tuple[str, str]] | None:
 
 
 def _read_record(target: Path) -> dict[str, str]:
+    """Return the valid entries of the record. `copy_course` finds the others again from the files themselves."""
     path = target / HASH_RECORD_FILE
-    return json.loads(path.read_text(encoding="utf-8")) if path.is_file() else {}
+    try:
+        record = json.loads(path.read_bytes()) if path.is_file() else {}
+    except ValueError:
+        return {}
+    if not isinstance(record, dict):
+        return {}
+    return {name: hashes for name, hashes in record.items() if isinstance(hashes, str)}
 
 
 def _matches(content: bytes, recorded: list[str]) -> bool:

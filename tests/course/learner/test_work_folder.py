@@ -175,3 +175,44 @@ def test_a_new_cell_is_an_edit_worth_keeping_unless_it_is_empty(tmp_path: Path, 
     name = keep_edited_copy(path)
     copies = {copy.name: json.loads(copy.read_bytes()) for copy in path.parent.glob("a-yours-*")}
     assert copies == ({name: content} if is_edited else {})
+
+
+def one_cell(text: str) -> str:
+    return json.dumps({"metadata": {}, "cells": [{"cell_type": "markdown", "source": text}]})
+
+
+@pytest.mark.parametrize("name", ["a.ipynb", "figure.svg"])
+def test_each_damaged_copy_is_set_aside_and_written_again(tmp_path: Path, name: str) -> None:
+    course, work = write(tmp_path / "course", a=one_cell("Pods")), tmp_path / "work"
+    (course / "figure.svg").write_text("<svg><g/></svg>", encoding="utf-8")
+    copy_course(course, work)
+    whole = (work / name).read_bytes()
+    set_aside = {}
+    for damaged in (b"", whole[:9], bytes(len(whole))):
+        (work / name).write_bytes(damaged)
+        set_aside[dict(copy_course(course, work).repaired)[name]] = damaged
+        assert (work / name).read_bytes() == whole
+    assert {path.name: path.read_bytes() for path in work.glob(f"{name}.*")} == set_aside
+    assert len(set_aside) == 3
+
+
+def test_a_repair_leaves_the_learners_own_files_even_if_they_are_damaged(tmp_path: Path) -> None:
+    course, work = write(tmp_path / "course", a=one_cell("Pods")), tmp_path / "work"
+    copy_course(course, work)
+    write(work, a=one_cell("My notes"), mine="{")
+    assert copy_course(course, work).repaired == ()
+    assert (read(work, "a"), read(work, "mine")) == (one_cell("My notes"), "{")
+
+
+@pytest.mark.parametrize("record", [b"", b"\xff\0\0", b"[]", b'{"old.ipynb": 1}'])
+def test_a_damaged_record_is_made_again_and_edits_are_still_recognized(tmp_path: Path, record: bytes) -> None:
+    course, work = write(tmp_path / "course", old=one_cell("Pods"), edited=one_cell("Pods")), tmp_path / "work"
+    copy_course(course, work)
+    write(work, edited=read(work, "edited").replace("Pods", "My notes"))
+    write(course, old=one_cell("Corrected"))
+    (work / HASH_RECORD_FILE).write_bytes(record)
+    result = copy_course(course, work)
+    assert (result.updated, result.kept) == (("old.ipynb",), ())
+    write(course, edited=one_cell("Corrected"))
+    assert copy_course(course, work).kept == ("edited.ipynb",)
+    assert "My notes" in read(work, "edited")
