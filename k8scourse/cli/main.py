@@ -100,8 +100,22 @@ def _run(words: list[str]) -> int:
             subparsers.add_parser(name, help=command.help)
             continue
         import_module(command.module).add_parser(subparsers)
-    parsed = parser.parse_args(words)
+    parsed = _parse(parser, words)
     return parsed.run_command(parsed)
+
+
+def _parse(parser: argparse.ArgumentParser, words: list[str]) -> argparse.Namespace:
+    """Parse *words*. A subcommand that has a default for `passed_on` gets those from the first unknown option on."""
+    parsed, unknown = parser.parse_known_args(words)
+    if not unknown:
+        return parsed
+    if "passed_on" not in parsed or not unknown[0].startswith("-"):
+        parser.error(f"unrecognized arguments: {' '.join(unknown)}")
+    # The value of an unknown option may have been taken for a positional argument.
+    first = words.index(unknown[0])
+    parsed = parser.parse_args(words[:first])
+    parsed.passed_on = words[first:]
+    return parsed
 
 
 def _missing_module_message(name: str, command: Subcommand, error: ModuleNotFoundError) -> str:

@@ -132,6 +132,18 @@ def test_the_lab_takes_its_options(monkeypatch: pytest.MonkeyPatch) -> None:
     assert asked == [(Path("here"), ["--no-browser", "--port=9000"]), (Path("work"), [])]
 
 
+def test_only_the_lab_passes_unknown_options_on_with_their_values(monkeypatch: pytest.MonkeyPatch) -> None:
+    from k8scourse.cli import lab as lab_command
+
+    asked: list[Any] = []
+    monkeypatch.setattr(lab_command, "open_in_hub", lambda *words: asked.append(words) or 0)
+    assert cli.main(["lab", "--hub", "--port=9000", "--ip", "0.0.0.0", "--debug"]) == 0
+    assert asked == [(Path("work"), ["--port=9000", "--ip", "0.0.0.0", "--debug"])]
+    for words in (["progress", "--debug"], ["lab", "--hub", "one", "two"]):
+        with pytest.raises(SystemExit):
+            cli.main(words)
+
+
 def test_a_broken_pipe_prints_no_traceback() -> None:
     script = f"{sys.executable} -m k8scourse scenario check /dev/null | true"
     done = subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=False)

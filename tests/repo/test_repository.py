@@ -30,7 +30,9 @@ def test_the_dev_container_starts_the_course_with_options_that_exist() -> None:
     container = json.loads((ROOT / ".devcontainer" / "devcontainer.json").read_text(encoding="utf-8"))
     options = container["postAttachCommand"].removeprefix("python start.py").split()
     parser = lab.add_parser(argparse.ArgumentParser().add_subparsers())
-    assert [parser.parse_args(options).port] == container["forwardPorts"]
+    ours, passed_on = parser.parse_known_args(options)
+    assert [ours.port] == container["forwardPorts"]
+    assert passed_on == ["--ServerApp.allow_remote_access=True"]  # Codespaces forwards its own host name.
 
 
 def test_the_hooks_use_the_linter_that_the_project_pins() -> None:

@@ -2,28 +2,27 @@
 
 from __future__ import annotations
 
+import argparse
 import importlib.util
 import json
 import os
-import runpy
 import secrets
-import socket
 import sys
-import threading
-import time
 from collections.abc import Sequence
 from pathlib import Path
-from urllib.parse import urlsplit
+from urllib.parse import quote
 
 from k8scourse import __version__
 from k8scourse.course.content import content_dir
+from k8scourse.course.learner.jupyter_profile import separate_profile
 from k8scourse.course.learner.work_folder import OUTLINE_FILE, copy_course, fingerprint
-from k8scourse.course.outline import course_notebooks, outline_data, read_outline
+from k8scourse.course.outline import START_PAGE, course_notebooks, outline_data, read_outline
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
 from k8scourse.host.installation import install_hint
 
 FOLDER = "work"
+FIRST_PAGE = f"notebooks/{START_PAGE}"
 COPY_PATTERNS = {"notebooks": "**/*", "exercises": "**/*.ipynb"}
 """The folders copied for a learner, with a glob pattern for each. Task files, with their solutions, are excluded.
 
@@ -43,7 +42,7 @@ _ENCRYPTION_OPTION = "--KernelManager.transport_encryption=auto"
 """Avoids a warning from each kernel about unencrypted transport. Requires a libzmq with encryption support."""
 
 _TOKEN_ENV_VAR = "JUPYTER_TOKEN"
-"""The environment variable for JupyterLab's token. JupyterLab prints the full URL only for tokens it generated."""
+"""The environment variable for JupyterLab's token. For a token of its own, JupyterLab would print more addresses."""
 
 
 def open_lab(folder: Path = Path(FOLDER), options: Sequence[str] = ()) -> int:
@@ -57,25 +56,49 @@ def open_lab(folder: Path = Path(FOLDER), options: Sequence[str] = ()) -> int:
         return 1
     for line in sync_work_folder(folder):
         print(line)
-    _run(lab_command(folder, options), folder)
+    options = _lab_options(folder, options)
+    with separate_profile() as environment:
+        os.environ.clear()
+        os.environ.update(environment)
+        os.environ.update(lab_environment())
+        os.environ[_TOKEN_ENV_VAR] = environment.get(_TOKEN_ENV_VAR) or secrets.token_hex(24)
+        # JupyterLab reads the environment while it is imported.
+        from k8scourse.course.learner.local_server import serve
+
+        serve(options)
     return 0
 
 
-def open_in_hub(folder: Path = Path(FOLDER)) -> int:
+def open_in_hub(folder: Path = Path(FOLDER), options: Sequence[str] = ()) -> int:
     """Copy the course into *folder*, and replace this process with JupyterHub's single-user server there.
 
-    Returns 1 if that server is not installed. Raises ContentNotFoundError or OSError.
+    *options* are passed to that server. Returns 1 if it is not installed, or would not show *folder*. Raises
+    ContentNotFoundError or OSError.
     """
     if importlib.util.find_spec("jupyterhub") is None:
         print("k8scourse: --hub needs the package jupyterhub in the same environment", file=sys.stderr)
         return 1
+    folder = folder.expanduser().resolve()
+    root = Path(_hub_root(options) or folder).expanduser().resolve()
+    if not folder.is_relative_to(root):
+        remedy = f"name a working folder in there, as in: k8scourse lab --hub {root / FOLDER}"
+        print(f"k8scourse: the hub shows only {root}, and not {folder}; {remedy}", file=sys.stderr)
+        return 1
     for line in sync_work_folder(folder):
         print(line, flush=True)
-    defaults = {"JUPYTERHUB_DEFAULT_URL": f"/{_first_page(folder)}"}
-    command = [sys.executable, "-m", "jupyterhub.singleuser", f"--ServerApp.root_dir={folder.resolve()}"]
-    command += [*_encryption_options(), *_root_options()]
+    first_page = quote((folder / FIRST_PAGE).relative_to(root).as_posix())
+    environment = {**os.environ, **lab_environment(), "JUPYTERHUB_ROOT_DIR": str(root)}
+    environment.setdefault("JUPYTERHUB_DEFAULT_URL", f"/lab/tree/{first_page}")
+    options = _with_defaults(options, [*_encryption_options(), *_root_options()])
     # The hub watches and signals the process that it started.
-    os.execve(sys.executable, command, {**defaults, **os.environ, **lab_environment()})
+    os.execve(sys.executable, [sys.executable, "-m", "jupyterhub.singleuser", *options], environment)
+
+
+def _hub_root(options: Sequence[str]) -> str | None:
+    """Return the folder that the hub's administrator has chosen in `Spawner.notebook_dir` or `Spawner.args`."""
+    parser = argparse.ArgumentParser(add_help=False, allow_abbrev=False)
+    parser.add_argument("--notebook-dir", "--ServerApp.root_dir", "--NotebookApp.notebook_dir")
+    return os.environ.get("JUPYTERHUB_ROOT_DIR") or parser.parse_known_args(options)[0].notebook_dir
 
 
 def sync_work_folder(folder: Path) -> list[str]:
@@ -118,10 +141,19 @@ def original_notebooks() -> dict[str, Path]:
 
 
 def lab_command(folder: Path, options: Sequence[str] = ()) -> list[str]:
-    """Return the command that starts JupyterLab on the first chapter in *folder*."""
-    command = [sys.executable, "-m", "jupyterlab", *SETTINGS, *options, *_encryption_options()]
-    command.append(f"--LabApp.default_url=/{_first_page(folder)}")
-    return [*command, *_root_options()]
+    """Return the command that starts JupyterLab on the start page in *folder*."""
+    return [sys.executable, "-m", "jupyterlab", *_lab_options(folder, options)]
+
+
+def _lab_options(folder: Path, options: Sequence[str]) -> list[str]:
+    place = [f"--ServerApp.root_dir={folder.resolve()}", f"--LabApp.default_url=/lab/tree/{FIRST_PAGE}"]
+    return _with_defaults(options, [*SETTINGS, *place, *_encryption_options(), *_root_options()])
+
+
+def _with_defaults(options: Sequence[str], defaults: Sequence[str]) -> list[str]:
+    """Return *options* and those *defaults* that they do not set. Jupyter rejects an option that is given twice."""
+    given = {option.partition("=")[0] for option in options}
+    return [*(default for default in defaults if default.partition("=")[0] not in given), *options]
 
 
 def _root_options() -> list[str]:
@@ -135,54 +167,7 @@ def _encryption_options() -> list[str]:
     return [_ENCRYPTION_OPTION] if zmq.has("curve") else []
 
 
-def _first_page(folder: Path) -> str:
-    """Return the URL path that opens the first notebook."""
-    first = min((path.name for path in (folder / "notebooks").glob("*.ipynb")), default="")
-    return f"lab/tree/notebooks/{first}" if first else "lab"
-
-
 def lab_environment() -> dict[str, str]:
     """Return the environment variables that add the course's defaults to JupyterLab's configuration path."""
     paths = [os.environ.get("JUPYTER_CONFIG_PATH", ""), str(CONFIG)]
     return {"JUPYTER_CONFIG_PATH": os.pathsep.join(filter(None, paths))}
-
-
-def _run(command: list[str], folder: Path) -> None:
-    """Run JupyterLab in this process, so that whatever ends the process also ends the server."""
-    token = os.environ.get(_TOKEN_ENV_VAR) or secrets.token_hex(24)
-    os.environ.update({**lab_environment(), _TOKEN_ENV_VAR: token})
-    threading.Thread(target=_print_address, args=(_first_page(folder), token), daemon=True).start()
-    os.chdir(folder)
-    sys.argv = command[command.index("-m") + 1 :]
-    runpy.run_module(sys.argv[0], run_name="__main__")
-
-
-def _print_address(page: str, token: str) -> None:
-    """Wait until the server with *token* is listening, and print the URL of *page*."""
-    from jupyter_core.paths import jupyter_runtime_dir
-
-    while not (address := find_server_url(Path(jupyter_runtime_dir()), token)):
-        time.sleep(0.2)
-    print(f"The course is open at {address}{page}?token={token} (press Ctrl-C to stop)", flush=True)
-
-
-def find_server_url(folder: Path, token: str) -> str:
-    """Return the URL of the listening server that uses *token* according to the runtime files in *folder*, or ""."""
-    for path in folder.glob("jpserver-*.json"):
-        try:
-            server = json.loads(path.read_text("utf-8"))
-        except (OSError, ValueError):  # it is being written or removed
-            continue
-        # Jupyter writes the file before it opens the port.
-        if server.get("token") == token and _is_listening(server["url"]):
-            return server["url"]
-    return ""
-
-
-def _is_listening(url: str) -> bool:
-    address = urlsplit(url)
-    try:
-        socket.create_connection((address.hostname, address.port or 0), timeout=1).close()
-    except OSError:
-        return False
-    return True

@@ -4,20 +4,24 @@ import signal
 import socket
 import subprocess
 import sys
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from http.client import HTTPConnection
 from pathlib import Path
-from urllib.parse import urlsplit
+from urllib.parse import urljoin, urlsplit
+from urllib.request import urlopen
 
 import pytest
 from jupyter_server.services.config import ConfigManager
 
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner import lab
-from k8scourse.course.learner.lab import find_server_url, lab_command, lab_environment, sync_work_folder
+from k8scourse.course.learner.lab import lab_command, lab_environment, sync_work_folder
 
 
 def test_the_lab_opens_on_the_first_chapter(tmp_path: Path) -> None:
     (tmp_path / "notebooks").mkdir()
-    for name in ("03-taints-and-tolerations.ipynb", "00-start.ipynb"):
+    for name in ("00-start-Copy1.ipynb", "00-start.ipynb"):
         (tmp_path / "notebooks" / name).touch()
     assert "--LabApp.default_url=/lab/tree/notebooks/00-start.ipynb" in lab_command(tmp_path)
 
@@ -30,17 +34,69 @@ def test_jupyterlab_does_not_ask_about_its_news(monkeypatch: pytest.MonkeyPatch)
     assert defaults["@jupyterlab/apputils-extension:notification"] == {"checkForUpdates": False, "fetchNews": "false"}
 
 
-def test_the_address_is_that_of_the_server_with_the_token_once_it_listens(tmp_path: Path) -> None:
-    (tmp_path / "jpserver-1.json").write_text('{"url": "http://localhost:8888/", "token": "other"}', encoding="utf-8")
-    (tmp_path / "jpserver-2.json").write_text('{"url": "http://loc', encoding="utf-8")
-    assert find_server_url(tmp_path, "mine") == ""
-    with socket.socket() as server:
-        server.bind(("127.0.0.1", 0))
-        url = f"http://127.0.0.1:{server.getsockname()[1]}/"
-        (tmp_path / "jpserver-2.json").write_text(f'{{"url": "{url}", "token": "mine"}}', encoding="utf-8")
-        assert find_server_url(tmp_path, "mine") == ""
-        server.listen()
-        assert find_server_url(tmp_path, "mine") == url
+@contextmanager
+def started_lab(home: Path, **variables: str) -> Iterator[tuple[str, str]]:
+    """Run the command for a user with this *home*. Yield the printed address, and the one that the browser gets."""
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith(("JUPYTER", "XDG"))}
+    environment = {**inherited, "HOME": str(home), "BROWSER": "echo %s", **variables}
+    command = [sys.executable, "-m", "k8scourse", "lab", "--ip", "127.0.0.1"]
+    with subprocess.Popen(command, cwd=home, env=environment, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            printed = next(word for word in process.stdout.readline().split() if word.startswith("http"))
+            yield printed, process.stdout.readline().strip()
+        finally:
+            process.terminate()
+
+
+def read_api(printed: str, path: str) -> dict:
+    with urlopen(urlsplit(printed)._replace(path=f"/api/{path}").geturl()) as response:
+        return json.load(response)
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform != "linux", reason="it writes settings where Linux has them")
+@pytest.mark.parametrize("obstacle", ["jupyter/kernels/python3/kernel.json", "jupyter"])
+def test_personal_settings_do_not_reach_the_course(tmp_path: Path, obstacle: str) -> None:
+    personal = {
+        ".jupyter/jupyter_lab_config.py": f"c.ServerApp.root_dir = {str(tmp_path)!r}; c.IdentityProvider.token = ''",
+        ".jupyter/jupyter_server_config.json": "{",
+        "other/jupyter_server_config.py": "c.ServerApp.contents_manager_class = 'not_installed.Manager'",
+        f".local/share/{obstacle}": json.dumps({"argv": ["/removed/python"], "display_name": "Old"}),
+    }
+    for name, text in personal.items():
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(text, encoding="utf-8")
+    with started_lab(tmp_path, JUPYTER_CONFIG_PATH=str(tmp_path / "other"), JUPYTER_PREFER_ENV_PATH="0") as (url, _):
+        assert "token=" in url
+        assert read_api(url, "contents/notebooks/00-start.ipynb")["type"] == "notebook"
+        assert "ipykernel_launcher" in read_api(url, "kernelspecs/python3")["spec"]["argv"]
+    assert len(list((tmp_path / ".jupyter").iterdir())) == 2
+
+
+def redirection(url: str, user: int | None = None) -> str:
+    """Return where *url* leads for a connection that belongs to *user*."""
+    address = urlsplit(url)
+    with closing(HTTPConnection(address.netloc)) as connection:
+        os.seteuid(user or os.getuid())
+        try:
+            connection.sock = socket.socket()
+        finally:
+            os.seteuid(os.getuid())
+        connection.sock.connect((address.hostname, address.port))
+        connection.request("GET", address.path)
+        return urljoin(url, connection.getresponse().headers["Location"])
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux shows the browser's address to other users")
+def test_the_browser_gets_an_address_that_signs_in_once_and_only_this_user(tmp_path: Path) -> None:
+    with started_lab(tmp_path, JUPYTER_TOKEN="secret") as (printed, opened):
+        assert "secret" not in opened
+        if os.getuid() == 0:  # Only root can connect as someone else.
+            assert "secret" not in redirection(opened, user=4321)
+        assert redirection(opened) == printed
+        assert printed.endswith("/lab/tree/notebooks/00-start.ipynb?token=secret")
+        assert "secret" not in redirection(opened)
 
 
 @pytest.mark.skipif(not hasattr(os, "geteuid"), reason="there are user ids on Unix only")
@@ -57,7 +113,7 @@ def test_root_is_allowed_only_for_root(
 @pytest.mark.parametrize("name", ["SIGTERM", "SIGKILL"])
 def test_ending_the_command_ends_its_server(tmp_path: Path, name: str) -> None:
     command = [sys.executable, "-m", "k8scourse", "lab", str(tmp_path / "work"), "--no-browser"]
-    environment = {**os.environ, "JUPYTER_RUNTIME_DIR": str(tmp_path / "runtime")}
+    environment = {**os.environ, "JUPYTER_DATA_DIR": str(tmp_path / "jupyter")}
     with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as process:
         try:
             url = urlsplit(next(word for word in process.stdout.readline().split() if word.startswith("http")))
@@ -100,7 +156,7 @@ def test_the_lab_says_which_files_keep_the_learners_changes(course: Path, tmp_pa
     sync_work_folder(work)
     for folder in (work, course):
         (folder / "notebooks" / "00-start.ipynb").write_text(
-            json.dumps({"metadata": {"changed": str(folder)}}), encoding="utf-8"
+            json.dumps({"cells": [{"cell_type": "markdown", "source": str(folder)}]}), encoding="utf-8"
         )
     assert sync_work_folder(work) == [
         f"{work}/notebooks/00-start.ipynb was not updated because you changed it; "
