@@ -19,7 +19,7 @@ export PATH := $(CURDIR)/build/clients/bin:$(PATH)
 PLAIN_PACKAGES := $(addprefix k8scourse/,analysis course grading views widgets)
 BENCHMARKS := opening lessons tasks editor picture experiments grading nbgrader simulator
 
-.PHONY: help lab dev check test ci nightly lessons lite lint types format figures pictures lock wheel docs transfer parity bench clean
+.PHONY: help lab dev check test ci nightly lessons lite lint types messages format figures pictures lock wheel docs transfer parity bench clean
 
 help:
 	@echo "make lab         open the course in JupyterLab"
@@ -27,6 +27,8 @@ help:
 	@echo "make test        run lint, the fast tests, all notebooks and solutions, and one browser journey"
 	@echo "make nightly     run everything that .ci/run leaves out (ONLY=fuzz for one part)"
 	@echo "make lessons     run the changed lessons, write links and tables, validate the changed tasks"
+	@echo "make types       check the types of the Python, the JavaScript and the messages between them"
+	@echo "make messages    derive the page's types after changing k8scourse/messages"
 	@echo "make format      format the sources"
 	@echo "make lock        update constraints.txt and Binder's list (UPGRADE=1 for newer versions)"
 	@echo "make figures     render the diagrams from their Graphviz sources (needs Node.js)"
@@ -69,7 +71,11 @@ lint: dev
 		{ echo "$$found"; echo "These functions have a complexity above 20. Give their steps names of their own."; exit 1; }
 	@$(RUN) -m tools.checks.lint_js
 
+messages: dev
+	@$(RUN) -m tools.generate.message_types
+
 types: dev
+	@$(RUN) -m tools.generate.message_types --check
 	@$(RUN) -m pyright --pythonpath $(RUN)
 	@$(RUN) -m tools.checks.lint_js --types
 

@@ -1,3 +1,6 @@
+/** @import {RequestHeader} from "./messages.js" */
+/** @import {Buffers, Comm, CommListener, Questions, ResponseOf} from "./types.js" */
+
 const PROBE_INTERVAL_MS = 2000;
 
 let views = 0;
@@ -12,15 +15,16 @@ const page = Math.floor(performance.timeOrigin).toString(36);
  * so that a dead kernel never blocks the page.
  */
 export class Channel {
-  /** @param {any} model the anywidget model */
+  /** @param {Comm} model the anywidget model */
   constructor(model) {
     this.model = model;
     this.view = `${page}-v${++views}`;
     this.count = 0;
-    /** @type {Map<string, (answer: any) => void>} */
+    /** @type {Map<string, (answer: object | null) => void>} */
     this.open = new Map();
-    this.receive = (/** @type {any} */ message, /** @type {DataView[]} */ buffers) =>
-      this.open.get(message?.id)?.(buffers?.length ? { ...message, buffers } : message);
+    /** @type {CommListener} */
+    this.receive = (message, buffers) =>
+      this.open.get(message?.id ?? "")?.(buffers?.length ? { ...message, buffers } : message);
     model.on("msg:custom", this.receive);
   }
 
@@ -35,32 +39,45 @@ export class Channel {
   }
 
   /**
+   * @template {keyof Questions} Kind
+   * @param {Kind} kind
+   * @param {Questions[Kind][0]} content
+   * @param {number} timeout milliseconds
+   * @returns {Promise<(ResponseOf<Questions[Kind]> & {buffers?: Buffers}) | null>} the answer, or null
+   */
+  ask(kind, content, timeout = 60000) {
+    return this.exchange(kind, content, timeout);
+  }
+
+  /**
+   * Does the work of `ask`, for a caller that checks the types itself.
+   * @template {object} Answer
    * @param {string} kind
    * @param {object} content
    * @param {number} timeout milliseconds
-   * @returns {Promise<any>} the answer, or null
+   * @returns {Promise<Answer | null>}
    */
-  ask(kind, content, timeout = 60000) {
+  exchange(kind, content, timeout) {
     const id = this.next();
     return new Promise((resolve) => {
-      const finish = (/** @type {any} */ answer) => {
+      const finish = (/** @type {object | null} */ answer) => {
         clearTimeout(timer);
         clearInterval(probe);
         this.open.delete(id);
-        resolve(answer);
+        resolve(/** @type {Answer | null} */ (answer));
       };
       const timer = setTimeout(() => finish(null), timeout);
       this.open.set(id, finish);
-      const send = (/** @type {object} */ message) => {
+      const send = (/** @type {RequestHeader} */ header) => {
         try {
-          this.model.send(message);
+          this.model.send({ ...header, ...content });
         } catch {
           finish(null);
         }
       };
       // JupyterLite drops waiting messages when a cell fails, and a kernel that is shut down only makes sending fail.
-      const probe = setInterval(send, PROBE_INTERVAL_MS, { kind, id, ...content, is_repeated: true });
-      send({ kind, id, ...content });
+      const probe = setInterval(() => send({ kind, id, is_repeated: true }), PROBE_INTERVAL_MS);
+      send({ kind, id });
     });
   }
 
@@ -73,8 +90,9 @@ export class Channel {
 /**
  * Keeps at most one request in flight, then sends the newest pending value.
  * @template T
- * @param {(value: T) => Promise<any>} ask
- * @param {(answer: any) => void} show gets answers to the newest value only
+ * @template Answer
+ * @param {(value: T) => Promise<Answer | null>} ask
+ * @param {(answer: Answer) => void} show gets answers to the newest value only
  * @returns {(value: T) => void}
  */
 export function newestOnly(ask, show) {

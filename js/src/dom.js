@@ -1,3 +1,5 @@
+/** @import {Model} from "./types.js" */
+
 /** @typedef {Node | string | false | null | undefined | Children} Child Empty values are left out. */
 /** @typedef {Child[]} Children */
 /** @typedef {`aria-${string}` | `data-${string}` | "role" | "for" | "popovertarget" | "sandbox" | "style"} Attribute */
@@ -72,7 +74,7 @@ export function frame(el, name, label) {
 
 /**
  * Disables a widget and shows a notice when its kernel stops.
- * @param {any} model
+ * @param {Model} model
  * @param {HTMLElement | null} root the frame whose controls are disabled, or null if `ended` shows the notice
  * @param {() => void} [ended] called once, before the notice is shown
  * @returns {() => void} clean-up
@@ -134,3 +136,16 @@ export function replaceHtml(host, html) {
 function find(host, key) {
   return key === null ? null : host.querySelector(`[data-key="${CSS.escape(key)}"]`);
 }
+
+/**
+ * Returns the target of a key, pointer or focus event, which is always an element.
+ * @param {Event} event
+ */
+export const targetOf = (event) => /** @type {HTMLElement} */ (event.target);
+
+/**
+ * Returns the HTML elements below `parent` that match a selector.
+ * @param {ParentNode} parent
+ * @param {string} selector
+ */
+export const findAll = (parent, selector) => /** @type {HTMLElement[]} */ ([...parent.querySelectorAll(selector)]);

@@ -1,5 +1,7 @@
 // What the learner has typed in a workbench, until a kernel has it on disk. k8scourse/session/edits.py is the other side.
 
+/** @import {ErrorStatus, FileEdit} from "./messages.js" */
+
 const KEY_PREFIX = "k8scourse:edit:";
 /** How many texts that were sent without an acknowledgment are remembered. A forgotten one only causes a needless copy. */
 const MAX_UNCONFIRMED = 4;
@@ -7,18 +9,13 @@ const MAX_UNCONFIRMED = 4;
 const ABANDONED_MS = 10000;
 
 /**
- * @typedef {object} Edit The whole text of a file. It replaces the earlier edits of that file.
- * @property {string} owner The workbench to which the file belongs.
- * @property {string} path
- * @property {string} text
- * @property {string[]} bases The texts that the edit may overwrite, because it was typed on top of them.
- * @property {string} writer The page that numbered it.
- * @property {number} number
- * @property {number} time
+ * An edit replaces the earlier ones of its file. Its `owner` is the workbench to which the file belongs.
+ * @typedef {FileEdit & {owner: string, time: number}} Edit
  */
 
-/** @typedef {(edit: Edit) => Promise<{error: string} | null>} Send Resolves to null if there is no response. */
+/** @typedef {(edit: Edit) => Promise<ErrorStatus | null>} Send Resolves to null if there is no response. */
 
+/** @param {Pick<Edit, "writer" | "owner" | "path">} edit */
 const keyOf = ({ writer, owner, path }) => KEY_PREFIX + JSON.stringify([writer, owner, path]);
 
 /** The edits that are not acknowledged yet. It outlives views and kernels, and the browser's storage keeps a copy. */
@@ -66,24 +63,40 @@ export class EditQueue extends EventTarget {
     return this.#unstored.size > 0;
   }
 
-  /** Returns the text of a file's pending edit, or undefined. */
+  /**
+   * Returns the text of a file's pending edit, or undefined.
+   * @param {string} owner
+   * @param {string} path
+   */
   textOf(owner, path) {
     return this.#edits.get(this.#key(owner, path))?.text;
   }
 
-  /** Returns why an edit of a workbench could not be written, or "". */
+  /**
+   * Returns why an edit of a workbench could not be written, or "".
+   * @param {string} owner
+   */
   errorOf(owner) {
     const errors = this.pending.filter((edit) => edit.owner === owner).map((edit) => this.#errors.get(keyOf(edit)));
     return errors.find(Boolean) ?? "";
   }
 
-  /** Records that the learner has changed a file from `before` to `text`. */
+  /**
+   * Records that the learner has changed a file from `before` to `text`.
+   * @param {string} owner
+   * @param {string} path
+   * @param {string} before
+   * @param {string} text
+   */
   type(owner, path, before, text) {
     const bases = this.#edits.get(this.#key(owner, path))?.bases ?? [before];
     this.#add({ owner, path, text, bases });
   }
 
-  /** Takes over what other pages have left for a workbench. A second edit of one file waits for the next call. */
+  /**
+   * Takes over what other pages have left for a workbench. A second edit of one file waits for the next call.
+   * @param {string} owner
+   */
   adopt(owner) {
     for (const edit of this.foreign) {
       if (edit.owner !== owner || this.#edits.has(this.#key(owner, edit.path))) continue;
@@ -92,7 +105,11 @@ export class EditQueue extends EventTarget {
     }
   }
 
-  /** Returns a file's pending edit, which the caller must send and then `settle`, or undefined. */
+  /**
+   * Returns a file's pending edit, which the caller must send and then `settle`, or undefined.
+   * @param {string} owner
+   * @param {string} path
+   */
   take(owner, path) {
     const key = this.#key(owner, path);
     const edit = this.#edits.get(key);
@@ -125,6 +142,7 @@ export class EditQueue extends EventTarget {
    */
   async flush(owner, send) {
     this.adopt(owner);
+    /** @param {Edit} pending */
     const exchange = async ({ path }) => {
       const edit = /** @type {Edit} */ (this.take(owner, path));
       const response = await send(edit);
@@ -133,16 +151,25 @@ export class EditQueue extends EventTarget {
     await Promise.all(this.pending.filter((edit) => edit.owner === owner).map(exchange));
   }
 
+  /**
+   * @param {string} owner
+   * @param {string} path
+   */
   #key(owner, path) {
     return keyOf({ writer: this.#writer, owner, path });
   }
 
+  /** @param {Pick<Edit, "owner" | "path" | "text" | "bases">} typed */
   #add({ owner, path, text, bases }) {
     const edit = { owner, path, text, bases, writer: this.#writer, number: ++this.#lastNumber, time: Date.now() };
     this.#put(keyOf(edit), edit);
     this.dispatchEvent(new Event("change"));
   }
 
+  /**
+   * @param {string} key
+   * @param {Edit | undefined} edit
+   */
   #put(key, edit) {
     if (edit) this.#edits.set(key, edit);
     else this.#edits.delete(key);
@@ -150,7 +177,11 @@ export class EditQueue extends EventTarget {
     else this.#unstored.add(key);
   }
 
-  /** Returns whether it worked. The storage may be blocked or full. */
+  /**
+   * Returns whether it worked. The storage may be blocked or full.
+   * @param {string} key
+   * @param {Edit | undefined} edit
+   */
   #store(key, edit) {
     try {
       if (edit) this.#getStorage().setItem(key, JSON.stringify(edit));
@@ -162,10 +193,14 @@ export class EditQueue extends EventTarget {
   }
 }
 
-/** @returns {Edit | undefined} */
+/**
+ * @param {string | null} json
+ * @returns {Edit | undefined}
+ */
 function parseEdit(json) {
   try {
-    const edit = JSON.parse(json);
+    /** @type {Edit} */
+    const edit = JSON.parse(json ?? "");
     const texts = [edit.owner, edit.path, edit.text, edit.writer, ...edit.bases];
     return edit.bases.length > 0 && texts.every((text) => typeof text === "string") ? edit : undefined;
   } catch {

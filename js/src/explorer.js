@@ -2,16 +2,21 @@ import { Channel, newestOnly } from "./channel.js";
 import { element, frame, replaceHtml, watchKernel } from "./dom.js";
 import { grid } from "./grid.js";
 
+/** @import {ExplorerTraits, FormField} from "./messages.js" */
+/** @import {RenderContext} from "./types.js" */
+
+/** @typedef {HTMLInputElement | HTMLSelectElement} FormControl */
+
 /**
  * A form that sends each change to the kernel and shows the resulting view, summary and details.
- * @param {{model: any, el: HTMLElement}} context
+ * @param {RenderContext<ExplorerTraits>} context
  * @returns {() => void} cleanup
  */
 export function renderExplorer({ model, el }) {
   const channel = new Channel(model);
   const root = frame(el, "explorer k8s-card", model.get("title"));
   const ask = newestOnly(
-    (/** @type {object} */ values) => channel.ask("ask", values),
+    (/** @type {Record<string, string>} */ values) => channel.ask("ask", values),
     () => {},
   );
   const form = fields(channel.next(), ask);
@@ -27,7 +32,13 @@ export function renderExplorer({ model, el }) {
     cells.draw(model.get("html"), model.get("chosen") ?? []);
     replaceHtml(answer, model.get("answer"));
   };
-  const events = ["fields", "summary", "html", "answer", "chosen"].map((name) => `change:${name}`);
+  const events = /** @type {const} */ ([
+    "change:fields",
+    "change:summary",
+    "change:html",
+    "change:answer",
+    "change:chosen",
+  ]);
   for (const event of events) model.on(event, draw);
   root.append(form.node, ...(model.get("answer_first") ? [answer, summary, picture] : [summary, picture, answer]));
   draw();
@@ -48,13 +59,13 @@ export function renderExplorer({ model, el }) {
  */
 function fields(prefix, ask) {
   const node = element("div", { className: "k8s-toolbar" });
-  /** @type {Map<string, HTMLInputElement|HTMLSelectElement>} */
+  /** @type {Map<string, FormControl>} */
   const controls = new Map();
-  /** @type {Map<string, {stops: [string, string][], shown: HTMLElement}>} slider values and their label */
+  /** @type {Map<string, {stops: FormField["options"], shown: HTMLElement}>} slider values and their label */
   const sliders = new Map();
-  const controlValue = (/** @type {string} */ name, /** @type {any} */ control) =>
+  const controlValue = (/** @type {string} */ name, /** @type {FormControl} */ control) =>
     sliders.get(name)?.stops[Number(control.value)]?.[0] ?? control.value;
-  const say = (/** @type {string} */ name, /** @type {any} */ control) => {
+  const say = (/** @type {string} */ name, /** @type {FormControl} */ control) => {
     const slider = sliders.get(name);
     if (!slider) return;
     slider.shown.textContent = slider.stops[Number(control.value)][1];
@@ -67,13 +78,13 @@ function fields(prefix, ask) {
     asked = JSON.stringify(values);
     ask(values);
   };
-  const typed = (/** @type {any} */ event) => {
-    const { type, list, value } = event.target;
+  const typed = (/** @type {Event} */ event) => {
+    const { type, list, value } = /** @type {HTMLInputElement} */ (event.target);
     const taken = [...(list?.options ?? [])].some((/** @type {HTMLOptionElement} */ option) => option.value === value);
     if (type === "range") for (const [name, control] of controls) say(name, control);
     if (type === "search" || type === "range" || taken) send();
   };
-  const add = (/** @type {any} */ field) => {
+  const add = (/** @type {FormField} */ field) => {
     const id = `k8s-${field.name}-${prefix}`;
     const control = element(field.kind === "select" ? "select" : "input", { id, className: "k8s-field" });
     const label = element("label", { for: id, textContent: field.label, className: "k8s-title" });
@@ -91,7 +102,7 @@ function fields(prefix, ask) {
         node.append(element("datalist", { id: `${id}-list` }));
       }
     }
-    controls.set(field.name, /** @type {any} */ (control));
+    controls.set(field.name, control);
     return control;
   };
   node.addEventListener("input", typed);
@@ -101,10 +112,10 @@ function fields(prefix, ask) {
   });
   return {
     node,
-    update: (/** @type {any[]} */ wanted) => {
+    update: (/** @type {FormField[]} */ wanted) => {
       for (const field of wanted) {
-        const control = /** @type {any} */ (controls.get(field.name) ?? add(field));
-        offer(control.list ?? control, field.options);
+        const control = controls.get(field.name) ?? add(field);
+        offer((control instanceof HTMLInputElement && control.list) || control, field.options);
         const place = sliders.get(field.name)?.stops.findIndex(([value]) => value === field.value);
         if (control !== document.activeElement) control.value = place === undefined ? field.value : String(place);
         say(field.name, control);
@@ -115,7 +126,7 @@ function fields(prefix, ask) {
 
 /**
  * @param {HTMLSelectElement|HTMLDataListElement|HTMLInputElement} host
- * @param {[string, string][]} options
+ * @param {FormField["options"]} options
  */
 function offer(host, options) {
   if (host instanceof HTMLInputElement) return;

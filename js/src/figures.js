@@ -1,20 +1,29 @@
 import { loadChunk } from "./chunk.js";
-import { element } from "./dom.js";
+import { element, findAll } from "./dom.js";
+
+/** @import {Chunks} from "./chunk.js" */
+/** @import {Renderer} from "./types.js" */
+
+/** @typedef {{open?: boolean, extent?: number[], domain?: number[] | null, dispose?: (() => void) | void}} FigureState */
 
 /**
  * Extends a renderer so that it draws the placeholders from views/drawing/figures.py wherever they appear.
  * A placeholder keeps its text alternative if the library cannot be loaded.
- * @param {(context: {model: any, el: HTMLElement}) => () => void} render
+ * @template Traits
+ * @param {Renderer<Traits>} render
+ * @returns {Renderer<Traits>}
  */
 export function withFigures(render) {
   return ({ model, el }) => {
+    /** @type {FigureState[]} */
     const states = []; // Zoom and expansion outlive the HTML that they apply to.
     const seen = new WeakSet();
     const scan = () =>
-      el.querySelectorAll("[data-figure]").forEach(async (host, index) => {
+      findAll(el, "[data-figure]").forEach(async (host, index) => {
         if (seen.has(host)) return;
         seen.add(host);
-        const library = await loadChunk(model, host.dataset.figure).catch(() => null);
+        const name = /** @type {"charts" | "graphs"} */ (host.dataset.figure);
+        const library = await loadChunk(model, name).catch(() => null);
         if (library && el.contains(host)) draw(library, host, (states[index] ??= {}));
       });
     const observer = new MutationObserver(scan);
@@ -28,6 +37,11 @@ export function withFigures(render) {
   };
 }
 
+/**
+ * @param {Chunks["charts" | "graphs"]} library
+ * @param {HTMLElement} host
+ * @param {FigureState} state
+ */
 function draw(library, host, state) {
   const canvas = element("div", { className: `k8s-${host.dataset.figure}` });
   if (host.hasChildNodes()) {
@@ -42,5 +56,5 @@ function draw(library, host, state) {
   }
   host.prepend(canvas);
   state.dispose?.();
-  state.dispose = library.draw(canvas, JSON.parse(host.dataset.spec), state);
+  state.dispose = library.draw(canvas, JSON.parse(host.dataset.spec ?? ""), state);
 }

@@ -1,8 +1,11 @@
 import { frame, replaceHtml } from "./dom.js";
 
+/** @import {ViewTraits} from "./messages.js" */
+/** @import {RenderContext} from "./types.js" */
+
 /**
  * Displays HTML that the kernel renders.
- * @param {{model: any, el: HTMLElement}} context
+ * @param {RenderContext<ViewTraits>} context
  * @returns {() => void} cleanup
  */
 export function renderView({ model, el }) {

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from itertools import count
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
+from k8scourse.messages.editor import FileEdit
 from k8scourse.session.actions import Action
 
 if TYPE_CHECKING:
@@ -19,12 +19,11 @@ class EditReceiver:
         self._model = model
         self._last_numbers: dict[tuple[str, str], int] = {}
 
-    def receive(self, edit: Mapping[str, Any]) -> str:
+    def receive(self, edit: FileEdit) -> str:
         """Save an edit.
 
         Args:
-            edit: The `writer`, the `number` of the edit among that writer's, the `path` and the new `text` of a file,
-                and as `bases` the texts that the edit may replace. Any other text is kept in a `.bak` file.
+            edit: The new text of a file, as the page sends it.
 
         Returns:
             Why the edit is not on disk, or "" if it is.
@@ -44,7 +43,7 @@ class EditReceiver:
         model.action_log.retry()
         return model.action_log.error
 
-    def _write(self, edit: Mapping[str, Any]) -> None:
+    def _write(self, edit: FileEdit) -> None:
         model = self._model
         write = Action.from_json(["write", edit["path"], edit["text"]])
         present = self._read(write.target)

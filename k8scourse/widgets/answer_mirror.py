@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
+from k8scourse.messages.workbench import AnswerCells
 from k8scourse.session.action_log import has_work
-from k8scourse.widgets.base import Message
 from k8scourse.widgets.check_scheduler import work_signature
 
 
@@ -19,7 +19,7 @@ class AnswerMirror:
     def __init__(self, attempt: Attempt) -> None:
         self._attempt = attempt
         self._prepared_for: object = None
-        self.message: Message | None = None
+        self.message: AnswerCells | None = None
 
     @property
     def is_stale(self) -> bool:

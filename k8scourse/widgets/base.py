@@ -6,15 +6,18 @@ import threading
 import uuid
 import weakref
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Mapping, Sequence
 from contextlib import nullcontext
 from functools import cache
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypedDict, TypeVar, Unpack, cast
 
 import anywidget
 import traitlets
 from IPython.core.getipython import get_ipython
 
+from k8scourse.messages.experiment import ExperimentStart
+from k8scourse.messages.widget import BundleHeader, ChunkRequest, RequestHeader, ResponseHeader
+from k8scourse.messages.workbench import InitialState
 from k8scourse.views.drawing.figures import without_specs
 from k8scourse.widgets.bundle import bundle, bundle_id, loader, missing_bundle_note, read_chunk
 from k8scourse.widgets.requests import REQUEST_LOCK
@@ -22,9 +25,30 @@ from k8scourse.widgets.requests import REQUEST_LOCK
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
 
-Message = dict[str, Any]
+_Value = TypeVar("_Value")
+
+Handlers = Mapping[str, Any]
+"""Handlers by the kind of their request. Build it from the tables in `k8scourse.messages`, which check them."""
 
 _REMEMBERED_REQUESTS = 1000
+
+
+class Synced(traitlets.TraitType[_Value, _Value]):
+    """A trait that the page reads, such as `Synced[list[str]]([])`. Assign a new value to change it."""
+
+    def __init__(self, default: _Value | None = None) -> None:
+        super().__init__(default, allow_none=True)
+        self.tag(sync=True)
+
+
+class Traits(TypedDict, total=False):
+    """The traits that a widget can be given before the page sees it."""
+
+    html: str
+    title: str
+    answer_first: bool
+    chosen: Sequence[str]
+    initial: InitialState | ExperimentStart
 
 
 class CourseWidget(anywidget.AnyWidget):
@@ -42,7 +66,7 @@ class CourseWidget(anywidget.AnyWidget):
     _id = traitlets.Unicode("").tag(sync=True)
     html = traitlets.Unicode("").tag(sync=True)
 
-    def __init__(self, cluster: Cluster | None, **traits: Any) -> None:
+    def __init__(self, cluster: Cluster | None, **traits: Unpack[Traits]) -> None:
         self._lock = nullcontext() if cluster is None else cluster.view.lock
         if cluster is not None:
             self.cluster = cluster
@@ -60,7 +84,7 @@ class CourseWidget(anywidget.AnyWidget):
         """Render the cluster's current state."""
         raise NotImplementedError
 
-    def message_handlers(self) -> dict[str, Callable[[Message], Message | None]]:
+    def message_handlers(self) -> Handlers:
         """Return frontend message handlers by message kind. A handler's result, if not None, is sent as the
         response.
         """
@@ -94,21 +118,22 @@ class CourseWidget(anywidget.AnyWidget):
                 self._rendered_state = state
                 self.refresh()
 
-    def _receive(self, _widget: Any, message: Message, _buffers: Any) -> None:
-        if message.get("is_repeated") and message["id"] in self._received:
+    def _receive(self, _widget: Any, message: RequestHeader, _buffers: Any) -> None:
+        header: ResponseHeader = {"id": message.get("id")}
+        if message.get("is_repeated") and header["id"] in self._received:
             return
-        self._received.append(message.get("id"))
-        if message.get("kind") == "bundle":
-            self.send({"kind": "bundle"}, buffers=list(bundle()))
+        self._received.append(header["id"])
+        if message["kind"] == "bundle":
+            self.send(BundleHeader(kind="bundle"), buffers=list(bundle()))
             return
-        if message.get("kind") == "chunk":
-            self.send({"id": message.get("id")}, buffers=read_chunk(str(message.get("name"))))
+        if message["kind"] == "chunk":
+            self.send(header, buffers=read_chunk(cast("ChunkRequest", message)["name"]))
             return
-        respond = self.message_handlers().get(message.get("kind", ""))
+        respond = self.message_handlers().get(message["kind"])
         with REQUEST_LOCK, self._lock:
             response = respond(message) if respond else None
         if response is not None:
-            self.send({"id": message.get("id"), **response})
+            self.send({**header, **response})
         update_all()
 
     def _repr_mimebundle_(self, **_options: Any) -> tuple[dict[str, Any], dict[str, Any]] | None:
@@ -117,6 +142,13 @@ class CourseWidget(anywidget.AnyWidget):
         if form is not None:
             form[0]["text/html"] = without_specs(self.static_html())
         return form
+
+
+class ViewWidget(CourseWidget):
+    """A widget that only displays its `html`."""
+
+    _renderer = traitlets.Unicode("view").tag(sync=True)
+    title = traitlets.Unicode("").tag(sync=True)
 
 
 _OPEN_WIDGETS: weakref.WeakSet[CourseWidget] = weakref.WeakSet()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from functools import cache
 from importlib import resources
 
@@ -13,8 +14,9 @@ _FOLDER = resources.files("k8scourse.widgets")
 
 @cache
 def loader() -> str:
-    """Return the ES module that is embedded in every widget (under 3 KB)."""
-    return _FOLDER.joinpath("loader.js").read_text(encoding="utf-8")
+    """Return the ES module that is embedded in every widget (under 3 KB), without its JSDoc comments."""
+    source = _FOLDER.joinpath("loader.js").read_text(encoding="utf-8")
+    return re.sub(r"/\*\*.*?\*/\s*", "", source, flags=re.DOTALL)
 
 
 def bundle_id() -> str:

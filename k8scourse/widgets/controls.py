@@ -7,7 +7,8 @@ from collections.abc import Sequence
 import ipywidgets
 
 from k8scourse.course.learner.controls import Control
-from k8scourse.widgets.base import Message
+from k8scourse.messages.common import PlainText
+from k8scourse.messages.editor import BoundText, ControlDescription
 
 
 class ControlWidgets:
@@ -24,16 +25,28 @@ class ControlWidgets:
                 widget = ipywidgets.ToggleButtons(options=control.labels, index=selected)
             self._widgets.append(widget)
 
-    def describe(self) -> list[Message]:
+    def describe(self) -> list[ControlDescription]:
         """Return the `label`, the `labels` of the options, and the model's `id` for each control."""
         pairs = zip(self._controls, self._widgets, strict=True)
         return [{"label": control.label, "labels": control.labels, "id": widget.model_id} for control, widget in pairs]
 
-    def bind(self, message: Message) -> Message:
+    def bind(self, message: PlainText) -> BoundText:
         """Return the `text` of a request with its `bindings`, of which None stands for a control without a place."""
         text = str(message["text"])
         bindings = [control.bind(text) for control in self._controls]
-        return {"text": text, "bindings": [binding and binding._asdict() for binding in bindings]}
+        return {
+            "text": text,
+            "bindings": [
+                binding
+                and {
+                    "start": binding.start,
+                    "end": binding.end,
+                    "options": binding.options,
+                    "selected": binding.selected,
+                }
+                for binding in bindings
+            ],
+        }
 
     def close(self) -> None:
         """Remove the widgets from the page."""

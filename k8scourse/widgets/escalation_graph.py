@@ -10,13 +10,13 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.access import who_could_become_admin
 from k8scourse.views.access.graphs import escalations_graph
 from k8scourse.views.drawing.markup import Html, view
-from k8scourse.widgets.base import CourseWidget
+from k8scourse.widgets.base import ViewWidget
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
 
 
-class EscalationGraph(CourseWidget):
+class EscalationGraph(ViewWidget):
     """Shows the shortest privilege escalation path from each subject to cluster-admin.
 
     Example:
@@ -29,7 +29,6 @@ class EscalationGraph(CourseWidget):
         <EscalationGraph 1 path>
     """
 
-    _renderer = traitlets.Unicode("view").tag(sync=True)
     title = traitlets.Unicode("Escalation graph").tag(sync=True)
 
     def __init__(self, cluster: Cluster, *subjects: str) -> None:

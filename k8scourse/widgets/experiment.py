@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from functools import partial
 from typing import cast
 
 import traitlets
 
 from k8scourse.course.learner.experiment import Experiment, Outcome
+from k8scourse.messages.common import PlainText
+from k8scourse.messages.experiment import ExperimentStart, GoalOutcome, TryResult
+from k8scourse.messages.widget import WidgetRequests
 from k8scourse.views import language_service
 from k8scourse.views.drawing.markup import element, fragment
 from k8scourse.views.live.drawing import caption_html
-from k8scourse.widgets.base import CourseWidget, Message
+from k8scourse.widgets.base import CourseWidget, Handlers, Synced
 from k8scourse.widgets.controls import ControlWidgets
 from k8scourse.widgets.live_picture import LivePicture
 from k8scourse.widgets.panels import find_panels
@@ -22,8 +23,7 @@ class ExperimentWidget(CourseWidget):
     """Plays an experiment after each change. The text is the only state, so each request brings it along."""
 
     _renderer = traitlets.Unicode("experiment").tag(sync=True)
-    initial = traitlets.Dict().tag(sync=True)
-    """The texts, the controls and the first try, from which a view can be drawn without a request."""
+    initial = Synced[ExperimentStart]()
 
     def __init__(self, experiment: Experiment) -> None:
         self.experiment = experiment
@@ -31,8 +31,8 @@ class ExperimentWidget(CourseWidget):
         self._panel_names = [goal.get("panel", raw["panels"][0]) for goal in raw["goals"]]
         self._pictures = {name: self._picture(name) for name in dict.fromkeys(self._panel_names)}
         self._controls = ControlWidgets(experiment.controls, experiment.text)
-        start = {"text": experiment.text}
-        initial = {
+        start: PlainText = {"text": experiment.text}
+        initial: ExperimentStart = {
             "question": experiment.task.title,
             "situation": caption_html(experiment.instance.text),
             "takeaway": caption_html(raw.get("takeaway", "")),
@@ -61,9 +61,9 @@ class ExperimentWidget(CourseWidget):
         question = element("b", f"Experiment: {self.experiment.task.title}")
         return fragment(element("p", question), element("p", caption_html(self.experiment.instance.text)))
 
-    def message_handlers(self) -> dict[str, Callable[[Message], Message | None]]:
-        questions = {kind: partial(self._ask_language_service, kind) for kind in language_service.HANDLERS}
-        return {**questions, "bind": self._controls.bind, "play": self._play}
+    def message_handlers(self) -> Handlers:
+        questions = language_service.handlers(self.experiment.start.fork)
+        return {**questions, **WidgetRequests(bind=self._controls.bind, play=self._play)}
 
     def close(self) -> None:
         if hasattr(self, "_controls"):  # Also called if the constructor failed.
@@ -77,22 +77,19 @@ class ExperimentWidget(CourseWidget):
         picture.stop_updates()
         return picture
 
-    def _ask_language_service(self, kind: str, message: Message) -> Message:
-        return language_service.HANDLERS[kind](self.experiment.start.fork(), message)
-
-    def _play(self, message: Message) -> Message:
+    def _play(self, message: PlainText) -> TryResult:
         text = str(message["text"])
         result = self.experiment.play(text)
         outcomes = list(map(self._describe_outcome, result.outcomes, self._panel_names))
         return {"text": text, "problem": result.problem, "outcomes": outcomes}
 
-    def _describe_outcome(self, outcome: Outcome, panel_name: str) -> Message:
+    def _describe_outcome(self, outcome: Outcome, panel_name: str) -> GoalOutcome:
         amount, curve = outcome.measurement or ("", None)
         moments = [(moment.caption, moment.cluster) for moment in outcome.moments]
         return {
             "is_met": outcome.is_met,
             "sentence": caption_html(outcome.sentence),
             "amount": amount,
-            "curve": curve and curve._asdict(),
+            "curve": curve and {"label": curve.label, "values": curve.values, "ends": curve.ends, "last": curve.last},
             "steps": self._pictures[panel_name].frames_of(moments),
         }

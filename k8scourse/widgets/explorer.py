@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from abc import abstractmethod
-from collections.abc import Callable, Iterable
-from typing import TYPE_CHECKING, TypedDict
+from collections.abc import Iterable, Sequence
+from typing import TYPE_CHECKING, Unpack
 
 import traitlets
 
-from k8scourse.widgets.base import CourseWidget, Message
+from k8scourse.messages.common import Empty
+from k8scourse.messages.widget import CellRequest, FieldKind, FormField, WidgetRequests
+from k8scourse.widgets.base import CourseWidget, Handlers, Synced, Traits
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
@@ -16,19 +18,7 @@ if TYPE_CHECKING:
 ALL_NAMESPACES_OPTION = ["", "the whole cluster"]
 
 
-class FormField(TypedDict):
-    """One field of the form."""
-
-    name: str
-    label: str
-    kind: str
-    """The input type: select, text (with suggestions), search (text that updates on each keystroke), or range."""
-    value: str
-    options: list[list[str]]
-    """The [value, label] pair for each option."""
-
-
-def field(name: str, label: str, kind: str, value: str, options: Iterable[list[str]] = ()) -> FormField:
+def field(name: str, label: str, kind: FieldKind, value: str, options: Iterable[list[str]] = ()) -> FormField:
     """Create a form field. For a select field, *value* is added to the options if it is missing."""
     chosen = list(options)
     if kind == "select" and all(value != one[0] for one in chosen):
@@ -46,7 +36,7 @@ class Explorer(CourseWidget):
 
     _renderer = traitlets.Unicode("explorer").tag(sync=True)
     title = traitlets.Unicode("").tag(sync=True)
-    fields = traitlets.List().tag(sync=True)
+    fields = Synced[Sequence[FormField]]([])
     summary = traitlets.Unicode("").tag(sync=True)
     """The outcome in one line."""
     answer = traitlets.Unicode("").tag(sync=True)
@@ -54,7 +44,7 @@ class Explorer(CourseWidget):
     answer_first = traitlets.Bool(False).tag(sync=True)
     """Whether to show `answer` between the form and the view."""
 
-    def __init__(self, cluster: Cluster, form: dict[str, str], **traits: object) -> None:
+    def __init__(self, cluster: Cluster, form: dict[str, str], **traits: Unpack[Traits]) -> None:
         self._form_values = form
         super().__init__(cluster, **traits)
 
@@ -64,10 +54,10 @@ class Explorer(CourseWidget):
     def static_html(self) -> str:
         return self.answer + self.html if self.answer_first else self.html + self.answer
 
-    def message_handlers(self) -> dict[str, Callable[[Message], Message | None]]:
-        return {"ask": self._handle_form_change}
+    def message_handlers(self) -> Handlers:
+        return WidgetRequests(ask=self._handle_form_change)
 
-    def _handle_form_change(self, message: Message) -> Message:
+    def _handle_form_change(self, message: dict[str, str]) -> Empty:
         self._form_values = {name: str(message.get(name, value)).strip() for name, value in self._form_values.items()}
         self.refresh()
         return {}
@@ -80,16 +70,16 @@ class Explorer(CourseWidget):
 class CellExplorer(Explorer):
     """An explorer with a table whose selected cell is explained. Subclasses implement `_reason`."""
 
-    chosen = traitlets.List().tag(sync=True)
+    chosen = Synced[Sequence[str]]([])
     """The row and column of the selected cell. Empty if no cell is selected."""
 
     @abstractmethod
     def _reason(self) -> str: ...
 
-    def message_handlers(self) -> dict[str, Callable[[Message], Message | None]]:
-        return {**super().message_handlers(), "choose": self._handle_cell_selection}
+    def message_handlers(self) -> Handlers:
+        return {**super().message_handlers(), **WidgetRequests(choose=self._handle_cell_selection)}
 
-    def _handle_cell_selection(self, message: Message) -> Message:
+    def _handle_cell_selection(self, message: CellRequest) -> Empty:
         self.chosen = [str(message["row"]), str(message["column"])]
         self.answer = self._reason()
         return {}

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
+
+from k8scourse.messages.picture import Traffic
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
@@ -24,7 +26,7 @@ class Marks(NamedTuple):
     met: frozenset[str] = frozenset()
     need_page: frozenset[str] = frozenset()
 
-    def beside(self, traffic: dict[str, Any] | None) -> list[str]:
+    def beside(self, traffic: Traffic | None) -> list[str]:
         """Return the marks of a frame in which the visitors have the given results."""
         has_outage = traffic is not None and not traffic["is_answered"]
         if has_outage and self.need_page:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.messages.picture import Traffic
 from k8scourse.views.live.layers import LayerSceneBuilder
 from k8scourse.views.live.scene import Objects
-from k8scourse.widgets.base import Message
 from k8scourse.widgets.live_picture import LivePicture
 
 
@@ -28,7 +28,7 @@ class LayerStack(LivePicture):
     def __repr__(self) -> str:
         return f"<LayerStack {pluralize(len(self._scene.levels), 'stage')}>"
 
-    def _traffic(self, objects: Objects, time: int, *, is_result: bool) -> Message | None:
+    def _traffic(self, objects: Objects, time: int, *, is_result: bool) -> Traffic | None:
         # Where an image is only built, the visitors say nothing about it.
         is_deployed = not all(map(is_system, self.cluster.view.informers.list("deployments.apps")))
         return super()._traffic(objects, time, is_result=is_result) if is_deployed else None

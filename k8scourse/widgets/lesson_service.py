@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
@@ -14,8 +13,32 @@ from k8scourse.course.learner.cell_history import Cell, CellHistory
 from k8scourse.course.learner.cluster_magics import ClusterMagics
 from k8scourse.course.learner.lesson_folder import LessonFolder
 from k8scourse.course.learner.magics import CourseMagics
-from k8scourse.course.learner.ordered_requests import Message, OrderedRequests
+from k8scourse.course.learner.ordered_requests import OrderedRequests
 from k8scourse.course.learner.task_card import TaskCard
+from k8scourse.messages.common import Empty, ErrorStatus
+from k8scourse.messages.editor import ChangedLines, ChangesRequest, Diagnostics, DraftRequest
+from k8scourse.messages.lesson import (
+    AssistRequest,
+    AssistRequests,
+    CardRequest,
+    CellPlan,
+    ClusterStatus,
+    Displayed,
+    ExperimentState,
+    LessonRequests,
+    Opened,
+    OpenRequest,
+    PlanRequest,
+    PredictionRequest,
+    ReportBody,
+    ReportRequest,
+    TargetEditRequest,
+    TargetRequest,
+    TransferRequest,
+    WarmUpRequest,
+    WarmUpTaskRequest,
+)
+from k8scourse.messages.transfer import NameRequest
 from k8scourse.session.action_log import ActionLog
 from k8scourse.widgets.requests import REQUEST_LOCK
 
@@ -47,15 +70,15 @@ class LessonService:
         """Serve a comm that a page has opened."""
         requests = OrderedRequests(self.perform)
 
-        def respond(message: Message) -> None:
+        def respond(message: dict[str, Any]) -> None:
             if (response := requests.respond(message["content"]["data"])) is not None:
                 channel.send(response)
 
         channel.on_msg(respond)
 
-    def perform(self, kind: str, request: Message) -> Message:
+    def perform(self, kind: str, request: object) -> object:
         """Return the result of a request. Raises UsageError if it names something that does not exist."""
-        handlers: dict[str, Callable[[Message], Message]] = {
+        handlers: LessonRequests = {
             "open": self._open,
             "plan": self._plan,
             "follow": self._follow,
@@ -151,7 +174,7 @@ class LessonService:
 
     # Requests
 
-    def _open(self, request: Message) -> Message:
+    def _open(self, request: OpenRequest) -> Opened:
         """Take a page into use. Its lesson starts, unless it is already running here."""
         self._client = request["client"]
         is_new = request["notebook"] != self._notebook
@@ -164,24 +187,25 @@ class LessonService:
                 self._cells.start(request.get("setup"))
         if handout := request.get("handout"):
             self._course.select_handout(handout)
-        if answers := request.get("answers"):
+        if "exercise" in request and (answers := request.get("answers")):
             self._course.recover_answer(request["exercise"], answers)
         return {"is_new": is_new}
 
-    def _plan(self, request: Message) -> Message:
+    def _plan(self, request: PlanRequest) -> CellPlan:
         if (workbench := self._lesson_workbench) is not None:
             action_log = workbench.model.action_log
             lines = workbench.model.session.successful_lines
             counted_action_log, count = self._counted_lines
             self._cells.add_typed(lines[count:] if action_log is counted_action_log else lines)
             self._counted_lines = action_log, len(lines)
-        return self._cells.plan([Cell(cell["id"], cell["source"]) for cell in request["cells"]])._asdict()
+        plan = self._cells.plan([Cell(cell["id"], cell["source"]) for cell in request["cells"]])
+        return {"missing": plan.missing, "failed": plan.failed}
 
-    def _follow(self, _request: Message) -> Message:
+    def _follow(self, _request: Empty) -> ClusterStatus:
         """Say whether a cell has replaced the cluster that the lesson's workbench shows."""
         return {"has_new_cluster": self._lesson.find_cluster() is not None and self._lesson_workbench is None}
 
-    def _card(self, request: Message) -> Message:
+    def _card(self, request: CardRequest) -> Displayed:
         """Render the card of a `task`, or else the review."""
         if target := request.get("task"):
             card = TaskCard(target, *self._course.task(self._course.select(target)), has_text=True)
@@ -189,18 +213,18 @@ class LessonService:
             card = self._ipython.run_line_magic("review", "")
         return {"data": self._ipython.display_formatter.format(card)[0]}
 
-    def _show_workbench(self, request: Message) -> Message:
+    def _show_workbench(self, request: TargetRequest) -> Displayed:
         data, _ = self.workbench(request["target"])._repr_mimebundle_() or ({}, {})
         return {"data": data}
 
-    def _show_experiment(self, request: Message) -> Message:
+    def _show_experiment(self, request: NameRequest) -> Displayed:
         if self._shown_experiment is not None:
             self._shown_experiment.close()  # The page has been reloaded.
         self._shown_experiment = self.experiment(request["name"])
         data, _ = self._shown_experiment._repr_mimebundle_() or ({}, {})
         return {"data": data}
 
-    def _save_edit(self, request: Message) -> Message:
+    def _save_edit(self, request: TargetEditRequest) -> ErrorStatus:
         target = request["target"]
         if target in ("", "sandbox"):
             model = self.workbench(target).model
@@ -208,38 +232,43 @@ class LessonService:
             model = self._course.attempt(self._course.select(target))
         return {"error": model.edits.receive(request["edit"])}
 
-    def _save_logs(self, _request: Message) -> Message:
+    def _save_logs(self, _request: Empty) -> ErrorStatus:
         """Write what is only in memory, also for tasks that the learner has left. Return the `error` if that fails."""
         models = [*self._course.attempts, *(workbench.model for workbench in self._workbenches.values())]
         for model in models:
             model.action_log.retry()
         return {"error": next((model.action_log.error for model in models if model.action_log.error), "")}
 
-    def _assist(self, request: Message) -> Message:
+    def _assist(self, request: AssistRequest) -> object:
         """Answer the editor of a cell. The `draft` of a manifest is previewed in the lesson's picture."""
-        from k8scourse.views.language_service import HANDLERS
+        from k8scourse.views import language_service
 
-        question = request["question"]
         cluster = self._lesson.find_cluster() or self._default_cluster
-        if "earlier" in request and isinstance(cluster.workspace, LessonFolder):
-            request["earlier"][:0] = cluster.workspace.starting_files.items()
-        with cluster.view.lock:
-            if question != "draft":
-                return HANDLERS[question](cluster, request)
+
+        def changes(file: ChangesRequest) -> ChangedLines:
+            if isinstance(cluster.workspace, LessonFolder):
+                file["earlier"][:0] = cluster.workspace.starting_files.items()
+            return language_service.changes(file)
+
+        def draft(file: DraftRequest) -> Diagnostics:
             if (workbench := self._lesson_workbench) is None:
-                return HANDLERS["lint"](cluster, request)
-            return workbench.preview(request["path"], request["text"])
+                return language_service.lint(cluster, {**file})
+            return workbench.preview(file["path"], file["text"])
+
+        handlers: AssistRequests = {**language_service.handlers(lambda: cluster), "changes": changes, "draft": draft}
+        with cluster.view.lock:
+            return handlers[request["question"]](request)
 
     @cached_property
     def _default_cluster(self) -> Cluster:
         """Provides schemas until the notebook has a cluster."""
         return Cluster.from_config({"nodes": 1, "addons": ["keda"]})
 
-    def _record_prediction(self, request: Message) -> Message:
+    def _record_prediction(self, request: PredictionRequest) -> Empty:
         self._course.record_prediction(request["question"], request["options"], is_right=request["isRight"] is True)
         return {}
 
-    def _warm_up(self, request: Message) -> Message:
+    def _warm_up(self, request: WarmUpRequest) -> Empty:
         """Prepare a kernel that is waiting for its notebook, whose `%lesson` line has the arguments `lesson`."""
         for module in ("sandbox_workbench", "task_workbench", "live_picture", "experiment"):
             import_without_gc(f"k8scourse.widgets.{module}")
@@ -250,7 +279,7 @@ class LessonService:
             self._lesson.prepare_lesson(request["lesson"])
         return {}
 
-    def _warm_up_task(self, request: Message) -> Message:
+    def _warm_up_task(self, request: WarmUpTaskRequest) -> Empty:
         """Simulate a task's starting state while the learner reads, and open nothing."""
         from k8scourse.course.checking.starting_state import starting_state
 
@@ -259,7 +288,7 @@ class LessonService:
         starting_state(task, task.instance(variant))
         return {}
 
-    def _report(self, request: Message) -> Message:
+    def _report(self, request: ReportRequest) -> ReportBody:
         """Return the kernel's part of a problem report. If the page has lost its kernel, this is a new one."""
         from k8scourse.course.learner.problem_report import collect
         from k8scourse.course.learner.problem_report.file_format import Report, format_report
@@ -268,22 +297,23 @@ class LessonService:
 
         if handout := request.get("handout"):
             self._course.select_handout(handout)
+        experiment: ExperimentState | None = request.get("experiment")
         if request.get("target") == "sandbox":
             report = Report({"Sandbox": "open"}, ActionLog(Progress().folder / LOG_FILE).actions)
-        elif request.get("target"):
-            name = self._course.select(request["target"])
+        elif target := request.get("target"):
+            name = self._course.select(target)
             report = collect.task_report(*self._course.task(name), self._course.action_log(name))
-        elif experiment := request.get("experiment"):
+        elif experiment:
             report = collect.experiment_report(experiment["name"], experiment.get("text"))
-        elif request.get("lesson") and self._notebook:
-            report = collect.lesson_report(request["lesson"], [*self._cell_runs, self._after_terminal("")])
+        elif (lesson := request.get("lesson")) and self._notebook:
+            report = collect.lesson_report(lesson, [*self._cell_runs, self._after_terminal("")])
         else:
             report = Report()
         return {"text": format_report(report), "contents": collect.describe_contents(report)}
 
-    def _transfer(self, request: Message) -> Message:
+    def _transfer(self, request: TransferRequest) -> object:
         from k8scourse.course.learner.replies import REPLIES
 
         if request["action"] not in REPLIES:
             raise UsageError("this page is older than the course: reload it")
-        return REPLIES[request["action"]](**request["arguments"])
+        return REPLIES[request["action"]](request["arguments"])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from copy import copy
 from typing import TYPE_CHECKING
 
@@ -14,6 +14,19 @@ from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.duration import SECOND, human_duration
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.messages.common import Empty, HtmlText
+from k8scourse.messages.picture import (
+    DetailsRequest,
+    FocusRequest,
+    Frame,
+    Lead,
+    PresentFrame,
+    PreviewFrame,
+    RecordedTest,
+    StoryStep,
+    Traffic,
+)
+from k8scourse.messages.widget import WidgetRequests
 from k8scourse.simulation.state_log import Moment
 from k8scourse.views.drawing.markup import Html, element, fragment
 from k8scourse.views.live.details import details
@@ -26,7 +39,7 @@ from k8scourse.views.live.roles import RoleSceneBuilder
 from k8scourse.views.live.scene import Caption, Objects, Scene, SceneBuilder
 from k8scourse.views.live.story import Step, before_last_command, objects_at, steps_since
 from k8scourse.views.live.traffic import Audience, shows_result
-from k8scourse.widgets.base import CourseWidget, Message
+from k8scourse.widgets.base import CourseWidget, Handlers, Synced
 from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
 
 if TYPE_CHECKING:
@@ -73,14 +86,11 @@ class LivePicture(CourseWidget):
 
     _builder_type: type[SceneBuilder] = SceneBuilder
     _renderer = traitlets.Unicode("picture").tag(sync=True)
-    story = traitlets.List().tag(sync=True)
-    """The steps since the last command. Each has a `number`, a `caption`, the `keys` to highlight, and a frame."""
-    test = traitlets.Dict().tag(sync=True)
-    """What the last Check, test or success plays: its `number`, the `steps` on a copy, and whether it `stays` there."""
-    present = traitlets.Dict().tag(sync=True)
-    """The frame for the present: its `scene` as HTML, its `traffic`, its time in `seconds`, and the goals `met`."""
-    preview = traitlets.Dict().tag(sync=True)
-    """The frame and the `caption` for a manifest that is not applied yet, or nothing."""
+    story = Synced[Sequence[StoryStep]]([])
+    """The steps since the last command."""
+    test = Synced[RecordedTest | None](None)
+    present = Synced[PresentFrame]({"scene": "", "traffic": None, "flows": [], "met": None})
+    preview = Synced[PreviewFrame | None](None)
 
     def __init__(
         self, cluster: Cluster, *, has_history: bool = True, hides_causes: bool = False, fields: Collection[str] = ()
@@ -97,7 +107,7 @@ class LivePicture(CourseWidget):
         self._trouble: Mapping[str, tuple[str, str]] = {}
         self._has_looked = False
         self._marks = Marks()
-        self._previewed: tuple[Preview, Message] | None = None
+        self._previewed: tuple[Preview, PreviewFrame] | None = None
         self._tested: dict[int, tuple[Cluster, SceneBuilder, Scene]] = {}
         super().__init__(cluster)
 
@@ -139,7 +149,7 @@ class LivePicture(CourseWidget):
         for caption in self._told(Caption(restore.symptom, cause=restore.cause) for restore in restores[:1]):
             story.append(self._numbered(present, caption))
         story += self._captions_from_visitors(present)
-        self._heading_html = present["heading"]
+        self._heading_html = self._heading(cluster.view.api_problem)
         with self.hold_sync():
             self.story = story[-MAX_STORY_LENGTH:]
             self.present = {**present, "invitation": self._builder.invitation}
@@ -152,7 +162,7 @@ class LivePicture(CourseWidget):
     def show_marks(self, marks: Marks) -> None:
         """Change the goals that are ticked in the present."""
         self._marks = marks
-        if "met" in self.present:
+        if self.present["met"] is not None:
             self.present = {**self.present, "met": marks.beside(self.present["traffic"])}
 
     def play(self, tests: Sequence[PlayedTest], marks: Marks, *, stays: bool, is_on_new_cluster: bool) -> None:
@@ -167,12 +177,12 @@ class LivePicture(CourseWidget):
         is_success = SOLVED in marks.met - self._marks.met
         place = "a new cluster with your files" if is_on_new_cluster else "a copy of your cluster"
         # A test may break its copy on purpose, which takes no tick from the learner's cluster.
-        ticked = frozenset(self.present["met"])
+        ticked = frozenset(self.present["met"] or ())
         self._tested.clear()
-        steps = []
+        steps: list[StoryStep] = []
         for test in tests:
             steps += self._test_steps(test, place, ticked | test.settled)
-            ticked = frozenset(steps[-1]["met"])
+            ticked = frozenset(steps[-1]["met"] or ())
         if steps and stays:
             steps[-1]["met"] = sorted(ticked.union(marks.beside(steps[-1]["traffic"])))
         lead = _lead_of_success(self.story, steps) if is_success else None
@@ -181,14 +191,14 @@ class LivePicture(CourseWidget):
             self.test = {"number": self._step_count, "steps": steps, "stays": stays, "lead": lead}
             self.show_marks(marks)
 
-    def frames_of(self, moments: Sequence[tuple[str, Cluster]]) -> list[Message]:
+    def frames_of(self, moments: Sequence[tuple[str, Cluster]]) -> list[StoryStep]:
         """Return a step for each caption and copy of the cluster, with its scene as `text`. Nothing is played."""
         builder = self._builder.fork()
-        steps = []
+        steps: list[StoryStep] = []
         for caption, cluster in moments:
             list(builder.observe(cluster))
             scene, frame = self._frame_of_copy(builder, cluster, Marks())
-            steps.append(self._numbered(frame, Caption(caption)) | {"text": to_text(scene)})
+            steps.append({**self._numbered(frame, Caption(caption)), "text": to_text(scene)})
         return steps
 
     def show_preview(self, preview: Preview | None, *, is_outdated: bool = False) -> None:
@@ -200,7 +210,7 @@ class LivePicture(CourseWidget):
         """
         if preview is None or not preview.edits or not self._builder.has_preview:
             self._previewed = None
-            self.preview = {}
+            self.preview = None
             return
         if self._previewed is None or self._previewed[0] is not preview:
             self._previewed = preview, self._preview_frame(preview)
@@ -213,20 +223,21 @@ class LivePicture(CourseWidget):
     def static_html(self) -> str:
         return still_html(self._scene, self._heading_html)
 
-    def message_handlers(self) -> dict[str, Callable[[Message], Message | None]]:
-        return {"details": self._details, "focus": self._focus}
+    def message_handlers(self) -> Handlers:
+        return WidgetRequests(details=self._details, focus=self._focus)
 
-    def _focus(self, message: Message) -> Message:
+    def _focus(self, message: FocusRequest) -> Empty:
         self._builder.focus_on(str(message["name"]))
         self.refresh()
-        if self._previewed:
+        if self._previewed and self.preview:
             preview = self._previewed[0]
             self._previewed = None
             self.show_preview(preview, is_outdated=self.preview["is_outdated"])
         return {}
 
-    def _details(self, message: Message) -> Message:
-        cluster, builder, scene = self._tested.get(message.get("step", 0), (self.cluster, self._builder, self._scene))
+    def _details(self, message: DetailsRequest) -> HtmlText:
+        step = message.get("step", 0)
+        cluster, builder, scene = self._tested.get(step, (self.cluster, self._builder, self._scene))
         if message.get("is_preview") and self._previewed:
             cluster = self._previewed[0].cluster
             builder, scene, _ = self._preview_scene(cluster)
@@ -238,7 +249,7 @@ class LivePicture(CourseWidget):
         keys = [key for caption in self._told(builder.observe(fork)) for key in caption.keys]
         return builder, self._disclosure.scene(builder.scene_at(fork, builder.objects_of(fork), fork.now)), keys
 
-    def _preview_frame(self, preview: Preview) -> Message:
+    def _preview_frame(self, preview: Preview) -> PreviewFrame:
         fork = preview.cluster
         builder, scene, affected = self._preview_scene(fork)
         written = [write.key for write in preview.writes if not write.key.startswith("Node/")]
@@ -247,14 +258,15 @@ class LivePicture(CourseWidget):
             "traffic": self._shown_traffic(scene, traffic),
             "scene": Drawing(is_interactive=True, previewed={*affected, *written}).html(scene),
             "caption": caption_html(preview_caption(self.cluster, preview, self._scene, scene)),
+            "is_outdated": False,
         }
 
-    def _new_story(self) -> list[Message]:
+    def _new_story(self) -> list[StoryStep]:
         self._builder.begin_story()
         self._command_time = None
         return []
 
-    def _continued_story(self, marks: Marks, recorded: Sequence[tuple[Moment, Caption]]) -> list[Message]:
+    def _continued_story(self, marks: Marks, recorded: Sequence[tuple[Moment, Caption]]) -> list[StoryStep]:
         """Return the story with the steps that the history has gained. A command begins a new one."""
         cluster = self.cluster
         told = [step["cause"] for step in self.story]
@@ -279,7 +291,7 @@ class LivePicture(CourseWidget):
             steps.append(Step(caption.text, list(caption.keys), end, objects, False, caption.cause, True))
         return story + self._frames(sorted(steps, key=lambda step: step.time), marks)
 
-    def _with_observations(self, story: list[Message], objects: Objects) -> list[Message]:
+    def _with_observations(self, story: list[StoryStep], objects: Objects) -> list[StoryStep]:
         """Add the steps that no history holds, such as those of a build."""
         was_empty = story[-1:] != self.story[-1:] and self._scene_of(objects, self.cluster.now).is_empty
         for caption in self._told(self._builder.observe(self.cluster)):
@@ -291,16 +303,16 @@ class LivePicture(CourseWidget):
             story = [step] if caption.is_command else [*story, step]
         return story
 
-    def _present_frame(self, scene: Scene, objects: Objects) -> Message:
+    def _present_frame(self, scene: Scene, objects: Objects) -> Frame:
         now = self.cluster.now
         frame = self._frame(scene, self._traffic(objects, now, is_result=True), now, self._marks)
-        return frame | {"heading": self._heading(self.cluster.view.api_problem)}
+        return {**frame, "heading": self._heading(self.cluster.view.api_problem)}
 
-    def _test_steps(self, test: PlayedTest, place: str, ticked: frozenset[str]) -> list[Message]:
+    def _test_steps(self, test: PlayedTest, place: str, ticked: frozenset[str]) -> list[StoryStep]:
         """Return the frames of a test. If it passes, the last of them adds its goal to those that are *ticked*."""
         builder = self._builder.fork()
         banner = caption_html(f"**{test.goal.test or 'The result'}** · on {place}")
-        steps = []
+        steps: list[StoryStep] = []
         for index, (caption, cluster) in enumerate(test.moments):
             is_last = index + 1 == len(test.moments)
             changes = list(self._told(builder.observe(cluster)))
@@ -317,17 +329,17 @@ class LivePicture(CourseWidget):
             step["awaited"] = [] if is_last or (test.goal.id in ticked and not test.failure) else [test.goal.id]
             step["since"] = test.started // SECOND
             self._tested[step["number"]] = cluster, builder, scene
-            steps.append(step | {"banner": banner, "is_main": True})
+            steps.append({**step, "banner": banner, "is_main": True})
         return steps
 
-    def _frame_of_copy(self, builder: SceneBuilder, cluster: Cluster, marks: Marks) -> tuple[Scene, Message]:
+    def _frame_of_copy(self, builder: SceneBuilder, cluster: Cluster, marks: Marks) -> tuple[Scene, Frame]:
         """Return the scene and the frame of a copy of the cluster, which *builder* has observed."""
         objects = builder.objects_of(cluster)
         scene = self._disclosure.scene(builder.scene_at(cluster, objects, cluster.now))
         frame = self._frame(scene, self._traffic_on(cluster, objects), cluster.now, marks)
-        return scene, frame | {"heading": self._heading(cluster.view.api_problem)}
+        return scene, {**frame, "heading": self._heading(cluster.view.api_problem)}
 
-    def _frames(self, steps: list[Step], marks: Marks) -> list[Message]:
+    def _frames(self, steps: list[Step], marks: Marks) -> list[StoryStep]:
         """Return the frames on the way to the present, which has *marks*."""
         scenes = []
         for step in steps:
@@ -337,7 +349,7 @@ class LivePicture(CourseWidget):
         throughout = marks._replace(met=marks.met & self._marks.met)
         earlier = steps[0].objects if steps else {}
         results = {step.time: step for step in steps}
-        frames = []
+        frames: list[StoryStep] = []
         for index, step in enumerate(steps):
             is_last = index + 1 == len(steps)
             is_result = step is results[step.time]
@@ -349,24 +361,24 @@ class LivePicture(CourseWidget):
             caption = Caption(step.caption, step.keys, step.is_command, step.cause)
             if step.is_command or self._command_time is None:
                 self._command_time = step.time
-            frames.append(self._numbered(frame, caption, step.time - self._command_time) | {"is_main": step.is_main})
+            frames.append({**self._numbered(frame, caption, step.time - self._command_time), "is_main": step.is_main})
             if is_result:
                 earlier = step.objects
                 frames += self._captions_from_visitors(frame)
         return frames
 
-    def _traffic(self, objects: Objects, time: int, *, is_result: bool) -> Message | None:
+    def _traffic(self, objects: Objects, time: int, *, is_result: bool) -> Traffic | None:
         traffic = self._audience.at(self.cluster, objects, time, is_result=is_result)
         return traffic and self._disclosure.traffic(traffic)
 
-    def _traffic_on(self, fork: BaseCluster, objects: Objects) -> Message | None:
+    def _traffic_on(self, fork: BaseCluster, objects: Objects) -> Traffic | None:
         traffic = self.present["traffic"] and copy(self._audience).at(fork, objects, fork.now)
         return traffic and self._disclosure.traffic(traffic)
 
     def _told(self, captions: Iterable[Caption]) -> Iterator[Caption]:
         return filter(None, map(self._disclosure.told, captions))
 
-    def _captions_from_visitors(self, frame: Message) -> list[Message]:
+    def _captions_from_visitors(self, frame: Frame) -> list[StoryStep]:
         """Return a step for each new way in which requests fail, or one if they work again. No object shows this."""
         traffic = frame["traffic"]
         if traffic is None:
@@ -376,9 +388,9 @@ class LivePicture(CourseWidget):
         captions = [Caption(text, cause=cause) for key, (text, cause) in self._trouble.items() if key not in earlier]
         if earlier and not (self._trouble or traffic["error"]):
             captions = [Caption("The **visitors** now get the page.")]
-        return [self._numbered(frame, caption) | {"is_main": True} for caption in captions]
+        return [{**self._numbered(frame, caption), "is_main": True} for caption in captions]
 
-    def _numbered(self, frame: Message, caption: Caption, delay: int = 0) -> Message:
+    def _numbered(self, frame: Frame, caption: Caption, delay: int = 0) -> StoryStep:
         """Return a step of the story. *delay* is the virtual time since the command, in nanoseconds."""
         self._step_count += 1
         cause = caption.cause
@@ -399,17 +411,17 @@ class LivePicture(CourseWidget):
     def _scene_of(self, objects: Objects, time: int) -> Scene:
         return self._disclosure.scene(self._builder.scene_at(self.cluster, objects, time))
 
-    def _frame(self, scene: Scene, traffic: Message | None, time: int, marks: Marks) -> Message:
+    def _frame(self, scene: Scene, traffic: Traffic | None, time: int, marks: Marks) -> Frame:
         """Return everything that the window shows of one cluster at one *time*, in nanoseconds."""
         return {
             "scene": Drawing(is_interactive=True).html(self._builder.with_room(scene)),
             "traffic": self._shown_traffic(scene, traffic),
-            "flows": [flow._asdict() for flow in scene.flows],
+            "flows": [{"path": flow.path, "answered": flow.answered} for flow in scene.flows],
             "seconds": time // SECOND,
             "met": marks.beside(traffic),
         }
 
-    def _shown_traffic(self, scene: Scene, traffic: Message | None) -> Message | None:
+    def _shown_traffic(self, scene: Scene, traffic: Traffic | None) -> Traffic | None:
         """Return the traffic as it is drawn in *scene*."""
         return traffic
 
@@ -421,22 +433,23 @@ class LivePicture(CourseWidget):
         return element("div", remark, class_="k8s-lp-remark") if remark else Html("")
 
 
-def _lead_of_success(story: Sequence[Message], test_steps: list[Message]) -> Message:
+def _lead_of_success(story: Sequence[StoryStep], test_steps: list[StoryStep]) -> Lead:
     """Shorten the tests' steps. Return the `numbers` of the story's steps that fit before, and their `duration`."""
+    duration = min(_MIN_TEST_MS, (_SUCCESS_MS - _SUCCESS_STEP_MS) // max(len(test_steps), 1))
     for step in test_steps:
-        step["duration"] = min(_MIN_TEST_MS, (_SUCCESS_MS - _SUCCESS_STEP_MS) // len(test_steps))
-    room = (_SUCCESS_MS - sum(step["duration"] for step in test_steps)) // _SUCCESS_STEP_MS
+        step["duration"] = duration
+    room = (_SUCCESS_MS - duration * len(test_steps)) // _SUCCESS_STEP_MS
     # The end matters most, and then the steps in which a goal or the visitors' page changes.
     ranks = {}
-    for before, step in zip([{}, *story], story, strict=False):
-        is_turn = (step["met"], _error_in(step)) != (before.get("met"), _error_in(before))
+    for before, step in zip([None, *story], story, strict=False):
+        is_turn = before is None or (step["met"], _error_in(step)) != (before["met"], _error_in(before))
         ranks[step["number"]] = step is story[-1], is_turn, step["is_main"]
     numbers = sorted(ranks, key=ranks.__getitem__, reverse=True)[:room]
     return {"numbers": sorted(numbers), "duration": _SUCCESS_STEP_MS}
 
 
-def _error_in(frame: Message) -> str:
-    return (frame.get("traffic") or {}).get("error", "")
+def _error_in(frame: Frame) -> str:
+    return frame["traffic"]["error"] if frame["traffic"] else ""
 
 
 class ChapterPicture(LivePicture):

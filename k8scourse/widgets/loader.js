@@ -1,14 +1,29 @@
 // Fetches the bundle once per page, or else shows the static HTML.
+
+/** @import {Buffers, CommListener, Model, RenderContext} from "../../js/src/types.js" */
+
+/**
+ * @typedef {object} RawModel The parts of an ipywidgets model that anywidget hides.
+ * @property {(message: object) => Promise<void>} _handle_comm_msg
+ * @property {{on_msg(handler: unknown): void, send(message: object): void}} comm
+ */
+
 const bundles = (globalThis.k8scourseBundles ??= {});
 const requests = (globalThis.k8scourseRequests ??= {});
 
+/**
+ * @param {Model} model
+ * @returns {Promise<Buffers | undefined>}
+ */
 function ask(model) {
   return new Promise((resolve) => {
+    /** @param {Buffers} [buffers] */
     const finish = (buffers) => {
       clearInterval(timer);
       model.off("msg:custom", receive);
       resolve(buffers);
     };
+    /** @type {CommListener} */
     const receive = (message, buffers) => message?.kind === "bundle" && finish(buffers);
     let turn = 0;
     // A lost request is repeated, but rarely: its answer is large.
@@ -26,6 +41,10 @@ function ask(model) {
   });
 }
 
+/**
+ * @param {string} id
+ * @param {Buffers} buffers
+ */
 function install(id, [script, sheet]) {
   const style = document.createElement("style");
   style.textContent = new TextDecoder().decode(sheet);
@@ -35,6 +54,7 @@ function install(id, [script, sheet]) {
   return import(url).finally(() => URL.revokeObjectURL(url));
 }
 
+/** @param {Model} model */
 async function load(model) {
   const id = model.get("_bundle");
   if (!id) throw new Error("no bundle");
@@ -47,6 +67,10 @@ async function load(model) {
   return bundles[id] ?? Promise.reject(new Error("no response"));
 }
 
+/**
+ * @param {Model} model
+ * @param {HTMLElement} el
+ */
 function plain(model, el) {
   const picture = document.createElement("div");
   const draw = () => (picture.innerHTML = model.get("html"));
@@ -60,7 +84,9 @@ function plain(model, el) {
 }
 
 // anywidget drops all messages for a model that needs two seconds to load, as it can on a busy computer.
+/** @param {Model} proxy */
 async function revive(proxy) {
+  /** @type {RawModel} */
   const model = await proxy.widget_manager.get_model(proxy.get("_id"));
   await model._handle_comm_msg({ content: { data: {} } }).catch(() => {
     model.comm.on_msg(Object.getPrototypeOf(model.constructor.prototype)._handle_comm_msg.bind(model));
@@ -69,8 +95,11 @@ async function revive(proxy) {
 }
 
 export default {
+  /** @param {{model: Model}} context */
   initialize: ({ model }) => void revive(model).catch(() => {}),
+  /** @param {RenderContext} context */
   async render({ model, el }) {
+    /** @type {(() => void) | undefined} */
     let clean;
     const timer = setTimeout(() => (clean = plain(model, el)), 3000);
     try {

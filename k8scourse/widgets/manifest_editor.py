@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from itertools import chain, count
 from textwrap import dedent
 
@@ -10,11 +10,13 @@ from k8scourse.api import Cluster
 from k8scourse.course.learner.controls import Control
 from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.messages.widget import WidgetRequests
+from k8scourse.messages.workbench import Versions, WorkbenchState
 from k8scourse.views.drawing.markup import element
-from k8scourse.widgets.base import Message
+from k8scourse.widgets.base import Handlers
 from k8scourse.widgets.controls import ControlWidgets
 from k8scourse.widgets.panels import PANELS_FOR_KIND
-from k8scourse.widgets.workbench import Handler, Workbench
+from k8scourse.widgets.workbench import Workbench
 
 
 class ManifestEditor(Workbench):
@@ -91,12 +93,16 @@ class ManifestEditor(Workbench):
         """
         return self.model.run(self._file_command(self.path)[1])
 
-    def describe_state(self, known: Mapping[str, object]) -> Message:
-        controls = {"path": self.path, "controls": self._controls.describe()}
-        return {**super().describe_state(known), **controls, "has_small_terminal": True}
+    def describe_state(self, known: Versions) -> WorkbenchState:
+        return {
+            **super().describe_state(known),
+            "path": self.path,
+            "controls": self._controls.describe(),
+            "has_small_terminal": True,
+        }
 
-    def message_handlers(self) -> dict[str, Handler]:
-        return {**super().message_handlers(), "bind": self._controls.bind}
+    def message_handlers(self) -> Handlers:
+        return {**super().message_handlers(), **WidgetRequests(bind=self._controls.bind)}
 
     def close(self) -> None:
         if hasattr(self, "_controls"):  # Also called if the constructor failed.

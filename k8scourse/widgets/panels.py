@@ -9,16 +9,17 @@ from typing import TYPE_CHECKING
 
 import traitlets
 
-from k8scourse.analysis.manifests.dry_run import Diagnostic
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.apiserver.users import AUTHENTICATED_GROUP
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.messages.editor import Diagnostic
+from k8scourse.messages.workbench import PanelStatus
 from k8scourse.views.autoscaling.manifest_forecast import SCALERS, describes_load, forecast_html
 from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.live.preview import Preview
-from k8scourse.widgets.base import CourseWidget, Message
+from k8scourse.widgets.base import CourseWidget, ViewWidget
 from k8scourse.widgets.drafts import Draft, Previewer
 from k8scourse.widgets.frames import Marks
 from k8scourse.widgets.live_picture import LivePicture, unstored_state
@@ -40,10 +41,9 @@ PANELS_FOR_KIND: Mapping[str, tuple[str, ...]] = {
 """The titles of the pictures that show what an object of a kind does."""
 
 
-class Placeholder(CourseWidget):
+class Placeholder(ViewWidget):
     """Says what must exist before a picture can be drawn."""
 
-    _renderer = traitlets.Unicode("view").tag(sync=True)
     title = traitlets.Unicode("Picture").tag(sync=True)
 
     def __init__(self, cluster: Cluster, text: str) -> None:
@@ -53,10 +53,9 @@ class Placeholder(CourseWidget):
         pass
 
 
-class _PreviewCard(CourseWidget):
+class _PreviewCard(ViewWidget):
     """Stands in for a chart or a table while a manifest is being edited."""
 
-    _renderer = traitlets.Unicode("view").tag(sync=True)
     title = traitlets.Unicode("Preview").tag(sync=True)
 
     def __init__(self, cluster: Cluster) -> None:
@@ -131,10 +130,15 @@ class PanelTabs:
             self.select(titles[0], cluster)
         self._card_title = ""
 
-    def describe(self) -> Message:
+    def describe(self, cluster: Cluster) -> PanelStatus:
         """Return the titles, the selected one, and the model ID of its widget."""
         selected = self._card_title or self._selected
-        return {"titles": list(self._panels), "selected": selected, "id": self.shown and self.shown.model_id}
+        return {
+            "titles": list(self._panels),
+            "selected": selected,
+            "id": self.shown.model_id if self.shown else None,
+            "is_stale": self.is_stale(cluster),
+        }
 
     def is_stale(self, cluster: Cluster) -> bool:
         """Return whether the cluster or the draft has changed since the picture was drawn, or a forecast is due."""

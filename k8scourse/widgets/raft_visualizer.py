@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any
 
 from k8scourse.api import Cluster
+from k8scourse.messages.common import Empty
+from k8scourse.messages.picture import CommandLine
+from k8scourse.messages.widget import WidgetRequests
 from k8scourse.views.consensus import RaftLab
 from k8scourse.views.consensus.presets import preset_lab
 from k8scourse.views.live.raft import RaftSceneBuilder
-from k8scourse.widgets.base import Message
+from k8scourse.widgets.base import Handlers
 from k8scourse.widgets.live_picture import ChapterPicture
 
 
@@ -41,10 +43,10 @@ class RaftVisualizer(ChapterPicture):
         group = self.cluster.view.consensus
         return f"<RaftVisualizer {len(group.members)} members>" if group else "<RaftVisualizer 1 member>"
 
-    def message_handlers(self) -> dict[str, Callable[[Message], Message | None]]:
-        return {"command": self._run}
+    def message_handlers(self) -> Handlers:
+        return WidgetRequests(command=self._run)
 
-    def _run(self, message: Message) -> Message:
+    def _run(self, message: CommandLine) -> Empty:
         """Run the command of a click. In a workbench, it is typed into the terminal instead, and so recorded."""
         self.cluster.shell(str(message["line"]))
         return {}

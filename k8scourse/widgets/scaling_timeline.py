@@ -10,13 +10,13 @@ import traitlets
 
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.autoscaling.decision_timeline import scaling_timeline
-from k8scourse.widgets.base import CourseWidget
+from k8scourse.widgets.base import ViewWidget
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
 
 
-class ScalingTimeline(CourseWidget):
+class ScalingTimeline(ViewWidget):
     """Plots the metrics and the decisions of KEDA and the HPA. Selecting a step shows its calculation.
 
     Example:
@@ -46,7 +46,6 @@ class ScalingTimeline(CourseWidget):
         <ScalingTimeline shop>
     """
 
-    _renderer = traitlets.Unicode("view").tag(sync=True)
     title = traitlets.Unicode("Scaling timeline").tag(sync=True)
 
     def __init__(self, cluster: Cluster, name: str, *, namespace: str = "default", last: str = "") -> None:

@@ -15,13 +15,14 @@ from k8scourse.course.checking.starting_state import deployed_state
 from k8scourse.course.learner.present_goals import is_program_online
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import Variant
+from k8scourse.kube.machinery.duration import SECOND
+from k8scourse.messages.picture import Frame, RequestPath, StoryStep, Traffic
 from k8scourse.simulation.engine import gc_paused
 from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.live.preview import Preview
 from k8scourse.views.live.scene import Caption, Scene
 from k8scourse.views.live.shop import CLOSED_SHOP, OutsideSceneBuilder, ShopSceneBuilder
 from k8scourse.views.live.traffic import Audience
-from k8scourse.widgets.base import Message
 from k8scourse.widgets.frames import Marks, PlayedTest
 from k8scourse.widgets.live_picture import LivePicture
 
@@ -38,7 +39,7 @@ class ShopPicture(LivePicture):
 
     _builder_type = ShopSceneBuilder
 
-    def _shown_traffic(self, scene: Scene, traffic: Message | None) -> Message | None:
+    def _shown_traffic(self, scene: Scene, traffic: Traffic | None) -> Traffic | None:
         if traffic is None:
             return None
         # Routes are not drawn, so the lines from the visitors lead straight to the Services.
@@ -51,10 +52,10 @@ class OutsidePicture(LivePicture):
 
     _builder_type = OutsideSceneBuilder
 
-    def _shown_traffic(self, scene: Scene, traffic: Message | None) -> Message | None:
+    def _shown_traffic(self, scene: Scene, traffic: Traffic | None) -> Traffic | None:
         if traffic is None:
             return None
-        requests = [{**request, "path": [CLOSED_SHOP]} for request in traffic["requests"]]
+        requests: list[RequestPath] = [{**request, "path": [CLOSED_SHOP]} for request in traffic["requests"]]
         return {**traffic, "requests": requests, "entrances": [CLOSED_SHOP]}
 
     def _heading(self, problem: str) -> Html:
@@ -142,17 +143,26 @@ class FinalePicture(ShopPicture):
     def __init__(self, cluster: Cluster, finale: Finale, *, starts_playing: bool) -> None:
         self._finale = finale
         self._starts_playing = starts_playing
-        self._recording: list[Message] = []
+        self._recording: list[StoryStep] = []
         super().__init__(cluster, has_history=False)
 
     def refresh(self, marks: Marks | None = None) -> None:
         drills = self._finale.drills
         self._recording = self._recording or self._drill_steps(drills)
         self._heading_html = _program(self._finale.play, drills, "Report")
-        report = {"scene": _report(self._finale), "traffic": None, "flows": [], "heading": self._heading_html}
+        report: Frame = {
+            "scene": _report(self._finale),
+            "traffic": None,
+            "flows": [],
+            "met": None,
+            "heading": self._heading_html,
+        }
         caption = f"This is how your {self._finale.play.subject} did. Select an incident to see it again."
         self._step_count = len(self._recording)
-        story = [*self._recording, self._numbered(report, Caption(caption)) | {"duration": _REPORT_MS}]
+        story: list[StoryStep] = [
+            *self._recording,
+            {**self._numbered(report, Caption(caption)), "duration": _REPORT_MS},
+        ]
         running = self._running_frame()
         if running:
             story.append(
@@ -162,18 +172,18 @@ class FinalePicture(ShopPicture):
             self.story = story
             self.present = {**(running or report), "is_recording": True, "starts_playing": self._starts_playing}
 
-    def _running_frame(self) -> Message | None:
+    def _running_frame(self) -> Frame | None:
         """Return the learner's own cluster, if their program has passed every drill and serves visitors there."""
         drills = self._finale.drills
         if any(drill.problems for drill in drills.values()) or not is_program_online(self.cluster):
             return None
         objects = self._builder.objects_of(self.cluster)
         frame = self._present_frame(self._scene_of(objects, self.cluster.now), objects)
-        del frame["met"]  # As beside the report, the card shows the results of the drills.
-        return frame | {"heading": _program(self._finale.play, drills, "")}
+        frame["met"] = None  # As beside the report, the card shows the results of the drills.
+        return {**frame, "heading": _program(self._finale.play, drills, "")}
 
-    def _drill_steps(self, drills: Drills) -> list[Message]:
-        steps = []
+    def _drill_steps(self, drills: Drills) -> list[StoryStep]:
+        steps: list[StoryStep] = []
         awaited = set(self._finale.goal_ids.values())
         for title, drill in drills.items():
             self._builder.begin_story()
@@ -181,7 +191,7 @@ class FinalePicture(ShopPicture):
             scenes = [self._scene_at(moment) for moment in drill.moments]
             for moment, scene in zip(drill.moments, scenes, strict=True):
                 heading = _program(self._finale.play, drills, title)
-                steps.append(self._step(moment, scene) | {"heading": heading, "awaited": sorted(awaited)})
+                steps.append({**self._step(moment, scene), "heading": heading, "awaited": sorted(awaited)})
             awaited.discard(self._finale.goal_ids.get(title, ""))
             self._scene = scenes[-1]
         return steps
@@ -197,14 +207,14 @@ class FinalePicture(ShopPicture):
         scene = self._builder.scene_at(moment.cluster, self._builder.objects_of(moment.cluster), moment.cluster.now)
         return replace(scene, flows=moment.flows)
 
-    def _step(self, moment: Moment, scene: Scene) -> Message:
+    def _step(self, moment: Moment, scene: Scene) -> StoryStep:
         traffic = Audience().at(moment.cluster, self._builder.objects_of(moment.cluster), moment.cluster.now)
         marks = Marks(frozenset(self._finale.goal_ids.values()))
         step = self._numbered(
             self._frame(scene, traffic, moment.cluster.now, marks), Caption(moment.caption, moment.keys)
         )
-        since = step["seconds"] - moment.seconds
-        return step | {"duration": _MS_PER_CHARACTER * len(moment.caption), "since": since}
+        since = moment.cluster.now // SECOND - moment.seconds
+        return {**step, "duration": _MS_PER_CHARACTER * len(moment.caption), "since": since}
 
 
 def _program(play: Play, drills: Drills, current: str) -> Html:

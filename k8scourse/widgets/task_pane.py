@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict
 from typing import TYPE_CHECKING
 
 from k8scourse.course.checking.result import Diagnosis, TaskResult
@@ -12,7 +11,7 @@ from k8scourse.course.learner.walkthrough import INTRODUCTION
 from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.tasks.project import EARLIER, is_added_goal
 from k8scourse.course.tasks.variants import SELF_STUDY
-from k8scourse.widgets.base import Message
+from k8scourse.messages.task import CardGoal, CardHint, CardSolution, CardWarning, ExamCard, GoalsCard
 from k8scourse.widgets.check_scheduler import CheckRun, CheckScheduler, Purpose
 from k8scourse.widgets.incident_card import exam_review, incident_card
 
@@ -31,7 +30,7 @@ class TaskPane:
         self._checks = checks
         self._finale = finale
         self._fix: Diagnosis | None = None
-        self._solution: Message | None = None
+        self._solution: CardSolution | None = None
 
     def reveal_fix(self) -> None:
         """Show the steps that correct the mistake which Check names."""
@@ -40,32 +39,41 @@ class TaskPane:
     def reveal_solution(self) -> None:
         """Show the steps of the solution, if the learner may see them."""
         if steps := self._attempt.reveal_solution():
-            self._solution = {"introduction": INTRODUCTION, "steps": [asdict(step) for step in steps]}
+            self._solution = {
+                "introduction": INTRODUCTION,
+                "steps": [
+                    {"title": step.title, "text": step.text, "delay": step.delay, "listings": step.listings}
+                    for step in steps
+                ],
+            }
 
-    def describe(self) -> Message:
+    def describe(self) -> GoalsCard | ExamCard:
         """Return the task as the checker knows it. The browser holds back what its frame does not show yet."""
         attempt = self._attempt
+        if attempt.task.policy.is_timed:
+            return _exam(attempt)
         result = self._checks.shown_result
-        task = _exam(attempt) if attempt.task.policy.is_timed else self._task(result)
+        task = self._task(result)
         if self._finale is not None:
-            task |= self._finale_card(task, self._finale)
+            task = self._finale_card(task, self._finale)
         if attempt.instance.follow_ups:
-            task |= incident_card(attempt, task["goals"], is_judged=self._checks.is_judged)
+            task = incident_card(attempt, task, is_judged=self._checks.is_judged)
         run = self._checks.running
         if run is not None and run.purpose is Purpose.VERDICT:
             goals = [_interim_goal(goal, run) for goal in task["goals"]]
-            task |= {"goals": goals, "solved": False, "problems": [], "is_checking": True}
-        elif result is not None and not attempt.task.policy.is_timed:
+            return {**task, "goals": goals, "solved": False, "problems": [], "is_checking": True}
+        if result is not None:
             task["scores"] = _scores(len(task["goals"]), result)
         return task
 
-    def _task(self, result: TaskResult | None) -> Message:
+    def _task(self, result: TaskResult | None) -> GoalsCard:
         attempt = self._attempt
         task = attempt.task
         instance = attempt.instance
         run = self._checks.running
         is_solved = result is not None and result.complete
         shows_problems = result is not None and (self._checks.shows_feedback or is_solved)
+        problems = self._checks.problems if shows_problems else []
         return {
             "id": attempt.key,
             "title": task.title,
@@ -77,7 +85,7 @@ class TaskPane:
             "solved": is_solved,
             "is_searching": run is not None and run.purpose is Purpose.DIAGNOSIS,
             "success": task.definition(attempt.variant).get("takeaway") or "**Solved.** Your progress is saved.",
-            "problems": [problem._asdict() for problem in self._checks.problems] if shows_problems else [],
+            "problems": [{"heading": problem.heading, "text": problem.text} for problem in problems],
             "warnings": _warnings(attempt),
             "hints": _hints(attempt),
             "has_hint": bool(attempt.hints.left),
@@ -87,7 +95,7 @@ class TaskPane:
             "solution": self._solution,
         }
 
-    def _goals(self, result: TaskResult | None) -> list[Message]:
+    def _goals(self, result: TaskResult | None) -> list[CardGoal]:
         """Return the goals with their feedback, their tests and their options."""
         instance = self._attempt.instance
         run = self._checks.running
@@ -105,11 +113,12 @@ class TaskPane:
                 goal["chosen"] = self._attempt.session.choices.get(check.id)
         return goals
 
-    def _finale_card(self, task: Message, finale: Finale) -> Message:
+    def _finale_card(self, task: GoalsCard, finale: Finale) -> GoalsCard:
         """Return one goal for each drill. Other goals appear only if they fail."""
         drills = finale.goal_ids.values()
         goals = [goal for goal in task["goals"] if goal["id"] in drills or goal["verdict"] == "failed"]
         return {
+            **task,
             "goals": goals,
             "status": finale.progress if self._checks.running else "",
             "subject": _FILES_COUNT,
@@ -125,7 +134,7 @@ def _scores(goal_count: int, result: TaskResult) -> list[list[str]]:
     return scores
 
 
-def _interim_goal(goal: Message, run: CheckRun) -> Message:
+def _interim_goal(goal: CardGoal, run: CheckRun) -> CardGoal:
     """Return a goal during a check. A failure is final only at the end, because a later run of the goals may pass."""
     if goal["verdict"] == "hidden" or goal.get("is_follow_up"):
         return goal
@@ -133,8 +142,14 @@ def _interim_goal(goal: Message, run: CheckRun) -> Message:
     return {**goal, "verdict": verdict, "feedback": (), "diagnosis": None}
 
 
-def _goal_message(goal: GoalView, revealed: Diagnosis | None) -> Message:
-    message = goal._asdict()
+def _goal_message(goal: GoalView, revealed: Diagnosis | None) -> CardGoal:
+    message: CardGoal = {
+        "id": goal.id,
+        "text": goal.text,
+        "verdict": goal.verdict,
+        "feedback": goal.feedback,
+        "diagnosis": None,
+    }
     if (diagnosis := goal.diagnosis) is not None:
         if revealed is not None and revealed.remedy == diagnosis.fix:
             diagnosis = diagnosis.with_fix()
@@ -162,8 +177,8 @@ def _subject(attempt: Attempt) -> str:
     return " ".join(f"The goals check the file `{name}`, as it is in the editor." for name in files)
 
 
-def _hints(attempt: Attempt) -> list[Message]:
-    hints = []
+def _hints(attempt: Attempt) -> list[CardHint]:
+    hints: list[CardHint] = []
     latest = attempt.setting("revealed", list)[-1:]
     for hint in attempt.hints.shown:
         goal = EARLIER if hint.goal.id.startswith(EARLIER) else hint.goal.id
@@ -171,14 +186,14 @@ def _hints(attempt: Attempt) -> list[Message]:
     return hints
 
 
-def _warnings(attempt: Attempt) -> list[Message]:
+def _warnings(attempt: Attempt) -> list[CardWarning]:
     return [
         {"text": violation.sentence, "step": attempt.session.step_of(violation) and violation.step}
         for violation in attempt.session.violations
     ]
 
 
-def _exam(attempt: Attempt) -> Message:
+def _exam(attempt: Attempt) -> ExamCard:
     task = attempt.task
     is_finished = attempt.setting("finished", bool)
     rules = attempt.instance.text.rstrip().rpartition("\n\n")[2] if task.policy.is_strict else ""

@@ -6,7 +6,7 @@ import posixpath
 import shlex
 import time
 from base64 import b64encode
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -18,17 +18,26 @@ from k8scourse.course.learner.project_files import export
 from k8scourse.course.tasks.model import TaskInstance
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals, read_arrivals
 from k8scourse.kube.machinery.duration import MINUTE, parse_duration
+from k8scourse.messages.common import Empty
+from k8scourse.messages.task import GoalsCard, Unapplied
+from k8scourse.messages.workbench import (
+    Exported,
+    GoalRequest,
+    RemoveRequest,
+    Versions,
+    WorkbenchRequests,
+    WorkbenchState,
+)
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.session.session import FileUse, note
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.widgets.answer_mirror import AnswerMirror
-from k8scourse.widgets.base import Message
 from k8scourse.widgets.check_scheduler import CheckScheduler, Purpose
 from k8scourse.widgets.frames import Marks
 from k8scourse.widgets.panels import PANELS, PANELS_FOR_KIND, find_panels
 from k8scourse.widgets.task_pane import TaskPane
 from k8scourse.widgets.task_story import TaskStory
-from k8scourse.widgets.workbench import BaseWorkbench, Handler
+from k8scourse.widgets.workbench import BaseWorkbench
 
 if TYPE_CHECKING:
     from k8scourse.widgets.shop_picture import Finale
@@ -84,12 +93,13 @@ class TaskWorkbench(BaseWorkbench):
     def __repr__(self) -> str:
         return f"<{type(self).__name__} {self.attempt.key}>"
 
-    def describe_state(self, known: Mapping[str, object]) -> Message:
+    def describe_state(self, known: Versions) -> WorkbenchState:
         attempt = self.attempt
         state = super().describe_state(known)
         task = state["task"] = self._pane.describe()
-        task["met"] = sorted(self._story.marks.met)
-        task["unapplied"] = self._unapplied() if self._offers_apply(task) else None
+        if "exam" not in task:
+            task["met"] = sorted(self._story.marks.met)
+            task["unapplied"] = self._unapplied() if self._offers_apply(task) else None
         state["progress"] = f"{attempt.setting('best', int)} {attempt.setting('solved', bool)}"
         state["stale"] |= self._is_check_due() or self._is_success_due() or self._answers.is_stale
         answer = self._answers.message
@@ -98,9 +108,9 @@ class TaskWorkbench(BaseWorkbench):
             state["answer"] = answer
         return state
 
-    def _requests(self) -> dict[str, Handler]:
+    def _requests(self) -> WorkbenchRequests:
         attempt = self.attempt
-        shared = {**super()._requests(), "remove": self._remove}
+        shared: WorkbenchRequests = {**super()._requests(), "remove": self._remove}
         if attempt.task.policy.is_timed:
             return {
                 **shared,
@@ -153,7 +163,7 @@ class TaskWorkbench(BaseWorkbench):
         files = self.attempt.session.files.texts()
         return tuple(files[name] for name in self._applied_paths(path) if name != path)
 
-    def _unapplied(self) -> Message | None:
+    def _unapplied(self) -> Unapplied | None:
         """Return the files that Check would judge differently from the cluster, and the commands that apply them."""
         attempt = self.attempt
         paths = attempt.session.unapplied_files() if attempt.task.is_about_cluster and not self._finale else []
@@ -166,8 +176,8 @@ class TaskWorkbench(BaseWorkbench):
         """Return whether a milestone's files, which alone count, are ahead of the cluster in the picture."""
         return bool(self.attempt.task.project and self._unapplied())
 
-    def _offers_apply(self, task: Message) -> bool:
-        if task.get("solved"):
+    def _offers_apply(self, task: GoalsCard) -> bool:
+        if task["solved"]:
             return self._awaits_apply() and not self._story.has_ended
         return self._checks.wants_feedback
 
@@ -192,11 +202,11 @@ class TaskWorkbench(BaseWorkbench):
             return False
         return self._checks.is_complete and not self._awaits_apply()
 
-    def _check(self, _message: Message) -> None:
+    def _check(self, _message: Empty) -> None:
         self._checks.request(Purpose.VERDICT)
         self._advance_check()
 
-    def _start_finale(self, _message: Message) -> None:
+    def _start_finale(self, _message: Empty) -> None:
         self._checks.reset()
         self._checks.request(Purpose.REFRESH)  # The drills show their verdicts themselves.
         self._advance_check()
@@ -209,7 +219,7 @@ class TaskWorkbench(BaseWorkbench):
             self._advance_check()
         return self.attempt.result if self._checks.is_judged else None
 
-    def _test(self, message: Message) -> None:
+    def _test(self, message: GoalRequest) -> None:
         self._judge()
         self._story.play_test(self.panels, str(message["goal"]))
 
@@ -255,25 +265,25 @@ class TaskWorkbench(BaseWorkbench):
 
     # Other requests
 
-    def _start_over(self, _message: Message) -> None:
+    def _start_over(self, _message: Empty) -> None:
         super()._start_over(_message)
         self._checks.reset()
         self._story.forget_failed()
         for name in EXAM_SETTINGS if self.attempt.task.policy.is_timed else ():
             self.attempt.remember(name, None)
 
-    def _hint(self, _message: Message) -> None:
+    def _hint(self, _message: Empty) -> None:
         self.attempt.next_hint()
         if self._checks.wants_feedback and self._checks.is_live:
             # After time has passed, a hint needs a new check, which would otherwise lack its diagnosis.
             self.attempt.check(diagnoses=True)
         self._show_result()
 
-    def _reveal_fix(self, _message: Message) -> None:
+    def _reveal_fix(self, _message: Empty) -> None:
         self._pane.reveal_fix()
         self._show_result()
 
-    def _export(self, _message: Message) -> Message:
+    def _export(self, _message: Empty) -> Exported:
         """Return what `course export` saves, as a ZIP file for the browser to download."""
         files = self.attempt.session.files.texts()
         with TemporaryDirectory() as parent:
@@ -281,19 +291,19 @@ class TaskWorkbench(BaseWorkbench):
             archive = folder.with_suffix(".zip")
             return {"download": {"name": archive.name, "content": b64encode(archive.read_bytes()).decode()}}
 
-    def _remove(self, message: Message) -> None:
+    def _remove(self, message: RemoveRequest) -> None:
         for violation in self.attempt.session.violations:
             if violation.step == message["step"] and (step := self.attempt.session.step_of(violation)):
                 self.attempt.remove(step)
                 self.attempt.session.print(note(f"Undone: {step.title}"))
                 return
 
-    def _toggle_flag(self, message: Message) -> None:
+    def _toggle_flag(self, message: GoalRequest) -> None:
         flags = self.attempt.setting("flags", list)
         goal = message["goal"]
         self.attempt.remember("flags", [flag for flag in flags if flag != goal] if goal in flags else [*flags, goal])
 
-    def _finish_exam(self, _message: Message) -> None:
+    def _finish_exam(self, _message: Empty) -> None:
         self.attempt.remember("finished", True)
         self._judge()
 

@@ -13,12 +13,29 @@ import traitlets
 from k8scourse.api import Cluster
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals
 from k8scourse.kube.machinery.duration import SECOND
+from k8scourse.messages.common import Empty, ErrorStatus
+from k8scourse.messages.editor import Diagnostics, DraftRequest, LanguageRequests, SourceText
+from k8scourse.messages.picture import CommandLine
+from k8scourse.messages.workbench import (
+    ActRequest,
+    CommandCompletions,
+    EditRequest,
+    InitialState,
+    KnownVersions,
+    OpenedFile,
+    PreviewRequest,
+    TerminalOutput,
+    Versions,
+    WorkbenchFile,
+    WorkbenchRequests,
+    WorkbenchState,
+)
 from k8scourse.session.actions import Action
 from k8scourse.session.event_sourcing import EventSourcedSession, Sandbox
 from k8scourse.session.session import FileUse, note
 from k8scourse.views import language_service
 from k8scourse.views.drawing.markup import element
-from k8scourse.widgets.base import CourseWidget, Message
+from k8scourse.widgets.base import CourseWidget, Handlers, Synced
 from k8scourse.widgets.drafts import Draft
 from k8scourse.widgets.frames import Marks
 from k8scourse.widgets.panels import Panel, PanelTabs, find_panels
@@ -28,8 +45,6 @@ MAX_LISTED_FILES = 250
 
 SECONDS_AFTER_COMMAND = 30
 """How long the clock of a notebook's cluster runs after a typed command, which is enough for Pods to start or stop."""
-
-Handler = Callable[[Message], Message | None]
 
 
 class BaseWorkbench(CourseWidget):
@@ -46,8 +61,7 @@ class BaseWorkbench(CourseWidget):
     """
 
     _renderer = traitlets.Unicode("workbench").tag(sync=True)
-    initial = traitlets.Dict().tag(sync=True)
-    """The state at creation, from which a view can be drawn without a request."""
+    initial = Synced[InitialState]()
 
     def __init__(
         self, model: EventSourcedSession, panels: Mapping[str, Panel], storage_key: str, *, hides_causes: bool = False
@@ -58,7 +72,11 @@ class BaseWorkbench(CourseWidget):
         self.panels.shows_preview = not self._has_preview_switch
         self.panels.draft = self._draft()
         self.panels.update(model.cluster)
-        initial = {**self.describe_state({}), "storage_key": storage_key, "has_terminal": self._has_terminal}
+        initial: InitialState = {
+            **self.describe_state({}),
+            "storage_key": storage_key,
+            "has_terminal": self._has_terminal,
+        }
         super().__init__(None, initial=initial, html=self.static_html())
 
     @property
@@ -84,27 +102,29 @@ class BaseWorkbench(CourseWidget):
             self.panels.close()
         super().close()
 
-    def message_handlers(self) -> dict[str, Handler]:
-        questions = {kind: partial(self._ask_language_service, kind) for kind in language_service.HANDLERS}
-        return {**questions, **{kind: partial(self._respond, handler) for kind, handler in self._requests().items()}}
+    def message_handlers(self) -> Handlers:
+        questions: LanguageRequests = {**language_service.handlers(lambda: self.cluster), "lint": self._lint}
+        return {**_wrapped(questions, self._answer), **_wrapped(self._requests(), self._respond)}
 
-    def describe_state(self, known: Mapping[str, object]) -> Message:
+    def describe_state(self, known: Versions) -> WorkbenchState:
         """Return what a view needs, given the versions that it already has."""
         model, session = self.model, self.model.session
         terminal = session.terminal
         files = self._files()
         self.panels.draft = self._draft()
         self.panels.terminal_text = session.scrollback
-        is_stale = self.panels.is_stale(session.cluster)
+        panels = self.panels.describe(session.cluster)
         editor = terminal.editor
-        edit = editor and {
+        edit: OpenedFile | None = editor and {
             "path": editor.name,
             "text": editor.text,
             "is_vi": editor.program in ("vi", "vim"),
             "is_object": editor.name.startswith("kubectl-edit-"),
         }
-        state: Message = {
-            "versions": {"files": _version(files), "screen": _version(session.scrollback)},
+        files_version = _version(files)
+        screen_version = _version(session.scrollback)
+        state: WorkbenchState = {
+            "versions": {"files": files_version, "screen": screen_version},
             "terminal": {"prompt": terminal.prompt, "running": terminal.running, "edit": edit},
             "started": session.started_at // SECOND,
             "seconds": session.cluster.now // SECOND,
@@ -112,17 +132,17 @@ class BaseWorkbench(CourseWidget):
             "undo": model.undo_title,
             "save_error": model.action_log.error,
             "notices": list(dict.fromkeys(model.notices)),
-            "panels": {**self.panels.describe(), "is_stale": is_stale},
+            "panels": panels,
             "preview": self.panels.shows_preview if self._has_preview_switch else None,
-            "stale": is_stale,
+            "stale": panels["is_stale"],
         }
-        if known.get("files") != state["versions"]["files"]:
+        if known.get("files") != files_version:
             state["files"] = files
-        if known.get("screen") != state["versions"]["screen"]:
+        if known.get("screen") != screen_version:
             state["screen"] = {"text": session.scrollback, "history": model.action_log.history}
         return state
 
-    def preview(self, path: str, text: str) -> Message:
+    def preview(self, path: str, text: str) -> Diagnostics:
         """Show in the picture what applying *text* as the file *path* would do, until the next command.
 
         Returns:
@@ -151,7 +171,7 @@ class BaseWorkbench(CourseWidget):
         """Return whether the clock stands still if the user has not chosen."""
         return False
 
-    def _requests(self) -> dict[str, Handler]:
+    def _requests(self) -> WorkbenchRequests:
         """Return the handlers of the requests that are answered with the state."""
         return {
             "state": lambda _: None,
@@ -179,36 +199,38 @@ class BaseWorkbench(CourseWidget):
     def _is_paused(self) -> bool:
         return bool(self.model.action_log.settings.get("paused", self._is_paused_by_default()))
 
-    def _act(self, message: Message) -> Message:
+    def _act(self, message: ActRequest) -> TerminalOutput:
         self._typed = None
         return {"output": self.model.do(Action.from_json(message["action"]))}
 
-    def _save_edit(self, message: Message) -> Message:
+    def _save_edit(self, message: EditRequest) -> ErrorStatus:
         self._typed = None
         return {"error": self.model.edits.receive(message["edit"])}
 
-    def _check_draft(self, message: Message) -> Message:
+    def _check_draft(self, message: DraftRequest) -> Diagnostics:
         path, text = str(message["path"]), str(message["text"])
         saved = self.model.session.files.texts().get(path)
         edited = self._edited_file()
         if text != saved or (edited is not None and edited[0] == path):
             return self.preview(path, text)
-        return self._ask_language_service("lint", message)
+        return self._lint({**message})
 
-    def _switch_preview(self, message: Message) -> None:
+    def _switch_preview(self, message: PreviewRequest) -> None:
         self.panels.shows_preview = bool(message["is_on"])
 
-    def _tick(self, _message: Message) -> Message | None:
-        return None if self._is_paused else {"output": self.model.do(Action("wait", seconds=1))}
+    def _tick(self, _message: Empty) -> TerminalOutput:
+        return {} if self._is_paused else {"output": self.model.do(Action("wait", seconds=1))}
 
-    def _respond(self, handler: Handler, message: Message) -> Message:
+    def _respond(
+        self, handler: Callable[[object], TerminalOutput | None], message: KnownVersions
+    ) -> Mapping[str, object]:
         with self.cluster.view.lock:
             self.model.action_log.retry()
-            known = dict(message.get("known") or {})
+            known: Versions = message["known"].copy() if "known" in message else {}
             was_current = known.get("screen") == _version(self.model.session.scrollback)
             session = self.model.session
             try:
-                response = handler(message) or {}
+                response: TerminalOutput = handler(message) or {}
             except Exception as error:
                 self.log.exception("the workbench could not handle a request")
                 response = {"output": note(f"The simulator failed, and nothing was changed: {error!r}")}
@@ -220,26 +242,30 @@ class BaseWorkbench(CourseWidget):
                 elif session is self.model.session:
                     response["output"] = ""
                 else:
-                    self.model.session.print(response.pop("output"))
+                    self.model.session.print(response["output"])
+                    del response["output"]
             return {**self.describe_state(known), **response}
 
-    def _ask_language_service(self, kind: str, message: Message) -> Message:
+    def _answer(self, handler: Callable[[object], object], question: object) -> object:
         with self.cluster.view.lock:
-            if kind == "lint" and not self.model.session.is_manifest(str(message.get("path", ""))):
-                return {"diagnostics": []}
-            return language_service.HANDLERS[kind](self.cluster, message)
+            return handler(question)
 
-    def _complete_command(self, message: Message) -> Message:
+    def _lint(self, message: SourceText) -> Diagnostics:
+        if not self.model.session.is_manifest(message.get("path", "")):
+            return {"diagnostics": []}
+        return language_service.lint(self.cluster, message)
+
+    def _complete_command(self, message: CommandLine) -> CommandCompletions:
         completion = self.model.session.terminal.complete(message["line"])
         return {"start": completion.start, "options": list(completion.candidates)}
 
-    def _undo(self, _message: Message) -> None:
+    def _undo(self, _message: Empty) -> None:
         self.end_preview()
         title = self.model.undo_title
         if self.model.undo():
             self.model.session.print(note(f"Undone: {title}"))
 
-    def _start_over(self, _message: Message) -> None:
+    def _start_over(self, _message: Empty) -> None:
         self.end_preview()
         self.model.start_over()
         self.model.session.print(note("You have started over. Undo brings your work back."))
@@ -268,14 +294,22 @@ class BaseWorkbench(CourseWidget):
             return session.file_command(dockerfile)  # The file is a part of the build's context.
         return use, command
 
-    def _files(self) -> list[Message]:
+    def _files(self) -> list[WorkbenchFile]:
         session = self.model.session
-        files: list[Message] = []
+        files: list[WorkbenchFile] = []
         for path, text in list(session.files.texts().items())[:MAX_LISTED_FILES]:
             use, command = self._file_command(path)
             original = session.files.original(path)
-            button = {"action": use.value, "command": command, "has_preview": use is FileUse.APPLY}
-            files.append({"path": path, "text": text, "original": original, **button})
+            files.append(
+                {
+                    "path": path,
+                    "text": text,
+                    "original": original,
+                    "action": use.value,
+                    "command": command,
+                    "has_preview": use is FileUse.APPLY,
+                }
+            )
         return files
 
 
@@ -314,8 +348,8 @@ class Workbench(BaseWorkbench):
     def __repr__(self) -> str:
         return f"<{' '.join([type(self).__name__, *self._paths])}>"
 
-    def describe_state(self, known: Mapping[str, object]) -> Message:
-        return {**super().describe_state(known), "task": self._task and {"title": "Task", "text": self._task}}
+    def describe_state(self, known: Versions) -> WorkbenchState:
+        return {**super().describe_state(known), "task": {"title": "Task", "text": self._task} if self._task else None}
 
     def static_html(self) -> str:
         return element("p", self._task, style="white-space:pre-wrap") + super().static_html()
@@ -345,6 +379,11 @@ class Terminal(Workbench):
 
     def __init__(self, cluster: Cluster) -> None:
         super().__init__(cluster)
+
+
+def _wrapped(handlers: Handlers, wrapper: Callable[..., object]) -> Handlers:
+    """Return handlers that call *wrapper* with the original handler and the request."""
+    return {kind: partial(wrapper, handler) for kind, handler in handlers.items()}
 
 
 def _version(value: object) -> str:

@@ -92,7 +92,7 @@ def problems_of(picture: LivePicture, page: Page, pane: FloatRect) -> list[str]:
     """Step through all frames of a picture as if they were a test, so that a banner takes its room too."""
     present = {**picture.present, "caption": picture.present.get("invitation", "")}
     steps = []
-    for number, frame in enumerate([*picture.story, *picture.test.get("steps", ()), present]):
+    for number, frame in enumerate([*picture.story, *(picture.test or {}).get("steps", ()), present]):
         traffic = frame["traffic"] and {**frame["traffic"], "page": ""}  # Its frame has a fixed size.
         steps.append({"delay": "", **frame, "number": number, "traffic": traffic})
     test = {"number": 1, "steps": steps, "stays": True}

@@ -9,7 +9,7 @@ import pytest
 from k8scourse.api import Cluster
 from k8scourse.views.images.dockerfile_errors import syntax_diagnostics
 from k8scourse.views.images.instruction_help import instruction_completions, instruction_help
-from k8scourse.views.language_service import HANDLERS
+from k8scourse.views.language_service import handlers
 from tests.support.workspace_files import with_files
 
 NODE = 'FROM gcr.io/distroless/nodejs24-debian13\nCOPY server.js /\nCMD ["server.js"]\n'
@@ -25,7 +25,7 @@ def cluster() -> Cluster:
 
 def test_the_editor_marks_the_wrong_word_and_knows_the_instructions(cluster: Cluster) -> None:
     def ask(kind: str, text: str, line: int = 1, column: int = 1) -> dict[str, Any]:
-        return HANDLERS[kind](cluster, {"language": "dockerfile", "text": text, "line": line, "column": column})
+        return handlers(lambda: cluster)[kind]({"language": "dockerfile", "text": text, "line": line, "column": column})
 
     (error,) = ask("lint", "FROM scratch\nCOYP a /")["diagnostics"]
     assert (error["line"], error["column"], error["end_column"]) == (2, 1, 5)
@@ -37,7 +37,7 @@ def test_the_editor_marks_the_wrong_word_and_knows_the_instructions(cluster: Clu
 
 @pytest.mark.parametrize("text", ["", "\n", "# Write your Dockerfile here.\n"])
 def test_a_dockerfile_that_has_not_been_started_has_no_error(cluster: Cluster, text: str) -> None:
-    assert HANDLERS["lint"](cluster, {"language": "dockerfile", "text": text}) == {"diagnostics": []}
+    assert handlers(lambda: cluster)["lint"]({"language": "dockerfile", "text": text}) == {"diagnostics": []}
 
 
 @pytest.mark.parametrize(

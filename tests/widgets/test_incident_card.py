@@ -19,12 +19,12 @@ def open_incident(folder, **secrecy):
 
 def asked(attempt, *, is_judged=True):
     attempt.check()
-    questions = incident_card(attempt, GOALS, is_judged=is_judged)["goals"][2:]
+    questions = incident_card(attempt, {"goals": GOALS}, is_judged=is_judged)["goals"][2:]
     return [(shown["id"], shown["chosen"], shown["verdict"], bool(shown["feedback"])) for shown in questions]
 
 
 def test_the_test_of_a_waiting_goal_is_withheld(tmp_path):
-    card = incident_card(open_incident(tmp_path), GOALS, is_judged=False)
+    card = incident_card(open_incident(tmp_path), {"goals": GOALS}, is_judged=False)
     assert [shown["test"] for shown in card["goals"]] == ["Visit", ""]
     assert card["subject"] == "This is the reference shop."
 

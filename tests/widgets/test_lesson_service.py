@@ -17,7 +17,7 @@ from IPython.core.interactiveshell import InteractiveShell
 
 from k8scourse import load_ipython_extension
 from k8scourse.course import Attempt
-from k8scourse.course.learner.ordered_requests import Message, OrderedRequests
+from k8scourse.course.learner.ordered_requests import OrderedRequests
 from k8scourse.widgets.lesson_service import LessonService
 
 OPEN = {"client": "lab", "notebook": "a.ipynb", "lesson": "demo {nodes: 1}", "setup": "setup"}
@@ -50,7 +50,7 @@ def test_a_request_is_performed_once_however_messages_are_delayed_lost_or_repeat
 ) -> None:
     performed: list[int] = []
 
-    def perform(_kind: str, request: Message) -> Message:
+    def perform(_kind: str, request: Any) -> Any:
         performed.append(request["value"])
         if request["value"] % 3 == 0:
             raise OSError("the disk is full")
@@ -131,7 +131,7 @@ def test_a_download_has_the_edits_that_could_not_be_saved(service: LessonService
 def test_a_lesson_shows_its_picture_to_a_reader_without_the_extension(
     shell: Any, service: LessonService, monkeypatch: pytest.MonkeyPatch, client: str, is_attended: bool, count: int
 ) -> None:
-    shown: list[Message] = []
+    shown: list[Any] = []
     monkeypatch.setattr("k8scourse.widgets.magics.display", lambda content, **_: shown.append(content))
     service.perform("open", {"client": "lab", "notebook": "a.ipynb"})
     request = {"header": {"session": client}, "content": {"allow_stdin": is_attended}}

@@ -66,10 +66,10 @@ def test_an_edited_manifest_is_previewed_until_it_is_applied(cluster):
         handlers["update"]({})
         return workbench.panels.widget.preview
 
-    assert preview_after("write", "web.yaml", "kind: [") == {}
+    assert preview_after("write", "web.yaml", "kind: [") is None
     assert "Service/default/web" in preview_after("write", "web.yaml", f"---\n{SERVICE}")["scene"]
     assert not cluster.kubectl("get service web").ok
-    assert preview_after("line", "kubectl apply -f web.yaml") == {}
+    assert preview_after("line", "kubectl apply -f web.yaml") is None
 
 
 def test_a_ready_pod_that_refuses_requests_gets_a_step_and_so_does_the_recovery(cluster):
@@ -292,4 +292,4 @@ def test_a_preview_follows_the_text_and_ends_if_that_changes_nothing(picture):
     for name in ("first", "second", "web"):
         previewer.update(picture.cluster, Draft("a.yaml", f"---\n{SERVICE.replace('web', name)}"))
         picture.show_preview(previewer.preview)
-        assert (f"Service/default/{name}" in picture.preview.get("scene", "")) == (name != "web")
+        assert (f"Service/default/{name}" in (picture.preview or {}).get("scene", "")) == (name != "web")

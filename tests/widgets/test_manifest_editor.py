@@ -74,7 +74,7 @@ def test_typing_changes_nothing_and_apply_does_what_was_previewed(cluster: Clust
     assert editor.apply().ok
     view.send("state")
     view.send("update")
-    assert preview(view) == {}
+    assert preview(view) is None
     assert cluster.get("pod", "new")["spec"]["nodeName"] == "n1"
 
 
@@ -136,7 +136,7 @@ def test_a_file_that_the_learner_has_not_edited_gets_neither_a_warning_nor_a_pre
     cluster.workspace.write_text("manifest.yaml", SERVICE)
     view = View(Workbench(cluster, "manifest.yaml"))
     assert type_into(view, SERVICE) == []
-    assert preview(view) == {}
+    assert preview(view) is None
 
 
 @pytest.mark.slow

@@ -32,7 +32,7 @@ def open_tabs(cluster, *titles, **options):
 def selected_after_typing(tabs, cluster, text):
     tabs.draft = text and Draft("a.yaml", text)
     tabs.update_preview(cluster)
-    return tabs.describe()["selected"]
+    return tabs.describe(cluster)["selected"]
 
 
 @pytest.mark.parametrize(
@@ -62,7 +62,12 @@ def test_only_another_listed_title_replaces_the_picture(cluster, title, selected
     tabs = open_tabs(cluster, "Cluster", "Owners")
     first = tabs.widget
     tabs.select(title, cluster)
-    assert tabs.describe() == {"titles": ["Cluster", "Owners"], "selected": selected, "id": tabs.widget.model_id}
+    assert tabs.describe(cluster) == {
+        "titles": ["Cluster", "Owners"],
+        "selected": selected,
+        "id": tabs.widget.model_id,
+        "is_stale": False,
+    }
     assert (tabs.widget is first) == (first.comm is not None) == (selected == "Cluster")
     assert tabs.widget not in open_widgets()
 
@@ -113,7 +118,7 @@ def test_a_test_is_played_in_the_selected_picture_or_else_in_the_first_that_can(
     tabs = open_tabs(cluster, "Chart", "Owners", "Cluster")
     tabs.select(before, cluster)
     tabs.show_live(cluster)
-    assert tabs.describe()["selected"] == after
+    assert tabs.describe(cluster)["selected"] == after
 
 
 @pytest.mark.parametrize(
@@ -165,8 +170,8 @@ def test_a_forecast_comes_in_a_second_step_on_a_card_in_front_of_the_picture(clu
     edited = HPA.replace("3", "4")
     cards = [card_after(text) for text in (HPA, HPA, edited, edited, "kind: [")]
     assert cards == [("", True), ("3", False), ("3", True), ("4", False), ("4", True)]
-    assert tabs.describe()["id"] == tabs.shown.model_id
-    assert picture.preview == {}
+    assert tabs.describe(cluster)["id"] == tabs.shown.model_id
+    assert picture.preview is None
     tabs.show_live(cluster)
     assert tabs.shown is picture
 

@@ -65,19 +65,19 @@ def picture_of(view: View) -> Any:
 
 def frames_of(view: View) -> list[Frame]:
     picture = picture_of(view)
-    return [*picture.story, *picture.test.get("steps", ()), picture.present] if picture else []
+    return [*picture.story, *(picture.test or {}).get("steps", ()), picture.present] if picture else []
 
 
 def resting_frame(view: View) -> Frame:
     picture = picture_of(view)
-    return picture.test["steps"][-1] if picture.test.get("stays") and picture.test["steps"] else picture.present
+    return picture.test["steps"][-1] if (picture.test or {}).get("stays") and picture.test["steps"] else picture.present
 
 
 def ticked(view: View, frame: Frame) -> set[str]:
     """Return the goals that the card ticks beside a frame."""
     task = view.state["task"]
     passed = {goal["id"] for goal in task["goals"] if goal["verdict"] == "passed"}
-    return passed & set(frame.get("met", task["met"])) - set(frame.get("awaited", ()))
+    return passed & set(task["met"] if frame.get("met") is None else frame["met"]) - set(frame.get("awaited", ()))
 
 
 def assert_page_agrees(view: View, frame: Frame) -> None:
@@ -110,7 +110,7 @@ def assert_one_story(view: View) -> None:
     assert times[-1] <= view.state["seconds"]
     # Only a copy has a banner and a verdict.
     assert not any("banner" in frame or "verdict" in frame for frame in (*picture.story, picture.present))
-    assert all(frame["banner"] for frame in picture.test.get("steps", ()))
+    assert all(frame["banner"] for frame in (picture.test or {}).get("steps", ()))
 
 
 @pytest.mark.slow
@@ -166,7 +166,7 @@ def check_wrong_answer(name: str, answer: Any, folder: Path) -> None:
     task = view.check()
     assert SOLVED not in task["met"]
     assert_one_story(view)
-    if picture_of(view) and picture_of(view).test.get("steps"):
+    if picture_of(view) and (picture_of(view).test or {}).get("steps"):
         assert resting_frame(view)["verdict"] == "failed"
     view.workbench.close()
 

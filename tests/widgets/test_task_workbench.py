@@ -129,7 +129,7 @@ def test_an_exam_toggles_flags_and_starting_over_begins_a_new_sitting(tmp_path):
     assert view.state["progress"] == "0 False"
     exam = view.send("finish_exam")["task"]["exam"]
     assert (exam["started"], exam["flags"], exam["finished"]) == (1000, ["a", "c"], True)
-    assert not {SOLVED, "scores"} & {*view.wait_until_current()["met"], *view.state["task"]}
+    assert not {SOLVED, "scores"} & {*view.wait_until_current().get("met", ()), *view.state["task"]}
     assert view.state["progress"] == "3 True"
     assert view.send("start_over")["task"]["exam"] == unstarted
 

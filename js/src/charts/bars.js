@@ -1,9 +1,16 @@
 import * as Plot from "@observablehq/plot";
 import { plot } from "./plot.js";
 
-/** Returns a horizontal bar chart with the value next to each bar. */
+/** @import {BarChartSpec} from "../messages.js" */
+
+/**
+ * Returns a horizontal bar chart with the value next to each bar.
+ * @param {BarChartSpec} spec
+ * @param {number} available
+ */
 export function bars({ label, bars: rows }, available) {
   const width = Math.min(available, 760);
+  /** @param {"name" | "text"} key */
   const longest = (key) => 7 * Math.max(...rows.map((row) => row[key].length)) + 14;
   const marginLeft = Math.min(width * 0.42, longest("name"));
   const integers = rows.every((row) => Number.isInteger(row.value));

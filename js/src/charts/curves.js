@@ -1,9 +1,24 @@
 import * as Plot from "@observablehq/plot";
 import { plot } from "./plot.js";
 
-/** Returns a chart of a quantity during an experiment's test, over that of the previous try. */
+/** @import {MeasuredCurve} from "../messages.js" */
+
+/** @typedef {{curve: MeasuredCurve, previous?: MeasuredCurve | null}} CurvesSpec */
+
+/**
+ * Returns a chart of a quantity during an experiment's test, over that of the previous try.
+ * @param {CurvesSpec} spec
+ * @param {number} width
+ */
 export function curves({ curve, previous }, width) {
+  /** @type {Plot.LineOptions} */
   const along = { x: (_, second) => second, y: Plot.identity };
+  /**
+   * @param {MeasuredCurve} curve
+   * @param {string} text
+   * @param {number} share
+   * @param {Plot.TextOptions} options
+   */
   const name = ({ values }, text, share, options) => {
     const second = values.findLastIndex((value) => value >= share * values[0]);
     const halo = { stroke: "var(--k8s-field)", strokeWidth: 4 };

@@ -2,16 +2,26 @@ import * as Plot from "@observablehq/plot";
 import { button, element } from "../dom.js";
 import { plot } from "./plot.js";
 
+/** @import {FigureState} from "../figures.js" */
+/** @import {Band, ChartEvent, Panel, Series, TimeChartSpec} from "../messages.js" */
+/** @import {OneOf} from "../types.js" */
+
 const LEFT = 42;
 const RIGHT = 26;
 const TICK_SECONDS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10800, 21600, 43200];
+/** @param {Series | Band} item */
 const color = (item) => `var(--k8s-${item.color})`;
+/** @param {number} number */
 const pad = (number) => String(Math.floor(number)).padStart(2, "0");
+/** @param {number} time */
 const clock = (time, seconds = true) =>
   `${pad(time / 3600)}:${pad((time / 60) % 60)}${seconds ? `:${pad(time % 60)}` : ""}`;
 
 /**
  * Builds panels that share a time axis, with zoom, a tooltip and selectable events.
+ * @param {HTMLElement} canvas
+ * @param {TimeChartSpec} spec
+ * @param {FigureState} state
  * @returns {(width: number) => void} draws the panels
  */
 export function timeSeries(canvas, spec, state) {
@@ -28,19 +38,23 @@ export function timeSeries(canvas, spec, state) {
   if (String(state.extent) !== String(extent)) Object.assign(state, { extent, domain: null });
   const domain = () => state.domain ?? spec.focus ?? extent;
   const span = () => domain()[1] - domain()[0];
+  /** @param {number} x */
   const timeAt = (x) => domain()[0] + ((x - LEFT) / (width - LEFT - RIGHT)) * span();
+  /** @param {PointerEvent} event */
   const pointerX = (event) =>
     Math.max(LEFT, Math.min(width - RIGHT, event.clientX - area.getBoundingClientRect().left));
   const render = () =>
     panels.replaceChildren(
       ...spec.panels.flatMap((panel) => drawPanel(spec, panel, domain(), width, events[selected])),
     );
+  /** @param {number} length */
   const zoom = (length, center = domain()[0] + span() / 2) => {
     const size = Math.min(Math.max(length, 5), extent[1] - extent[0]);
     const start = Math.max(extent[0], Math.min(center - size / 2, extent[1] - size));
     state.domain = [start, start + size];
     render();
   };
+  /** @param {number} index */
   const select = (index) => {
     selected = Math.max(0, Math.min(events.length - 1, index));
     const { time, title, lines } = events[selected];
@@ -50,6 +64,7 @@ export function timeSeries(canvas, spec, state) {
     );
     zoom(span(), time < domain()[0] || time > domain()[1] ? time : undefined);
   };
+  /** @param {number} by */
   const move = (by) => select(selected < 0 ? events.findIndex((event) => event.time >= domain()[0]) : selected + by);
 
   area.onpointerdown = (event) => {
@@ -114,6 +129,10 @@ export function timeSeries(canvas, spec, state) {
   };
 }
 
+/**
+ * @param {Series} series
+ * @param {number} time
+ */
 function valueAt({ points, style }, time) {
   const index = Math.max(
     0,
@@ -123,6 +142,7 @@ function valueAt({ points, style }, time) {
   return style === "linear" && next ? value + ((next[1] - value) * (time - start)) / (next[0] - start) : value;
 }
 
+/** @param {OneOf<Series | Band>} item */
 function legendEntry(item) {
   return element(
     "span",
@@ -132,12 +152,20 @@ function legendEntry(item) {
   );
 }
 
+/**
+ * @param {TimeChartSpec} spec
+ * @param {Panel} panel
+ * @param {number[]} domain
+ * @param {number} width
+ * @param {ChartEvent} selected
+ */
 function drawPanel(spec, panel, [start, end], width, selected) {
   const last = panel === spec.panels.at(-1);
   const step = TICK_SECONDS.find((seconds) => (end - start) / seconds <= width / 85) ?? Math.ceil((end - start) / 4);
   const ticks = [];
   for (let time = Math.ceil(start / step) * step; time <= end; time += step) ticks.push(time);
   const bands = spec.bands.filter((band) => band.end > start && band.start < end);
+  /** @type {Plot.Markish[]} */
   const marks = [Plot.gridX(ticks, { strokeOpacity: 0.07 }), Plot.ruleY([0], { strokeOpacity: 0.35 })];
   const height = (panel.main ? 100 : 50) + (last ? 20 : 0);
   // Bands can overlap, so each kind also has its own ribbon above the curves.
@@ -145,7 +173,11 @@ function drawPanel(spec, panel, [start, end], width, selected) {
   const [marginTop, marginBottom] = [8 + 7 * kinds.length, last ? 26 : 6];
   kinds.forEach((name, row) => {
     const periods = bands.filter((band) => band.name === name);
-    const shape = { x1: (band) => Math.max(start, band.start), x2: (band) => Math.min(end, band.end), fill: color };
+    const shape = {
+      x1: (/** @type {Band} */ band) => Math.max(start, band.start),
+      x2: (/** @type {Band} */ band) => Math.min(end, band.end),
+      fill: color,
+    };
     marks.push(Plot.rectX(periods, { ...shape, fillOpacity: 0.06 }));
     marks.push(
       Plot.rectX(periods, {
@@ -163,6 +195,7 @@ function drawPanel(spec, panel, [start, end], width, selected) {
       ...series.points.filter(([time]) => time > start && time < end),
       [end, valueAt(series, end)],
     ];
+    /** @type {{x: (point: number[]) => number, y: (point: number[]) => number, curve: Plot.Curve}} */
     const shape = {
       x: (point) => point[0],
       y: (point) => point[1],
@@ -224,7 +257,10 @@ function drawPanel(spec, panel, [start, end], width, selected) {
   ];
 }
 
-/** Within the first hours, "00:05" could be mistaken for five seconds. */
+/**
+ * Within the first hours, "00:05" could be mistaken for five seconds.
+ * @param {TimeChartSpec} spec
+ */
 function extentIsShort({ extent }) {
   return extent[1] < 7200;
 }

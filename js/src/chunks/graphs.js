@@ -2,11 +2,13 @@
 import { instance } from "@viz-js/viz";
 import "../styles/graphs.css";
 
+/** @import {GraphSpec} from "../messages.js" */
+
 const viz = await instance();
 
 /**
  * @param {HTMLElement} canvas
- * @param {{label: string, dot: string}} spec
+ * @param {GraphSpec} spec
  */
 export function draw(canvas, { label, dot }) {
   const svg = viz.renderSVGElement(dot);

@@ -6,7 +6,10 @@ import "../styles/slides.css";
 
 const MIN_SCALE = 0.55;
 
-/** Shrinks a slide that is too long, because the lessons were not written for a fixed page. */
+/**
+ * Shrinks a slide that is too long, because the lessons were not written for a fixed page.
+ * @param {HTMLElement} slide
+ */
 function fit(slide) {
   for (let scale = 1; scale >= MIN_SCALE; scale -= 0.05) {
     slide.style.fontSize = `${scale}em`;

@@ -3,6 +3,9 @@ import { completion, fieldHelp } from "./completion.js";
 import { marks } from "./lint.js";
 import { fitPastedBlocks } from "./pasting.js";
 
+/** @import {SourceText} from "../messages.js" */
+/** @import {AskLanguage} from "../types.js" */
+
 /** Indents after a key that opens a block. The YAML grammar does so only once the block has content. */
 const indentBlock = indentService.of((context, position) => {
   if (context.simulatedBreak !== position) return undefined;
@@ -11,17 +14,28 @@ const indentBlock = indentService.of((context, position) => {
 });
 
 /**
- * Completion, hover help and inline errors from the kernel's language service.
- * @param {(kind: string, request: Record<string, any>) => Promise<any>} send resolves to null if the kernel does not respond
- * @param {string} language
+ * Returns a request with more or other fields. In a generic function, tsc would not check those of a plain spread.
+ * @template {SourceText} Content
+ * @param {Content} request
+ * @param {Partial<SourceText>} fields
+ * @returns {Content}
  */
-export function assistance(send, language) {
+export const withFields = (request, fields) => ({ ...request, ...fields });
+
+/**
+ * Completion, hover help and inline errors from the kernel's language service.
+ * @param {AskLanguage} send resolves to null if the kernel does not respond
+ * @param {string} language
+ * @param {Parameters<typeof marks>[0]} [lint] finds the marks for a text
+ */
+export function assistance(send, language, lint = (text) => send("lint", { text, language })) {
   if (language !== "yaml" && language !== "dockerfile") return [];
-  const service = { ask: (kind, request) => send(kind, { ...request, language }) };
+  /** @type {{ask: AskLanguage}} */
+  const service = { ask: (kind, request) => send(kind, withFields(request, { language })) };
   return [
     language === "yaml" ? [indentBlock, fitPastedBlocks(service)] : [],
     completion(service),
     fieldHelp(service),
-    marks((text) => service.ask("lint", { text })),
+    marks(lint),
   ];
 }

@@ -1,15 +1,16 @@
 // A binding says which lines of a text a control replaces, and with what. The kernel finds them; see controls.py.
 
-/** @typedef {{start: number, end: number, options: string[][], selected: number | null}} Binding */
-/** @typedef {{text: string, bindings: (Binding | null)[]}} BoundText */
+/** @import {BoundText, ControlBinding} from "../messages.js" */
 
 /**
  * Returns the text with an option of one control. A binding that the edit may have spoiled becomes null.
  * @param {BoundText} bound
+ * @param {number} control
+ * @param {number} selected
  * @returns {BoundText}
  */
 export function withOption({ text, bindings }, control, selected) {
-  const edited = /** @type {Binding} */ (bindings[control]);
+  const edited = /** @type {ControlBinding} */ (bindings[control]);
   const { start, end } = edited;
   const replacement = edited.options[selected];
   const lines = text.split("\n");
@@ -29,7 +30,10 @@ export function withOption({ text, bindings }, control, selected) {
 /** A file up to this length is shown whole. */
 const MAX_WHOLE_LINES = 14;
 
-/** The column of a line's key. A dash is halfway between its list and its fields. */
+/**
+ * The column of a line's key. A dash is halfway between its list and its fields.
+ * @param {string} line
+ */
 const depthOf = (line) => line.search(/\S/) + (line.trimStart().startsWith("-") ? 1 : 0);
 
 /**
@@ -39,6 +43,7 @@ const depthOf = (line) => line.search(/\S/) + (line.trimStart().startsWith("-") 
 export function excerptOf({ text, bindings }) {
   const lines = text.split("\n");
   if (lines.length <= MAX_WHOLE_LINES) return [...text.trimEnd().split("\n").keys()];
+  /** @type {Set<number>} */
   const shown = new Set();
   for (const { start, end, options } of bindings.filter((binding) => binding !== null)) {
     for (let number = start; number < end; number++) shown.add(number);

@@ -10,9 +10,12 @@ import { closeHoverTooltips, EditorView, hasHoverTooltips, hoverTooltip, keymap 
 import { element } from "../dom.js";
 import { placeAt } from "./positions.js";
 
+/** @import {CompletionOption} from "../messages.js" */
+/** @import {AskLanguage} from "../types.js" */
+
 /**
  * Completion of fields and enum values from the kernel's schemas.
- * @param {Pick<import("../channel.js").Channel, "ask">} channel
+ * @param {{ask: AskLanguage}} channel
  */
 export function completion(channel) {
   const source = async (/** @type {import("@codemirror/autocomplete").CompletionContext} */ context) => {
@@ -30,14 +33,17 @@ export function completion(channel) {
   return [list, Prec.highest(keymap.of([{ key: "Tab", run: acceptFirst, stopPropagation: true }]))];
 }
 
-/** Tab takes the chosen option, or else the first. */
+/**
+ * Tab takes the chosen option, or else the first.
+ * @param {EditorView} view
+ */
 export function acceptFirst(view) {
   if (selectedCompletionIndex(view.state) === null) moveCompletionSelection(true)(view);
   return acceptCompletion(view);
 }
 
 /**
- * @param {{label: string, apply: string, detail: string, info: string, boost: number, more: boolean}} item
+ * @param {CompletionOption} item
  * @returns {import("@codemirror/autocomplete").Completion}
  */
 function option(item) {
@@ -59,7 +65,7 @@ function option(item) {
 
 /**
  * Field help on hover.
- * @param {Pick<import("../channel.js").Channel, "ask">} channel
+ * @param {{ask: AskLanguage}} channel
  */
 export function fieldHelp(channel) {
   const ask = (/** @type {import("@codemirror/state").EditorState} */ state, /** @type {number} */ offset) =>

@@ -5,6 +5,9 @@ import { newestOnly } from "../channel.js";
 import { element } from "../dom.js";
 import { withOption } from "./bindings.js";
 
+/** @import {BoundText, ControlBinding, ControlDescription} from "../messages.js" */
+/** @import {SelectionModel, WidgetManager, WidgetView} from "../types.js" */
+
 /** @type {import("@codemirror/state").StateEffectType<{start: number, end: number}>} */
 const markLines = StateEffect.define();
 const markedLine = Decoration.line({ class: "k8s-edited-line" });
@@ -23,24 +26,24 @@ const highlight = StateField.define({
 
 /** The ipywidgets controls of an editor. Moving one edits the text, and editing the text moves them. */
 export class Controls {
-  /** @type {import("./bindings.js").BoundText} */
+  /** @type {BoundText} */
   bound;
   /** The control that has made the latest edit, or -1. */
   lastMoved = -1;
   #rows;
   #view;
   #onChange;
-  /** The options that were chosen while their control's lines were not known. */
+  /** The options that were chosen while their control's lines were not known. @type {Map<number, number>} */
   #waiting = new Map();
   #isFollowingText = false;
 
   /**
    * @param {object} options
-   * @param {any} options.manager the widget manager
-   * @param {{label: string, labels: string[], id: string}[]} options.controls
+   * @param {WidgetManager} options.manager
+   * @param {ControlDescription[]} options.controls
    * @param {EditorView} options.view
-   * @param {(text: string) => Promise<any>} options.bind asks the kernel for the bindings of a text
-   * @param {import("./bindings.js").BoundText} [options.bound] those of the present text, if they are known
+   * @param {(text: string) => Promise<BoundText | null>} options.bind asks the kernel for the bindings of a text
+   * @param {BoundText} [options.bound] those of the present text, if they are known
    * @param {() => void} [options.onChange] called when `bound` has a new value
    */
   constructor({ manager, controls, view, bind, bound, onChange = () => {} }) {
@@ -69,6 +72,10 @@ export class Controls {
     return this.#view.state.doc.toString();
   }
 
+  /**
+   * @param {number} control
+   * @param {number} option
+   */
   #choose(control, option) {
     if (this.#isFollowingText) return;
     if (this.bound.text !== this.#text || !this.bound.bindings[control]) {
@@ -78,7 +85,7 @@ export class Controls {
     this.bound = withOption(this.bound, control, option);
     this.lastMoved = control;
     const { text, bindings } = this.bound;
-    const lines = /** @type {import("./bindings.js").Binding} */ (bindings[control]);
+    const lines = /** @type {ControlBinding} */ (bindings[control]);
     const position = text.split("\n", lines.start + 1).join("\n").length;
     const effects = [markLines.of(lines), ...(this.#view.inView ? [EditorView.scrollIntoView(position)] : [])];
     this.#view.dispatch({ changes: { from: 0, to: this.#text.length, insert: text }, effects, userEvent: "replace" });
@@ -86,6 +93,7 @@ export class Controls {
     this.#onChange();
   }
 
+  /** @param {BoundText} bound */
   #receive({ text, bindings }) {
     if (text !== this.#text) return;
     if (text !== this.bound.text) this.lastMoved = -1;
@@ -109,20 +117,30 @@ export class Controls {
 class ControlRow {
   #control;
   #onMove;
+  /** @type {SelectionModel | undefined} */
   #model;
+  /** @type {WidgetView | undefined} */
   #view;
 
+  /**
+   * @param {ControlDescription} control
+   * @param {(option: number) => void} onChoose
+   */
   constructor(control, onChoose) {
     this.#control = control;
-    this.#onMove = () => this.#model.get("index") !== null && onChoose(this.#model.get("index"));
+    this.#onMove = () => {
+      const index = this.#model?.get("index") ?? null;
+      if (index !== null) onChoose(index);
+    };
     this.name = element("span", {}, control.label);
     this.value = element("b", { "aria-hidden": "true" });
     const properties = { className: "k8s-control", role: "group", "aria-label": control.label };
     this.dom = element("div", properties, this.name, this.value);
   }
 
+  /** @param {WidgetManager} manager */
   async mount(manager) {
-    this.#model = await manager.get_model(this.#control.id);
+    this.#model = /** @type {SelectionModel} */ (await manager.get_model(this.#control.id));
     this.#view = await manager.create_view(this.#model);
     this.value.before(this.#view.el);
     this.#view.trigger("displayed");
@@ -134,9 +152,9 @@ class ControlRow {
     this.#view?.remove();
   }
 
-  /** @param {import("./bindings.js").Binding | null} binding */
+  /** @param {ControlBinding | null} binding */
   follow(binding) {
-    if (!this.#view) return;
+    if (!this.#model || !this.#view) return;
     const selected = binding?.selected ?? null;
     // A slider is always somewhere, so only its label can say that the text has another value.
     this.#model.set({ disabled: !binding, ...(this.handle && selected === null ? {} : { index: selected }) });
@@ -148,6 +166,7 @@ class ControlRow {
     return this.dom.querySelector("[role=slider]");
   }
 
+  /** @param {number | null} selected */
   label(selected) {
     const { label, labels } = this.#control;
     const { handle } = this;

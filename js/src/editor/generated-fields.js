@@ -8,7 +8,10 @@ const CONTENT = /^(?:spec|data|rules|subjects):/;
 
 export const folding = [codeFolding(), foldGutter()];
 
-/** Folds kubectl's comment and the generated fields that have several lines, and puts the cursor at `spec`. */
+/**
+ * Folds kubectl's comment and the generated fields that have several lines, and puts the cursor at `spec`.
+ * @param {EditorView} view
+ */
 export function openAtSpec(view) {
   const { doc } = view.state;
   const lines = Array.from({ length: doc.lines }, (_, index) => doc.line(index + 1));
@@ -24,6 +27,10 @@ export function openAtSpec(view) {
   view.dispatch({ effects, selection: { anchor: content?.to ?? 0 } });
 }
 
+/**
+ * @param {string} first
+ * @param {string} line
+ */
 function continues(first, line) {
   if (first.startsWith("#")) return line.startsWith("#");
   const indent = first.search(/\S/);

@@ -2,11 +2,20 @@ import { isolateHistory } from "@codemirror/commands";
 import { EditorView } from "@codemirror/view";
 import { placeAt } from "./positions.js";
 
+/** @import {EditorState} from "@codemirror/state" */
+/** @import {AskLanguage} from "../types.js" */
+
 /**
  * Indents a pasted block to fit the schema at the cursor. That is a step of its own, so Undo leaves the block as pasted.
- * @param {Pick<import("../channel.js").Channel, "ask">} channel
+ * @param {{ask: AskLanguage}} channel
  */
 export function fitPastedBlocks(channel) {
+  /**
+   * @param {EditorView} view
+   * @param {EditorState["doc"]} doc
+   * @param {number} from
+   * @param {number} to
+   */
   const fit = async (view, doc, from, to) => {
     const block = doc.sliceString(from, to);
     const endsLine = block.endsWith("\n") || doc.lineAt(to).to === to;

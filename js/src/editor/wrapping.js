@@ -1,17 +1,23 @@
 // Wraps long lines of commands and manifests so that a continuation does not look like a line of its own.
 import { Decoration, EditorView } from "@codemirror/view";
 
+/** @import {EditorState} from "@codemirror/state" */
+
 /** The columns of the narrowest editor. A word that does not fit into them must be allowed to break. */
 const MIN_COLUMNS = 38;
 const MAX_INDENT = 22;
 const wholeWord = Decoration.mark({ attributes: { style: "white-space: pre" } });
 
-/** A comment continues below its own text, and anything else to the right of where its line began. */
+/**
+ * A comment continues below its own text, and anything else to the right of where its line began.
+ * @param {string} text
+ */
 function indentOf(text) {
   const comment = text.search(/(?<!\S)# /);
   return Math.min(comment < 0 ? text.search(/\S|$/) + 4 : comment + 2, MAX_INDENT);
 }
 
+/** @param {EditorState} state */
 function hangingIndents({ doc }) {
   const indents = [];
   for (let number = 1; number <= doc.lines; number++) {
@@ -22,7 +28,10 @@ function hangingIndents({ doc }) {
   return Decoration.set(indents);
 }
 
-/** Browsers break after a hyphen, which would split `--replicas`. */
+/**
+ * Browsers break after a hyphen, which would split `--replicas`.
+ * @param {EditorState} state
+ */
 function wholeWords({ doc }) {
   const words = [];
   for (const { 0: word, index } of doc.toString().matchAll(/\S+/g)) {

@@ -2,7 +2,7 @@ import "../styles/experiment.css";
 import { EditorView } from "@codemirror/view";
 import { Channel, newestOnly } from "../channel.js";
 import { button, element, frame, watchKernel } from "../dom.js";
-import { assistance } from "../editor/assistance.js";
+import { assistance, withFields } from "../editor/assistance.js";
 import { excerptOf } from "../editor/bindings.js";
 import { Controls } from "../editor/controls.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
@@ -11,13 +11,18 @@ import { Picture } from "../picture/picture.js";
 import { Outcomes } from "./outcomes.js";
 import { goalToWatch, timed } from "./tries.js";
 
+/** @import {CurvesSpec} from "../charts/curves.js" */
+/** @import {ExperimentTraits, TryResult} from "../messages.js" */
+/** @import {Recording} from "../picture/picture.js" */
+/** @import {AskLanguage, Model, RenderContext} from "../types.js" */
+
 /** The pauses after which a text is played, so that a drag or a word is computed only once. */
 const DRAG_PAUSE_MS = 140;
 const TYPING_PAUSE_MS = 600;
 
 /**
  * Renders an experiment.
- * @param {{model: any, el: HTMLElement}} context
+ * @param {RenderContext<ExperimentTraits>} context
  * @returns {() => void} cleanup
  */
 export function renderExperiment({ model, el }) {
@@ -34,23 +39,29 @@ export function renderExperiment({ model, el }) {
 class Experiment {
   #initial;
   #timer = 0;
-  /** The latest try that could be played. */
+  /** The latest try that could be played. @type {TryResult | undefined} */
   #result;
-  /** What the picture reads in place of a model of its own. @type {Record<string, any>} */
-  #recording = { story: [], test: { number: 0, steps: [] }, present: {}, preview: {} };
+  /** What the picture reads in place of a model of its own. @type {Recording} */
+  #recording = { story: [], test: null, present: { scene: "", traffic: null, flows: [], met: null }, preview: null };
 
+  /**
+   * @param {Model<ExperimentTraits>} model
+   * @param {HTMLElement} root
+   */
   constructor(model, root) {
     this.#initial = model.get("initial");
     const { path, goals, controls, bound, result } = this.#initial;
     this.root = root;
     this.channel = new Channel(model);
     this.play = newestOnly(
-      (text) => this.channel.ask("play", { text }),
+      (/** @type {string} */ text) => this.channel.ask("play", { text }),
       (response) => this.#show(response),
     );
     const language = languageOf(path);
     const playSoon = () => this.#playSoon();
-    const ask = async (kind, request) => (this.editor.hidden ? null : this.channel.ask(kind, { ...request, path }));
+    /** @type {AskLanguage} */
+    const ask = async (kind, request) =>
+      this.editor.hidden ? null : this.channel.ask(kind, withFields(request, { path }));
     const extensions = [
       editorSetup(`File ${path}`, playSoon, playSoon),
       LANGUAGES[language],
@@ -77,7 +88,7 @@ class Experiment {
     const live = frame(event, "live", "The test");
     event.append(this.description, this.chart, this.outcomes.dom, this.conclusion);
     root.append(element("div", { className: "k8s-ex-columns" }, this.#card(), event));
-    this.picture = new Picture({ get: (name) => this.#recording[name], on() {}, off() {} }, live);
+    this.picture = new Picture({ get: (name) => this.#recording[name], on() {}, off() {}, send() {} }, live);
     this.picture.sceneView.sizer.inert = true; // Its objects exist only in a recording.
     this.#drawExcerpt();
     this.#show(result);
@@ -143,6 +154,7 @@ class Experiment {
     this.#timer = setTimeout(() => this.play(this.#text), this.view.hasFocus ? TYPING_PAUSE_MS : pause);
   }
 
+  /** @param {TryResult} result */
   #show(result) {
     if (result.text !== this.#text) return;
     if (result.problem) {
@@ -158,20 +170,25 @@ class Experiment {
     this.conclusion.innerHTML = isSolved ? `<b>You found one way.</b> ${this.#initial.takeaway}` : "";
     this.outcomes.show(outcomes, previous);
     const measured = outcomes.findIndex((outcome) => outcome.curve);
-    if (measured >= 0) {
-      const spec = JSON.stringify({ curve: outcomes[measured].curve, previous: previous?.[measured].curve });
-      this.chart.replaceChildren(element("div", { "data-figure": "charts", "data-spec": spec }));
+    const curve = outcomes[measured]?.curve;
+    if (curve) {
+      /** @type {CurvesSpec} */
+      const spec = { curve, previous: previous?.[measured].curve };
+      this.chart.replaceChildren(element("div", { "data-figure": "charts", "data-spec": JSON.stringify(spec) }));
     }
     this.#watch(goalToWatch(outcomes, previous));
   }
 
+  /** @param {number} goal */
   #watch(goal) {
+    if (!this.#result) return;
     const steps = timed(this.#result.outcomes[goal].steps);
-    this.#recording.present = { ...steps.at(-1), is_recording: true };
-    this.#recording.test = { number: this.#recording.test.number + 1, steps, stays: true };
+    const last = steps[steps.length - 1];
+    this.#recording.present = { ...last, is_recording: true };
+    this.#recording.test = { number: (this.#recording.test?.number ?? 0) + 1, steps, stays: true, lead: null };
     this.picture.sceneView.forgetArrangement();
     this.picture.update();
-    this.description.textContent = steps.at(-1).text;
+    this.description.textContent = last.text ?? "";
     this.outcomes.markWatched(goal);
   }
 }

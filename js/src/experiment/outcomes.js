@@ -1,5 +1,12 @@
 import { element, replaceHtml } from "../dom.js";
 
+/** @import {GoalOutcome} from "../messages.js" */
+
+/**
+ * @param {HTMLElement} node
+ * @param {GoalOutcome | undefined} outcome
+ * @param {string} when
+ */
 function showVerdict(node, outcome, when) {
   node.dataset.met = String(outcome?.is_met ?? "");
   if (!outcome) return node.replaceChildren();
@@ -32,6 +39,10 @@ export class Outcomes {
     this.dom = element("div", properties, heading, ...this.#rows.map((row) => row.dom));
   }
 
+  /**
+   * @param {GoalOutcome[]} outcomes
+   * @param {GoalOutcome[] | undefined} previous
+   */
   show(outcomes, previous) {
     for (const [index, row] of this.#rows.entries()) {
       replaceHtml(row.sentence, outcomes[index].sentence);
@@ -40,6 +51,7 @@ export class Outcomes {
     }
   }
 
+  /** @param {number} goal */
   markWatched(goal) {
     for (const [index, row] of this.#rows.entries()) row.dom.ariaCurrent = String(index === goal);
   }

@@ -5,6 +5,8 @@ const MIN_ROWS_HEIGHT = 900;
 
 /**
  * Returns how a window of a size, in CSS pixels, shows a lesson and its workbench.
+ * @param {number} width
+ * @param {number} height
  * @returns {"columns" | "rows" | "tabs"}
  */
 export function arrangementFor(width, height) {

@@ -2,17 +2,24 @@
 
 import { element } from "../dom.js";
 import { pageEdits } from "../edits.js";
+import { messageOf } from "../errors.js";
 import { dueText } from "./assignment.js";
 import { itemMark, pointsText } from "./assignment-views.js";
 import { actions, showModal } from "./dialog.js";
 import { button, mainButton } from "./elements.js";
 
+/** @import {OpenedAssignment, PackedSubmission} from "../messages.js" */
+/** @import {AssignedItem, Assignment} from "./assignment.js" */
+
+/** @param {HTMLDialogElement} dialog */
 const closing = (dialog) => new Promise((resolve) => dialog.addEventListener("close", resolve));
 
 /**
  * Asks for the learner's ID until `open` accepts it.
- * @param {(id: string) => Promise<any>} open
- * @returns {Promise<any>} The result of `open`, or undefined if the learner cancels.
+ * @param {string} fileName
+ * @param {string | undefined} suggestion
+ * @param {(id: string) => Promise<OpenedAssignment>} open
+ * @returns {Promise<OpenedAssignment | undefined>} The result of `open`, or undefined if the learner cancels.
  */
 export function askForId(fileName, suggestion, open) {
   const input = element("input", { value: suggestion, required: true, autocapitalize: "none", spellcheck: false });
@@ -31,6 +38,7 @@ export function askForId(fileName, suggestion, open) {
     actions(button("Cancel", { onclick: () => dialog.close() }), submit),
   );
   const dialog = showModal("Open an assignment", fileName, form);
+  /** @type {OpenedAssignment | undefined} */
   let result;
   form.addEventListener("submit", async (event) => {
     event.preventDefault();
@@ -40,7 +48,7 @@ export function askForId(fileName, suggestion, open) {
       result = await open(input.value);
       dialog.close();
     } catch (error) {
-      problem.textContent = error.message;
+      problem.textContent = messageOf(error);
       submit.disabled = false;
       submit.textContent = "Open";
       input.select();
@@ -49,7 +57,11 @@ export function askForId(fileName, suggestion, open) {
   return closing(dialog).then(() => result);
 }
 
-/** Replaces the content of a text area if it differs, without moving the cursor. */
+/**
+ * Replaces the content of a text area if it differs, without moving the cursor.
+ * @param {HTMLTextAreaElement} editor
+ * @param {string} text
+ */
 function showText(editor, text) {
   if (editor.value === text) return;
   const { selectionStart, selectionEnd } = editor;
@@ -59,6 +71,8 @@ function showText(editor, text) {
 
 /**
  * Shows a written question, and resolves when it is closed. The answer is saved as the learner types.
+ * @param {Assignment} assignment
+ * @param {AssignedItem} item
  * @param {HTMLElement} question
  * @param {import("./written-answers.js").WrittenAnswers} answers
  */
@@ -88,7 +102,12 @@ export function editAnswer(assignment, item, question, answers) {
   return closing(dialog).then(() => pageEdits().removeEventListener("change", follow));
 }
 
-/** Shows what a submission holds, and offers to download it. */
+/**
+ * Shows what a submission holds, and offers to download it.
+ * @param {Assignment} assignment
+ * @param {PackedSubmission} submission
+ * @param {() => void} download
+ */
 export function confirmHandIn(assignment, { name, items, notes }, download) {
   const order = ["empty", "started", "done"];
   const rows = items

@@ -5,25 +5,43 @@ import { dueText } from "./assignment.js";
 import { mainButton, mark, progressBar } from "./elements.js";
 
 /** @import {CommandRegistry} from "@lumino/commands" */
-/** @import {Assignment} from "./assignment.js" */
+/** @import {Children, Properties} from "../dom.js" */
+/** @import {AssignedItem, Assignment} from "./assignment.js" */
+/** @import {Score} from "./course.js" */
 
 export const OPEN_ITEM = "k8scourse:open-assignment-item";
 export const HAND_IN = "k8scourse:hand-in";
 const STATES = { done: "done", started: "started", new: "not started", empty: "empty", page: "reading" };
 
+/** @param {keyof typeof STATES} state */
 export const itemMark = (state) => mark(state, STATES[state]);
 
+/** @param {number} points */
 export const pointsText = (points) => (points === 1 ? "1 point" : `${points} points`);
 
+/** @param {Score} score */
 export const scoreText = ({ solved, total }) => `${solved} of ${total} done`;
 
+/**
+ * @param {CommandRegistry} commands
+ * @param {Assignment} assignment
+ * @param {Properties<"button">} properties
+ */
 export function handInButton(commands, { folder }, properties = {}) {
   const onclick = () => commands.execute(HAND_IN, { folder });
   return mainButton("Hand in", { "data-key": `hand in ${folder}`, onclick, ...properties });
 }
 
+/**
+ * @param {CommandRegistry} commands
+ * @param {Assignment} assignment
+ * @param {AssignedItem} item
+ * @param {Properties<"button">} properties
+ * @param {Children} content
+ */
 function itemButton(commands, { folder }, item, properties, ...content) {
   const onclick = () => commands.execute(OPEN_ITEM, { folder, id: item.id });
+  /** @type {Properties<"button">} */
   const common = { type: "button", "data-key": `${folder} ${item.id}`, disabled: !item.path, onclick };
   return element("button", { ...common, ...properties }, content);
 }
@@ -32,8 +50,14 @@ function itemButton(commands, { folder }, item, properties, ...content) {
  * Returns the content of an assignment's `details` element in the Course menu.
  * @param {CommandRegistry} commands
  * @param {Assignment} assignment
+ * @param {string | undefined} currentPath
  */
 export function menuEntry(commands, assignment, currentPath) {
+  /**
+   * @param {AssignedItem} item
+   * @param {keyof typeof STATES} state
+   * @param {string} note
+   */
   const row = (item, state, note) => {
     const isCurrent = item.kind === "exercise" && item.path === currentPath;
     const ownDeadline = item.due && item.due !== assignment.due && element("small", {}, dueText(item.due));

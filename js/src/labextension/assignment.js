@@ -1,5 +1,9 @@
 import { PathExt } from "@jupyterlab/coreutils";
 
+/** @import {AssignmentManifest, ManifestItem, Step} from "./files.js" */
+
+/** @typedef {ManifestItem & Step & {key: string, isReplaced: boolean}} AssignedItem Its path is "" if it is gone. */
+
 const DEADLINE = new Intl.DateTimeFormat("en-US", {
   month: "short",
   day: "numeric",
@@ -9,7 +13,10 @@ const DEADLINE = new Intl.DateTimeFormat("en-US", {
   timeZoneName: "short",
 });
 
-/** Formats a deadline in the learner's time zone. */
+/**
+ * Formats a deadline in the learner's time zone.
+ * @param {string} due
+ */
 export function dueText(due) {
   const time = Date.parse(due);
   if (Number.isNaN(time)) return "No deadline";
@@ -20,7 +27,11 @@ export function dueText(due) {
 export class Assignment {
   #course;
 
-  /** @param {import("./course.js").Course} course */
+  /**
+   * @param {import("./course.js").Course} course
+   * @param {string} folder
+   * @param {AssignmentManifest} manifest
+   */
   constructor(course, folder, manifest) {
     this.#course = course;
     this.folder = folder;
@@ -32,17 +43,22 @@ export class Assignment {
     this.items = manifest.items.map((item) => this.#located(item));
   }
 
-  /** Adds the `path` of an item's page or answer, and the `key` of its progress. An exercise becomes a step. */
+  /**
+   * Adds the `path` of an item's page or answer, and the `key` of its progress. An exercise becomes a step.
+   * @param {ManifestItem} item
+   * @returns {AssignedItem}
+   */
   #located(item) {
     const key = `${item.id} ${item.variant}`.trim();
     const { steps, outline } = this.#course;
+    /** @type {Record<string, string | undefined>} */
     const paths = {
-      chapter: outline.chapters.find(({ number }) => String(number) === item.id)?.pages[0].path,
+      chapter: outline?.chapters.find(({ number }) => String(number) === item.id)?.pages[0].path,
       task: steps.find(({ tasks }) => tasks.some(({ id }) => id === item.id))?.path,
       question: PathExt.join(this.folder, `${PathExt.basename(item.id)}.md`),
     };
-    const path = item.kind in paths ? paths[item.kind] : PathExt.join(this.folder, `${item.id}.ipynb`);
-    const isReplaced = Object.hasOwn(outline.replaced ?? {}, item.id);
+    const path = item.kind in paths ? (paths[item.kind] ?? "") : PathExt.join(this.folder, `${item.id}.ipynb`);
+    const isReplaced = Object.hasOwn(outline?.replaced ?? {}, item.id);
     return { ...item, key, path, isReplaced, tasks: item.kind === "exercise" ? [{ id: key, title: item.title }] : [] };
   }
 
@@ -52,13 +68,16 @@ export class Assignment {
     return deadlines.sort((first, second) => Date.parse(first) - Date.parse(second))[0] ?? "";
   }
 
-  /** An item is done when it has everything that the learner can check. */
+  /**
+   * An item is done when it has everything that the learner can check.
+   * @param {AssignedItem} item
+   */
   stateOf(item) {
     if (item.kind === "question") return this.#course.answers.textOf(item.path).trim() ? "done" : "new";
     const entry = this.#course.progress[item.key];
     if (!entry) return "new";
     const visiblePoints = item.points - item.hidden_points;
-    const isDone = visiblePoints > 0 ? entry.solved || entry.best >= visiblePoints : entry.answered;
+    const isDone = visiblePoints > 0 ? entry.solved || (entry.best ?? 0) >= visiblePoints : entry.answered;
     return isDone ? "done" : "started";
   }
 

@@ -4,6 +4,8 @@ import { handInButton, scoreText } from "./assignment-views.js";
 import { commandButton, progressBar, progressText, redraw } from "./elements.js";
 import { COMMANDS, PANEL_ID } from "./panel.js";
 
+/** @import {Lesson} from "./lesson.js" */
+
 const SAVE_LABELS = { saved: "Saved", saving: "Saving…", failed: "Not saved" };
 
 /** The line at the top of the window: the Course menu, the learner's place and progress, and the way to JupyterLab. */
@@ -53,7 +55,7 @@ export class CourseBar extends Widget {
     this.#drawSaved();
     this.#viewButton.textContent = this.#commands.label(COMMANDS.view);
     const assignment = this.#course.assignmentAt(lesson?.path);
-    if (assignment) {
+    if (lesson && assignment) {
       redraw(this.#place, [
         element("span", { className: "k8s-bar-title" }, `${assignment.name} › `, element("b", {}, lesson.title)),
         element("span", { className: "k8s-bar-position" }, scoreText(assignment.score)),
@@ -67,21 +69,36 @@ export class CourseBar extends Widget {
     const score = this.#course.score(this.#course.path);
     redraw(this.#place, [
       element("span", { className: "k8s-bar-title" }, chapterTitle, element("b", {}, lesson?.title)),
-      chapter && !this.#course.isOnPath(step) && element("span", { className: "k8s-bar-position" }, "Optional"),
+      step && chapter && !this.#course.isOnPath(step) && element("span", { className: "k8s-bar-position" }, "Optional"),
       step && element("span", { className: "k8s-bar-position" }, progressBar(score), progressText(score)),
       this.#backButton() ?? (!chapter && this.#continueButton()),
     ]);
   }
 
-  /** The tabs that a narrow window has in place of two columns. */
+  /**
+   * The tabs that a narrow window has in place of two columns.
+   * @param {Lesson | undefined} lesson
+   */
   #drawTabs(lesson) {
     const dock = this.#navigator.hasTabs ? lesson?.docks.selected : undefined;
-    const tab = (label, { isVisible }, onclick) =>
-      element("button", { type: "button", "aria-pressed": String(isVisible), "data-key": label, onclick }, label);
-    const showPage = () => this.#navigator.reveal(this.#navigator.currentLesson.panel);
-    const showDock = () => this.#navigator.reveal(this.#navigator.currentLesson.docks.selected);
-    const dockLabel = dock === lesson?.docks.task ? "Task" : "Cluster";
-    redraw(this.#tabs, dock ? [tab("Text", lesson.panel, showPage), tab(dockLabel, dock, showDock)] : []);
+    if (!lesson || !dock) return redraw(this.#tabs, []);
+    /**
+     * @param {string} label
+     * @param {Widget} widget
+     */
+    const tab = (label, widget) =>
+      element(
+        "button",
+        {
+          type: "button",
+          "aria-pressed": widget.isVisible,
+          "data-key": label,
+          onclick: () => this.#navigator.reveal(widget),
+        },
+        label,
+      );
+    const dockLabel = dock === lesson.docks.task ? "Task" : "Cluster";
+    redraw(this.#tabs, [tab("Text", lesson.panel), tab(dockLabel, dock)]);
   }
 
   #backButton() {

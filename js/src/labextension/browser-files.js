@@ -1,5 +1,14 @@
 import { PathExt } from "@jupyterlab/coreutils";
 
+/** @import {Contents} from "@jupyterlab/services" */
+
+/**
+ * @typedef {object} FileStore JupyterLite's storage.
+ * @property {(path: string) => Promise<Contents.IModel | null>} getItem
+ * @property {(path: string, model: Contents.IModel) => Promise<unknown>} setItem
+ * @property {(visit: (model: Contents.IModel, path: string) => void) => Promise<void>} iterate
+ */
+
 /** A function call cannot take many more arguments than this. */
 const CHUNK_BYTES = 32768;
 
@@ -7,12 +16,16 @@ const CHUNK_BYTES = 32768;
 export function toBase64(bytes) {
   let text = "";
   for (let start = 0; start < bytes.length; start += CHUNK_BYTES) {
-    text += String.fromCharCode.apply(null, bytes.subarray(start, start + CHUNK_BYTES));
+    text += Reflect.apply(String.fromCharCode, null, bytes.subarray(start, start + CHUNK_BYTES));
   }
   return btoa(text);
 }
 
-/** Returns the bytes of a stored file in base64, as a kernel would read them. */
+/**
+ * Returns the bytes of a stored file in base64, as a kernel would read them.
+ * @param {Contents.IModel} model
+ * @returns {string}
+ */
 function encode({ format, content }) {
   if (format === "base64") return content;
   return toBase64(new TextEncoder().encode(format === "json" ? JSON.stringify(content) : content));
@@ -30,9 +43,12 @@ export class BrowserFiles {
     this.#contents = contents;
   }
 
-  /** JupyterLite's own listing would read the whole storage once for each folder. */
+  /**
+   * JupyterLite's own listing would read the whole storage once for each folder.
+   * @returns {Promise<FileStore>}
+   */
   get #storage() {
-    return /** @type {any} */ (this.#contents).defaultDrive.storage;
+    return Reflect.get(this.#contents, "defaultDrive").storage;
   }
 
   /** @returns {Promise<Record<string, string>>} */
@@ -66,7 +82,11 @@ export class BrowserFiles {
     return skipped;
   }
 
-  /** Adds a file or folder, with the folders above it. JupyterLite's own `save` would read `%2F` in a name as a slash. */
+  /**
+   * Adds a file or folder, with the folders above it. JupyterLite's own `save` would read `%2F` in a name as a slash.
+   * @param {string} path
+   * @param {Pick<Contents.IModel, "type" | "format" | "content" | "size">} model
+   */
   async #store(path, model) {
     const storage = await this.#storage;
     const folder = PathExt.dirname(path);

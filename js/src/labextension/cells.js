@@ -3,17 +3,37 @@ import { indentUnit, Language } from "@codemirror/language";
 import { Compartment, EditorState, Prec } from "@codemirror/state";
 import { Decoration, EditorView, keymap, lineNumbers, tooltips } from "@codemirror/view";
 import { Parser } from "@lezer/common";
-import { assistance } from "../editor/assistance.js";
+import { assistance, withFields } from "../editor/assistance.js";
 import { acceptFirst } from "../editor/completion.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
 import { wrapping } from "../editor/wrapping.js";
 import { changedLines } from "./changed-lines.js";
 import { isLesson, manifestPath, usesCourse } from "./sources.js";
 
-/** Turns the magic line into a comment, which keeps all positions unchanged. */
+/** @import {ICodeCellModel} from "@jupyterlab/cells" */
+/** @import {ChangedLines, CursorRequest, Diagnostics, DraftRequest, FileText} from "../messages.js" */
+/** @import {SourceText} from "../messages.js" */
+/** @import {AskLanguage} from "../types.js" */
+
+/**
+ * @typedef {object} CellService Each function resolves to null if the kernel is not asked, or fails.
+ * @property {AskLanguage} send
+ * @property {(file: DraftRequest) => Promise<Diagnostics | null>} preview
+ * @property {(file: FileText) => Promise<ChangedLines | null>} findChanges
+ */
+
+/**
+ * Turns the magic line into a comment, which keeps all positions unchanged.
+ * @param {string} text
+ */
 const maskMagic = (text) => text.replace(/^%/, "#");
 
 class YamlCellParser extends Parser {
+  /**
+   * @param {import("@lezer/common").Input} input
+   * @param {readonly import("@lezer/common").TreeFragment[]} fragments
+   * @param {readonly {from: number, to: number}[]} ranges
+   */
   createParse(input, fragments, ranges) {
     return LANGUAGES.yaml.parser.startParse(maskMagic(input.read(0, input.length)), fragments, ranges);
   }
@@ -34,13 +54,18 @@ const theme = EditorView.theme({
   ".k8s-hover p": { margin: "4px 0" },
 });
 
-/** Returns the language of a cell, or null for Python. */
+/**
+ * Returns the language of a cell, or null for Python.
+ * @param {string} source
+ * @param {ICodeCellModel} model
+ * @returns {keyof typeof CELL_LANGUAGES | null}
+ */
 function cellLanguage(source, model) {
   const [, magic, argument] = /^%%(manifest|shell|answer)(?=\s|$) *(\S*)/.exec(source) ?? [];
   const { notebook } = model.sharedModel;
   if (!magic || !notebook || !usesCourse(notebook)) return null;
   if (magic === "manifest") return languageOf(argument);
-  if (magic !== "answer") return magic;
+  if (magic === "shell") return magic;
   if (/^# Workbench log\./m.test(source)) return "text";
   const declared = model.getMetadata("k8scourse")?.language;
   if (Object.hasOwn(CELL_LANGUAGES, declared)) return declared;
@@ -48,22 +73,34 @@ function cellLanguage(source, model) {
   return /^FROM /m.test(source) ? "dockerfile" : "yaml";
 }
 
-/** Tab completes after text and indents otherwise, as in Python cells. */
+/**
+ * Tab completes after text and indents otherwise, as in Python cells.
+ * @param {EditorView} view
+ */
 function completeOnTab(view) {
   const { head, empty } = view.state.selection.main;
   const before = view.state.sliceDoc(view.state.doc.lineAt(head).from, head);
   return acceptFirst(view) || (empty && before.trim() !== "" && startCompletion(view));
 }
 
-function extensions(language, { send, findChanges }) {
+/**
+ * @param {keyof typeof CELL_LANGUAGES | null} language
+ * @param {CellService} service
+ */
+function extensions(language, { send, preview, findChanges }) {
   if (!language) return [];
   // A preview of the lesson's own manifest would give away what the reader is asked to predict.
   let isEdited = false;
+  /** @type {AskLanguage} */
   const ask = async (kind, request) => {
-    if (request.line === 1) return null;
-    const path = manifestPath(request.text);
-    const isDraft = kind === "lint" && language === "yaml" && isEdited && path;
-    return send(isDraft ? "draft" : kind, { ...request, path, text: maskMagic(request.text) });
+    const { text, line } = /** @type {SourceText & Partial<CursorRequest>} */ (request);
+    return line === 1 ? null : send(kind, withFields(request, { text: maskMagic(text) }));
+  };
+  /** @param {string} text */
+  const lint = (text) => {
+    const path = manifestPath(text);
+    const isDraft = language === "yaml" && isEdited && path;
+    return isDraft ? preview({ path, language, text: maskMagic(text) }) : ask("lint", { text, language });
   };
   return Prec.highest([
     CELL_LANGUAGES[language],
@@ -80,7 +117,7 @@ function extensions(language, { send, findChanges }) {
       { key: "Tab", run: completeOnTab, stopPropagation: true },
       { key: "Escape", run: closeCompletion, stopPropagation: true },
     ]),
-    assistance(ask, language),
+    assistance(ask, language, lint),
     EditorView.updateListener.of((update) => (isEdited ||= update.docChanged && update.view.hasFocus)),
     changedLines(async (text) => {
       const path = manifestPath(text);
@@ -91,7 +128,11 @@ function extensions(language, { send, findChanges }) {
   ]);
 }
 
-/** A CodeMirror extension that switches a code cell's language according to its magic. */
+/**
+ * A CodeMirror extension that switches a code cell's language according to its magic.
+ * @param {ICodeCellModel} model
+ * @param {CellService} service
+ */
 export function magicCell(model, service) {
   const compartment = new Compartment();
   const { notebook } = model.sharedModel;

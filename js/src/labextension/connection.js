@@ -13,7 +13,7 @@ export class KernelConnection {
   kernel = null;
   #session;
   #listener;
-  /** The name of the last kernel, or undefined if there has been none. */
+  /** The name of the last kernel, or undefined if there has been none. @type {string | undefined} */
   #kernelName;
   #isReconnecting = false;
   #isReleased = false;
@@ -59,6 +59,7 @@ export class KernelConnection {
     }
   }
 
+  /** @param {Kernel.IKernelConnection} kernel */
   #use(kernel) {
     this.kernel = kernel;
     this.#kernelName = kernel.name;
@@ -71,6 +72,7 @@ export class KernelConnection {
     this.#lose("elsewhere");
   }
 
+  /** @param {boolean} isReleased */
   #setReleased(isReleased) {
     this.#isReleased = isReleased;
     this.#session.kernelPreference = { ...this.#session.kernelPreference, shutdownOnDispose: !isReleased };
@@ -88,7 +90,7 @@ export class KernelConnection {
       await session.sessionManager.refreshRunning();
       const kernel = session.session?.kernel;
       if (!kernel || kernel.status === "dead")
-        await session.changeKernel({ name: this.#kernelName ?? session.specsManager.specs.default });
+        await session.changeKernel({ name: this.#kernelName ?? session.specsManager.specs?.default });
       else if (kernel.connectionStatus !== "connected") await kernel.reconnect();
     });
   }
@@ -108,7 +110,10 @@ export class KernelConnection {
     await this.#replaceConnection(() => this.#session.restartKernel());
   }
 
-  /** The connection drops during `action`, which is no reason to report a failure. */
+  /**
+   * The connection drops during `action`, which is no reason to report a failure.
+   * @param {() => Promise<unknown>} action
+   */
   async #replaceConnection(action) {
     this.#hasCrashed = false;
     this.#isReconnecting = true;

@@ -1,6 +1,8 @@
 import { Signal } from "@lumino/signaling";
 import { recall, remember } from "./memory.js";
 
+/** @import {Widget} from "@lumino/widgets" */
+
 const VIEW_CLASS = "k8s-course-view";
 
 /**
@@ -50,7 +52,10 @@ export class CourseView {
 
 export const isCourseView = () => document.body.classList.contains(VIEW_CLASS);
 
-/** Lumino reads sizes from the style sheets only when it is asked to. */
+/**
+ * Lumino reads sizes from the style sheets only when it is asked to.
+ * @param {Widget} widget
+ */
 function measureAgain(widget) {
   widget.fit();
   if (widget.hasClass("jp-MainAreaWidget")) return;

@@ -5,6 +5,11 @@ import { Glossary } from "./glossary.js";
 import { recall, remember } from "./memory.js";
 import { WrittenAnswers } from "./written-answers.js";
 
+/** @import {Contents} from "@jupyterlab/services" */
+/** @import {Chapter, Outline, Step} from "./files.js" */
+
+/** @typedef {{solved: number, total: number}} Score */
+
 const OUTLINE = "course.json";
 const PROGRESS = "my-work/progress.json";
 const PREFERENCES = "preferences.json";
@@ -20,12 +25,12 @@ export class Course {
   changed = new Signal(this);
   /** @type {Record<string, {best?: number, points?: number, solved?: boolean, helped?: boolean, answered?: boolean, opened?: string, due?: string}>} */
   progress = {};
-  /** The content of course.json. @type {any} */
+  /** The content of course.json. @type {Outline | null} */
   outline = null;
   /** @type {Glossary | undefined} */
   glossary;
   root = "";
-  /** All steps in reading order, with server paths. An exercise is its own only task. */
+  /** All steps in reading order, with server paths. An exercise is its own only task. @type {Step[]} */
   steps = [];
   /** @type {Assignment[]} */
   assignments = [];
@@ -48,6 +53,7 @@ export class Course {
   /** Finds the working folder and reads it. Without one, `outline` stays null. */
   async load() {
     for (const root of ROOTS) {
+      /** @type {Outline | null} */
       const outline = await this.#readJson(PathExt.join(root, OUTLINE));
       if (!Array.isArray(outline?.chapters)) continue;
       const lessons = outline.chapters.flatMap((chapter) => {
@@ -76,6 +82,7 @@ export class Course {
     await this.refresh();
   }
 
+  /** @param {string} folder */
   async #readAssignment(folder) {
     try {
       const assignment = new Assignment(this, folder, await this.#readJson(PathExt.join(folder, "assignment.json")));
@@ -87,12 +94,18 @@ export class Course {
     }
   }
 
-  /** Whether `path` is a learner's own file. The sources in a clone of the repository are not. */
+  /**
+   * Whether `path` is a learner's own file. The sources in a clone of the repository are not.
+   * @param {string} path
+   */
   isInWorkingFolder(path) {
     return Boolean(this.outline) && (!this.root || path.startsWith(`${this.root}/`));
   }
 
-  /** Returns the assignment in whose folder `path` is. */
+  /**
+   * Returns the assignment in whose folder `path` is.
+   * @param {string | undefined} path
+   */
   assignmentAt(path) {
     return this.assignments.find(({ folder }) => `${path}/`.startsWith(`${folder}/`));
   }
@@ -103,17 +116,23 @@ export class Course {
     this.changed.emit(undefined);
   }
 
+  /** @param {{id: string}} task */
   isSolved = (task) => this.progress[task.id]?.solved === true;
 
-  /** Whether a task is solved, but in no variant without help. */
+  /**
+   * Whether a task is solved, but in no variant without help.
+   * @param {{id: string}} task
+   */
   isSolvedWithHelp = (task) => {
     if (!this.isSolved(task) || !this.progress[task.id].helped) return false;
     const variants = Object.entries(this.progress).filter(([key]) => key.startsWith(`${task.id} `));
     return !variants.some(([, entry]) => entry?.solved && !entry.helped);
   };
 
+  /** @param {{id: string}} task */
   isStarted = (task) => Boolean(this.progress[task.id]);
 
+  /** @param {Step} step */
   isDone = (step) => step.tasks.length > 0 && step.tasks.every(this.isSolved);
 
   /** The tasks that the learner has started, and that an update has removed. */
@@ -128,6 +147,10 @@ export class Course {
     return Object.values(this.progress).filter((entry) => entry?.due && entry.due <= today).length;
   }
 
+  /**
+   * @param {string | undefined} path
+   * @returns {Step | undefined}
+   */
   stepAt(path) {
     const assignment = this.assignmentAt(path);
     const steps = assignment ? [...assignment.reading, ...assignment.items] : this.steps;
@@ -150,6 +173,7 @@ export class Course {
     return this.takesEverything ? PATH_NAMES.complete : PATH_NAMES.core;
   }
 
+  /** @param {Step} step */
   isOnPath = (step) => this.takesEverything || step.core === true;
 
   /** The steps that progress counts, and that Next and Continue follow. */
@@ -157,58 +181,90 @@ export class Course {
     return this.steps.filter(this.isOnPath);
   }
 
+  /** @param {Chapter} chapter */
   pathThrough(chapter) {
     return [...chapter.pages, ...chapter.exercises].filter(this.isOnPath);
   }
 
+  /** @param {Step | undefined} step */
   chapterOf(step) {
-    return this.outline?.chapters.find(({ pages, exercises }) => pages.includes(step) || exercises.includes(step));
+    return this.outline?.chapters.find(({ pages, exercises }) => step && [...pages, ...exercises].includes(step));
   }
 
-  /** Counts the tasks of `steps`. */
+  /** @param {Step} step */
+  isExercise(step) {
+    return Boolean(this.chapterOf(step)?.exercises.some((exercise) => exercise === step));
+  }
+
+  /**
+   * Counts the tasks of `steps`.
+   * @param {Step[]} steps
+   */
   score(steps) {
     const tasks = steps.flatMap((step) => step.tasks);
     return { solved: tasks.filter(this.isSolved).length, total: tasks.length };
   }
 
-  /** Whether a step lists a chapter's lessons. Continue passes over it, and so does Next unless it has an experiment. */
+  /**
+   * Whether a step lists a chapter's lessons. Continue passes over it, and so does Next unless it has an experiment.
+   * @param {Step} step
+   */
   isOverview(step) {
     const pages = this.chapterOf(step)?.pages ?? [];
     return pages.length > 1 && step === pages[0];
   }
 
-  /** The next step on the path. A learner who is doing a chapter's exercises gets the next of those. */
+  /**
+   * The next step on the path. A learner who is doing a chapter's exercises gets the next of those.
+   * @param {string | undefined} path
+   */
   stepAfter(path) {
     const step = this.stepAt(path);
-    if (!this.steps.includes(step)) return undefined;
+    if (!step || !this.steps.includes(step)) return undefined;
     // The start page has a task of its own to play with, and leads straight to the first lesson.
-    const isStop = (other) => !this.isOverview(other) || (other.experiment && step !== this.outline.start);
+    /** @param {Step} other */
+    const isStop = (other) => !this.isOverview(other) || (other.experiment && step !== this.outline?.start);
     const later = this.steps.slice(this.steps.indexOf(step) + 1).filter(isStop);
-    return this.chapterOf(step)?.exercises.includes(step) ? later[0] : later.find(this.isOnPath);
+    return this.isExercise(step) ? later[0] : later.find(this.isOnPath);
   }
 
-  /** Returns the step or the reference page at `path`. */
+  /**
+   * Returns the step or the reference page at `path`.
+   * @param {string | undefined} path
+   */
   pageAt(path) {
     return this.stepAt(path) ?? this.outline?.reference.find((page) => page.path === path);
   }
 
-  /** Returns the lesson that an earlier version of the course had at `path`, under another number. */
+  /**
+   * Returns the lesson that an earlier version of the course had at `path`, under another number.
+   * @param {string} path
+   */
   renumbered(path) {
+    /** @param {string} name */
     const withoutNumber = (name) => name.replace(/\/\d+-(?=[^/]+$)/, "/");
     return this.steps.find((step) => withoutNumber(step.path) === withoutNumber(path));
   }
 
+  /** @param {string | undefined} path */
   isReference(path) {
     return Boolean(this.outline?.reference.some((page) => page.path === path));
   }
 
-  /** Records that the learner is at `path`, unless that is the start page or an experiment, where they only look. */
+  /**
+   * Records that the learner is at `path`, unless that is the start page or an experiment, where they only look.
+   * @param {string | undefined} path
+   */
   visit(path) {
     const step = this.stepAt(path);
-    if (step && !step.experiment && path !== this.outline.start?.path) remember("visit", { path, time: Date.now() });
+    if (step && !step.experiment && path !== this.outline?.start?.path)
+      remember("visit", { path: step.path, time: Date.now() });
   }
 
-  /** Returns the path's first unfinished step from the learner's latest one on, or undefined if all are done. */
+  /**
+   * Returns the path's first unfinished step from the learner's latest one on, or undefined if all are done.
+   * @param {string | undefined} currentPath
+   */
   nextStep(currentPath) {
     const visit = recall("visit");
     const steps = this.path;
@@ -219,7 +275,9 @@ export class Course {
       ),
     );
     const latest = times.indexOf(Math.max(...times));
+    /** @param {Step} step */
     const isUnread = (step) => step.path !== currentPath && !this.isOverview(step);
+    /** @param {Step} step */
     const isOpen = (step) => (step.tasks.length ? !this.isDone(step) : isUnread(step));
     return steps.slice(latest).find(isOpen) ?? steps.find((step) => step.tasks.length && isOpen(step));
   }
@@ -232,28 +290,39 @@ export class Course {
     );
   }
 
+  /** @param {string} path */
   async hasFile(path) {
     const entry = await this.#find(path);
     return entry !== undefined && entry.type !== "directory";
   }
 
-  /** Returns the entry of `path` in its folder, or undefined. A request for a missing file would be logged as an error. */
+  /**
+   * Returns the entry of `path` in its folder, or undefined. A request for a missing file would be logged as an error.
+   * @param {string} path
+   */
   async #find(path) {
+    /** @type {{path: string, type: string} | undefined} */
     let entry = { path: "", type: "directory" };
     for (const name of path.split("/")) {
       if (entry?.type !== "directory") return undefined;
+      /** @type {{content: Contents.IModel[]}} */
       const { content } = await this.#contents.get(entry.path, { content: true });
       entry = content.find((child) => child.name === name);
     }
     return entry;
   }
 
+  /**
+   * @param {string} path
+   * @param {Contents.IFetchOptions} options
+   */
   async #get(path, options = {}) {
     if (!(await this.#find(path))) return null;
     const { content } = await this.#contents.get(path, { content: true, ...options });
     return content;
   }
 
+  /** @param {string} path */
   async #readJson(path) {
     try {
       const content = await this.#get(path, TEXT_FILE);

@@ -1,6 +1,13 @@
 import { element } from "../dom.js";
 
-/** JupyterLab's own dialog takes Enter from a text area, and cannot stay open after a button was pressed. */
+/** @import {Children} from "../dom.js" */
+
+/**
+ * JupyterLab's own dialog takes Enter from a text area, and cannot stay open after a button was pressed.
+ * @param {string} title
+ * @param {string} subtitle
+ * @param {Children} content
+ */
 export function showModal(title, subtitle, ...content) {
   const properties = { className: "k8s-dialog", "aria-label": title, "data-lm-suppress-shortcuts": "true" };
   const dialog = element("dialog", properties, element("h2", {}, title), element("small", {}, subtitle), content);
@@ -10,4 +17,5 @@ export function showModal(title, subtitle, ...content) {
   return dialog;
 }
 
+/** @param {Children} controls */
 export const actions = (...controls) => element("div", { className: "k8s-dialog-actions" }, controls);

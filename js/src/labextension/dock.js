@@ -1,8 +1,16 @@
 import { OutputArea, OutputAreaModel } from "@jupyterlab/outputarea";
 import { Signal } from "@lumino/signaling";
 import { Panel, Widget } from "@lumino/widgets";
-import { element } from "../dom.js";
+import { element, targetOf } from "../dom.js";
+import { messageOf } from "../errors.js";
 import { isStaticSite } from "./static-site.js";
+
+/** @import {IMimeBundle} from "@jupyterlab/nbformat" */
+/** @import {IRenderMimeRegistry} from "@jupyterlab/rendermime" */
+/** @import {LabIcon} from "@jupyterlab/ui-components" */
+/** @import {Listen, WorkbenchHandle} from "../types.js" */
+
+/** @typedef {{target: string, title: string, start: (text: string) => void}} OfferedTask */
 
 /** How long after a key the learner is assumed to be still typing. */
 const TYPING_MS = 1000;
@@ -27,9 +35,9 @@ export class Dock extends Panel {
   #output = null;
   #notice = new Widget();
   #offer = new Widget();
-  /** @type {{target: string, title: string, start: (text: string) => void} | null} */
+  /** @type {OfferedTask | null} */
   #offered = null;
-  /** The controls that the workbench hands over when it can take input. @type {any} */
+  /** The controls that the workbench hands over when it can take input. @type {WorkbenchHandle | null} */
   #workbench = null;
   /** Has the focus in place of a workbench that is still starting, and keeps what is typed for it. */
   #typeAhead = element("textarea", {
@@ -41,7 +49,11 @@ export class Dock extends Panel {
   });
   #lastKeyTime = 0;
 
-  /** @param {HTMLElement} [still] What to show while Python starts. */
+  /**
+   * @param {IRenderMimeRegistry} rendermime
+   * @param {LabIcon} icon
+   * @param {HTMLElement} [still] What to show while Python starts.
+   */
   constructor(rendermime, icon, still) {
     super();
     this.#still = still;
@@ -60,6 +72,7 @@ export class Dock extends Panel {
     this.#offer.hide();
     this.addWidget(this.#offer);
     this.addWidget(new Widget({ node: this.#typeAhead }));
+    /** @type {Listen} */
     const listen = (type, listener) => this.node.addEventListener(type, listener, { capture: true });
     listen("keydown", (event) => this.#noteKey(event));
     const keys = element(
@@ -68,8 +81,8 @@ export class Dock extends Panel {
       "F6 jumps between task, editor and terminal.",
     );
     this.addWidget(new Widget({ node: keys }));
-    listen("keyup", ({ key, target }) => {
-      if (key === "Tab" && target.matches("button, [role=separator]")) keys.hidden = !this.goals;
+    listen("keyup", (event) => {
+      if (event.key === "Tab" && targetOf(event).matches("button, [role=separator]")) keys.hidden = !this.goals;
     });
     listen("focusout", () => (keys.hidden = true));
     listen("k8scourse:ready", ({ detail }) => this.#handOver(detail));
@@ -99,11 +112,11 @@ export class Dock extends Panel {
 
   /** Whether the learner has entered a command or changed anything. */
   get hasWork() {
-    return this.isReady && this.#workbench.hasWork();
+    return this.#workbench?.hasWork() ?? false;
   }
 
   get isFinished() {
-    return this.isReady && this.#workbench.isFinished();
+    return this.#workbench?.isFinished() ?? false;
   }
 
   get hasFocus() {
@@ -129,7 +142,7 @@ export class Dock extends Panel {
 
   /**
    * Says that the reader is looking at a task other than this dock's, or stops saying so.
-   * @param {{target: string, title: string, start: (text: string) => void} | null} task
+   * @param {OfferedTask | null} task
    */
   offer(task) {
     if (task?.target === this.#offered?.target) return;
@@ -138,6 +151,10 @@ export class Dock extends Panel {
     if (task) this.#drawOffer(task, "");
   }
 
+  /**
+   * @param {OfferedTask} task
+   * @param {string} command
+   */
   #drawOffer({ title, start }, command) {
     const onclick = () => start(command && `${command}\n`);
     this.#offer.node.replaceChildren(
@@ -152,11 +169,13 @@ export class Dock extends Panel {
     this.node.querySelector(".k8s-wb-terminal")?.scrollIntoView({ block: "nearest" });
   }
 
+  /** @param {KeyboardEvent} event */
   #noteKey(event) {
-    if (event.target.closest(".k8s-wb-terminal")) this.#revealTerminal();
+    if (targetOf(event).closest(".k8s-wb-terminal")) this.#revealTerminal();
     this.#lastKeyTime = event.key === "Enter" ? 0 : Date.now();
     // Ctrl+C must reach the terminal too, which may restore an unfinished line.
-    const isInterrupt = event.ctrlKey && event.key === "c" && event.target.selectionStart === event.target.selectionEnd;
+    const { selectionStart, selectionEnd } = this.#typeAhead;
+    const isInterrupt = event.ctrlKey && event.key === "c" && selectionStart === selectionEnd;
     if (event.target === this.#typeAhead && isInterrupt) this.#typeAhead.value = "\x03";
     // As in the terminal, Tab after text asks for a completion and keeps the focus.
     if (event.target === this.#typeAhead && event.key === "Tab" && !event.shiftKey && this.#typeAhead.value) {
@@ -165,6 +184,7 @@ export class Dock extends Panel {
     }
   }
 
+  /** @param {WorkbenchHandle} workbench */
   #handOver(workbench) {
     this.#workbench = workbench;
     workbench.type(this.#typeAhead.value);
@@ -188,11 +208,11 @@ export class Dock extends Panel {
     try {
       const { data } = await protocol.ask("workbench", { target: this.target });
       if (output.isDisposed) return;
-      model.add({ output_type: "display_data", data, metadata: {} });
+      model.add({ output_type: "display_data", data: /** @type {IMimeBundle} */ (data), metadata: {} });
       this.#notice.hide();
     } catch (error) {
       if (output.isDisposed) return;
-      this.#show(element("p", {}, `The workbench did not open. ${error.message}`));
+      this.#show(element("p", {}, `The workbench did not open. ${messageOf(error)}`));
       this.#setInterruption("stopped");
     }
   }
@@ -203,12 +223,16 @@ export class Dock extends Panel {
     else this.#showProgress("Starting the cluster…");
   }
 
-  /** Says how much of Python has arrived, while the dock is waiting for it. */
+  /**
+   * Says how much of Python has arrived, while the dock is waiting for it.
+   * @param {number} bytes
+   */
   showDownload(bytes) {
     const note = this.#notice.node.querySelector(".k8s-dock-download");
     if (note) note.textContent = ` ${Math.round(bytes / 1e6)} MB loaded`;
   }
 
+  /** @param {string} step */
   #showProgress(step, note = "") {
     const download = element("span", { className: "k8s-dock-download", "aria-hidden": "true" });
     const status = element(
@@ -227,12 +251,14 @@ export class Dock extends Panel {
     this.#setInterruption("stopped");
   }
 
+  /** @param {Dock["interruption"]} interruption */
   #setInterruption(interruption) {
     if (interruption === this.interruption) return;
     this.interruption = interruption;
     this.changed.emit(undefined);
   }
 
+  /** @param {Node[]} content */
   #show(...content) {
     this.#workbench = null;
     this.interruption = undefined;

@@ -8,6 +8,9 @@ import { ownerOf } from "./save-status.js";
 import { isTaskTarget, taskId } from "./sources.js";
 import { stillFigure } from "./static-site.js";
 
+/** @import {LabIcon} from "@jupyterlab/ui-components" */
+/** @import {Widget} from "@lumino/widgets" */
+
 /** The docks of a lesson: its cluster and one task. The one in front follows what the reader is looking at. */
 export class Docks {
   /** @type {Reader} */
@@ -22,8 +25,12 @@ export class Docks {
   #goals;
   /** Whether to scroll to the task's card when its goals have arrived. */
   #revealsGoals = false;
+  /** @type {Dock | undefined} */
   #selected;
-  /** The tasks in view from which the learner has turned away. They are not opened again until they return to view. */
+  /**
+   * The tasks in view from which the learner has turned away. They are not opened again until they return to view.
+   * @type {string[]}
+   */
   #declined = [];
 
   /**
@@ -31,9 +38,9 @@ export class Docks {
    * @param {import("./course.js").Course} course
    * @param {object} host
    * @param {() => void} host.showDocks Called when the docks or the selected one change.
-   * @param {(widget: object) => void} host.reveal Brings the notebook or a dock to the front, if they are tabs.
+   * @param {(widget: Widget) => void} host.reveal Brings the notebook or a dock to the front, if they are tabs.
    * @param {(dock: Dock, isCurrent: boolean) => void} host.connect Called when a dock is opened, or gets a new target.
-   * @param {(event: any) => void} host.unsaved Called while a workbench cannot write its work, and once afterwards.
+   * @param {(event: CustomEvent<string>) => void} host.unsaved Called while a workbench cannot write its work, and once afterwards.
    * @param {(task: string) => void} host.revealTask Brings this lesson to the front, at a task.
    */
   constructor(page, course, host) {
@@ -60,7 +67,7 @@ export class Docks {
   }
 
   get selected() {
-    return this.all.includes(this.#selected) ? this.#selected : this.all.at(-1);
+    return this.#selected && this.all.includes(this.#selected) ? this.#selected : this.all.at(-1);
   }
 
   /** The way back to the open task, if the learner has begun it and has not solved it. */
@@ -79,7 +86,10 @@ export class Docks {
     return this.task && this.#page.cardOf(this.task.target);
   }
 
-  /** Calls `rearrange`, which moves the docks, without losing the reader's place. */
+  /**
+   * Calls `rearrange`, which moves the docks, without losing the reader's place.
+   * @param {() => void} rearrange
+   */
   keepPlace(rearrange) {
     this.reader.keepPlace(this.selected === this.task ? this.#card : undefined, rearrange);
     if (!this.#revealsGoals || !this.task?.isReady || !this.#page.panel.isVisible) return;
@@ -101,21 +111,25 @@ export class Docks {
     else this.#open("cluster", "", "Lesson's cluster", terminalIcon);
   }
 
+  /** @param {string | undefined} target */
   openTask(target) {
-    if (!isTaskTarget(target)) return;
+    if (!target || !isTaskTarget(target)) return;
     const { exercise, path } = this.#page;
     const title = this.#titleOf(target);
-    const withVariant = taskId(exercise) === taskId(target) ? exercise : target;
+    const withVariant = exercise && taskId(exercise) === taskId(target) ? exercise : target;
     remember(`task ${path}`, target);
     this.#open("task", withVariant, title ? `Task: ${title}` : "Task", taskIcon);
   }
 
-  /** Opens a task because the learner asked for it, and types `text` in its terminal. */
+  /**
+   * Opens a task because the learner asked for it, and types `text` in its terminal.
+   * @param {string | undefined} target
+   */
   startTask(target, text = "") {
-    if (!isTaskTarget(target)) return;
+    if (!target || !isTaskTarget(target)) return;
     this.reader.hold();
     this.openTask(target);
-    remember(`started ${this.#page.path}`, this.task?.target);
+    remember(`started ${this.#page.path}`, this.task?.target ?? null);
     this.#revealsGoals = true;
     this.#host.showDocks();
     this.focus(text);
@@ -123,6 +137,7 @@ export class Docks {
 
   /** Brings the selected dock to the front, and types `text` in its terminal. */
   focus(text = "") {
+    if (!this.selected) return;
     this.#host.reveal(this.selected);
     this.selected.focus(text);
   }
@@ -135,7 +150,10 @@ export class Docks {
     this.reader.follow();
   }
 
-  /** Types `text` in the visible terminal or, if there is none, in that of the task in view. */
+  /**
+   * Types `text` in the visible terminal or, if there is none, in that of the task in view.
+   * @param {string} text
+   */
   type(text) {
     this.reader.look();
     this.#host.showDocks();
@@ -148,20 +166,27 @@ export class Docks {
     this.reader.hold();
     this.#declined = [];
     const isBehind = this.cluster && this.cluster !== this.selected;
-    if (isBehind && !this.selected.isTyping) this.openCluster();
+    if (isBehind && !this.selected?.isTyping) this.openCluster();
   }
 
-  /** Whether a dock has an unsolved task that the learner has begun. Reading past its card does not begin it. */
+  /**
+   * Whether a dock has an unsolved task that the learner has begun. Reading past its card does not begin it.
+   * @param {Dock} dock
+   */
   #isUnderway(dock) {
     const hasBegun = dock.hasWork || dock.target === recall(`started ${this.#page.path}`);
     return dock === this.task && hasBegun && !dock.isFinished;
   }
 
+  /** @param {string} target */
   #titleOf(target) {
     return this.#course.stepAt(this.#page.path)?.tasks.find(({ id }) => id === taskId(target))?.title;
   }
 
-  /** Shows the unsolved task that the reader has reached. Where switching would disturb, the dock only offers it. */
+  /**
+   * Shows the unsolved task that the reader has reached. Where switching would disturb, the dock only offers it.
+   * @param {boolean} hasMoved
+   */
   #followReader(hasMoved) {
     const dock = this.selected;
     if (!dock?.isVisible) return; // Showing a dock would reflow or cover the text that is being read.
@@ -179,6 +204,10 @@ export class Docks {
     }
   }
 
+  /**
+   * @param {"cluster" | "task"} kind
+   * @param {LabIcon} icon
+   */
   #create(kind, icon) {
     const page = this.#page;
     const showsStill = kind === "cluster" || !page.hasCluster;
@@ -208,6 +237,12 @@ export class Docks {
     return dock;
   }
 
+  /**
+   * @param {"cluster" | "task"} kind
+   * @param {string} target
+   * @param {string} label
+   * @param {LabIcon} icon
+   */
   #open(kind, target, label, icon) {
     const hadFocus = this.selected?.hasFocus;
     const isCurrent = this[kind]?.target === target;

@@ -1,40 +1,75 @@
 import { LabIcon } from "@jupyterlab/ui-components";
-import { element } from "../dom.js";
+import { element, findAll } from "../dom.js";
 
-/** Replaces the children of `parent` if they differ, and keeps the focus on the control with the same `data-key`. */
+/** @import {CommandRegistry} from "@lumino/commands" */
+/** @import {Widget} from "@lumino/widgets" */
+/** @import {Child, Children, Properties} from "../dom.js" */
+/** @import {Score} from "./course.js" */
+
+/**
+ * Replaces the children of `parent` if they differ, and keeps the focus on the control with the same `data-key`.
+ * @param {HTMLElement} parent
+ * @param {Children} children
+ */
 export function redraw(parent, children) {
   const draft = element("div", {}, ...children);
   if (draft.innerHTML === parent.innerHTML) return;
-  const key = parent.querySelector(":focus")?.dataset.key;
+  const key = findAll(parent, ":focus")[0]?.dataset.key;
   parent.replaceChildren(...draft.childNodes);
-  if (key) parent.querySelector(`[data-key="${CSS.escape(key)}"]`)?.focus({ preventScroll: true });
+  if (key) findAll(parent, `[data-key="${CSS.escape(key)}"]`)[0]?.focus({ preventScroll: true });
 }
 
+/**
+ * @param {Child} label
+ * @param {Properties<"button">} properties
+ */
 export const button = (label, properties = {}) =>
   element("button", { type: "button", className: "k8s-shell-button", ...properties }, label);
 
+/**
+ * @param {Child} label
+ * @param {Properties<"button">} properties
+ */
 export const mainButton = (label, properties = {}) =>
   button(label, { className: "k8s-shell-button k8s-shell-primary", ...properties });
 
-/** The symbol for the state of a task or an answer. */
+/**
+ * The symbol for the state of a task or an answer.
+ * @param {string} state
+ * @param {string} label
+ */
 export const mark = (state, label) =>
   element("span", { className: "k8s-course-mark", "data-state": state, role: "img", "aria-label": label });
 
-/** Calls `onChange` whenever elements are added below `node` or removed there, for as long as `widget` exists. */
+/**
+ * Calls `onChange` whenever elements are added below `node` or removed there, for as long as `widget` exists.
+ * @param {Widget} widget
+ * @param {Node} node
+ * @param {MutationCallback} onChange
+ */
 export function observe(widget, node, onChange) {
   const observer = new MutationObserver(onChange);
   observer.observe(node, { childList: true, subtree: true });
   widget.disposed.connect(() => observer.disconnect());
 }
 
-/** A button for one of JupyterLab's commands. */
+/**
+ * A button for one of JupyterLab's commands.
+ * @param {CommandRegistry} commands
+ * @param {string} id
+ * @param {string} className
+ * @param {Child} content
+ */
 export function commandButton(commands, id, className = "", content = commands.label(id)) {
   const onclick = () => commands.execute(id);
   const disabled = !commands.isEnabled(id);
   return element("button", { type: "button", className, "data-key": id, disabled, onclick }, content);
 }
 
-/** The same numbers must be next to it as text. */
+/**
+ * The same numbers must be next to it as text.
+ * @param {Score} score
+ */
 export const progressBar = ({ solved, total }) =>
   element(
     "span",
@@ -42,9 +77,16 @@ export const progressBar = ({ solved, total }) =>
     element("span", { style: `width: ${total ? (100 * solved) / total : 0}%` }),
   );
 
-/** The course's one count of progress. */
+/**
+ * The course's one count of progress.
+ * @param {Score} score
+ */
 export const progressText = ({ solved, total }) => `${solved} of ${total} tasks solved`;
 
+/**
+ * @param {string} name
+ * @param {string} path
+ */
 const icon = (name, path) =>
   new LabIcon({
     name: `k8scourse:${name}`,

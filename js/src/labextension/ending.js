@@ -1,10 +1,12 @@
 import { element } from "../dom.js";
 import { mainButton, mark, progressBar, progressText } from "./elements.js";
 
+/** @import {Step, TaskEntry} from "./files.js" */
+
 /**
  * Returns the content of the card at the end of a step: what the learner has achieved, and the way on.
  * @param {import("./course.js").Course} course
- * @param {any} step
+ * @param {Step} step
  * @param {import("./navigator.js").Navigator} navigator
  */
 export function ending(course, step, navigator) {
@@ -12,6 +14,11 @@ export function ending(course, step, navigator) {
   const chapter = course.chapterOf(step);
   const endsChapter = chapter && course.isOnPath(step) && course.chapterOf(next) !== chapter;
   const { solved, total } = course.score(endsChapter ? course.pathThrough(chapter) : [step]);
+  /**
+   * @param {string} title
+   * @param {boolean} isDone
+   * @param {() => void} [open]
+   */
   const row = (title, isDone, open) =>
     isDone
       ? element("li", {}, mark("done", "solved"), title)
@@ -26,7 +33,7 @@ export function ending(course, step, navigator) {
   const overall = course.score(course.path);
   if (endsChapter && !next && overall.solved === overall.total) {
     const withTasks = course.path.filter(({ tasks }) => tasks.length > 0);
-    const chapters = new Set(withTasks.map((other) => course.chapterOf(other)).filter(Boolean));
+    const chapters = new Set(withTasks.flatMap((other) => course.chapterOf(other) ?? []));
     rows = [...chapters].map(({ title }) => row(title, true));
     complete = `You have finished the ${course.pathName.toLowerCase()}`;
   } else if (endsChapter) {
@@ -34,12 +41,13 @@ export function ending(course, step, navigator) {
     rows = steps.map((other) => row(other.title, course.isDone(other), () => navigator.moveOn(other.path)));
     complete = `Chapter complete: ${chapter.title}`;
   } else {
+    /** @param {TaskEntry} task */
     const open = (task) => navigator.open(step.path, { task: task.id });
     rows = step.tasks.map((task) => row(task.title, course.isSolved(task), () => open(task)));
-    complete = chapter?.exercises.includes(step) ? "Exercise complete" : "Lesson complete";
+    complete = course.isExercise(step) ? "Exercise complete" : "Lesson complete";
   }
   const incomplete = `Your tasks ${endsChapter ? "in this chapter" : "on this page"}`;
-  const movesOn = { "data-key": "next", onclick: () => navigator.moveOn(next.path) };
+  const movesOn = { "data-key": "next", onclick: () => next && navigator.moveOn(next.path) };
   const endsEssentials = step.ends_essentials;
   const toTopics = { "data-key": "topics", onclick: () => navigator.showTopics() };
   return [

@@ -1,7 +1,11 @@
 import { OutputArea, OutputAreaModel } from "@jupyterlab/outputarea";
 import { element } from "../dom.js";
+import { messageOf } from "../errors.js";
 import { isOnly, magicLine, sourceOf } from "./sources.js";
 import { isStaticSite } from "./static-site.js";
+
+/** @import {IMimeBundle} from "@jupyterlab/nbformat" */
+/** @import {ExperimentState} from "../messages.js" */
 
 const FIRST_VISIT = "Starting Python in your browser. The first visit downloads it, which can take a minute.";
 
@@ -24,11 +28,14 @@ export class ExperimentHost {
     return this.#page.codeCells.find((cell) => isOnly(sourceOf(cell), "experiment"));
   }
 
-  /** The experiment's name, and its file if the learner has changed it. Undefined on a page without one. */
+  /**
+   * The experiment's name, and its file if the learner has changed it. Undefined on a page without one.
+   * @returns {ExperimentState | undefined}
+   */
   get state() {
     if (!this.cell) return undefined;
     const text = this.#node.querySelector("[data-file-text]")?.getAttribute("data-file-text") ?? undefined;
-    return { name: magicLine(sourceOf(this.cell), "experiment"), text };
+    return { name: magicLine(sourceOf(this.cell), "experiment") ?? "", text };
   }
 
   /** Takes the place of the cell, which is a new one after the notebook has been reloaded. */
@@ -46,13 +53,13 @@ export class ExperimentHost {
     this.#output?.dispose();
     this.#node.replaceChildren(notice);
     try {
-      const { data } = await protocol.ask("experiment", { name: magicLine(sourceOf(this.cell), "experiment") });
+      const { data } = await protocol.ask("experiment", { name: magicLine(sourceOf(this.cell), "experiment") ?? "" });
       const model = new OutputAreaModel({ trusted: true });
       this.#output = new OutputArea({ model, rendermime: this.#page.panel.content.rendermime });
       this.#node.append(this.#output.node);
-      model.add({ output_type: "display_data", data, metadata: {} });
+      model.add({ output_type: "display_data", data: /** @type {IMimeBundle} */ (data), metadata: {} });
     } catch (error) {
-      if (!protocol.isClosed) notice.replaceChildren(`The experiment did not open. ${error.message}`);
+      if (!protocol.isClosed) notice.replaceChildren(`The experiment did not open. ${messageOf(error)}`);
     }
   }
 }

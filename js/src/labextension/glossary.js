@@ -35,6 +35,10 @@ export class Glossary {
     mark();
   }
 
+  /**
+   * @param {HTMLElement} root
+   * @param {Map<string, unknown>} firstUses
+   */
   #mark(root, firstUses) {
     if (root.querySelector(".k8s-term")) return;
     const marked = new Set();
@@ -42,6 +46,7 @@ export class Glossary {
     while (walker.nextNode()) {
       const text = /** @type {Text} */ (walker.currentNode);
       if (text.parentElement?.closest(SKIPPED)) continue;
+      /** @param {string} term */
       const isNew = (term) => !marked.has(term) && (firstUses.get(term) ?? root) === root;
       const match = [...text.data.matchAll(this.#pattern)].find(([, term]) => isNew(term));
       if (!match) continue;
@@ -56,13 +61,15 @@ export class Glossary {
     }
   }
 
+  /** @param {EventTarget | null} target */
   #follow(target) {
     if (target === this.#tooltip) return;
-    const definition = target?.matches?.(".k8s-term") && this.#definitions.get(target.dataset.term);
+    const term = target instanceof HTMLElement && target.matches(".k8s-term") ? target : null;
+    const definition = term && this.#definitions.get(term.dataset.term ?? "");
     this.#tooltip.togglePopover(Boolean(definition));
     if (!definition) return;
     this.#tooltip.textContent = definition;
-    const { left, top, bottom } = target.getBoundingClientRect();
+    const { left, top, bottom } = term.getBoundingClientRect();
     const { offsetWidth, offsetHeight, style } = this.#tooltip;
     style.left = `${Math.max(8, Math.min(left, innerWidth - offsetWidth - 8))}px`;
     style.top = `${bottom + offsetHeight < innerHeight ? bottom : top - offsetHeight}px`;

@@ -57,15 +57,21 @@ export class GoalPlacement {
     this.#tray.remove();
   }
 
-  /** Tab scrolls the text, which moves the goals. Without a stop in the empty card, it could miss them in both places. */
+  /**
+   * Tab scrolls the text, which moves the goals. Without a stop in the empty card, it could miss them in both places.
+   * @param {FocusEvent} event
+   */
   #enterCard({ relatedTarget }) {
-    const isBackward = relatedTarget?.compareDocumentPosition(this.#slot) & Node.DOCUMENT_POSITION_PRECEDING;
+    const isBackward =
+      relatedTarget instanceof Node &&
+      relatedTarget.compareDocumentPosition(this.#slot) & Node.DOCUMENT_POSITION_PRECEDING;
     this.#unpin();
     this.#slot.scrollIntoView({ block: "center" });
     const stop = [...this.#slot.querySelectorAll("button:enabled, [tabindex='0']")].at(isBackward ? -1 : 0);
     if (stop instanceof HTMLElement) stop.focus();
   }
 
+  /** @param {HTMLElement} view */
   #fitsInCard(view) {
     const slot = this.#slot.getBoundingClientRect();
     const { top, bottom, height } = view.getBoundingClientRect();
@@ -76,6 +82,7 @@ export class GoalPlacement {
     return Boolean(isLeftBehind) || slot.bottom - top > needed / 2;
   }
 
+  /** @param {HTMLElement} parent */
   #moveTo(parent) {
     if (!this.#goals || this.#goals.parentNode === parent) return;
     const focused = this.#goals.querySelector(":focus");

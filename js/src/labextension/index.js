@@ -12,18 +12,22 @@ import { manifestPath, sourceOf } from "./sources.js";
 import { holdOutputWhilePlaying } from "./watching.js";
 import { widgetsPlugin } from "./widgets.js";
 
-/** Returns the path and the text of each manifest that a notebook has above a cell. */
+/** @import {ICellModel} from "@jupyterlab/cells" */
+/** @import {NotebookPanel} from "@jupyterlab/notebook" */
+/** @import {ChangesRequest} from "../messages.js" */
+/** @import {CellService} from "./cells.js" */
+
+/**
+ * Returns the path and the text of each manifest that a notebook has above a cell.
+ * @param {ICellModel} model
+ * @param {NotebookPanel} panel
+ * @returns {ChangesRequest["earlier"]}
+ */
 function manifestsAbove(model, { content: { widgets } }) {
   const position = widgets.findIndex((cell) => cell.model === model);
   const sources = widgets.slice(0, position).map(sourceOf).filter(manifestPath);
-  return sources.map((source) => [manifestPath(source), source.replace(/^.*\n?/, "")]);
+  return sources.map((source) => [manifestPath(source) ?? "", source.replace(/^.*\n?/, "")]);
 }
-
-/** Asks a kernel's language service. Resolves to null if that fails. */
-const askKernel = (kernel, question, request) =>
-  protocolOf(kernel)
-    .ask("assist", { ...request, question })
-    .catch(() => null);
 
 const cellsPlugin = {
   id: "k8scourse:cells",
@@ -41,22 +45,27 @@ const cellsPlugin = {
       name: "k8scourse:cells",
       factory({ model }) {
         if (!(model instanceof CodeCellModel)) return null;
-        const send = async (kind, request) => {
-          // Only the cell that is being edited uses the kernel, so other notebooks are left alone.
+        /** Only the cell that is being edited uses the kernel, so other notebooks are left alone. */
+        const protocolInUse = (isHovered = false) => {
           const panel = notebooks.currentWidget;
           const active = panel?.content.activeCell;
-          const inUse = kind === "help" || (active?.model === model && active.editor?.hasFocus());
+          const inUse = isHovered || (active?.model === model && active.editor?.hasFocus());
           const kernel = panel?.sessionContext.session?.kernel;
-          return inUse && kernel ? askKernel(kernel, kind, request) : null;
+          return inUse && kernel ? protocolOf(kernel) : null;
         };
+        /** @type {CellService["send"]} */
+        const send = async (kind, request) => protocolInUse(kind === "help")?.assist(kind, request) ?? null;
+        /** @type {CellService["preview"]} */
+        const preview = async (file) => protocolInUse()?.assist("draft", file) ?? null;
+        /** @type {CellService["findChanges"]} */
         const findChanges = async (request) => {
           const panel = notebooks.find(({ content }) => content.widgets.some((cell) => cell.model === model));
           const kernel = panel?.hasClass("k8s-lesson") && panel.sessionContext.session?.kernel;
           return panel && kernel
-            ? askKernel(kernel, "changes", { ...request, earlier: manifestsAbove(model, panel) })
+            ? protocolOf(kernel).assist("changes", { ...request, earlier: manifestsAbove(model, panel) })
             : null;
         };
-        return EditorExtensionRegistry.createImmutableExtension(magicCell(model, { send, findChanges }));
+        return EditorExtensionRegistry.createImmutableExtension(magicCell(model, { send, preview, findChanges }));
       },
     });
   },

@@ -3,12 +3,16 @@ import { KernelMessage } from "@jupyterlab/services";
 import { Protocol } from "./protocol.js";
 
 /** @import {Kernel} from "@jupyterlab/services" */
+/** @import {NumberedMessage} from "../messages.js" */
 
 const COMM_TARGET = "k8scourse.lesson";
 const LOAD_COURSE = { code: "%load_ext k8scourse", silent: true, stop_on_error: false, allow_stdin: false };
 
 /** @type {WeakMap<Kernel.IKernelConnection, Protocol>} */
 const protocols = new WeakMap();
+
+/** @param {unknown} content that of a `comm_msg` */
+const commContent = (content) => /** @type {{comm_id: string, data: NumberedMessage}} */ (content);
 
 /**
  * Returns the open protocol of a kernel, and loads the course there first if there is none.
@@ -24,9 +28,10 @@ export function protocolOf(kernel) {
 
 /**
  * Starts a kernel in the working folder `root` for one action, and returns the action's result.
+ * @template Result
  * @param {import("@jupyterlab/services").ServiceManager.IManager} services
  * @param {string} root
- * @param {(protocol: Protocol) => Promise<any>} action
+ * @param {(protocol: Protocol) => Promise<Result>} action
  */
 export async function withNewKernel({ sessions, kernelspecs }, root, action) {
   await kernelspecs.ready;
@@ -46,9 +51,15 @@ export async function withNewKernel({ sessions, kernelspecs }, root, action) {
   }
 }
 
-/** Returns whether a message from the kernel says that another client has opened a lesson there. */
+/**
+ * Returns whether a message from the kernel says that another client has opened a lesson there.
+ * @param {KernelMessage.IMessage} message
+ * @param {Kernel.IKernelConnection | null | undefined} kernel
+ */
 export const isOpenedElsewhere = ({ header, parent_header, content }, kernel) =>
-  header.msg_type === "comm_msg" && content.data?.kind === "open" && parent_header.session !== kernel?.clientId;
+  header.msg_type === "comm_msg" &&
+  commContent(content).data?.kind === "open" &&
+  parent_header.session !== kernel?.clientId;
 
 /**
  * The comm's messages are sent directly. `createComm` would move them to a subshell, where they could overtake cells.
@@ -56,15 +67,21 @@ export const isOpenedElsewhere = ({ header, parent_header, content }, kernel) =>
  */
 function connect(kernel) {
   const id = `${kernel.clientId}-${Math.random().toString(36).slice(2)}`;
+  /**
+   * @param {"comm_open" | "comm_msg"} msgType
+   * @param {{data: Partial<NumberedMessage>, target_name?: string}} content
+   */
   const send = (msgType, content) => {
     const options = { msgType, channel: "shell", session: kernel.clientId, content: { comm_id: id, ...content } };
-    const message = /** @type {any} */ (KernelMessage.createMessage(/** @type {any} */ (options)));
+    const message = KernelMessage.createMessage(
+      /** @type {KernelMessage.IOptions<KernelMessage.ICommMsgMsg<"shell">>} */ (options),
+    );
     kernel.sendShellMessage(message, false);
   };
   const protocol = new Protocol((data) => send("comm_msg", { data }));
   kernel.iopubMessage.connect((_, { header, content }) => {
-    const { comm_id, data } = /** @type {KernelMessage.ICommMsgMsg["content"]} */ (content);
-    if (header.msg_type === "comm_msg" && comm_id === id) protocol.receive(/** @type {any} */ (data));
+    const { comm_id, data } = commContent(content);
+    if (header.msg_type === "comm_msg" && comm_id === id) protocol.receive(data);
   });
   kernel.statusChanged.connect((_, status) => {
     if (status === "dead" || status.endsWith("restarting")) protocol.close();

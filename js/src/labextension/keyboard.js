@@ -1,5 +1,7 @@
 // Makes sure that what the learner types arrives in the workbench.
+
 import { MessageLoop } from "@lumino/messaging";
+import { findAll, targetOf } from "../dom.js";
 import { isProtected } from "./protection.js";
 import { sourceOf, taskOf } from "./sources.js";
 
@@ -11,6 +13,7 @@ const HANDLES_TEXT = "input, textarea, select, [contenteditable=true], .jp-Noteb
  * @param {import("@jupyterlab/notebook").Notebook} notebook
  */
 export function preventLateFocus(notebook) {
+  /** @type {import("@lumino/messaging").MessageHook} */
   const isAllowed = (_, { type }) => type !== "activate-request" || !document.activeElement?.closest(".k8s-dock");
   MessageLoop.installMessageHook(notebook, isAllowed);
 }
@@ -30,16 +33,17 @@ export function forwardSave(commands) {
  * @param {import("./navigator.js").Navigator} navigator
  */
 export function cyclePanes(navigator) {
+  /** @param {KeyboardEvent} event */
   const onKeyDown = (event) => {
     if (event.key !== "F6" || event.ctrlKey || event.metaKey || event.altKey) return;
-    const lesson = navigator.lessonAt(event.target);
+    const lesson = navigator.lessonAt(targetOf(event));
     const dock = lesson?.docks.selected;
     if (!lesson || !dock?.isVisible) return;
     const stops = [
-      dock.goals?.querySelector(".k8s-primary") ?? lesson.panel.content.activeCell?.node,
-      ...dock.node.querySelectorAll(".k8s-wb-editor .cm-content, .xterm-helper-textarea"),
+      (dock.goals && findAll(dock.goals, ".k8s-primary")[0]) ?? lesson.panel.content.activeCell?.node,
+      ...findAll(dock.node, ".k8s-wb-editor .cm-content, .xterm-helper-textarea"),
     ].filter((node) => node?.offsetParent);
-    const current = Math.max(stops.indexOf(event.target), 0);
+    const current = Math.max(stops.indexOf(targetOf(event)), 0);
     event.preventDefault();
     event.stopPropagation();
     stops.at((current + (event.shiftKey ? -1 : 1)) % stops.length)?.focus();
@@ -52,8 +56,10 @@ export function cyclePanes(navigator) {
  * @param {import("./navigator.js").Navigator} navigator
  */
 export function redirectTyping(navigator) {
+  /** @param {KeyboardEvent} event */
   const onKeyDown = (event) => {
-    const { target, key } = event;
+    const { key } = event;
+    const target = targetOf(event);
     // Enter must press the button, and not begin to edit its cell.
     if (key === "Enter" && target.matches(".k8s-lesson .jp-Cell :is(button, summary)"))
       target.dataset.lmSuppressShortcuts = "true";
@@ -67,7 +73,7 @@ export function redirectTyping(navigator) {
     event.preventDefault();
     event.stopPropagation();
     if (isText) lesson.docks.type(key);
-    else if (taskOf(sourceOf(cell))) lesson.docks.startTask(taskOf(sourceOf(cell)));
+    else if (cell && taskOf(sourceOf(cell))) lesson.docks.startTask(taskOf(sourceOf(cell)));
   };
   addEventListener("keydown", onKeyDown, { capture: true });
 }

@@ -1,11 +1,18 @@
 import { MessageLoop } from "@lumino/messaging";
 import { Signal } from "@lumino/signaling";
 import { Widget } from "@lumino/widgets";
+import { targetOf } from "../dom.js";
 import { arrangementFor } from "./arrangement.js";
+
+/** @import {DockPanel} from "@lumino/widgets" */
+/** @import {Dock} from "./dock.js" */
 
 /** The width in pixels below which a lesson is hard to read, as it would be beside an open file browser. */
 const MIN_TEXT_WIDTH = 420;
-const INSERT_MODES = { columns: "split-right", rows: "split-bottom", tabs: "tab-after" };
+const INSERT_MODES = /** @type {const} */ ({ columns: "split-right", rows: "split-bottom", tabs: "tab-after" });
+
+/** @param {Widget | undefined} widget a notebook or a dock, whose parent can only be the main area */
+const areaOf = (widget) => /** @type {DockPanel | null | undefined} */ (widget?.parent);
 
 /** Places docks beside, below or behind the current notebook, in JupyterLab's main area. */
 export class DockLayout {
@@ -13,11 +20,13 @@ export class DockLayout {
   changed = new Signal(this);
   arrangement = arrangementFor(innerWidth, innerHeight);
   #shell;
+  /** @type {Dock[]} */
   #shown = [];
   /** @type {Widget | null} */
   #notebook = null;
   /** The notebook's share of the room beside or above each kind of workbench. Dragging the border changes it. */
   #shares = { withoutEditor: 0.41, withEditor: 0.31, rows: 0.38 };
+  /** @type {"withoutEditor" | "withEditor" | "rows"} */
   #kind = "withoutEditor";
 
   /** @param {import("@jupyterlab/application").ILabShell} shell */
@@ -27,8 +36,9 @@ export class DockLayout {
       const split = this.#split();
       if (split) this.#shares[this.#kind] = split.share;
     };
-    const onPointerDown = ({ target }) => {
-      if (target.matches(".lm-DockPanel-handle"))
+    /** @param {PointerEvent} event */
+    const onPointerDown = (event) => {
+      if (targetOf(event).matches(".lm-DockPanel-handle"))
         addEventListener("pointerup", keepShare, { capture: true, once: true });
     };
     addEventListener("pointerdown", onPointerDown, { capture: true });
@@ -51,13 +61,18 @@ export class DockLayout {
     if (focused) this.#shell.activateById(focused.id);
   }
 
-  /** Shows exactly `docks` with the notebook `panel`, and puts `selected` in front of the other docks. */
+  /**
+   * Shows exactly `docks` with the notebook `panel`, and puts `selected` in front of the other docks.
+   * @param {Widget | null} panel
+   * @param {Dock[]} docks
+   */
   show(panel, docks, selected = docks.at(-1)) {
     if (this.arrangement !== "tabs") this.#keepOutOfDocks(panel);
     this.#notebook = panel;
     const wasDockInFront = this.#shown.some((dock) => dock.isVisible && docks.includes(dock));
     this.#remove(this.#shown.filter((dock) => !docks.includes(dock)));
     this.#shown = docks;
+    if (!panel) return;
     const isNewSplit = !docks.some(({ parent }) => parent);
     for (const dock of docks.filter(({ parent }) => !parent)) {
       const sibling = docks.find(({ parent }) => parent);
@@ -66,48 +81,63 @@ export class DockLayout {
     }
     // In the simple interface, only one widget is visible, and that must remain the notebook.
     if (!selected || this.#shell.mode !== "multiple-document") return;
-    if (wasDockInFront || !this.#isAmongDocks(panel)) selected.parent.selectWidget(selected);
-    let kind = selected.hasEditor ? "withEditor" : "withoutEditor";
-    if (this.arrangement === "rows") kind = "rows";
+    if (wasDockInFront || !this.#isAmongDocks(panel)) areaOf(selected)?.selectWidget(selected);
+    const columnsKind = selected.hasEditor ? "withEditor" : "withoutEditor";
+    const kind = this.arrangement === "rows" ? "rows" : columnsKind;
     if (kind === this.#kind && !isNewSplit) return;
     this.#kind = kind;
     this.#resize();
   }
 
-  /** Brings a notebook or a dock in front of those with which it shares its place. */
+  /**
+   * Brings a notebook or a dock in front of those with which it shares its place.
+   * @param {Widget} widget
+   */
   reveal(widget) {
-    if (widget.parent && !widget.isVisible) widget.parent.selectWidget(widget);
+    if (!widget.isVisible) areaOf(widget)?.selectWidget(widget);
   }
 
-  /** Moves `widgets` behind `page`, so that they take no room from it and its docks. */
+  /**
+   * Moves `widgets` behind `page`, so that they take no room from it and its docks.
+   * @param {Widget} page
+   * @param {Widget[]} widgets
+   */
   putBehind(page, widgets) {
-    const others = widgets.filter((widget) => widget !== page && !this.#shown.includes(widget));
+    const others = widgets.filter((widget) => widget !== page && !this.#shown.some((dock) => dock === widget));
     for (const widget of others) this.#shell.add(widget, "main", { ref: page.id, mode: "tab-after", activate: false });
     if (others.length > 0) this.#resize();
   }
 
+  /** @param {Dock[]} docks */
   #remove(docks) {
     for (const dock of docks) if (!dock.isDisposed) dock.parent = null;
   }
 
-  /** JupyterLab opens a notebook next to the tab that has the focus. Next to a dock, that would make three columns. */
+  /**
+   * JupyterLab opens a notebook next to the tab that has the focus. Next to a dock, that would make three columns.
+   * @param {Widget | null} panel
+   */
   #keepOutOfDocks(panel) {
     const previous = this.#notebook;
     if (panel === previous || !panel?.parent || !previous?.parent || !this.#isAmongDocks(panel)) return;
     if (!this.#isAmongDocks(previous)) this.#shell.add(panel, "main", { ref: previous.id, mode: "tab-after" });
   }
 
+  /** @param {Widget} notebook */
   #isAmongDocks(notebook) {
-    const tabs = [...(notebook.parent?.tabBars() ?? [])].find(({ titles }) => titles.includes(notebook.title));
+    const tabs = [...(areaOf(notebook)?.tabBars() ?? [])].find(({ titles }) => titles.includes(notebook.title));
     return this.#shown.some((dock) => tabs?.titles.includes(dock.title));
   }
 
   /** Describes the main area if it consists of the notebook and then the docks, in the present arrangement. */
   #split() {
-    const container = this.#shown.find(({ parent }) => parent)?.parent;
-    const { orientation, children, sizes } = container?.saveLayout().main ?? {};
+    const container = areaOf(this.#shown.find(({ parent }) => parent));
+    const main = container?.saveLayout().main;
+    if (main?.type !== "split-area") return undefined;
+    const { orientation, children, sizes } = main;
     if (orientation !== (this.arrangement === "rows" ? "vertical" : "horizontal") || children.length !== 2) return;
-    if (!children[1].widgets?.some((widget) => this.#shown.includes(widget))) return undefined;
+    const second = children[1].type === "tab-area" ? children[1].widgets : [];
+    if (!second.some((widget) => this.#shown.some((dock) => dock === widget))) return undefined;
     return { container, share: sizes[0] };
   }
 
@@ -121,7 +151,8 @@ export class DockLayout {
     const share = this.#shares[this.#kind];
     const { clientWidth, clientHeight } = container.node;
     const width = Math.max(share * clientWidth, Math.min(MIN_TEXT_WIDTH, this.#shares.withoutEditor * clientWidth));
-    container.layout.moveHandle(handle, Math.round(width), Math.round(share * clientHeight));
+    const layout = /** @type {import("@lumino/widgets").DockLayout} */ (container.layout);
+    layout.moveHandle(handle, Math.round(width), Math.round(share * clientHeight));
     MessageLoop.sendMessage(container, Widget.Msg.UpdateRequest);
   }
 }

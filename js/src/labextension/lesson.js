@@ -20,6 +20,15 @@ import { isIndependent, isOnly, isSetup, magicLine, sourceOf, taskId, taskOf } f
 import { watchDownload } from "./static-site.js";
 
 /** @import {NotebookPanel} from "@jupyterlab/notebook" */
+/** @import {Kernel} from "@jupyterlab/services" */
+/** @import {Children} from "../dom.js" */
+/** @import {AnswerCells, ErrorStatus, NotebookCells, OpenRequest, ReportRequest} from "../messages.js" */
+/** @import {Loss} from "./connection.js" */
+/** @import {Dock} from "./dock.js" */
+/** @import {Step} from "./files.js" */
+/** @import {Protocol} from "./protocol.js" */
+
+/** @typedef {Loss | "slow" | "download"} Interruption */
 
 /** An open lesson or exercise. It connects the parts that show it, run it, save it and keep its docks. */
 export class Lesson {
@@ -37,12 +46,15 @@ export class Lesson {
   #connection;
   #otherTabs;
   #host;
-  /** @type {import("./connection.js").Loss | "slow" | "download" | undefined} */
+  /** @type {Interruption | undefined} */
   #interruption;
   /** Why the kernel has some commands only in memory, or "". Only its response to "save" ends this. */
   #logError = "";
+  /** @type {number | undefined} */
   #taskTimer;
+  /** @type {number | undefined} */
   #startTimer;
+  /** @type {number | undefined} */
   #editTimer;
   /** What waits for a kernel. @type {((protocol: import("./protocol.js").Protocol) => void)[]} */
   #waiting = [];
@@ -52,7 +64,7 @@ export class Lesson {
   /**
    * @param {NotebookPanel} panel
    * @param {import("./course.js").Course} course
-   * @param {Omit<ConstructorParameters<typeof Docks>[2], "connect" | "unsaved"> & {ending: (step: object) => unknown[], saveChanged: () => void}} host
+   * @param {Omit<ConstructorParameters<typeof Docks>[2], "connect" | "unsaved"> & {ending: (step: Step) => Children, saveChanged: () => void}} host
    */
   constructor(panel, course, host) {
     this.panel = panel;
@@ -122,7 +134,7 @@ export class Lesson {
 
   /**
    * The start page's task opens without Start, because the text refers to its picture.
-   * @param {string} [lastTask] The task that was open when the learner left this page.
+   * @param {string | null} [lastTask] The task that was open when the learner left this page.
    */
   #openDocks(lastTask) {
     const { hasCluster, exercise, codeCells } = this.#page;
@@ -131,11 +143,12 @@ export class Lesson {
     const { start } = this.#course.outline ?? {};
     const firstStep = codeCells.map(sourceOf).find((source) => !isSetup(source)) ?? "";
     if (exercise) this.docks.openTask(exercise);
-    else if (this.#page.taskCell(lastTask)) this.docks.openTask(lastTask);
+    else if (lastTask && this.#page.taskCell(lastTask)) this.docks.openTask(lastTask);
     else if (this.path === start?.path) this.docks.openTask(start.tasks[0]?.id);
     else if (taskOf(firstStep)) this.docks.reader.follow(); // The reader may reach this card without scrolling.
   }
 
+  /** @param {boolean} hasCluster */
   #addDockButton(hasCluster) {
     const button = new ToolbarButton({
       icon: hasCluster ? terminalIcon : taskIcon,
@@ -204,7 +217,10 @@ export class Lesson {
     if (this.#page.cellWithMagic("handout") || this.#course.pageAt(this.path)) protectByDefault(this.panel);
   }
 
-  /** Opens a task and scrolls to its place in the lesson. */
+  /**
+   * Opens a task and scrolls to its place in the lesson.
+   * @param {string} target
+   */
   revealTask(target) {
     const cell = this.#page.taskCell(target);
     this.docks.startTask(cell ? taskOf(sourceOf(cell)) : target);
@@ -213,7 +229,10 @@ export class Lesson {
     else if (cell) this.docks.reader.goTo(cell);
   }
 
-  /** Moves on to what follows a task in this lesson. Returns false if nothing does. */
+  /**
+   * Moves on to what follows a task in this lesson. Returns false if nothing does.
+   * @param {string} target
+   */
   continueAfter(target) {
     if (this.#course.isReference(this.path)) {
       this.docks.task?.close();
@@ -221,7 +240,8 @@ export class Lesson {
       return true;
     }
     const { cells } = this.#page;
-    const index = cells.indexOf(this.#page.taskCell(target));
+    const card = this.#page.taskCell(target);
+    const index = card ? cells.indexOf(card) : -1;
     const following = cells.findIndex(
       (cell, at) => at > index && !cell.hasClass("k8s-still-cell") && cell.model.sharedModel.source.trim(),
     );
@@ -263,6 +283,7 @@ export class Lesson {
     if (place) this.docks.reader.returnTo(place);
   }
 
+  /** @param {Interruption | undefined} interruption */
   #setInterruption(interruption) {
     if (interruption === this.#interruption) return;
     this.#interruption = interruption;
@@ -290,6 +311,7 @@ export class Lesson {
     while (this.#startTimer) await new Promise((resolve) => this.#afterStart.push(resolve));
   }
 
+  /** @param {{bytes: number, hasFailed: boolean}} report */
   #followDownload({ bytes, hasFailed }) {
     if (this.protocol || (this.#interruption && this.#interruption !== "slow")) return;
     if (hasFailed) return this.#stop("download");
@@ -297,6 +319,7 @@ export class Lesson {
     for (const dock of this.docks.all) dock.showDownload(bytes);
   }
 
+  /** @param {Interruption} cause */
   #stop(cause) {
     this.#dropKernel();
     this.#setInterruption(cause);
@@ -310,6 +333,7 @@ export class Lesson {
     protocol?.close();
   }
 
+  /** @param {Kernel.IKernelConnection} kernel */
   #useKernel(kernel) {
     this.#dropKernel();
     const protocol = protocolOf(kernel);
@@ -329,7 +353,10 @@ export class Lesson {
     this.#host.showDocks();
   }
 
-  /** Returns what the kernel needs to know of the notebook. */
+  /**
+   * Returns what the kernel needs to know of the notebook.
+   * @returns {Omit<OpenRequest, "client">}
+   */
   #describe() {
     const { path, exercise, codeCells } = this.#page;
     const handout = this.#page.cellWithMagic("handout");
@@ -340,21 +367,29 @@ export class Lesson {
       setup: setup && isOnly(sourceOf(setup), "lesson") ? setup.model.id : undefined,
       handout: handout && magicLine(sourceOf(handout), "handout"),
       exercise,
-      answers: exercise && writtenAnswers(codeCells),
+      answers: exercise ? writtenAnswers(codeCells) : undefined,
     };
   }
 
-  /** What any kernel needs for a problem report about the workbench or the experiment that the learner sees. */
+  /**
+   * What any kernel needs for a problem report about the workbench or the experiment that the learner sees.
+   * @returns {ReportRequest}
+   */
   get reportRequest() {
     const { lesson, handout, exercise } = this.#describe();
     const target = this.docks.selected?.target ?? exercise;
     return { lesson, handout, target, experiment: this.#presenter.experiment.state };
   }
 
+  /** @returns {Promise<Protocol>} */
   #whenReady() {
     return this.protocol ? Promise.resolve(this.protocol) : new Promise((resolve) => this.#waiting.push(resolve));
   }
 
+  /**
+   * @param {Dock} dock
+   * @param {boolean} isCurrent
+   */
   #connect(dock, isCurrent) {
     if (this.#connection.isInterrupted && this.#interruption) void this.reconnect();
     if (!this.protocol || isCurrent) return;
@@ -367,6 +402,7 @@ export class Lesson {
     this.#editTimer = setTimeout(() => this.sendEdits(), RESEND_MS);
   }
 
+  /** @param {string} error */
   #setLogError(error) {
     this.#logError = error;
     if (error) this.#sendEditsLater();
@@ -380,7 +416,12 @@ export class Lesson {
     const queue = pageEdits();
     const edits = locate([...queue.pending, ...queue.foreign]).filter(({ notebook }) => notebook === this.path);
     const targets = new Map(edits.map(({ owner, target }) => [owner, target]));
+    /**
+     * @param {Error} error
+     * @returns {ErrorStatus | null}
+     */
     const toResponse = ({ message }) => (protocol.isClosed ? null : { error: message });
+    /** @param {[string, string]} entry */
     const flush = ([owner, target]) =>
       queue.flush(owner, (edit) => protocol.ask("edit", { target, edit }).catch(toResponse));
     await Promise.all([...targets].map(flush));
@@ -413,7 +454,10 @@ export class Lesson {
     this.#presenter.showProgress();
   }
 
-  /** Replaces all cells, and starts again with a new cluster. `waitForStart` waits for its kernel. */
+  /**
+   * Replaces all cells, and starts again with a new cluster. `waitForStart` waits for its kernel.
+   * @param {NotebookCells["cells"]} cells
+   */
   async reset(cells) {
     if (this.#interruption === "elsewhere") await this.#takeBack();
     this.docks.task?.close();
@@ -426,6 +470,7 @@ export class Lesson {
     void this.#connection.restart();
   }
 
+  /** @param {AnswerCells} answers */
   writeAnswers(answers) {
     const [, id] = /^%%answer +(\S+)/.exec(answers.cells[0] ?? "") ?? [];
     writeAnswers(this.panel.content, answers, { addsMissing: taskId(this.#page.exercise) === id });

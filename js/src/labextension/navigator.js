@@ -14,10 +14,14 @@ import { isLesson, taskId } from "./sources.js";
 import { SpareKernel } from "./spare-kernel.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
-/** @import {IDocumentWidget} from "@jupyterlab/docregistry" */
+/** @import {DocumentRegistry, IDocumentWidget} from "@jupyterlab/docregistry" */
 /** @import {INotebookTracker, NotebookPanel} from "@jupyterlab/notebook" */
+/** @import {Session} from "@jupyterlab/services" */
+/** @import {Widget} from "@lumino/widgets" */
 /** @import {Course} from "./course.js" */
 /** @import {DockLayout} from "./layout.js" */
+
+/** @typedef {{task?: string, fragment?: string, movesOn?: boolean}} Destination */
 
 /** The section of the start page that shows the topics. */
 export const TOPICS_FRAGMENT = "#Choose-a-topic";
@@ -40,7 +44,7 @@ export class Navigator {
   rearranged = new Signal(this);
   /** Emitted when `saveStatus` may have changed. */
   saveChanged = new Signal(this);
-  /** @type {Map<object, Lesson>} */
+  /** @type {Map<Widget | null, Lesson>} */
   #lessons = new Map();
   #app;
   #notebooks;
@@ -48,7 +52,10 @@ export class Navigator {
   #layout;
   #spareKernel;
   #opening = new Queue();
-  /** The lesson that stays open behind a reference page, because the learner is only looking something up. */
+  /**
+   * The lesson that stays open behind a reference page, because the learner is only looking something up.
+   * @type {Lesson | null | undefined}
+   */
   #waiting;
 
   /**
@@ -77,15 +84,16 @@ export class Navigator {
     this.#notebooks.widgetAdded.connect((_, panel) => void this.#adoptWhenReady(panel));
     this.#notebooks.currentChanged.connect(() => this.#followCurrent());
     this.#layout.changed.connect(() => this.#showDocks());
-    this.#app.shell.currentChanged.connect(this.#followDocuments, this);
+    this.#app.shell.currentChanged?.connect(this.#followDocuments, this);
     pageEdits().addEventListener("change", () => this.#reportSave());
     addEventListener("pagehide", () => {
       for (const lesson of this.lessons) lesson.rememberPlace();
     });
     // JupyterLab opens a linked notebook only after asking the server, so this comes first.
     this.#app.commands.commandExecuted.connect((_, { id, args }) => {
-      const isLink = id === "rendermime:handle-local-link" && args.path?.endsWith(".ipynb");
-      if (isLink && this.#lessons.has(this.#app.shell.currentWidget)) void this.open(args.path);
+      const path = String(args.path);
+      const isLink = id === "rendermime:handle-local-link" && path.endsWith(".ipynb");
+      if (isLink && this.#lessons.has(this.#app.shell.currentWidget)) void this.open(path);
     });
     this.#followDocuments();
     this.#followCurrent();
@@ -101,6 +109,7 @@ export class Navigator {
 
   /** The contexts of the learner's own notebooks and files that have unsaved changes. JupyterLab saves these. */
   get unsavedDocuments() {
+    /** @param {DocumentRegistry.Context} context */
     const isLesson = (context) => this.lessons.some(({ panel }) => panel.context === context);
     return this.#documents.map(({ context }) => context).filter((context) => context.model.dirty && !isLesson(context));
   }
@@ -143,14 +152,19 @@ export class Navigator {
     return this.#notebooks.currentWidget?.context.path;
   }
 
-  /** Returns the lesson whose notebook or dock contains `node`. */
+  /**
+   * Returns the lesson whose notebook or dock contains `node`.
+   * @param {Node | undefined} node
+   */
   lessonAt(node) {
+    if (!node) return undefined;
     return this.lessons.find(({ panel, docks }) => [panel, ...docks.all].some((widget) => widget.node.contains(node)));
   }
 
   /**
    * Returns the lesson of a notebook, or undefined if the notebook does not use the course.
    * @param {NotebookPanel} panel
+   * @returns {Lesson | undefined}
    */
   adopt(panel) {
     if (this.#lessons.has(panel)) return this.#lessons.get(panel);
@@ -178,10 +192,17 @@ export class Navigator {
     return lesson;
   }
 
-  /** JupyterLab forgets a kernel whose notebook is closed while it starts. */
+  /**
+   * JupyterLab forgets a kernel whose notebook is closed while it starts.
+   * @param {NotebookPanel} panel
+   */
   #stopWhenStarted({ context: { path }, sessionContext }) {
     if (sessionContext.isReady) return;
     const { sessions } = this.#app.serviceManager;
+    /**
+     * @param {unknown} _
+     * @param {Session.IModel[]} running
+     */
     const stop = (_, running) => {
       if (!running.some((session) => session.path === path)) return;
       sessions.runningChanged.disconnect(stop);
@@ -190,6 +211,7 @@ export class Navigator {
     sessions.runningChanged.connect(stop);
   }
 
+  /** @param {NotebookPanel} panel */
   async #adoptWhenReady(panel) {
     if (!(await hasLoaded(panel))) return;
     this.adopt(panel);
@@ -199,7 +221,7 @@ export class Navigator {
   #followCurrent() {
     this.#showDocks();
     this.#course.visit(this.currentPath);
-    if (this.#course.stepAt(this.currentPath)) {
+    if (this.#notebooks.currentWidget && this.#course.stepAt(this.currentPath)) {
       this.#spareKernel.prepareAfter(this.#notebooks.currentWidget, this.#course.stepAfter(this.currentPath)?.path);
     }
     this.#course.changed.emit(undefined);
@@ -212,7 +234,7 @@ export class Navigator {
       this.#layout.show(panel, lesson?.docks.all ?? [], lesson?.docks.selected);
       for (const open of this.lessons) open.docks.placeGoals();
     };
-    if (lesson && !panel.isDisposed) lesson.docks.keepPlace(rearrange);
+    if (lesson && !lesson.panel.isDisposed) lesson.docks.keepPlace(rearrange);
     else rearrange();
     this.rearranged.emit(undefined);
   }
@@ -222,7 +244,10 @@ export class Navigator {
     return this.#layout.arrangement === "tabs";
   }
 
-  /** Brings the current notebook or one of its docks to the front. */
+  /**
+   * Brings the current notebook or one of its docks to the front.
+   * @param {Widget} widget
+   */
   reveal(widget) {
     this.#layout.reveal(widget);
     this.#showDocks();
@@ -230,17 +255,23 @@ export class Navigator {
 
   /**
    * Opens a notebook in place of the current one, which stays open if `path` is a reference page.
-   * @param {{task?: string, fragment?: string, movesOn?: boolean}} place
+   * @param {string} path
+   * @param {Destination} place
    */
   open(path, place = {}) {
     return this.#opening.add(() => this.#open(path, place)).catch((error) => console.warn(error));
   }
 
   showTopics() {
-    return this.open(this.#course.outline.start.path, { fragment: TOPICS_FRAGMENT });
+    const start = this.#course.outline?.start;
+    return start && this.open(start.path, { fragment: TOPICS_FRAGMENT });
   }
 
-  /** Opens a notebook and closes the current one. */
+  /**
+   * Opens a notebook and closes the current one.
+   * @param {string} path
+   * @param {string} [task]
+   */
   moveOn(path, task = undefined) {
     return this.open(path, { task, movesOn: true });
   }
@@ -254,24 +285,33 @@ export class Navigator {
     if (lesson) return lesson.docks.unfinishedTask ?? { path: lesson.path, title: lesson.title };
     const left = recall(LEFT_TASK);
     if (!left || left.path === this.currentPath || !this.#course.pageAt(left.path)) return undefined;
-    return this.#course.isSolved({ id: taskId(left.task) }) ? undefined : left;
+    return this.#course.isSolved({ id: taskId(left.task) ?? "" }) ? undefined : left;
   }
 
-  /** Returns the lesson that stays open while the learner consults `path`, or null. */
+  /**
+   * Returns the lesson that stays open while the learner consults `path`, or null.
+   * @param {string} path
+   */
   #lessonToKeep(path) {
     if (!this.#course.isReference(path)) return null;
     const open = [this.currentLesson, this.#waitingLesson];
     return open.find((lesson) => lesson && !this.#course.isReference(lesson.path)) ?? null;
   }
 
+  /**
+   * @param {string} path
+   * @param {Destination} place
+   */
   async #open(path, place) {
     const { task, fragment, movesOn } = place;
     const previous = this.currentLesson;
     // Without tabs, the learner could not close the course's other pages.
+    /** @param {Lesson} open */
     const isUnreachable = (open) => isCourseView() && this.#course.pageAt(open.path);
     const replaced = this.lessons.filter((open) => open === previous || open === this.#waiting || isUnreachable(open));
     this.#waiting = movesOn ? null : this.#lessonToKeep(path);
     const options = previous && { ref: previous.panel.id, mode: "tab-after" };
+    /** @type {NotebookPanel | undefined} */
     const panel = await this.#app.commands.execute("docmanager:open", { path, options });
     if (!panel || !(await hasLoaded(panel))) return;
     const lesson = this.adopt(panel);
@@ -286,10 +326,12 @@ export class Navigator {
   /**
    * Closes the pages that were restored from the last visit, if a link names anything else. This must precede `start`,
    * which would take them over from the tab that has the link.
+   * @param {string | null} linked
    */
   async closeRestored(linked) {
     if (!linked) return;
-    const isReplaced = ({ context: { path } }) => path !== linked && this.#course.pageAt(path);
+    /** @param {NotebookPanel} panel */
+    const isReplaced = ({ context: { path } }) => path !== linked && Boolean(this.#course.pageAt(path));
     for (const panel of this.#notebooks.filter(isReplaced)) {
       await hasLoaded(panel);
       this.#stopWhenStarted(panel);
@@ -297,6 +339,7 @@ export class Navigator {
     }
   }
 
+  /** @param {Lesson} lesson */
   async #leave(lesson) {
     const task = lesson.docks.unfinishedTask;
     if (task) remember(LEFT_TASK, task);
@@ -316,7 +359,11 @@ export class Navigator {
     return this.moveOn(step.path, task?.id);
   }
 
-  /** Leaves a solved task for what follows it. */
+  /**
+   * Leaves a solved task for what follows it.
+   * @param {Lesson} lesson
+   * @param {string} task
+   */
   next(lesson, task) {
     if (lesson.continueAfter(task)) return;
     const step = this.#course.stepAfter(lesson.path);
@@ -324,9 +371,13 @@ export class Navigator {
     else document.getElementById(PANEL_ID)?.showPopover();
   }
 
-  /** Follows a link in a widget, which JupyterLab does not resolve. Returns whether it leads to a notebook. */
+  /**
+   * Follows a link in a widget, which JupyterLab does not resolve. Returns whether it leads to a notebook.
+   * @param {Lesson} lesson
+   * @param {Element} link
+   */
   follow(lesson, link) {
-    const [, file, fragment] = /^([^:#]*\.ipynb)(#.*)?$/.exec(link.getAttribute("href")) ?? [];
+    const [, file, fragment] = /^([^:#]*\.ipynb)(#.*)?$/.exec(link.getAttribute("href") ?? "") ?? [];
     if (!file) return false;
     const inCourse = PathExt.join(this.#course.root, "notebooks", file);
     const path = this.#course.stepAt(inCourse) ? inCourse : PathExt.join(PathExt.dirname(lesson.path), file);

@@ -1,6 +1,12 @@
 import { ConnectionLost, IConnectionLost } from "@jupyterlab/application";
 import { element } from "../dom.js";
 
+/** @import {JupyterFrontEndPlugin} from "@jupyterlab/application" */
+/** @import {ISessionContext} from "@jupyterlab/apputils" */
+/** @import {NotebookPanel} from "@jupyterlab/notebook" */
+
+/** @typedef {(message: string, traceback: string) => Promise<void>} ShowKernelError */
+
 const SERVER_LOST = "k8scourse:server-lost";
 const RETRY_MS = 3000;
 const NOTICES = {
@@ -12,7 +18,10 @@ const NOTICES = {
   download: { text: "Python could not be downloaded. Check that you are online.", button: "Try again" },
 };
 
-/** Leaves a lost connection to the notice while a lesson is open. JupyterLab's dialog would be a second one. */
+/**
+ * Leaves a lost connection to the notice while a lesson is open. JupyterLab's dialog would be a second one.
+ * @type {JupyterFrontEndPlugin<IConnectionLost>}
+ */
 export const connectionLostPlugin = {
   id: "k8scourse:connection-lost",
   description: "Reports a lost connection in a lesson without a dialog.",
@@ -23,14 +32,18 @@ export const connectionLostPlugin = {
   },
 };
 
-/** Leaves a crashed kernel to the notice. JupyterLab has no setting for its dialog, which a private slot shows. */
+/**
+ * Leaves a crashed kernel to the notice. JupyterLab has no setting for its dialog, which a private slot shows.
+ * @param {NotebookPanel} panel
+ */
 export function suppressCrashDialog(panel) {
-  panel.sessionContext.statusChanged.disconnect(panel._onSessionStatusChanged, panel);
+  panel.sessionContext.statusChanged.disconnect(Reflect.get(panel, "_onSessionStatusChanged"), panel);
 }
 
 /**
  * Leaves a kernel that cannot be started to the notice. JupyterLab would show the error through a private method, and
  * then ask for another kernel.
+ * @param {ISessionContext & {_displayKernelError?: ShowKernelError}} session
  * @param {() => boolean} hasNotice
  */
 export function suppressStartDialogs(session, hasNotice) {
@@ -40,7 +53,7 @@ export function suppressStartDialogs(session, hasNotice) {
   session._displayKernelError = async (message, traceback) => {
     isRefused = hasNotice();
     if (isRefused) console.warn("k8scourse: cannot start a kernel", message, traceback);
-    else await showError(message, traceback);
+    else await showError?.(message, traceback);
   };
   session.startKernel = async () => (await startKernel()) && !isRefused;
 }
@@ -53,6 +66,7 @@ export class InterruptionNotice {
   #isOffline = false;
   #hadTrouble = false;
   #timer = 0;
+  /** @type {string | undefined} */
   #text;
 
   /**
@@ -116,7 +130,7 @@ export class InterruptionNotice {
     }
     if (error) return { text: `Not saved. ${error}`, button: "Try again", press: () => this.#reconnect() };
     if (!stranded) return undefined;
-    const { title } = this.#course.pageAt(stranded.notebook);
+    const title = this.#course.pageAt(stranded.notebook)?.title;
     const text = `Your edit of ${stranded.path} in "${title}" is not saved yet.`;
     return { text, button: "Open and save", press: () => navigator.open(stranded.notebook) };
   }

@@ -36,22 +36,31 @@ export class Page {
     return isTaskTarget(target) ? target : undefined;
   }
 
-  /** Returns the first cell that uses the line magic `name`. */
+  /**
+   * Returns the first cell that uses the line magic `name`.
+   * @param {string} name
+   */
   cellWithMagic(name) {
     return this.cells.find((cell) => magicLine(sourceOf(cell), name));
   }
 
-  /** Returns the `%task` cell of a task: the one for its variant if there is one, or else the first. */
+  /**
+   * Returns the `%task` cell of a task: the one for its variant if there is one, or else the first.
+   * @param {string | null | undefined} target
+   */
   taskCell(target) {
     const cells = target ? this.cells.filter((cell) => taskId(taskOf(sourceOf(cell))) === taskId(target)) : [];
     return cells.find((cell) => taskOf(sourceOf(cell)) === target) ?? cells[0];
   }
 
-  /** Returns the element that describes a task. */
+  /**
+   * Returns the element that describes a task.
+   * @param {string} target
+   */
   cardOf(target) {
     if (this.exercise) return this.cells[0]?.node;
     const cell = this.taskCell(target);
     const selector = cell ? "[data-k8s-task]" : `[data-k8s-task="${CSS.escape(target)}"]`;
-    return (cell ?? this.panel).node.querySelector(selector)?.parentElement;
+    return (cell ?? this.panel).node.querySelector(selector)?.parentElement ?? undefined;
   }
 }

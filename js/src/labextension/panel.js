@@ -1,12 +1,17 @@
 import { Widget } from "@lumino/widgets";
-import { element } from "../dom.js";
+import { element, findAll } from "../dom.js";
 import { menuEntry } from "./assignment-views.js";
 import { PATH_NAMES } from "./course.js";
 import { commandButton, progressBar, progressText, redraw } from "./elements.js";
 
 /** @import {CommandRegistry} from "@lumino/commands" */
+/** @import {Children} from "../dom.js" */
+/** @import {Assignment} from "./assignment.js" */
 /** @import {Course} from "./course.js" */
+/** @import {Chapter, Step, TaskEntry} from "./files.js" */
 /** @import {Navigator} from "./navigator.js" */
+
+/** @typedef {Step & {note?: string | false}} NotedStep */
 
 export const PANEL_ID = "k8scourse-panel";
 export const COMMANDS = {
@@ -28,6 +33,7 @@ export class CoursePanel extends Widget {
   #course;
   #navigator;
   #commands;
+  /** @type {Step | undefined} */
   #shownStep;
 
   /**
@@ -53,6 +59,7 @@ export class CoursePanel extends Widget {
       requestAnimationFrame(() => this.node.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" }));
       void course.refresh();
     });
+    /** @param {Event} event */
     const close = ({ target }) => {
       if (target instanceof Element && target.closest("button")) this.node.hidePopover();
     };
@@ -70,6 +77,7 @@ export class CoursePanel extends Widget {
 
   #draw() {
     const { outline } = this.#course;
+    if (!outline) return;
     const next = this.#course.nextStep(this.#navigator.currentPath);
     const current = this.#course.stepAt(this.#navigator.currentPath);
     const step = current && current !== outline.start ? current : next;
@@ -99,9 +107,12 @@ export class CoursePanel extends Widget {
     list.scrollTop = scrollTop;
   }
 
-  /** Returns the keys of the sections that are expanded when the menu opens at a step. */
+  /**
+   * Returns the keys of the sections that are expanded when the menu opens at a step.
+   * @param {Step | undefined} step
+   */
   #sectionsAt(step) {
-    const chapter = this.#course.chapterOf(step) ?? this.#course.outline.chapters[0];
+    const chapter = this.#course.chapterOf(step) ?? this.#course.outline?.chapters[0];
     const keys = [`chapter ${chapter?.number}`, this.#mainAssignment?.folder];
     if (step && !this.#course.isOnPath(step)) keys.push(`more ${chapter?.number}`);
     if (this.#course.isReference(this.#navigator.currentPath)) keys.push("reference");
@@ -110,13 +121,14 @@ export class CoursePanel extends Widget {
 
   /** The chapters from which the learner has found an incident's fault without help. */
   #diagnosedTopics() {
-    const chapters = this.#course.outline.chapters.filter(({ topic }) =>
+    const chapters = this.#course.outline?.chapters.filter(({ topic }) =>
       this.#course.isSolved({ id: `on-call/topic-${topic}` }),
     );
-    const titles = chapters.map(({ title }) => title).join(" · ");
+    const titles = chapters?.map(({ title }) => title).join(" · ");
     return titles && element("p", { className: "k8s-course-topics" }, `Diagnosed without help: ${titles}`);
   }
 
+  /** @param {Step | undefined} next */
   #header(next) {
     const score = this.#course.score(this.#course.path);
     const label = next && [element("b", {}, "Continue"), " ", element("span", {}, next.title)];
@@ -137,6 +149,10 @@ export class CoursePanel extends Widget {
     );
   }
 
+  /**
+   * @param {string} name
+   * @param {boolean} takesEverything
+   */
   #pathOption(name, takesEverything) {
     const checked = takesEverything === this.#course.takesEverything;
     const onchange = () => (this.#course.takesEverything = takesEverything);
@@ -162,7 +178,10 @@ export class CoursePanel extends Widget {
     return element("div", { className: "k8s-course-footer" }, buttons);
   }
 
-  /** Opens the menu at an assignment. */
+  /**
+   * Opens the menu at an assignment.
+   * @param {string} folder
+   */
   reveal(folder) {
     this.node.showPopover();
     this.#draw();
@@ -179,6 +198,11 @@ export class CoursePanel extends Widget {
     return current ?? assignments.findLast(({ due }) => Date.parse(due) > Date.now()) ?? assignments[0];
   }
 
+  /**
+   * @param {string} key
+   * @param {string} label
+   * @param {Children} content
+   */
   #folded(key, label, ...content) {
     return section(key, "k8s-course-folded", element("summary", { "data-key": key }, label), ...content);
   }
@@ -195,12 +219,16 @@ export class CoursePanel extends Widget {
     );
   }
 
+  /** @param {Assignment} assignment */
   #assignment(assignment) {
     const content = menuEntry(this.#commands, assignment, this.#navigator.currentPath);
     return section(assignment.folder, "k8s-assignment", content);
   }
 
-  /** Lists the chapter's steps that are on the learner's path, and folds the others away. */
+  /**
+   * Lists the chapter's steps that are on the learner's path, and folds the others away.
+   * @param {Chapter} chapter
+   */
   #chapter(chapter) {
     const { number, pages, exercises, needs } = chapter;
     const onPath = this.#course.pathThrough(chapter);
@@ -229,12 +257,16 @@ export class CoursePanel extends Widget {
     );
   }
 
-  /** Lists steps of a chapter, with each heading once. The parts of a chapter may alternate with its project. */
+  /**
+   * Lists steps of a chapter, with each heading once. The parts of a chapter may alternate with its project.
+   * @param {Chapter} chapter
+   * @param {Step[]} steps
+   */
   #steps(chapter, steps) {
     const headings = new Set();
     const rows = [];
     for (const step of steps) {
-      const isExercise = chapter.exercises.includes(step);
+      const isExercise = this.#course.isExercise(step);
       const heading = isExercise ? "Exercises" : step.part;
       const isMilestone = heading === "Project";
       if (heading && !isMilestone && !headings.has(heading)) rows.push(element("li", {}, element("h2", {}, heading)));
@@ -248,13 +280,22 @@ export class CoursePanel extends Widget {
     return element("ul", {}, rows);
   }
 
-  /** A page's tasks are listed while it is the open or the next page. */
+  /**
+   * A page's tasks are listed while it is the open or the next page.
+   * @param {NotedStep} page
+   */
   #page(page, title = page.title) {
     const tasks = page === this.#shownStep || page.path === this.#navigator.currentPath ? page.tasks : [];
     const rows = tasks.map((task) => element("li", {}, this.#row(page, task.title, [task], task.id)));
     return element("li", {}, this.#row(page, title, page.tasks), rows.length > 0 && element("ul", {}, rows));
   }
 
+  /**
+   * @param {NotedStep} step
+   * @param {string} title
+   * @param {TaskEntry[]} tasks
+   * @param {string} [task]
+   */
   #row(step, title, tasks, task = undefined) {
     const isDone = tasks.length > 0 && tasks.every(this.#course.isSolved);
     const state = isDone ? "done" : tasks.some(this.#course.isStarted) ? "started" : "new";
@@ -277,13 +318,24 @@ export class CoursePanel extends Widget {
   }
 }
 
+/** @param {string} text */
 const hidden = (text) => element("span", { className: "k8s-course-hidden" }, text);
 
-/** A chapter, an assignment or a folded list. Its `key` identifies it from one drawing to the next. */
+/**
+ * A chapter, an assignment or a folded list. Its `key` identifies it from one drawing to the next.
+ * @param {string} key
+ * @param {string} className
+ * @param {Children} content
+ */
 const section = (key, className, ...content) => element("details", { className, "data-section": key }, ...content);
 
-const expandedIn = (node) => [...node.querySelectorAll("details[open]")].map((details) => details.dataset.section);
+/** @param {HTMLElement} node */
+const expandedIn = (node) => findAll(node, "details[open]").map((details) => details.dataset.section);
 
+/**
+ * @param {HTMLElement} node
+ * @param {(string | undefined)[]} keys
+ */
 function expand(node, keys) {
   for (const details of node.querySelectorAll("details")) details.open = keys.includes(details.dataset.section);
 }

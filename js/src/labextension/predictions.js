@@ -5,25 +5,30 @@ import { observe } from "./elements.js";
 import { sourceOf, taskOf } from "./sources.js";
 
 /** @import {Cell} from "@jupyterlab/cells" */
+/** @import {PredictionRequest} from "../messages.js" */
 
 const LETTER = /^[A-Z]\. /;
 const QUESTION = "Predict:";
 /** The cell metadata that maps each question to the index of the learner's first choice. */
 const CHOICES = "k8scourse_predicted";
 
+/** @param {Cell} cell */
 export const asks = (cell) => cell instanceof MarkdownCell && /\*\*Predict:\*\*.*<summary>A\. /s.test(textOf(cell));
+/** @param {Cell} cell */
 const textOf = (cell) => cell.model.sharedModel.source;
+/** @param {Element} option */
 const isRight = (option) => option.querySelector("blockquote strong")?.textContent === "Correct.";
 
+/** @param {Element | null} node */
 function optionText(node) {
   const text = node?.matches("details") ? node.querySelector("summary")?.textContent : undefined;
-  return text && LETTER.test(text) ? text.replace(LETTER, "") : undefined;
+  return text && LETTER.test(text) ? text.replace(LETTER, "") : "";
 }
 
 /**
  * Shows the predictions in a cell as questions, whenever it is rendered.
  * @param {Cell} cell
- * @param {(prediction: {question: string, options: string[], isRight: boolean}) => void} onAnswer
+ * @param {(prediction: PredictionRequest) => void} onAnswer
  */
 export function presentPredictions(cell, onAnswer) {
   if (!asks(cell) && sourceOf(cell).trim() !== "%review") return;
@@ -36,10 +41,20 @@ export function presentPredictions(cell, onAnswer) {
   presentAll();
 }
 
+/**
+ * @param {Cell} cell
+ * @param {Element} paragraph
+ * @param {(prediction: PredictionRequest) => void} onAnswer
+ */
 function present(cell, paragraph, onAnswer) {
   const question = paragraph.textContent.slice(QUESTION.length);
+  /** @type {HTMLDetailsElement[]} */
   const options = [];
-  for (let node = paragraph.nextElementSibling; optionText(node); node = node.nextElementSibling) options.push(node);
+  let node = paragraph.nextElementSibling;
+  while (node instanceof HTMLDetailsElement && optionText(node)) {
+    options.push(node);
+    node = node.nextElementSibling;
+  }
   if (options.length === 0) return;
   const card = element("div", { className: "k8s-prediction", role: "group", "aria-label": "Prediction" });
   paragraph.before(card);

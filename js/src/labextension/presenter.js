@@ -7,8 +7,17 @@ import { coverExplanations, presentPredictions } from "./predictions.js";
 import { foldRecap } from "./recap.js";
 import { isCard, isOnly, SANDBOX_LINE, sourceOf, stillOf, taskOf } from "./sources.js";
 
+/** @import {ICell, IMimeBundle} from "@jupyterlab/nbformat" */
+/** @import {Children} from "../dom.js" */
+/** @import {Displayed, NotebookCells, PredictionRequest} from "../messages.js" */
+/** @import {Step} from "./files.js" */
+
 const WIDGET_VIEW = "application/vnd.jupyter.widget-view+json";
 
+/**
+ * @param {string | undefined} target
+ * @param {string | undefined} label
+ */
 const taskButton = (target, label) => mainButton(label, { "data-k8s-task": target });
 
 /** Shows a notebook's cells as a lesson: with buttons, cards, predictions and an ending, and without its set-up. */
@@ -18,6 +27,7 @@ export class Presenter {
   #host;
   #ending = element("section", { className: "k8s-ending", "aria-label": "Your progress" });
   #decorated = new WeakSet();
+  /** @type {Map<string, unknown>} */
   #firstUsesOfTerms = new Map();
   #activeIndex = -1;
 
@@ -25,8 +35,8 @@ export class Presenter {
    * @param {import("./page.js").Page} page
    * @param {import("./course.js").Course} course
    * @param {object} host
-   * @param {(step: object) => unknown[]} host.ending Returns the content of the card at the end.
-   * @param {(prediction: object) => void} host.predicted Called when the learner answers a prediction.
+   * @param {(step: Step) => Children} host.ending Returns the content of the card at the end.
+   * @param {(prediction: PredictionRequest) => void} host.predicted Called when the learner answers a prediction.
    */
   constructor(page, course, host) {
     this.#page = page;
@@ -71,7 +81,7 @@ export class Presenter {
   #showTaskStates() {
     this.#foldRecap();
     for (const cell of this.#page.cells) {
-      const task = { id: taskOf(sourceOf(cell)) };
+      const task = { id: taskOf(sourceOf(cell)) ?? "" };
       if (!task.id) continue;
       const isSolved = this.#course.isSolved(task);
       cell.toggleClass("k8s-task-solved", isSolved);
@@ -81,12 +91,15 @@ export class Presenter {
     }
   }
 
-  /** Replaces all cells with `cells`, which are in the notebook's file format. */
+  /**
+   * Replaces all cells with `cells`, which are in the notebook's file format.
+   * @param {NotebookCells["cells"]} cells
+   */
   replaceCells(cells) {
-    const { model } = this.#page.panel;
+    const { model } = this.#page.panel.context;
     model.sharedModel.deleteCellRange(0, model.cells.length);
     this.#firstUsesOfTerms.clear();
-    model.sharedModel.insertCells(0, cells);
+    model.sharedModel.insertCells(0, /** @type {ICell[]} */ (cells));
     this.hideSetup();
     this.showProgress();
   }
@@ -109,6 +122,10 @@ export class Presenter {
     }
   }
 
+  /**
+   * @param {CodeCell} cell
+   * @param {Displayed["data"]} data
+   */
   #showCard({ isDisposed, model }, data) {
     if (isDisposed || model.executionState === "running") return; // The cell is about to add its own card.
     const isShown = model.outputs.length === 1 && model.outputs.get(0).data["text/html"] === data["text/html"];
@@ -116,17 +133,18 @@ export class Presenter {
     if (isShown && (model.trusted || !this.#course.isInWorkingFolder(this.#page.path))) return;
     model.outputs.clear();
     model.trusted = true; // Its only output is now the course's own.
-    model.outputs.add({ output_type: "display_data", data, metadata: {} });
+    model.outputs.add({ output_type: "display_data", data: /** @type {IMimeBundle} */ (data), metadata: {} });
   }
 
   /** A widget that was saved with the notebook belongs to an earlier kernel, and would show an error. */
   clearStaleWidgets() {
     for (const { model } of this.#page.codeCells) {
-      if (model.outputs.toJSON().some(({ data }) => data?.[WIDGET_VIEW])) model.clearExecution();
+      if (model.outputs.toJSON().some(({ data }) => WIDGET_VIEW in Object(data))) model.clearExecution();
     }
   }
 
   hideSetup() {
+    /** @type {Parameters<typeof isOnly>[1][]} */
     const magics = this.#page.exercise ? ["lesson", "exercise", "handout"] : ["lesson"];
     for (const cell of this.#page.cells) {
       const source = sourceOf(cell);

@@ -1,6 +1,8 @@
 // Keeps stray keys and clicks from changing a lesson. The text of its commands and manifests stays editable.
 import { isCard, isOnly, sourceOf } from "./sources.js";
 
+/** @import {CommandRegistry} from "@lumino/commands" */
+
 const METADATA_KEY = "k8scourse_protected";
 const PROTECTED_CLASS = "k8s-protected";
 const IGNORE_COMMAND = "k8scourse:ignore-shortcut";
@@ -43,14 +45,16 @@ export function setProtected(panel, isOn) {
 
 /**
  * Overrides each shortcut that restructures a notebook with a more specific one that does nothing in protected ones.
- * @param {import("@lumino/commands").CommandRegistry} commands
+ * @param {CommandRegistry} commands
  */
 export function ignoreRestructuringShortcuts(commands) {
   commands.addCommand(IGNORE_COMMAND, { label: "Do nothing in a protected lesson", execute: () => {} });
   // On the last cell, this key would append a new one.
   const lastCell = `.${PROTECTED_CLASS} .k8s-navigation-cell`;
   commands.addKeyBinding({ command: IGNORE_COMMAND, keys: ["Shift Enter"], selector: `#main ${lastCell}` });
+  /** @type {Map<CommandRegistry.IKeyBinding, {dispose: () => void}>} */
   const overrides = new Map();
+  /** @param {CommandRegistry.IKeyBinding} binding */
   const override = (binding) => {
     if (!RESTRUCTURING.test(binding.command)) return;
     const selector = `.${PROTECTED_CLASS} ${binding.selector}`;

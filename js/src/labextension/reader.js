@@ -1,4 +1,8 @@
+import { targetOf } from "../dom.js";
 import { sourceOf, taskOf } from "./sources.js";
+
+/** @import {Cell} from "@jupyterlab/cells" */
+/** @import {Listen} from "../types.js" */
 
 /** How long scrolling must rest, so that passing a card does not open its task. */
 const REST_MS = 150;
@@ -16,7 +20,10 @@ export class Reader {
   #timer = 0;
   #returning = new AbortController();
   #isSteering = false;
-  /** The first cell in view, its distance from the top, and the window's width when the reader last rested. */
+  /**
+   * The first cell in view, its distance from the top, and the window's width when the reader last rested.
+   * @type {{cell: Cell, offset: number, windowWidth: number} | undefined}
+   */
   #rest;
 
   /**
@@ -27,6 +34,7 @@ export class Reader {
   constructor(notebook, onChange, onShift) {
     this.#notebook = notebook;
     this.#onChange = onChange;
+    /** @type {Listen} */
     const listen = (type, listener) => notebook.node.addEventListener(type, listener, { capture: true, passive: true });
     const steer = () => this.follow();
     const shift = () => {
@@ -36,7 +44,8 @@ export class Reader {
     listen("scroll", shift);
     listen("wheel", steer);
     listen("touchmove", steer);
-    listen("pointerdown", ({ target }) => {
+    listen("pointerdown", (event) => {
+      const target = targetOf(event);
       const isScrollbar = target === notebook.outerNode;
       if (isScrollbar || target.closest(".k8s-task-cell")) steer();
     });
@@ -96,7 +105,10 @@ export class Reader {
     return cell ? { id: cell.model.id, top: cell.node.getBoundingClientRect().top } : null;
   }
 
-  /** Scrolls to an earlier `place`. The cells above it grow as they are rendered, so it is kept until the first input. */
+  /**
+   * Scrolls to an earlier `place`. The cells above it grow as they are rendered, so it is kept until the first input.
+   * @param {{id: string, top: number}} place
+   */
   returnTo({ id, top }) {
     const { widgets, outerNode, viewportNode } = this.#notebook;
     const cell = widgets.find(({ model }) => model.id === id);
@@ -124,15 +136,20 @@ export class Reader {
     }
   }
 
-  /** Calls `rearrange`, which may change the notebook's width, and keeps what is being read where it was. */
+  /**
+   * Calls `rearrange`, which may change the notebook's width, and keeps what is being read where it was.
+   * @param {Element | undefined} preferred
+   * @param {() => void} rearrange
+   */
   keepPlace(preferred, rearrange) {
     const view = this.#notebook.node.getBoundingClientRect();
+    /** @param {Element | undefined} node */
     const isInView = (node) => {
       const box = node?.getBoundingClientRect();
       return box && box.bottom > view.top && box.top < view.bottom;
     };
     const anchor = [preferred, this.#notebook.activeCell?.node, this.#middleCell?.node].find(isInView);
-    const top = anchor?.getBoundingClientRect().top;
+    const top = anchor?.getBoundingClientRect().top ?? 0;
     const { outerNode } = this.#notebook;
     const isScrolled = outerNode.scrollTop > 0;
     rearrange();
@@ -151,7 +168,10 @@ export class Reader {
     this.lookSoon();
   }
 
-  /** Scrolls to a cell, in preference to an earlier place. */
+  /**
+   * Scrolls to a cell, in preference to an earlier place.
+   * @param {Cell} cell
+   */
   goTo(cell) {
     this.#returning.abort();
     void this.#notebook.scrollToCell(cell, "start");

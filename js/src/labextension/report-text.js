@@ -1,5 +1,7 @@
 // The page's part of a problem report. k8scourse/course/learner/problem_report/ writes the rest, and reads all of it.
 
+/** @import {ReportBody} from "../messages.js" */
+
 /** GitHub accepts this extension as an attachment. */
 export const REPORT_FILE = "k8scourse-problem.txt";
 /** How long the lesson's own kernel may take. It can be busy with the very command that is being reported. */
@@ -14,8 +16,9 @@ export function reportHead(fields) {
 
 /**
  * Resolves to the rest of a report. The lesson's kernel knows more, but a new one can read every saved log.
- * @param {(() => Promise<any>) | undefined} askOwnKernel
- * @param {() => Promise<any>} askNewKernel
+ * @param {(() => Promise<ReportBody>) | undefined} askOwnKernel
+ * @param {() => Promise<ReportBody>} askNewKernel
+ * @returns {Promise<ReportBody>}
  */
 export async function reportBody(askOwnKernel, askNewKernel) {
   if (!askOwnKernel) return askNewKernel();

@@ -7,6 +7,8 @@ import { withNewKernel } from "./kernel.js";
 import { REPORT_FILE, reportBody, reportHead } from "./report-text.js";
 import { isStaticSite } from "./static-site.js";
 
+/** @import {Protocol} from "./protocol.js" */
+
 const WHAT_TO_SAY = "Say what went wrong and what you expected, because the file does not record that.";
 const NEXT_STEP = "Attach the file to an issue in the course's repository, or give it to your instructor.";
 const NEXT_STEP_IN_CLASS = "This is assigned work, so give the file to your instructor, and do not publish it.";
@@ -19,8 +21,8 @@ const NEXT_STEP_IN_CLASS = "This is assigned work, so give the file to your inst
  */
 export async function reportProblem(services, course, { currentLesson: lesson, currentPath: path }) {
   const head = reportHead({
-    Version: course.outline.version,
-    Build: course.outline.build,
+    Version: course.outline?.version,
+    Build: course.outline?.build,
     Application: isStaticSite() ? "static site" : "JupyterLab",
     Page: path && PathExt.relative(course.root, path),
     Simulator: lesson && (lesson.interruption ?? (lesson.protocol ? "running" : "starting")),
@@ -33,6 +35,7 @@ export async function reportProblem(services, course, { currentLesson: lesson, c
   }
   contents.append(element("li", {}, "Whether the simulator runs."));
   const { protocol, reportRequest } = lesson;
+  /** @param {Protocol} kernel */
   const ask = (kernel) => kernel.ask("report", reportRequest);
   const askOwnKernel = protocol ? () => lesson.sendEdits().then(() => ask(protocol)) : undefined;
   status.textContent = "Collecting your log…";
@@ -47,7 +50,11 @@ export async function reportProblem(services, course, { currentLesson: lesson, c
   }
 }
 
-/** Opens the dialog, and returns the parts that change when the log arrives. */
+/**
+ * Opens the dialog, and returns the parts that change when the log arrives.
+ * @param {string} head
+ * @param {string} nextStep
+ */
 function showReport(head, nextStep) {
   const text = element("pre", { tabIndex: 0, role: "region", "aria-label": "Text of the file", autofocus: true }, head);
   const contents = element("ul", {}, element("li", {}, "The version of the course, and the name of the open page."));

@@ -3,6 +3,10 @@ import { INotebookCellExecutor, runCell } from "@jupyterlab/notebook";
 import { Queue } from "../queue.js";
 import { sourceOf } from "./sources.js";
 
+/** @import {Cell} from "@jupyterlab/cells" */
+/** @import {CellPlan} from "../messages.js" */
+/** @import {Protocol} from "./protocol.js" */
+
 const WAITING_NOTE = "This cell will run when the simulator has started.";
 
 /** The shell's plugin sets `lessonOf`. It cannot be a dependency, because notebooks need the executor. */
@@ -23,12 +27,17 @@ export const executorPlugin = {
   activate: () => cellExecutor,
 };
 
+/** @param {CellPlan} plan */
 function noteFor({ missing, failed }) {
   if (failed.length) return "An earlier cell has failed, so this result may differ from the lesson.";
   if (!missing.length) return "";
   return `Ran ${missing.length === 1 ? "1 earlier cell" : `${missing.length} earlier cells`} of this lesson first.`;
 }
 
+/**
+ * @param {Cell} cell
+ * @param {string} note
+ */
 function setNote({ node }, note) {
   if (note) node.dataset.k8sNote = note;
   else delete node.dataset.k8sNote;
@@ -73,6 +82,10 @@ export class Runner {
     });
   }
 
+  /**
+   * @param {CodeCell} cell
+   * @param {INotebookCellExecutor.IRunCellOptions} options
+   */
   async #runInTurn(cell, options) {
     const protocol = await this.#host.whenReady();
     const { codeCells } = this.#page;
@@ -83,7 +96,7 @@ export class Runner {
     if (!plan) return false;
     setNote(cell, noteFor(plan));
     for (const earlier of upToCell.filter(({ model }) => plan.missing.includes(model?.id))) {
-      const reply = /** @type {any} */ (await CodeCell.execute(earlier, options.sessionContext).catch(() => null));
+      const reply = await CodeCell.execute(earlier, this.#page.panel.sessionContext).catch(() => null);
       if (reply?.content.status !== "ok") {
         setNote(cell, "Not run, because an earlier cell of this lesson has failed.");
         return false;
@@ -95,6 +108,7 @@ export class Runner {
     return hasRun;
   }
 
+  /** @param {Protocol} protocol */
   async #followCluster(protocol) {
     const state = await protocol.ask("follow").catch(() => null);
     if (state?.has_new_cluster) this.#host.clusterReplaced();

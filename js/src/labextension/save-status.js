@@ -1,15 +1,24 @@
 import { PageConfig, PathExt } from "@jupyterlab/coreutils";
 import { pageEdits } from "../edits.js";
 
+/** @import {Edit} from "../edits.js" */
+
 /** @typedef {"saved" | "saving" | "unsaved" | "failed"} SaveState "unsaved" waits for the learner to save. */
 
 /** An edit that is still queued after this time has lost its view, or its write has failed. */
 export const RESEND_MS = 3000;
 
-/** Returns the name under which the edits in the workbench for `target`, beside the notebook `path`, are queued. */
+/**
+ * Returns the name under which the edits in the workbench for `target`, beside the notebook `path`, are queued.
+ * @param {string} path
+ * @param {string} target
+ */
 export const ownerOf = (path, target) => [PageConfig.getBaseUrl(), path, target].join("\n");
 
-/** Adds the `notebook` and the `target` to each edit. Those of other sites and of workbenches in cells are left out. */
+/**
+ * Adds the `notebook` and the `target` to each edit. Those of other sites and of workbenches in cells are left out.
+ * @param {Edit[]} edits
+ */
 export function locate(edits) {
   const located = edits.map((edit) => {
     const [, notebook, target] = edit.owner.split("\n");
@@ -29,6 +38,7 @@ export function locate(edits) {
 export function saveStatus(course, lessons, unsavedDocuments) {
   const queue = pageEdits();
   const edits = locate([...queue.pending, ...queue.abandoned]);
+  /** @param {{notebook: string}} edit */
   const lessonOf = (edit) => lessons.find(({ path }) => path === edit.notebook);
   const stranded = edits.find((edit) => !lessonOf(edit) && course.pageAt(edit.notebook));
   const isStuck = edits.some((edit) => lessonOf(edit)?.interruption);

@@ -1,5 +1,9 @@
 import { Queue } from "../queue.js";
 
+/** @import {NotebookPanel} from "@jupyterlab/notebook" */
+
+/** @typedef {(error: Error, title: string) => Promise<void>} ShowSaveError */
+
 const SAVE_DELAY_MS = 500;
 
 /** Saves a notebook shortly after each change. */
@@ -8,6 +12,7 @@ export class Saver {
   error = "";
   #context;
   #host;
+  /** @type {number | undefined} */
   #timer;
   #saves = new Queue();
   #hasFailed = false;
@@ -60,11 +65,12 @@ export class Saver {
 
   /** Leaves a failed save to the notice. JupyterLab has no setting for its dialog, which a private method shows. */
   #replaceSaveDialog() {
-    const context = /** @type {any} */ (this.#context);
+    /** @type {NotebookPanel["context"] & {_handleError?: ShowSaveError}} */
+    const context = this.#context;
     const showError = context._handleError?.bind(context);
     context._handleError = async (error, title) => {
       if (!(await this.#host.canSave()) || context.isDisposed) return;
-      if (!this.#host.isAutomatic() || !context.model.dirty) return showError(error, title);
+      if (!this.#host.isAutomatic() || !context.model.dirty) return showError?.(error, title);
       this.error = `The notebook cannot be written: ${error.message || error.name}`;
       this.#host.changed();
     };
@@ -74,6 +80,8 @@ export class Saver {
 /**
  * Makes each save of a document wait for the previous one. If Ctrl+S overlaps with an automatic save, JupyterLab takes the
  * other save for a change on disk, and asks whether to overwrite it.
+ * @param {NotebookPanel["context"]} context
+ * @param {() => Promise<boolean>} canSave
  */
 function queueSaves(context, canSave) {
   const saveAtOnce = context.save.bind(context);

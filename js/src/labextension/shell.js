@@ -4,7 +4,7 @@ import { IMainMenu } from "@jupyterlab/mainmenu";
 import { INotebookTracker } from "@jupyterlab/notebook";
 import { IRenderMimeRegistry } from "@jupyterlab/rendermime";
 import { Widget } from "@lumino/widgets";
-import { element } from "../dom.js";
+import { element, targetOf } from "../dom.js";
 import { followHistory } from "./address.js";
 import { editAnswer } from "./assignment-dialogs.js";
 import { HAND_IN, OPEN_ITEM } from "./assignment-views.js";
@@ -34,6 +34,8 @@ import { Transfer } from "./transfer.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
 /** @import {CommandRegistry} from "@lumino/commands" */
+/** @import {EventDetails} from "../types.js" */
+/** @import {Lesson} from "./lesson.js" */
 
 const ADAPTIVE_THEME = "apputils:adaptive-theme";
 const ANNOUNCED = "announced replaced tasks";
@@ -45,6 +47,14 @@ export const shellPlugin = {
   autoStart: true,
   requires: [INotebookTracker, IRenderMimeRegistry],
   optional: [ILabShell, ICommandPalette, IMainMenu],
+  /**
+   * @param {JupyterFrontEnd} app
+   * @param {INotebookTracker} notebooks
+   * @param {IRenderMimeRegistry} rendermime
+   * @param {ILabShell | null} shell
+   * @param {ICommandPalette | null} palette
+   * @param {IMainMenu | null} menu
+   */
   activate(app, notebooks, rendermime, shell, palette, menu) {
     if (shell) void start(app, notebooks, rendermime, shell, palette, menu).finally(endLoadingScreen);
   },
@@ -55,6 +65,8 @@ export const shellPlugin = {
  * @param {INotebookTracker} notebooks
  * @param {IRenderMimeRegistry} rendermime
  * @param {ILabShell} shell
+ * @param {ICommandPalette | null} palette
+ * @param {IMainMenu | null} menu
  */
 async function start(app, notebooks, rendermime, shell, palette, menu) {
   document.head.append(element("style", {}, styles));
@@ -113,6 +125,7 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
  */
 function addCourseBar({ commands }, shell, course, navigator, layout) {
   // The launcher appears for a moment while the first notebook loads.
+  /** @param {Widget & {context?: {path: string}}} widget */
   const belongsToCourse = (widget) =>
     Boolean(course.pageAt(widget.context?.path ?? navigator.lessonAt(widget.node)?.path)) ||
     widget.id.startsWith("launcher-");
@@ -152,7 +165,12 @@ function addCommands(app, course, navigator, transfer) {
   commands.addCommand(COMMANDS.resume, { label: "Continue the course", execute: () => navigator.resume() });
   commands.addCommand(COMMANDS.download, { label: "Download my work", execute: () => transfer.download() });
   commands.addCommand(COMMANDS.restore, { label: "Restore my work", execute: () => transfer.restore() });
-  commands.addCommand(HAND_IN, { execute: ({ folder }) => transfer.handIn(course.assignmentAt(folder)) });
+  commands.addCommand(HAND_IN, {
+    execute: ({ folder }) => {
+      const assignment = course.assignmentAt(String(folder));
+      return assignment && transfer.handIn(assignment);
+    },
+  });
   commands.addCommand(COMMANDS.reset, {
     label: "Reset this lesson",
     isEnabled: () => navigator.currentLesson?.canReset ?? false,
@@ -183,9 +201,10 @@ function addCommands(app, course, navigator, transfer) {
 function addItemCommand(commands, course, navigator, rendermime) {
   commands.addCommand(OPEN_ITEM, {
     execute: async ({ folder, id }) => {
-      const assignment = course.assignmentAt(folder);
+      const assignment = course.assignmentAt(String(folder));
       if (!assignment) return undefined;
       const item = [...assignment.items, ...assignment.reading].find((entry) => entry.id === id);
+      if (!item) return undefined;
       if (item.kind !== "question") return navigator.moveOn(item.path, item.kind === "task" ? item.id : undefined);
       await course.answers.load(item.path).catch(console.warn); // Another window may have changed it.
       const renderer = rendermime.createRenderer("text/markdown");
@@ -249,29 +268,39 @@ function announceReplacedTasks({ replacedTasks: { length } }) {
   Notification.info(message, { autoClose: 30000 });
 }
 
-/** Handles the workbench's events, and clicks on task cards and links. */
+/**
+ * Handles the workbench's events, and clicks on task cards and links.
+ * @param {Course} course
+ * @param {Navigator} navigator
+ */
 function listen(course, navigator) {
-  /** @type {Record<string, (lesson: any, event: any) => unknown>} */
-  const handlers = {
-    answer: (lesson, { detail }) => lesson.writeAnswers(detail),
-    progress: () => course.refresh(),
-    lesson: (_, { detail }) => navigator.open(course.steps.find(({ path }) => path.endsWith(detail.path)).path),
-    next: (lesson, { detail }) => navigator.next(lesson, detail.task),
-    retake: (lesson, { detail }) => lesson.docks.startTask(detail.task),
-  };
-  for (const [name, handle] of Object.entries(handlers)) {
+  /**
+   * @template {keyof EventDetails} Name
+   * @param {Name} name
+   * @param {(lesson: Lesson, detail: EventDetails[Name]) => void} handle
+   */
+  const on = (name, handle) =>
     document.addEventListener(`k8scourse:${name}`, (event) => {
-      const lesson = navigator.lessonAt(event.target);
+      const lesson = navigator.lessonAt(targetOf(event));
       if (!lesson) return;
       event.preventDefault();
-      handle(lesson, event);
+      handle(lesson, /** @type {CustomEvent<EventDetails[Name]>} */ (event).detail);
     });
-  }
+  on("answer", (lesson, answers) => lesson.writeAnswers(answers));
+  on("progress", () => course.refresh());
+  on("lesson", (_, wanted) => {
+    const step = course.steps.find(({ path }) => path.endsWith(wanted.path));
+    if (step) void navigator.open(step.path);
+  });
+  on("next", (lesson, { task }) => navigator.next(lesson, task));
+  on("retake", (lesson, { task }) => lesson.docks.startTask(task));
   const topicsLink = `a[href$="${TOPICS_FRAGMENT}"]`;
+  /** @param {MouseEvent} event */
   const onClick = (event) => {
-    const target = event.target.closest?.(`button[data-k8s-task], .k8scourse-widget a[href], ${topicsLink}`);
+    /** @type {HTMLElement | null} */
+    const target = targetOf(event).closest?.(`button[data-k8s-task], .k8scourse-widget a[href], ${topicsLink}`);
     const lesson = target && navigator.lessonAt(target);
-    if (!lesson || event.ctrlKey || event.metaKey) return;
+    if (!target || !lesson || event.ctrlKey || event.metaKey) return;
     if (target.dataset.k8sTask) lesson.docks.startTask(target.dataset.k8sTask);
     else if (target.matches(topicsLink)) void navigator.showTopics();
     else if (!navigator.follow(lesson, target)) return;
@@ -280,9 +309,10 @@ function listen(course, navigator) {
   };
   document.addEventListener("click", onClick, { capture: true });
   // A reader selects a word in this way, and JupyterLab would show the cell's Markdown.
+  /** @param {MouseEvent} event */
   const onDoubleClick = (event) => {
-    const cells = navigator.lessonAt(event.target)?.panel.content.widgets ?? [];
-    const cell = cells.find(({ node }) => node.contains(event.target));
+    const cells = navigator.lessonAt(targetOf(event))?.panel.content.widgets ?? [];
+    const cell = cells.find(({ node }) => node.contains(targetOf(event)));
     if (cell?.model.type === "markdown" && cell.readOnly) event.stopPropagation();
   };
   document.addEventListener("dblclick", onDoubleClick, { capture: true });

@@ -3,6 +3,9 @@ import { protocolOf } from "./kernel.js";
 import { magicLine } from "./sources.js";
 import { isStaticSite } from "./static-site.js";
 
+/** @import {ICell} from "@jupyterlab/nbformat" */
+/** @import {NotebookPanel} from "@jupyterlab/notebook" */
+
 /** Marks the session, so that it is recognized after a reload and in other browser tabs. */
 const NAME = "Next lesson";
 /** After its kernel has started, the lesson that was just opened gets the processor first. */
@@ -23,7 +26,8 @@ export class SpareKernel {
 
   /**
    * Replaces the spare kernel with one for the notebook `path`, if there is one.
-   * @param {import("@jupyterlab/notebook").NotebookPanel} panel the lesson that is being read
+   * @param {NotebookPanel} panel the lesson that is being read
+   * @param {string | undefined} path
    */
   prepareAfter(panel, path) {
     // On the static site, the second Python is in the page's own memory.
@@ -31,6 +35,10 @@ export class SpareKernel {
     this.#prepare(panel, path).catch((error) => console.warn("k8scourse: no spare kernel", error));
   }
 
+  /**
+   * @param {NotebookPanel} panel
+   * @param {string | undefined} path
+   */
   async #prepare({ sessionContext, context }, path) {
     const request = ++this.#lastRequest;
     await sessionContext.ready;
@@ -57,14 +65,19 @@ export class SpareKernel {
     // Only one connection to a kernel handles widgets, and that must be the notebook's.
     const spare = await this.#sessions.startNew(model, { kernelConnectionOptions: { handleComms: false } });
     try {
-      await protocolOf(spare.kernel).ask("warm_up", { lesson });
+      if (spare.kernel) await protocolOf(spare.kernel).ask("warm_up", { lesson });
     } finally {
       spare.dispose();
     }
   }
 
-  /** Returns the arguments of the first use of a line magic in a notebook, or "". */
+  /**
+   * Returns the arguments of the first use of a line magic in a notebook, or "".
+   * @param {string} path
+   * @param {string} magic
+   */
   async #firstLine(path, magic) {
+    /** @type {{content: {cells: ICell[]}}} */
     const { content } = await this.#contents.get(path, { content: true });
     const cells = content.cells.filter((cell) => cell.cell_type === "code");
     return cells.map(({ source }) => magicLine([source].flat().join(""), magic)).find(Boolean) ?? "";

@@ -7,6 +7,8 @@ import { recall, remember } from "./memory.js";
 import { asks } from "./predictions.js";
 import { stillOf } from "./sources.js";
 
+/** @import {JupyterFrontEnd} from "@jupyterlab/application" */
+
 const WARNED = "warned about storage";
 const NO_HTTPS = "Your tasks cannot be saved without HTTPS. Open the course at an address that begins with https.";
 const NO_WORKER = "Your tasks cannot be saved: the service worker did not start. Reload, or use another browser.";
@@ -18,7 +20,7 @@ export const endLoadingScreen = () => document.getElementById("k8scourse-loading
 
 /**
  * Corrects how JupyterLite starts a notebook's kernel.
- * @param {import("@jupyterlab/application").JupyterFrontEnd} app
+ * @param {JupyterFrontEnd} app
  * @param {import("./course.js").Course} course
  */
 export function guardSessions(app, course) {
@@ -60,7 +62,10 @@ async function answerFailedFileRequests() {
   };
 }
 
-/** Waits for the service worker. A kernel that starts before it is registered keeps its files only in memory. */
+/**
+ * Waits for the service worker. A kernel that starts before it is registered keeps its files only in memory.
+ * @param {JupyterFrontEnd} app
+ */
 async function connectStorage(app) {
   await answerFailedFileRequests();
   if (crossOriginIsolated) return; // The kernel then needs none.
@@ -89,7 +94,7 @@ export function stillFigure(page) {
   );
 }
 
-export const pathInAddress = () => new URLSearchParams(location.search).get("path");
+export const pathInAddress = () => new URLSearchParams(location.search).get("path") ?? "";
 
 /** Gives links to notebooks their addresses. JupyterLite links to their JSON, which "Open in new tab" would show. */
 export function linkToAddresses() {
@@ -103,13 +108,17 @@ export function linkToAddresses() {
 /**
  * Opens the notebook that the page's address names, and keeps the address equal to the open notebook from then on.
  * The site switches off JupyterLite's own plugin for this, which adds history entries and opens the file browser.
- * @param {import("@jupyterlab/application").JupyterFrontEnd} app
+ * @param {JupyterFrontEnd} app
  * @param {import("@jupyterlab/notebook").INotebookTracker} notebooks
  * @param {import("./course.js").Course} course
  * @param {import("./navigator.js").Navigator} navigator
  */
 export async function followAddress({ commands, serviceManager: { contents } }, notebooks, course, navigator) {
-  /** Opens a page of the course with `openPage`, or else any file. Returns whether there is one. */
+  /**
+   * Opens a page of the course with `openPage`, or else any file. Returns whether there is one.
+   * @param {string} path
+   * @param {(path: string) => Promise<unknown>} openPage
+   */
   const open = async (path, openPage) => {
     const renumbered = course.renumbered(path);
     if (course.pageAt(path)) await openPage(path);
@@ -161,6 +170,7 @@ export function keepWork(course, download) {
   course.changed.connect(onChange);
 }
 
+/** @param {Notification.IAction} download */
 async function requestLastingStorage(download) {
   if (recall(WARNED) || (await navigator.storage?.persist?.())) return;
   remember(WARNED, true);

@@ -4,6 +4,7 @@ import { Widget } from "@lumino/widgets";
 import { element } from "../dom.js";
 import { saveFile } from "../download.js";
 import { pageEdits } from "../edits.js";
+import { messageOf } from "../errors.js";
 import { Queue } from "../queue.js";
 import { askForId, confirmHandIn } from "./assignment-dialogs.js";
 import { BrowserFiles, toBase64 } from "./browser-files.js";
@@ -12,8 +13,13 @@ import { locate } from "./save-status.js";
 import { isStaticSite } from "./static-site.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
+/** @import {DownloadRequest, RestoreRequest, TransferRequests, WrittenFiles} from "../messages.js" */
+/** @import {Assignment} from "./assignment.js" */
 /** @import {Course} from "./course.js" */
+/** @import {Step} from "./files.js" */
+/** @import {Lesson} from "./lesson.js" */
 /** @import {Navigator} from "./navigator.js" */
+/** @import {Protocol, TransferResult} from "./protocol.js" */
 
 /** The file is sent to the kernel as base64, and Jupyter Server limits a message to 10 MiB. */
 const MAX_UPLOAD_BYTES = 7 * 1024 * 1024;
@@ -51,6 +57,7 @@ export class Transfer {
   }
 
   async download() {
+    /** @returns {Promise<DownloadRequest>} */
     const collect = async () => ({
       stored: await this.#browserFiles?.read(),
       unsaved: unsavedEdits().map(({ path, text }) => [path, text]),
@@ -72,19 +79,22 @@ export class Transfer {
     });
   }
 
+  /** @param {string} encoded */
   async #merge(encoded) {
-    if (!this.#browserFiles) return this.#request("restore", () => ({ encoded }));
+    const files = this.#browserFiles;
+    if (!files) return this.#request("restore", () => ({ encoded }));
     const { node } = this.#app.shell;
     try {
-      let stored;
+      /** @type {Record<string, string>} */
+      let stored = {};
       const reply = await this.#request("restore", async (protocol) => {
         // This also stops the clocks, whose ticks would change the logs that are being merged.
         node.inert = true;
         await protocol.ask("follow");
-        stored = await this.#browserFiles.read();
-        return { encoded, stored };
+        stored = await files.read();
+        return /** @satisfies {RestoreRequest} */ ({ encoded, stored });
       });
-      const skipped = await this.#browserFiles.write(reply.files, stored);
+      const skipped = await files.write(reply.files, stored);
       const notes = skipped.map((path) => `${path} was in use, and was left out. Restore again from another lesson.`);
       return { ...reply, notes: [...reply.notes, ...notes] };
     } finally {
@@ -92,11 +102,15 @@ export class Transfer {
     }
   }
 
-  /** Asks for an assignment file and the learner's ID, and calls `reveal` with the assignment's folder. */
+  /**
+   * Asks for an assignment file and the learner's ID, and calls `reveal` with the assignment's folder.
+   * @param {(folder: string) => void} reveal
+   */
   openAssignment(reveal) {
     // Any name is accepted, because an LMS or a browser may have changed the extension.
     chooseFile("", "open", async (name, encoded) => {
       const known = this.#course.assignments;
+      /** @param {string} learner */
       const request = (learner) => this.#changeFiles(() => this.#request("open", () => ({ encoded, learner })));
       const reply = await askForId(name, known[0]?.learner, request);
       if (!reply) return;
@@ -106,8 +120,10 @@ export class Transfer {
     });
   }
 
+  /** @param {Assignment} assignment */
   async handIn(assignment) {
     const requireSaved = () => {
+      /** @param {string} notebook */
       const isHandedIn = (notebook) => assignment.items.some(({ path }) => path === notebook);
       if (this.#course.answers.error) throw new Error(this.#course.answers.error);
       const edit = unsavedEdits().find(({ notebook }) => isHandedIn(notebook));
@@ -121,7 +137,13 @@ export class Transfer {
     if (reply) confirmHandIn(assignment, reply, () => saveFile(reply.name, reply.archive));
   }
 
-  /** Makes a request for an archive. It is repeated if the learner leaves the lesson, which ends its kernel. */
+  /**
+   * Makes a request for an archive. It is repeated if the learner leaves the lesson, which ends its kernel.
+   * @template {keyof TransferRequests} Action
+   * @param {Action} action
+   * @param {() => TransferRequests[Action][0] | Promise<TransferRequests[Action][0]>} prepare
+   * @returns {Promise<TransferResult<Action>>}
+   */
   async #pack(action, prepare) {
     const lesson = this.#navigator.currentLesson;
     try {
@@ -132,7 +154,11 @@ export class Transfer {
     }
   }
 
-  /** Makes a request that writes files, shows them, and returns the reply. */
+  /**
+   * Makes a request that writes files, shows them, and returns the reply.
+   * @template {WrittenFiles} Reply
+   * @param {() => Promise<Reply>} request
+   */
   #changeFiles(request) {
     return this.#inTurn(async () => {
       const reply = await request();
@@ -149,7 +175,7 @@ export class Transfer {
 
   /**
    * Asks for confirmation, and replaces a lesson's cells with those of the installed course.
-   * @param {import("./lesson.js").Lesson} lesson
+   * @param {Lesson} lesson
    */
   async reset(lesson) {
     const { button } = await showDialog({
@@ -167,12 +193,16 @@ export class Transfer {
     await announce("Resetting the lesson…", "The lesson was not reset", () => this.#inTurn(reset), lesson.panel);
   }
 
-  /** Replaces a lesson or exercise that has been corrected since it was copied. A copy with edits is kept beside it. */
+  /**
+   * Replaces a lesson or exercise that has been corrected since it was copied. A copy with edits is kept beside it.
+   * @param {Lesson} lesson
+   * @returns {Promise<void>}
+   */
   async #update(lesson) {
     const { panel } = lesson;
     if (panel.isDisposed) return;
     const name = PathExt.relative(this.#course.root, lesson.path);
-    const version = this.#course.outline.versions?.[name];
+    const version = this.#course.outline?.versions?.[name];
     if (!version || version === panel.context.model.getMetadata(VERSION_KEY)) return;
     const request = () => this.#request("update", () => ({ name }));
     const text = () => panel.context.model.sharedModel.cells.map(({ source }) => source).join("\n");
@@ -190,9 +220,13 @@ export class Transfer {
     await lesson.reset(reply.cells);
   }
 
-  /** Offers the way from a copy of a lesson that the course no longer has under this name, to where its work now is. */
+  /**
+   * Offers the way from a copy of a lesson that the course no longer has under this name, to where its work now is.
+   * @param {Lesson} lesson
+   */
   #leadOn(lesson) {
     const course = this.#course;
+    /** @param {Step} step */
     const hasWork = ({ tasks }) => tasks.some((task) => course.isStarted(task) && lesson.hasTask(task));
     const step = course.steps.find(hasWork) ?? course.renumbered(lesson.path) ?? course.nextStep(lesson.path);
     const actions = step ? [{ label: `Open: ${step.title}`, callback: () => this.#navigator.moveOn(step.path) }] : [];
@@ -201,7 +235,11 @@ export class Transfer {
     lesson.panel.disposed.connect(() => Notification.dismiss(notification));
   }
 
-  /** Runs `action` after the current lesson's earlier ones, because some end with a new connection or kernel. */
+  /**
+   * Runs `action` after the current lesson's earlier ones, because some end with a new connection or kernel.
+   * @template Result
+   * @param {() => Promise<Result>} action
+   */
   #inTurn(action) {
     const owner = this.#navigator.currentLesson ?? this;
     const queue = this.#queues.get(owner) ?? new Queue();
@@ -209,14 +247,19 @@ export class Transfer {
     return queue.add(action);
   }
 
-  /** Saves everything, and calls a function of replies.py with the arguments that `prepare` returns then. */
+  /**
+   * Saves everything, and calls a function of replies.py with the arguments that `prepare` returns then.
+   * @template {keyof TransferRequests} Action
+   * @param {Action} action
+   * @param {(protocol: Protocol) => TransferRequests[Action][0] | Promise<TransferRequests[Action][0]>} prepare
+   */
   async #request(action, prepare) {
     // A second kernel would compete with this one, and time out on a slow computer or network.
     await this.#navigator.currentLesson?.waitForStart();
     await this.#saveDocuments();
     return this.#withKernel(async (protocol) => {
       await protocol.ask("follow"); // A running command may still write a file.
-      return protocol.ask("transfer", { action, arguments: await prepare(protocol) });
+      return protocol.transfer(action, await prepare(protocol));
     });
   }
 
@@ -228,17 +271,26 @@ export class Transfer {
     for (const context of this.#navigator.unsavedDocuments) if (context.contentsModel?.writable) await context.save();
   }
 
-  /** A kernel finds the working folder from its own directory, so it must have been started in there. */
+  /**
+   * A kernel finds the working folder from its own directory, so it must have been started in there.
+   * @template Result
+   * @param {(protocol: Protocol) => Promise<Result>} action
+   */
   async #withKernel(action) {
     const { currentLesson, lessons } = this.#navigator;
     const running = [currentLesson, ...lessons].find((lesson) => lesson?.protocol && this.#course.pageAt(lesson.path));
-    return running ? action(running.protocol) : withNewKernel(this.#app.serviceManager, this.#course.root, action);
+    return running?.protocol
+      ? action(running.protocol)
+      : withNewKernel(this.#app.serviceManager, this.#course.root, action);
   }
 }
 
 /**
  * Shows `message` while `action` runs. Returns its result, or null after showing why it failed.
- * @param {() => Promise<any>} action
+ * @template Result
+ * @param {string} message
+ * @param {string} failure
+ * @param {() => Promise<Result>} action
  * @param {Widget} [subject] The notebook for which this is done. A failure is not shown once it is closed.
  */
 async function announce(message, failure, action, subject) {
@@ -246,14 +298,19 @@ async function announce(message, failure, action, subject) {
   try {
     return await action();
   } catch (error) {
-    if (!subject?.isDisposed) void showErrorMessage(failure, error.message);
+    if (!subject?.isDisposed) void showErrorMessage(failure, messageOf(error));
     return null;
   } finally {
     Notification.dismiss(id);
   }
 }
 
-/** Lets the learner choose a file, and calls `use` with its name and its content in base64. */
+/**
+ * Lets the learner choose a file, and calls `use` with its name and its content in base64.
+ * @param {string} accept
+ * @param {string} verb
+ * @param {(name: string, encoded: string) => Promise<void>} use
+ */
 function chooseFile(accept, verb, use) {
   const onchange = async () => {
     const [file] = input.files ?? [];
@@ -270,6 +327,10 @@ function chooseFile(accept, verb, use) {
 /** Returns the edits that are still queued, on this page or another. */
 const unsavedEdits = () => locate([...pageEdits().pending, ...pageEdits().foreign]);
 
+/**
+ * @param {string} title
+ * @param {string[]} notes
+ */
 function report(title, notes) {
   const paragraphs = notes.map((note) => element("p", {}, note));
   const body = new Widget({ node: element("div", { className: "k8s-transfer-report" }, paragraphs) });

@@ -1,10 +1,14 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { pageEdits } from "../edits.js";
+import { messageOf } from "../errors.js";
 import { Queue } from "../queue.js";
 import { ownerOf, RESEND_MS } from "./save-status.js";
 
+/** @import {Edit} from "../edits.js" */
+
 const OTHER_VERSION = "\n\n--- Another window has saved the following version. Delete what you do not need. ---\n\n";
 
+/** @param {string} path */
 const fileOf = (path) => /** @type {const} */ ([ownerOf(path, ""), PathExt.basename(path)]);
 
 /** The answers to written questions, by path. They take the page's queue of edits, but need no kernel to be saved. */
@@ -14,6 +18,7 @@ export class WrittenAnswers {
   #files;
   /** Requests to a server can overtake each other. */
   #requests = new Queue();
+  /** @type {number | undefined} */
   #timer;
 
   /** @param {{read: (path: string) => Promise<string>, write: (path: string, text: string) => Promise<void>}} files */
@@ -27,7 +32,10 @@ export class WrittenAnswers {
     return [...this.#saved.keys()].map((path) => pageEdits().errorOf(ownerOf(path, ""))).find(Boolean) ?? "";
   }
 
-  /** Reads an answer, after saving the edit that a closed page may have left. */
+  /**
+   * Reads an answer, after saving the edit that a closed page may have left.
+   * @param {string} path
+   */
   load(path) {
     return this.#requests.add(async () => {
       await this.#flush(path);
@@ -35,14 +43,20 @@ export class WrittenAnswers {
     });
   }
 
+  /** @param {string} path */
   textOf(path) {
     return pageEdits().textOf(...fileOf(path)) ?? this.#saved.get(path) ?? "";
   }
 
+  /** @param {string} path */
   isSaved(path) {
     return pageEdits().textOf(...fileOf(path)) === undefined;
   }
 
+  /**
+   * @param {string} path
+   * @param {string} text
+   */
   type(path, text) {
     pageEdits().type(...fileOf(path), this.textOf(path), text);
     void this.save();
@@ -58,11 +72,19 @@ export class WrittenAnswers {
     this.#timer = setTimeout(() => this.save(), RESEND_MS);
   }
 
+  /**
+   * @param {string} path
+   * @returns {Promise<void>}
+   */
   #flush(path) {
     return pageEdits().flush(ownerOf(path, ""), (edit) => this.#write(path, edit));
   }
 
-  /** Writes an edit. A text that the learner has not seen is added to the answer, where they cannot overlook it. */
+  /**
+   * Writes an edit. A text that the learner has not seen is added to the answer, where they cannot overlook it.
+   * @param {string} path
+   * @param {Edit} edit
+   */
   async #write(path, { text, bases }) {
     try {
       const present = await this.#files.read(path);
@@ -76,7 +98,7 @@ export class WrittenAnswers {
       return { error: "" };
     } catch (error) {
       this.#saveLater();
-      return { error: `Your answer cannot be written: ${error.message || error.name}` };
+      return { error: `Your answer cannot be written: ${messageOf(error)}` };
     }
   }
 }

@@ -2,9 +2,12 @@ import "../styles/picture/index.css";
 import { frame, watchKernel } from "../dom.js";
 import { Picture } from "./picture.js";
 
+/** @import {PictureTraits} from "../messages.js" */
+/** @import {RenderContext} from "../types.js" */
+
 /**
  * Renders the live picture.
- * @param {{model: any, el: HTMLElement}} context
+ * @param {RenderContext<PictureTraits>} context
  * @returns {() => void} cleanup
  */
 export function renderPicture({ model, el }) {

@@ -1,11 +1,17 @@
 import { select } from "d3-selection";
 import { Channel } from "../channel.js";
-import { element, replaceHtml } from "../dom.js";
+import { element, replaceHtml, targetOf } from "../dom.js";
 import { Playback } from "./playback.js";
 import { SceneView } from "./scene-view.js";
 import { Visitors } from "./visitors.js";
 
-const EVENTS = ["change:story", "change:present", "change:test"];
+/** @import {PictureTraits, RecordedTest, StoryStep} from "../messages.js" */
+/** @import {Comm, EventDetails, ShownFrame, TraitSource} from "../types.js" */
+
+/** @typedef {Pick<PictureTraits, "story" | "test" | "present" | "preview">} Recording */
+
+const EVENTS = /** @type {const} */ (["change:story", "change:present", "change:test"]);
+/** @type {Record<string, string | undefined>} */
 const BANNERS = {
   past: "<b>Earlier</b> · this has already happened",
   forward: "<b>Fast-forward</b> · only waiting is left",
@@ -14,11 +20,20 @@ const BANNERS = {
 const MODIFIERS = ["Alt", "Control", "Meta", "Shift"];
 const OUTDATED = "This is the last version that could be applied.";
 const LONG_CAPTION = 150;
+/** @type {Record<string, number>} */
 const MOVES = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
-/** The latest test of each model, which a view that is opened again must not play again. */
+/**
+ * The latest test of each model, which a view that is opened again must not play again.
+ * @type {WeakMap<object, RecordedTest | null>}
+ */
 const playedTests = new WeakMap();
 
+/**
+ * @param {string} symbol
+ * @param {string} label
+ * @param {() => void} onclick
+ */
 function iconButton(symbol, label, onclick) {
   return element(
     "button",
@@ -27,6 +42,7 @@ function iconButton(symbol, label, onclick) {
   );
 }
 
+/** @param {StoryStep} step */
 function itemHtml({ caption, delay }) {
   return `<span>${caption}</span><small title="Since the command">${delay}</small>`;
 }
@@ -44,13 +60,17 @@ export class Picture {
   /** Whether the learner, or a new story, has turned from the preview to the present. The next edit brings the preview back. */
   #hidesPreview = false;
 
+  /**
+   * @param {TraitSource<Recording> & Comm} model
+   * @param {HTMLElement} root
+   */
   constructor(model, root) {
     this.model = model;
     this.root = root;
     this.channel = new Channel(model);
     this.visitors = new Visitors();
     this.sceneView = new SceneView(this.visitors.browser);
-    this.playback = new Playback(model.get("story"), playedTests.get(model) ?? {}, () => this.#draw());
+    this.playback = new Playback(model.get("story"), playedTests.get(model) ?? null, () => this.#draw());
     this.#latest = model.get("story").at(-1)?.number ?? 0;
     this.heading = element("div");
     this.bannerText = element("span");
@@ -75,16 +95,17 @@ export class Picture {
     const bar = element("div", { className: "k8s-lp-bar" }, ...parts);
     root.prepend(this.banner, this.heading, this.sceneView.dom, this.details, this.visitors.strip, bar);
 
-    this.sceneView.dom.onclick = ({ target }) => {
+    this.sceneView.dom.onclick = (event) => {
+      const target = targetOf(event);
       // The objects of a recording are not in the cluster, so they have no details.
       if (this.#runCommandOf(target) || model.get("present").is_recording) return;
-      const { key = "", focus } = /** @type {Element} */ (target).closest("button")?.dataset ?? {};
+      const { key = "", focus } = target.closest("button")?.dataset ?? {};
       if (focus) void this.#focusOn(focus);
       else void this.#select(key === this.#selected ? "" : key);
     };
     this.sceneView.dom.onpointerover = ({ target }) =>
       this.sceneView.emphasize(/** @type {Element} */ (target).closest("button")?.dataset.key ?? this.#selected);
-    this.details.onclick = ({ target }) => this.#runCommandOf(target) && this.#closeDetails();
+    this.details.onclick = (event) => this.#runCommandOf(targetOf(event)) && this.#closeDetails();
     this.heading.onclick = ({ target }) => {
       const { step, stays } = /** @type {Element} */ (target).closest("button")?.dataset ?? {};
       if (stays) this.playback.goTo(Number(step));
@@ -97,8 +118,10 @@ export class Picture {
     model.on("change:preview", this.showPreview);
     root.addEventListener("k8scourse:ran", () => this.playback.resume());
     // These only listen, so that the key or the click still does what the learner meant.
+    /** @param {Event & {key?: string}} event */
     this.skip = (event) => {
-      if (!MODIFIERS.includes(event.key) && !root.contains(event.target.closest?.("button"))) this.playback.skip();
+      if (!MODIFIERS.includes(event.key ?? "") && !root.contains(targetOf(event).closest?.("button")))
+        this.playback.skip();
     };
     for (const type of ["keydown", "pointerdown"]) document.addEventListener(type, this.skip, true);
     if (model.get("present").starts_playing) this.#playFrom(0);
@@ -116,9 +139,12 @@ export class Picture {
     this.channel.close();
   }
 
-  /** A workbench types the command of a click into its terminal, which records it. Returns whether there is one. */
+  /**
+   * A workbench types the command of a click into its terminal, which records it. Returns whether there is one.
+   * @param {Element} target
+   */
   #runCommandOf(target) {
-    const line = target.closest("[data-command]")?.dataset.command;
+    const line = target.closest("[data-command]")?.getAttribute("data-command");
     if (!line) return false;
     const event = new CustomEvent("k8scourse:run", { detail: line, bubbles: true, cancelable: true });
     if (target.dispatchEvent(event)) void this.channel.ask("command", { line });
@@ -131,7 +157,7 @@ export class Picture {
     const known = this.#latest;
     this.#latest = story.at(-1)?.number ?? 0;
     if (this.#selected && this.#latest > known) void this.#select(this.#selected);
-    if (story[0]?.number > known || test.number !== playedTests.get(this.model)?.number) {
+    if (story[0]?.number > known || test?.number !== playedTests.get(this.model)?.number) {
       this.#hidesPreview = true;
       this.#showsAll = false;
     }
@@ -139,9 +165,10 @@ export class Picture {
     this.playback.update(story, test);
   }
 
+  /** @param {boolean} isHidden */
   #togglePreview(isHidden) {
     this.#hidesPreview = isHidden;
-    if (!isHidden && this.model.get("preview").scene) this.playback.resume();
+    if (!isHidden && this.model.get("preview")?.scene) this.playback.resume();
     this.#draw();
     if (this.#selected) void this.#select(this.#selected);
   }
@@ -152,11 +179,13 @@ export class Picture {
     else this.playback.showPresent();
   }
 
+  /** @param {number} index */
   #playFrom(index) {
     this.#showsAll = false;
     this.playback.playFrom(index);
   }
 
+  /** @param {number} distance */
   #go(distance) {
     this.#showsAll = true;
     this.playback.goTo(this.playback.index + distance);
@@ -166,15 +195,16 @@ export class Picture {
     const { step, steps, index, isPlaying } = this.playback;
     const present = this.model.get("present");
     if (!present.scene) return; // The kernel sends the first scene after the model.
-    const preview = this.model.get("preview");
-    const isPreview = Boolean(preview.scene) && !this.#hidesPreview;
+    const preview = this.#hidesPreview ? null : this.model.get("preview");
+    const isPreview = preview !== null;
+    /** @type {ShownFrame} */
     const frame = isPreview ? { ...present, ...preview, flows: [] } : (step ?? present);
-    const testStep = this.playback.isInTest ? step.number : 0;
+    const testStep = step && this.playback.isInTest ? step.number : 0;
     if (this.#selected && testStep !== this.#testStep) void this.#select("");
     this.#testStep = testStep;
-    const previewCaption = preview.is_outdated ? OUTDATED : preview.caption;
-    replaceHtml(this.caption, isPreview ? previewCaption : (steps[index]?.caption ?? present.invitation));
-    replaceHtml(this.heading, frame.heading ?? present.heading);
+    const previewCaption = preview?.is_outdated ? OUTDATED : preview?.caption;
+    replaceHtml(this.caption, previewCaption ?? steps[index]?.caption ?? present.invitation ?? "");
+    replaceHtml(this.heading, frame.heading ?? present.heading ?? "");
     // A recording says in its own heading what it shows.
     this.#drawBanner(isPreview ? "preview" : present.is_recording ? "" : this.playback.detour, frame);
     this.root.classList.toggle("k8s-lp-outdated", isPreview && preview.is_outdated);
@@ -190,10 +220,15 @@ export class Picture {
     this.#drawScene(frame, isPreview); // It gets the room that the rest has left.
     // Looking back takes no tick away.
     const { met } = this.playback.detour === "past" && !present.is_recording ? present : frame;
+    /** @type {EventDetails["frame"]} */
     const detail = { ...frame, met, isPresent: isPreview || !step };
     this.root.dispatchEvent(new CustomEvent("k8scourse:frame", { detail, bubbles: true }));
   }
 
+  /**
+   * @param {ShownFrame} frame
+   * @param {boolean} isPreview
+   */
   #drawScene({ scene, traffic, flows, keys = [] }, isPreview) {
     const requests = (traffic?.requests ?? []).map((request) => ({ ...request, path: ["visitors", ...request.path] }));
     this.visitors.show(traffic);
@@ -201,16 +236,20 @@ export class Picture {
     this.sceneView.show(scene, !this.playback.step);
     this.visitors.send(isPreview ? [] : [...requests, ...flows], this.sceneView);
     const failing = requests
-      .filter((request) => !request.answered && !traffic.is_unwanted)
+      .filter((request) => !request.answered && !traffic?.is_unwanted)
       .map((request) => request.path.at(-1));
     for (const node of this.sceneView.objects) {
-      node.classList.toggle("k8s-lp-active", keys.includes(node.dataset.key));
+      node.classList.toggle("k8s-lp-active", keys.includes(node.dataset.key ?? ""));
       node.toggleAttribute("data-fails", failing.includes(node.dataset.key));
     }
     this.#markSelection();
   }
 
-  /** Every moment other than the present has the same kind of banner, and the same way back. */
+  /**
+   * Every moment other than the present has the same kind of banner, and the same way back.
+   * @param {string} kind
+   * @param {ShownFrame} frame
+   */
   #drawBanner(kind, frame) {
     if (!kind && document.activeElement === this.bannerButton)
       this.sceneView.objects[0]?.focus({ preventScroll: true });
@@ -227,7 +266,7 @@ export class Picture {
     this.list.hidden = this.steps.hidden || Boolean(this.model.get("present").is_recording);
     select(this.list)
       .selectAll("li")
-      .data(this.list.hidden ? [] : steps, (step) => step.number)
+      .data(this.list.hidden ? [] : steps, (step) => /** @type {StoryStep} */ (step).number)
       .join((enter) => enter.append("li").html(itemHtml))
       .attr("data-position", (_, position) => position + 1)
       .attr("aria-current", (_, position) => (position === index ? "step" : null))
@@ -284,6 +323,7 @@ export class Picture {
     return this.sceneView.objects.find((node) => node.dataset.key === this.#selected);
   }
 
+  /** @param {string} key */
   async #select(key) {
     this.#selected = key;
     this.sceneView.emphasize(key);
@@ -303,7 +343,10 @@ export class Picture {
     this.details.classList.toggle("k8s-lp-right", selected !== undefined && selected.right < left + width / 2);
   }
 
-  /** The first object is the one in the middle. It takes the keyboard focus, because the selected one disappears. */
+  /**
+   * The first object is the one in the middle. It takes the keyboard focus, because the selected one disappears.
+   * @param {string} name
+   */
   async #focusOn(name) {
     this.sceneView.objects[0]?.focus({ preventScroll: true });
     await this.#select("");
@@ -316,12 +359,13 @@ export class Picture {
     void this.#select("");
   }
 
+  /** @param {KeyboardEvent} event */
   #onKey(event) {
     if (event.key === "Escape") this.#closeDetails();
-    if (this.details.contains(event.target)) return;
-    if (["Enter", " "].includes(event.key) && this.#runCommandOf(event.target)) event.preventDefault();
+    if (this.details.contains(targetOf(event))) return;
+    if (["Enter", " "].includes(event.key) && this.#runCommandOf(targetOf(event))) event.preventDefault();
     const objects = this.sceneView.objects;
-    const index = objects.indexOf(event.target);
+    const index = objects.indexOf(targetOf(event));
     if (index < 0 || !(event.key in MOVES)) return;
     event.preventDefault();
     objects[index + MOVES[event.key]]?.focus();

@@ -1,7 +1,11 @@
+/** @import {RecordedTest, StoryStep} from "../messages.js" */
+
 /** A story is played in about this time, unless its captions would become too brief to read. */
 const STORY_MS = 7000;
 const MIN_STEP_MS = 700;
 const MAX_STEP_MS = 1300;
+/** @type {RecordedTest} */
+const NO_TEST = { number: 0, steps: [], stays: false, lead: null };
 
 /**
  * Owns which moment is on the screen: a step of the story, a step of a test on a copy, or the present.
@@ -21,10 +25,15 @@ export class Playback {
   /** Whether the learner has gone back, or has asked to see the story again. */
   #hasLeftPresent = false;
 
-  /** Starts in the present. `onChange` is called whenever another moment is to be drawn. */
+  /**
+   * Starts in the present. `onChange` is called whenever another moment is to be drawn.
+   * @param {StoryStep[]} story
+   * @param {RecordedTest | null} test
+   * @param {() => void} onChange
+   */
   constructor(story, test, onChange) {
     this.#story = story;
-    this.#test = test;
+    this.#test = test ?? NO_TEST;
     this.#number = story.at(-1)?.number ?? 0;
     this.onChange = onChange;
   }
@@ -60,13 +69,17 @@ export class Playback {
     return this.#hasLeftPresent && this.step ? "past" : "";
   }
 
-  /** Takes in what the kernel has sent. */
+  /**
+   * Takes in what the kernel has sent.
+   * @param {StoryStep[]} story
+   * @param {RecordedTest | null} test
+   */
   update(story, test) {
     // A story without any known step comes from a new command, which skips what is still playing.
     const isNewStory = story[0]?.number > (this.#story.at(-1)?.number ?? 0);
-    const isNewTest = test.number !== this.#test.number;
+    const isNewTest = test !== null && test.number !== this.#test.number;
     this.#story = story;
-    this.#test = test;
+    this.#test = test ?? NO_TEST;
     if (isNewTest && !test.lead) return this.#playTest(0);
     if (isNewStory || isNewTest) {
       this.#testIndex = -1;
@@ -77,14 +90,20 @@ export class Playback {
     else this.#playStory(this.index + 1);
   }
 
-  /** Plays the test that is shown, or else the story, from one of its steps. */
+  /**
+   * Plays the test that is shown, or else the story, from one of its steps.
+   * @param {number} index
+   */
   playFrom(index) {
     if (this.isInTest) return this.#playTest(index);
     this.#hasLeftPresent = true;
     this.#playStory(index);
   }
 
-  /** Stops on a step of `steps`. The story's last step is the present. */
+  /**
+   * Stops on a step of `steps`. The story's last step is the present.
+   * @param {number} index
+   */
   goTo(index) {
     if (!this.steps[index]) return;
     if (this.#isTestDue) return this.skip();
@@ -122,6 +141,10 @@ export class Playback {
     this.#timer = 0;
   }
 
+  /**
+   * @param {number} index
+   * @returns {void}
+   */
   #playStory(index) {
     this.#stop();
     const lead = this.#isTestDue ? this.#test.lead : null;
@@ -135,6 +158,10 @@ export class Playback {
     this.onChange();
   }
 
+  /**
+   * @param {number} index
+   * @returns {void}
+   */
   #playTest(index) {
     this.#stop();
     this.#isTestDue = false;

@@ -1,8 +1,17 @@
 import { select } from "d3-selection";
 import { line, linkHorizontal, linkVertical } from "d3-shape";
+import { findAll } from "../dom.js";
 import "d3-transition";
 import morphdom from "morphdom";
 import { element } from "../dom.js";
+
+/** @typedef {{x: number, y: number, width: number, height: number}} Box */
+
+/** @typedef {Box & {row: Box}} CardBox */
+
+/** @typedef {[number, number]} Point */
+
+/** @typedef {[from: string, to: string, kind: string]} Link */
 
 const MOVE_MS = 450;
 const MESSAGE_MS = 650;
@@ -36,10 +45,11 @@ export class SceneView {
   #width = 0;
   #height = 0;
   #scale = 1;
+  /** @type {Set<string>} */
   #blocked = new Set();
-  /** @type {Map<string, {x: number, y: number, width: number, height: number, row: object}>} */
+  /** @type {Map<string, CardBox>} */
   #boxes = new Map();
-  /** The keys of the objects that visitors connect to. */
+  /** The keys of the objects that visitors connect to. @type {string[]} */
   entrances = [];
 
   /** @param {HTMLElement} browser the visitors' frame, which comes before the scene */
@@ -101,16 +111,22 @@ export class SceneView {
     this.#arrangement = ARRANGEMENTS[0];
   }
 
-  /** Dims the lines that do not touch an object. With "" or an object that has no lines, it shows all of them. */
+  /**
+   * Dims the lines that do not touch an object. With "" or an object that has no lines, it shows all of them.
+   * @param {string} key
+   */
   emphasize(key) {
-    const paths = this.wires.selectAll("path");
+    const paths = this.#paths;
     const hasLines = paths.data().some((link) => link.includes(key));
     paths.attr("data-dimmed", (link) => (hasLines && !link.includes(key) ? "" : null));
   }
 
-  /** Returns an SVG path through the objects that are drawn, or "" if there is none to go to. */
+  /**
+   * Returns an SVG path through the objects that are drawn, or "" if there is none to go to.
+   * @param {string[]} keys
+   */
   pathThrough(keys) {
-    const boxes = keys.map((key) => this.#boxes.get(key)).filter(Boolean);
+    const boxes = keys.flatMap((key) => this.#boxes.get(key) ?? []);
     if (boxes.length === 2 && this.#blocked.has(keys.join(" "))) boxes[1] = barrierOf(boxes[1]);
     const parts = boxes.slice(1).map((box, index) => wire(boxes[index], box, [...this.#boxes.values()]));
     return parts.join("").replace(/(?!^)M/g, "L");
@@ -118,26 +134,39 @@ export class SceneView {
 
   /** @returns {HTMLElement[]} */
   #movingParts() {
-    const parts = /** @type {HTMLElement[]} */ ([...this.canvas.querySelectorAll(`${CARDS}, .k8s-lp-node`)]);
+    const parts = findAll(this.canvas, `${CARDS}, .k8s-lp-node`);
     return parts.filter((node) => !this.leaving.contains(node));
   }
 
-  /** The place that the layout gives to a node, whatever animation is running. */
+  /**
+   * The place that the layout gives to a node, whatever animation is running.
+   * @param {HTMLElement} node
+   */
   #boxOf(node) {
     const box = { x: 0, y: 0, width: node.offsetWidth, height: node.offsetHeight };
-    for (let part = node; part && part !== this.canvas; part = part.offsetParent) {
+    for (let part = node; part && part !== this.canvas; part = /** @type {HTMLElement} */ (part.offsetParent)) {
       box.x += part.offsetLeft;
       box.y += part.offsetTop;
     }
     return box;
   }
 
+  /** @param {Map<HTMLElement, Box>} before */
   #move(before) {
     this.leaving.dataset.style = this.scene.dataset.style ?? "";
     const after = new Map(this.#movingParts().map((node) => [node, this.#boxOf(node)]));
-    const shift = (node, axis) => (before.has(node) ? before.get(node)[axis] - after.get(node)?.[axis] : 0);
+    /**
+     * @param {HTMLElement | null | undefined} node
+     * @param {"x" | "y"} axis
+     */
+    const shift = (node, axis) => {
+      const from = node && before.get(node);
+      const to = node && after.get(node);
+      return from && to ? from[axis] - to[axis] : 0;
+    };
     for (const node of after.keys()) {
       // A Pod already moves with its node.
+      /** @type {HTMLElement | null | undefined} */
       const parent = node.parentElement?.closest(".k8s-lp-node");
       const x = shift(node, "x") - shift(parent, "x");
       const y = shift(node, "y") - shift(parent, "y");
@@ -152,6 +181,7 @@ export class SceneView {
     }
   }
 
+  /** @param {number} duration */
   #layOut(duration) {
     const { offsetWidth, offsetHeight } = this.dom;
     this.#width = offsetWidth;
@@ -160,6 +190,7 @@ export class SceneView {
     if (this.#arrangement.size === "dense" && !this.#canBeDense) this.#arrangement = ARRANGEMENTS[0];
     this.canvas.style.setProperty("--pane-width", `${offsetWidth}px`);
     const maxScale = Number(getComputedStyle(this.dom).getPropertyValue("--k8s-max-scale")) || MAX_SCALE;
+    /** @param {(typeof ARRANGEMENTS)[number]} arrangement */
     const scaleWith = ({ size, columns, isBrief }) => {
       this.canvas.classList.toggle("k8s-lp-narrow", size === "narrow" || (size === "roomy" && offsetWidth < NARROW_PX));
       this.canvas.classList.toggle("k8s-lp-dense", size === "dense");
@@ -189,10 +220,16 @@ export class SceneView {
     this.#boxes = new Map();
     for (const card of this.#movingParts().filter((node) => node.matches(CARDS) && node.offsetWidth)) {
       // Inside a namespace, a line from a Service to a Pod never leaves the frame.
+      /** @type {HTMLElement | null} */
       const row = this.scene.dataset.style === "namespaces" ? null : card.closest(".k8s-lp-pods");
       this.#boxes.set(card.dataset.key ?? "", { ...this.#boxOf(card), row: this.#boxOf(row ?? card) });
     }
     this.#drawWires(duration);
+  }
+
+  /** @returns {import("d3-selection").Selection<SVGPathElement, Link, SVGSVGElement, unknown>} */
+  get #paths() {
+    return this.wires.selectAll("path");
   }
 
   get #needsWideNodes() {
@@ -214,42 +251,54 @@ export class SceneView {
       .filter(({ columns }) => hasFreeColumns || columns === 1);
   }
 
+  /** @param {number} duration */
   #drawWires(duration) {
+    /** @type {Link[]} */
     const links = this.entrances.map((to) => ["visitors", to, "route"]);
     // From below the Service, the lines of owners and data would cross those that requests take.
     const isNarrow = this.canvas.matches(".k8s-lp-narrow, .k8s-lp-dense");
     for (const { dataset } of this.#movingParts()) {
+      /** @type {[to: string, kind: string][]} */
       const own = JSON.parse(dataset.links ?? "[]");
       for (const [to, kind] of own) {
         const isInTheWay = isNarrow ? ["owns", "uses"].includes(kind) : kind === "owns" && own.length > MAX_OWNER_WIRES;
-        if (!isInTheWay) links.push([dataset.key, to, kind]);
+        if (!isInTheWay) links.push([dataset.key ?? "", to, kind]);
       }
     }
     const drawn = links.filter(([from, to]) => this.#boxes.has(from) && this.#boxes.has(to));
     const blocked = drawn.filter(([, , kind]) => kind === "blocked");
     this.#blocked = new Set(blocked.map(([from, to]) => `${from} ${to}`));
-    drawn.push(...blocked.map(([from, to]) => [from, to, "cross"]));
+    for (const [from, to] of blocked) drawn.push([from, to, "cross"]);
+    /** @param {Link} link */
     const shape = ([from, to, kind]) =>
-      kind === "cross" ? cross(barrierOf(this.#boxes.get(to))) : this.pathThrough([from, to]);
-    const paths = this.wires
-      .selectAll("path")
+      kind === "cross" ? cross(barrierOf(/** @type {CardBox} */ (this.#boxes.get(to)))) : this.pathThrough([from, to]);
+    const paths = this.#paths
       .data(drawn, ([from, to, kind]) => `${from} ${to} ${kind === "cross"}`)
       .join((enter) => enter.append("path").attr("d", shape).attr("stroke-opacity", 0))
       .attr("class", ([, , kind]) => kind);
-    const changing = duration && !prefersStillness() ? paths.transition().duration(duration) : paths.interrupt();
-    changing.attr("d", shape).attr("stroke-opacity", 1);
+    if (duration && !prefersStillness())
+      paths.transition().duration(duration).attr("d", shape).attr("stroke-opacity", 1);
+    else paths.interrupt().attr("d", shape).attr("stroke-opacity", 1);
   }
 }
 
-/** The point in front of a box at which blocked lines end, apart from the lines that arrive. */
+/**
+ * The point in front of a box at which blocked lines end, apart from the lines that arrive.
+ * @param {CardBox} box
+ */
 function barrierOf(box) {
   const point = { x: box.row.x - 7, y: box.y + box.height - 7, width: 0, height: 0 };
   return { ...point, row: point };
 }
 
+/** @param {Box} box */
 const cross = ({ x, y }) => `M${x - 4},${y - 4}l8,8m0,-8l-8,8`;
 
-/** Animates a node from a style to its present one. */
+/**
+ * Animates a node from a style to its present one.
+ * @param {HTMLElement} node
+ * @param {Keyframe} style
+ */
 function arrive(node, style) {
   node.animate([{ ...style, offset: 0 }], { duration: MOVE_MS, easing: "cubic-bezier(0.65, 0, 0.35, 1)" });
 }
@@ -257,10 +306,15 @@ function arrive(node, style) {
 /**
  * Returns the points from a box to the left or right edge of its node. A line that passed behind another Pod would seem
  * to end there, so it runs through the gap below.
+ * @param {CardBox} box
+ * @param {boolean} isRight
+ * @param {Box[]} boxes
+ * @returns {Point[]}
  */
 function exit(box, isRight, boxes) {
   const edge = box.row.x + (isRight ? box.row.width : 0);
   const side = box.x + (isRight ? box.width : 0);
+  /** @param {Box} other */
   const isBetween = (other) => (other.x + other.width / 2 - side) * (other.x + other.width / 2 - edge) < 0;
   const middle = box.y + box.height / 2;
   const isBlocked = boxes.some((other) => other.y === box.y && isBetween(other));
@@ -273,33 +327,59 @@ function exit(box, isRight, boxes) {
   ];
 }
 
+/**
+ * @param {Box} box
+ * @param {Box} from
+ * @param {Box} to
+ */
 function isStackedBetween(box, from, to) {
   const middle = to.x + to.width / 2;
   return (box.y - from.y) * (box.y - to.y) < 0 && box.x < middle && middle < box.x + box.width;
 }
 
-/** Returns a line along the left side of a column. Behind the boxes in between, it would seem to connect them. */
+/**
+ * Returns a line along the left side of a column. Behind the boxes in between, it would seem to connect them.
+ * @param {Box} from
+ * @param {Box} to
+ */
 function bypass(from, to) {
   const lane = Math.min(from.x, to.x) - BYPASS_PX;
+  /** @type {Point} */
   const source = [lane, from.y + from.height / 2];
+  /** @type {Point} */
   const target = [lane, to.y + to.height / 2];
-  const start = [[from.x, source[1]], source, source];
-  const end = [target, target, [to.x, target[1]]];
-  return line()(start) + linkVertical()({ source, target }) + line()(end);
+  return curveBetween([[from.x, source[1]], source, source], [target, target, [to.x, target[1]]], linkVertical());
 }
 
-/** Returns a curve between the facing sides of two boxes. */
+/**
+ * Returns two lines of three points each, joined by a curve.
+ * @param {Point[]} start
+ * @param {Point[]} end
+ * @param {(ends: {source: Point, target: Point}) => string | null} link
+ */
+function curveBetween(start, end, link) {
+  return [line()(start), link({ source: start[2], target: end[0] }), line()(end)].join("");
+}
+
+/**
+ * Returns a curve between the facing sides of two boxes.
+ * @param {CardBox} from
+ * @param {CardBox} to
+ * @param {Box[]} boxes
+ */
 function wire(from, to, boxes) {
   const isRight = to.x >= from.x + from.width;
   if (isRight || from.x >= to.x + to.width) {
     const start = exit(from, isRight, boxes);
     const end = exit(to, !isRight, boxes).reverse();
-    return line()(start) + linkHorizontal()({ source: start.at(-1), target: end[0] }) + line()(end);
+    return curveBetween(start, end, linkHorizontal());
   }
   if (boxes.some((other) => isStackedBetween(other, from, to))) return bypass(from, to);
   const isBelow = to.y > from.y;
+  /** @type {Point} */
   const source = [from.x + from.width / 2, from.y + (isBelow ? from.height : 0)];
+  /** @type {Point} */
   const target = [to.x + to.width / 2, to.y + (isBelow ? 0 : to.height)];
   // A transition needs the same number of points in both kinds of line.
-  return line()(Array(3).fill(source)) + linkVertical()({ source, target }) + line()(Array(3).fill(target));
+  return curveBetween([source, source, source], [target, target, target], linkVertical());
 }

@@ -1,7 +1,10 @@
 import { select } from "d3-selection";
 import DOMPurify from "dompurify";
-import { element } from "../dom.js";
+import { element, findAll } from "../dom.js";
 import { prefersStillness } from "./scene-view.js";
+
+/** @import {RequestPath, Traffic} from "../messages.js" */
+/** @import {SceneView} from "./scene-view.js" */
 
 const REQUEST_MS = 260;
 const TRAVEL_MS = 950;
@@ -13,6 +16,7 @@ const MAX_THUMBNAILS = 7;
 const NARROW_PAGE = "html { overflow: hidden } body { max-width: 100% } :where(body > h1, body > p) { margin: 12px }";
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 
+/** @param {Traffic} traffic */
 function countsOf({ answered, failed, assumed, is_answered, is_unwanted }) {
   if (!(answered || failed || assumed)) return "";
   if (is_unwanted) return `Strangers: ${answered} got in, ${failed} did not`;
@@ -21,7 +25,10 @@ function countsOf({ answered, failed, assumed, is_answered, is_unwanted }) {
   return `Requests: ${answered} answered, ${failed} failed${assumed ? `, ${assumed} not simulated` : ""}`;
 }
 
-/** Returns the pictures of a sanitized page, or else its text, and the release that its footer names. */
+/**
+ * Returns the pictures of a sanitized page, or else its text, and the release that its footer names.
+ * @param {string} html
+ */
 function gistOf(html) {
   const page = new DOMParser().parseFromString(html, "text/html");
   const images = [...page.images].filter(({ src }) => src.startsWith("data:image/")).slice(0, MAX_THUMBNAILS);
@@ -36,8 +43,11 @@ export class Visitors {
   #timer = 0;
   #sent = 0;
   #remaining = 0;
+  /** @type {RequestPath[]} */
   #requests = [];
+  /** @type {string | null} */
   #page = null;
+  /** @type {HTMLElement[]} */
   #gist = [];
 
   constructor() {
@@ -52,7 +62,10 @@ export class Visitors {
     this.strip = element("div", { className: "k8s-lp-strip" }, this.glance, this.counts, this.bars);
   }
 
-  /** Shows the page and the counts. `traffic` is null if the cluster has no visitors. */
+  /**
+   * Shows the page and the counts. `traffic` is null if the cluster has no visitors.
+   * @param {Traffic | null} traffic
+   */
   show(traffic) {
     this.browser.hidden = !traffic;
     this.strip.hidden = !traffic;
@@ -77,7 +90,11 @@ export class Visitors {
       .style("--failed", (share) => `${100 * share}%`);
   }
 
-  /** Sends requests across a scene for a while, in place of the earlier ones. */
+  /**
+   * Sends requests across a scene for a while, in place of the earlier ones.
+   * @param {RequestPath[]} requests
+   * @param {SceneView} sceneView
+   */
   send(requests, sceneView) {
     this.#requests = requests;
     // The crosses of the previous step would contradict one in which all is well.
@@ -92,14 +109,13 @@ export class Visitors {
     this.#timer = 0;
   }
 
+  /** @param {SceneView} sceneView */
   #sendNext(sceneView) {
     if (this.#remaining-- <= 0) return this.stop();
     const { path, answered } = this.#requests[this.#sent++ % this.#requests.length];
     const route = sceneView.pathThrough(path);
     // Failed requests would pile up at the place where they stop.
-    const isBlocked = [...sceneView.requests.querySelectorAll(".k8s-lp-failing")].some(
-      (dot) => dot.dataset.route === route,
-    );
+    const isBlocked = findAll(sceneView.requests, ".k8s-lp-failing").some((dot) => dot.dataset.route === route);
     if (!route || isBlocked) return;
     const dot = element("i", { className: answered ? "" : "k8s-lp-failing", "data-route": route });
     dot.style.offsetPath = `path("${route}")`;
@@ -111,7 +127,10 @@ export class Visitors {
     dot.animate(frames, answered ? TRAVEL_MS : 1.5 * TRAVEL_MS).onfinish = () => dot.remove();
   }
 
-  /** The page is hostile input. The sandbox stops scripts, the policy stops downloads, and no link can be followed. */
+  /**
+   * The page is hostile input. The sandbox stops scripts, the policy stops downloads, and no link can be followed.
+   * @param {string} page
+   */
   #showPage(page) {
     if (page === this.#page) return;
     this.#page = page;

@@ -1,14 +1,18 @@
 import { button, element } from "../dom.js";
+import { messageOf } from "../errors.js";
+
+/** @import {Properties} from "../dom.js" */
+/** @import {UploadLimits, UploadedFile} from "../messages.js" */
+/** @import {SendRequest} from "../types.js" */
 
 /**
- * @typedef {{file_bytes: number, upload_bytes: number, entries: number, ignored_folders: string[]}} Limits
  * @typedef {{path: string, file: File | null}} Found a folder that is not read has no file
  */
 
 /** Sends a folder or a ZIP file to the Sandbox, from a button or by dropping it. The kernel decides what is kept. */
 export class AddFiles {
   /**
-   * @param {{target: HTMLElement, limits: Limits, send: (kind: string, request: object) => Promise<any>}} options
+   * @param {{target: HTMLElement, limits: UploadLimits, send: SendRequest}} options
    *   `target` is where files can be dropped.
    */
   constructor({ target, limits, send }) {
@@ -30,6 +34,10 @@ export class AddFiles {
     this.#acceptDrops(target);
   }
 
+  /**
+   * @param {string} label
+   * @param {Properties<"input">} properties
+   */
   #addChoice(label, properties) {
     const input = element("input", { type: "file", hidden: true, ...properties });
     input.addEventListener("change", () => {
@@ -45,9 +53,17 @@ export class AddFiles {
     this.dom.append(input);
   }
 
-  /** The listeners capture, because the editor would otherwise insert a dropped file's text. */
+  /**
+   * The listeners capture, because the editor would otherwise insert a dropped file's text.
+   * @param {HTMLElement} target
+   */
   #acceptDrops(target) {
+    /**
+     * @param {"dragover" | "dragleave" | "drop"} name
+     * @param {(transfer: DataTransfer) => void} [handle]
+     */
     const listen = (name, handle) => {
+      /** @param {DragEvent} event */
       const listener = (event) => {
         if (!event.dataTransfer?.types.includes("Files")) return;
         event.preventDefault();
@@ -74,7 +90,7 @@ export class AddFiles {
     try {
       await this.send("add_files", { files: await uploadsOf(await find(), this.limits) });
     } catch (error) {
-      this.problem.textContent = `Nothing was added. ${error.message}`;
+      this.problem.textContent = `Nothing was added. ${messageOf(error)}`;
     } finally {
       this.opener.textContent = "Add files";
     }
@@ -83,8 +99,8 @@ export class AddFiles {
 
 /**
  * Lists the files in dropped folders, without looking into the ignored ones.
- * @param {any[]} dropped entries of the file system, or files
- * @param {Limits} limits
+ * @param {(FileSystemEntry | File | null)[]} dropped entries of the file system, or files
+ * @param {UploadLimits} limits
  * @returns {Promise<Found[]>}
  */
 async function findFiles(dropped, limits) {
@@ -92,16 +108,27 @@ async function findFiles(dropped, limits) {
   const pending = [...dropped];
   while (pending.length && found.length <= limits.entries) {
     const entry = pending.pop();
-    const path = entry.fullPath?.slice(1) ?? entry.name;
+    if (!entry) continue;
+    const path = entry instanceof File ? entry.name : entry.fullPath.slice(1);
     if (entry instanceof File) found.push({ path, file: entry });
-    else if (entry.isFile) found.push({ path, file: await new Promise((done) => entry.file(done, () => done(null))) });
+    else if (entry.isFile) found.push({ path, file: await fileOf(/** @type {FileSystemFileEntry} */ (entry)) });
     else if (limits.ignored_folders.includes(entry.name)) found.push({ path: `${path}/`, file: null });
-    else pending.push(...(await entriesIn(entry)));
+    else pending.push(...(await entriesIn(/** @type {FileSystemDirectoryEntry} */ (entry))));
   }
   return found;
 }
 
-/** A browser returns the entries of a folder in batches. */
+/**
+ * @param {FileSystemFileEntry} entry
+ * @returns {Promise<File | null>}
+ */
+const fileOf = (entry) => new Promise((resolve) => entry.file(resolve, () => resolve(null)));
+
+/**
+ * A browser returns the entries of a folder in batches.
+ * @param {FileSystemDirectoryEntry} folder
+ * @returns {Promise<FileSystemEntry[]>}
+ */
 async function entriesIn(folder) {
   const reader = folder.createReader();
   const entries = [];
@@ -115,9 +142,10 @@ async function entriesIn(folder) {
 /**
  * Reads the files that the kernel may keep, the small ones first. The others are sent with only their path and size.
  * @param {Found[]} found
- * @param {Limits} limits
+ * @param {UploadLimits} limits
  */
 async function uploadsOf(found, limits) {
+  /** @type {Map<string, File | null>} */
   const files = new Map();
   for (const { path, file } of found) {
     const folder = ignoredFolder(path, limits.ignored_folders);
@@ -125,6 +153,7 @@ async function uploadsOf(found, limits) {
   }
   if (files.size > limits.entries)
     throw new Error(`There are more than ${limits.entries} files. Add only the folders that you deploy.`);
+  /** @type {UploadedFile[]} */
   const uploads = [];
   let room = limits.upload_bytes;
   for (const [path, file] of [...files].sort(([, a], [, b]) => (a?.size ?? 0) - (b?.size ?? 0))) {
@@ -137,6 +166,10 @@ async function uploadsOf(found, limits) {
   return uploads;
 }
 
+/**
+ * @param {string} path
+ * @param {string[]} ignored
+ */
 function ignoredFolder(path, ignored) {
   const folders = path.split("/").slice(0, -1);
   const depth = folders.findIndex((name) => ignored.includes(name)) + 1;

@@ -58,7 +58,7 @@ export class Background {
     this.#isWorking = true;
     let isStale = true;
     while (isStale && !this.connection.pending && !this.user.isTyping()) {
-      isStale = (await this.connection.send("update"))?.stale;
+      isStale = (await this.connection.send("update"))?.stale ?? false;
     }
     this.#isWorking = false;
     if (isStale) this.schedule();

@@ -1,14 +1,23 @@
 import { button, element } from "../dom.js";
 
+/** @import {WorkbenchState} from "../messages.js" */
+/** @import {SendRequest} from "../types.js" */
+
 const CLOCK_STEPS = { "Skip 10 seconds": 10, "Skip 1 minute": 60, "Skip 5 minutes": 300 };
 
 /** Says whose cluster a workbench shows and what time it is there, and holds the controls that are rarely needed. */
 export class ClusterMenu {
   #isPaused = false;
 
-  /** @param {Record<string, any>} options `send(kind, request)` calls the kernel, and `run(command)` the terminal. */
+  /**
+   * @param {object} options `send(kind, request)` calls the kernel, and `run(command)` the terminal.
+   * @param {string} options.owner
+   * @param {SendRequest} options.send
+   * @param {(command: string) => void} options.run
+   */
   constructor({ owner, send, run }) {
     this.clock = element("span", { className: "k8s-wb-clock", title: "Virtual time" });
+    /** @type {HTMLElement} */
     this.list = element("div", { className: "k8s-wb-menu", popover: "auto", role: "group", "aria-label": "Controls" });
     const opener = element(
       "button",
@@ -31,7 +40,11 @@ export class ClusterMenu {
     this.dom = element("div", { className: "k8s-wb-cluster" }, this.undo, opener, this.list);
   }
 
-  /** Appends an item, and returns its button. */
+  /**
+   * Appends an item, and returns its button.
+   * @param {string} label
+   * @param {() => void} press
+   */
   add(label, press) {
     const onclick = () => {
       this.list.hidePopover();
@@ -40,7 +53,11 @@ export class ClusterMenu {
     return this.list.appendChild(element("button", { type: "button", onclick }, label));
   }
 
-  /** Appends an item that shows and hides a pane. */
+  /**
+   * Appends an item that shows and hides a pane.
+   * @param {HTMLElement} pane
+   * @param {string} name
+   */
   addPaneToggle(pane, name) {
     const label = () => `${pane.classList.contains("k8s-wb-folded") ? "Show" : "Hide"} the ${name}`;
     const item = this.add(label(), () => {
@@ -50,10 +67,12 @@ export class ClusterMenu {
     this.list.addEventListener("beforetoggle", () => (item.hidden = pane.hidden));
   }
 
+  /** @param {string} text */
   showTime(text) {
     if (this.clock.textContent !== text) this.clock.textContent = text;
   }
 
+  /** @param {WorkbenchState} state */
   update({ paused, undo }) {
     this.#isPaused = paused;
     this.clock.classList.toggle("k8s-wb-paused", paused);

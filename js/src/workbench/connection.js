@@ -1,6 +1,9 @@
 import { Channel } from "../channel.js";
 import { Queue } from "../queue.js";
 
+/** @import {KnownVersions, WorkbenchRequests, WorkbenchState, WorkbenchTraits} from "../messages.js" */
+/** @import {Model, Questions, RequestOf, StateResponse} from "../types.js" */
+
 /** A request can wait behind running cells, or for Python to download. */
 const TIMEOUT_MS = 600000;
 /** How long a request may take before the workbench says that it is waiting. */
@@ -17,8 +20,8 @@ export class Connection {
   isOpen = true;
 
   /**
-   * @param {any} model
-   * @param {{onState: (state: any) => void, onSlow: (isSlow: boolean) => void, onLost: () => void}} listeners
+   * @param {Model<WorkbenchTraits>} model
+   * @param {{onState: (state: WorkbenchState) => void, onSlow: (isSlow: boolean) => void, onLost: () => void}} listeners
    */
   constructor(model, listeners) {
     this.channel = new Channel(model);
@@ -28,17 +31,23 @@ export class Connection {
 
   /**
    * Sends a request after the earlier ones have been answered. Resolves to null if the kernel is gone.
-   * @param {string} kind
-   * @param {object | (() => object | null)} [content] a function is called when it is this request's turn
-   * @param {(response: any) => void} [onResponse] called before the response's state is shown
-   * @returns {Promise<any>}
+   * @template {keyof WorkbenchRequests} Kind
+   * @param {Kind} kind
+   * @param {RequestOf<WorkbenchRequests[Kind]> | (() => RequestOf<WorkbenchRequests[Kind]> | null)} [content] a function is called when it is this request's turn
+   * @param {(response: StateResponse<Kind>) => void} [onResponse] called before the response's state is shown
+   * @returns {Promise<StateResponse<Kind> | null>}
    */
-  send(kind, content = {}, onResponse = () => {}) {
+  send(kind, content, onResponse = () => {}) {
     this.pending++;
-    return this.#queue.add(() => this.#exchange(kind, content, onResponse)).finally(() => this.pending--);
+    return this.#queue.add(() => this.#exchange(kind, content ?? {}, onResponse)).finally(() => this.pending--);
   }
 
-  /** Asks a question that changes nothing, such as for completions. */
+  /**
+   * Asks a question that changes nothing, such as for completions.
+   * @template {keyof Questions} Kind
+   * @param {Kind} kind
+   * @param {Questions[Kind][0]} content
+   */
   ask(kind, content) {
     return this.isOpen ? this.channel.ask(kind, content, TIMEOUT_MS) : Promise.resolve(null);
   }
@@ -48,11 +57,20 @@ export class Connection {
     this.channel.close();
   }
 
+  /**
+   * @template {keyof WorkbenchRequests} Kind
+   * @param {Kind} kind
+   * @param {object | (() => object | null)} content
+   * @param {(response: StateResponse<Kind>) => void} onResponse
+   */
   async #exchange(kind, content, onResponse) {
     const request = typeof content === "function" ? content() : content;
     if (!this.isOpen || !request) return null;
     const timer = setTimeout(() => this.listeners.onSlow(true), SLOW_MS);
-    const response = await this.ask(kind, { ...request, known: this.#known });
+    /** @type {KnownVersions} */
+    const versions = { known: this.#known };
+    /** @type {StateResponse<Kind> | null} */
+    const response = await this.channel.exchange(kind, { ...request, ...versions }, TIMEOUT_MS);
     clearTimeout(timer);
     this.listeners.onSlow(false);
     if (!response) {

@@ -1,12 +1,23 @@
 import { button, element } from "../dom.js";
 
+/** @import {ExamCard} from "../messages.js" */
+/** @import {SendRequest} from "../types.js" */
+/** @import {BrowserStorage} from "./storage.js" */
+
 /** Shows an exam one goal at a time, with flags and a timer. The timer only informs: nothing is locked. */
 export class ExamView {
   #index = 0;
   #isConfirming = false;
+  /** @type {ExamCard | undefined} */
   #task;
 
-  /** @param {Record<string, any>} options `prose(text)` renders Markdown, and `redraw()` renders the pane again. */
+  /**
+   * @param {object} options `prose(text)` renders Markdown, and `redraw()` renders the pane again.
+   * @param {SendRequest} options.send
+   * @param {(text: string) => HTMLElement} options.prose
+   * @param {() => void} options.redraw
+   * @param {BrowserStorage} options.storage
+   */
   constructor({ send, prose, redraw, storage }) {
     this.send = send;
     this.prose = prose;
@@ -17,7 +28,10 @@ export class ExamView {
     this.interval = setInterval(() => this.#drawTimer(), 1000);
   }
 
-  /** Returns the controls for the bar and the content of the pane. */
+  /**
+   * Returns the controls for the bar and the content of the pane.
+   * @param {ExamCard} task
+   */
   render(task) {
     this.#task = task;
     this.#drawTimer();
@@ -30,15 +44,18 @@ export class ExamView {
     }
     const finish = button("Finish exam", () => this.#confirm(true));
     finish.dataset.key = "finish";
-    return { controls: [this.timer, finish], content: this.#isConfirming ? this.#confirmation() : this.#currentGoal() };
+    return {
+      controls: [this.timer, finish],
+      content: this.#isConfirming ? this.#confirmation(task) : this.#currentGoal(task),
+    };
   }
 
   dispose() {
     clearInterval(this.interval);
   }
 
-  #currentGoal() {
-    const { goals, exam } = this.#task;
+  /** @param {ExamCard} task */
+  #currentGoal({ goals, exam }) {
     const index = Math.min(this.#index, goals.length - 1);
     const goal = goals[index];
     const steps = goals.map((other, number) => {
@@ -60,8 +77,9 @@ export class ExamView {
     ];
   }
 
-  #confirmation() {
-    const flagged = this.#task.exam.flags.length;
+  /** @param {ExamCard} task */
+  #confirmation({ exam }) {
+    const flagged = exam.flags.length;
     const facts = `${this.timer.textContent}. ${flagged === 1 ? "1 goal is" : `${flagged} goals are`} flagged.`;
     const finish = primary("Finish now", () => {
       this.#isConfirming = false;
@@ -72,11 +90,13 @@ export class ExamView {
     return [element("div", { role: "alert" }, this.prose(`**Finish the exam?** ${facts}`)), actions];
   }
 
+  /** @param {boolean} isConfirming */
   #confirm(isConfirming) {
     this.#isConfirming = isConfirming;
     this.redraw();
   }
 
+  /** @param {number} index */
   #show(index) {
     this.#index = index;
     this.storage.set("exam-goal", index);
@@ -93,6 +113,10 @@ export class ExamView {
   }
 }
 
+/**
+ * @param {string} label
+ * @param {() => void} press
+ */
 export function primary(label, press) {
   const node = button(label, press);
   node.classList.add("k8s-primary");

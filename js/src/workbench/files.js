@@ -3,7 +3,7 @@ import { Transaction } from "@codemirror/state";
 import { EditorView, keymap, placeholder } from "@codemirror/view";
 import { Vim, vim } from "@replit/codemirror-vim";
 import { button, element } from "../dom.js";
-import { assistance } from "../editor/assistance.js";
+import { assistance, withFields } from "../editor/assistance.js";
 import { Controls } from "../editor/controls.js";
 import { folding, openAtSpec } from "../editor/generated-fields.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
@@ -11,6 +11,23 @@ import { DEBOUNCE_MS, recheck, withCode } from "../editor/lint.js";
 import { editorSetup, KEYBOARD_HINT } from "../editor/setup.js";
 import { pageEdits } from "../edits.js";
 import { markSelected, tabButton } from "./layout.js";
+
+/** @import {Edit} from "../edits.js" */
+/** @import {DraftRequest, OpenedFile, WorkbenchFile, WorkbenchState} from "../messages.js" */
+/** @import {OneOf, WidgetManager} from "../types.js" */
+/** @import {Connection} from "./connection.js" */
+/** @import {BrowserStorage} from "./storage.js" */
+
+/** @typedef {OneOf<WorkbenchFile | OpenedFile> & TabState} Tab */
+
+/**
+ * @typedef {object} TabState
+ * @property {EditorView} view
+ * @property {HTMLButtonElement} button
+ * @property {string} [drawn]
+ * @property {string} [written]
+ * @property {(text: string | null) => void} [finish]
+ */
 
 const SAVE_DELAY_MS = 250;
 const FAILURE = "The simulator failed while it saved a file.";
@@ -21,25 +38,36 @@ const PLAIN_FILE_HINT = "Changes are saved as you type · Esc, Tab leaves";
 const MODAL_HINT = "This is an ordinary editor. Ctrl+S saves and returns to the terminal.";
 const VI_HINT = "vi: press i to type. Esc, then :wq and Enter saves. :q! discards.";
 
-/** The tab of each editor that `vi` has opened. */
+/** The tab of each editor that `vi` has opened. @type {WeakMap<EditorView, Tab>} */
 const viTabs = new WeakMap();
 
+/**
+ * @param {string} name
+ * @param {string} prefix
+ * @param {(tab: Tab, text: string, isForced: boolean, editor: import("@replit/codemirror-vim").CodeMirror) => void} run
+ */
 function defineViCommand(name, prefix, run) {
-  Vim.defineEx(name, prefix, (editor, { argString }) =>
-    run(viTabs.get(editor.cm6), editor.getValue(), argString === "!", editor),
-  );
+  Vim.defineEx(name, prefix, (editor, { argString }) => {
+    const tab = viTabs.get(editor.cm6);
+    if (tab) run(tab, editor.getValue(), argString === "!", editor);
+  });
 }
 
-defineViCommand("wq", "wq", (tab, text) => tab.finish(text));
-defineViCommand("xit", "x", (tab, text) => tab.finish(text));
+defineViCommand("wq", "wq", (tab, text) => tab.finish?.(text));
+defineViCommand("xit", "x", (tab, text) => tab.finish?.(text));
 defineViCommand("write", "w", (tab, text) => (tab.written = text));
 defineViCommand("quit", "q", (tab, text, isForced, editor) => {
-  if (isForced || text === (tab.written ?? tab.text)) tab.finish(tab.written ?? null);
+  if (isForced || text === (tab.written ?? tab.text)) tab.finish?.(tab.written ?? null);
   else editor.openNotification(element("span", {}, "E37: No write since last change (add ! to override)"), {});
 });
 Vim.map("ZZ", ":wq<CR>", "normal");
 
-/** Calls `resize`, and scrolls the text so that those of `positions` that were visible stay above its lower edge. */
+/**
+ * Calls `resize`, and scrolls the text so that those of `positions` that were visible stay above its lower edge.
+ * @param {EditorView} view
+ * @param {number[]} positions
+ * @param {() => void} resize
+ */
 function keepVisible(view, positions, resize) {
   const edge = () => view.scrollDOM.getBoundingClientRect().bottom - view.documentTop;
   const lines = positions.map((position) => view.lineBlockAt(position)).filter(({ top }) => top < edge());
@@ -49,11 +77,11 @@ function keepVisible(view, positions, resize) {
 
 /** A tabbed editor for the workbench's files. It draws the kernel's files with the page's pending edits. */
 export class FileEditor {
-  /** The open tabs by path. */
+  /** The open tabs by path. @type {Map<string, Tab>} */
   #tabs = new Map();
-  /** @type {any} */
-  #active = null;
-  /** The temporary tab of a command that waits for the editor. @type {any} */
+  /** @type {Tab | undefined} */
+  #active;
+  /** The temporary tab of a command that waits for the editor. @type {Tab | null} */
   #modal = null;
   #timer = 0;
   #statusText = "";
@@ -61,8 +89,14 @@ export class FileEditor {
   #edits = pageEdits();
 
   /**
-   * @param {Record<string, any>} options `run(command)` uses the terminal, and `reveal()` brings the editor into view.
+   * @param {object} options `run(command)` uses the terminal, and `reveal()` brings the editor into view.
    *   `onSave()` is called when the learner presses Ctrl+S in a file.
+   * @param {Connection} options.connection
+   * @param {(command: string) => void} options.run
+   * @param {() => void} options.reveal
+   * @param {() => void} options.onSave
+   * @param {BrowserStorage} options.storage
+   * @param {string} options.owner
    */
   constructor({ connection, run, reveal, onSave, storage, owner }) {
     this.owner = owner;
@@ -76,7 +110,7 @@ export class FileEditor {
     const onchange = () => this.#select(this.#tabs.get(this.picker.value));
     this.picker = element("select", { className: "k8s-wb-picker", "aria-label": "File", hidden: true, onchange });
     this.secondary = button("", () =>
-      this.#active === this.#modal ? this.cancelEdit() : this.replace(this.#active.original),
+      this.#active === this.#modal ? this.cancelEdit() : this.replace(this.#active?.original ?? ""),
     );
     this.primary = button("", () => this.#submit());
     this.primary.classList.add("k8s-primary");
@@ -100,7 +134,10 @@ export class FileEditor {
     return this.#edits.errorOf(this.owner);
   }
 
-  /** Opens new files, reloads those that changed outside this editor, and closes those that are gone. */
+  /**
+   * Opens new files, reloads those that changed outside this editor, and closes those that are gone.
+   * @param {WorkbenchFile[]} files
+   */
   update(files) {
     for (const [path, tab] of this.#tabs) {
       if (files.some((file) => file.path === path)) continue;
@@ -124,10 +161,17 @@ export class FileEditor {
     this.#select(isOpen ? this.#active : this.#tabs.values().next().value);
   }
 
-  /** Puts sliders and buttons above the files, which edit the open file `path`. */
+  /**
+   * Puts sliders and buttons above the files, which edit the open file `path`.
+   * @param {WidgetManager} manager
+   * @param {WorkbenchState} state
+   */
   addControls(manager, { path, controls }) {
+    const tab = path && this.#tabs.get(path);
+    if (!tab || !controls?.length) return;
+    /** @param {string} text */
     const bind = (text) => this.connection.ask("bind", { text });
-    this.controls = new Controls({ manager, controls, bind, view: this.#tabs.get(path).view });
+    this.controls = new Controls({ manager, controls, bind, view: tab.view });
     this.dom.prepend(this.controls.dom);
   }
 
@@ -136,23 +180,30 @@ export class FileEditor {
     clearTimeout(this.#timer);
     for (const { owner, path } of this.#edits.pending) {
       if (owner !== this.owner) continue;
+      /** @type {Edit | undefined} */
       let edit;
       const request = () => {
         edit = this.#edits.take(owner, path);
         return edit ? { edit } : null;
       };
-      void this.connection.send("edit", request, ({ error = FAILURE }) => this.#edits.settle(edit, error));
+      void this.connection.send("edit", request, ({ error = FAILURE }) => edit && this.#edits.settle(edit, error));
     }
   }
 
-  replace(text, { view } = this.#active) {
-    if (text === view.state.doc.toString()) return;
+  /** @param {string} text */
+  replace(text, tab = this.#active) {
+    const view = tab?.view;
+    if (!view || text === view.state.doc.toString()) return;
     // As its own event, so that Ctrl+Z brings back exactly what was there.
     const annotations = Transaction.userEvent.of("replace");
     view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text }, annotations });
   }
 
-  /** Opens a temporary tab. Resolves to the saved text, or to null if the user cancels. */
+  /**
+   * Opens a temporary tab. Resolves to the saved text, or to null if the user cancels.
+   * @param {OpenedFile} file
+   * @returns {Promise<string | null>}
+   */
   async edit(file) {
     const { text } = file;
     const previous = this.#active;
@@ -167,11 +218,15 @@ export class FileEditor {
     this.storage.set("edit", null);
     this.#modal = null;
     this.#close(tab);
-    this.#select(this.#tabs.get(previous?.path));
+    this.#select(previous && this.#tabs.get(previous.path));
     return result;
   }
 
-  /** Opens a file, and puts the cursor at the end of a line, counted from 1. */
+  /**
+   * Opens a file, and puts the cursor at the end of a line, counted from 1.
+   * @param {string} path
+   * @param {number} number
+   */
   showLine(path, number) {
     const tab = this.#tabs.get(path);
     if (!tab) return;
@@ -191,7 +246,7 @@ export class FileEditor {
   }
 
   cancelEdit() {
-    this.#modal?.finish(null);
+    this.#modal?.finish?.(null);
   }
 
   dispose() {
@@ -200,10 +255,11 @@ export class FileEditor {
     for (const tab of [...this.#tabs.values(), this.#modal]) tab?.view.destroy();
   }
 
+  /** @param {WorkbenchFile} file */
   #open(file) {
     const tab = this.#createTab(file, (text) => {
       if (text === tab.drawn) return;
-      this.#edits.type(this.owner, file.path, tab.drawn, text);
+      this.#edits.type(this.owner, file.path, tab.drawn ?? file.text, text);
       tab.drawn = text;
       this.#lastEditTime = Date.now();
       clearTimeout(this.#timer);
@@ -213,18 +269,27 @@ export class FileEditor {
     this.#draw(tab);
   }
 
-  /** Shows the file's pending edit, or else its saved text. */
+  /**
+   * Shows the file's pending edit, or else its saved text.
+   * @param {Tab} tab
+   */
   #draw(tab) {
     const text = this.#edits.textOf(this.owner, tab.path) ?? tab.text;
     tab.drawn = tab.view.state.toText(text).toString(); // The editor has only one kind of line break.
     this.replace(tab.drawn, tab);
   }
 
+  /** @param {Tab} tab */
   #close(tab) {
     tab.button.remove();
     tab.view.destroy();
   }
 
+  /**
+   * @param {OneOf<WorkbenchFile | OpenedFile>} file
+   * @param {(text: string) => void} onChange
+   * @returns {Tab}
+   */
   #createTab(file, onChange) {
     const language = languageOf(file.path);
     const save = () => {
@@ -240,7 +305,11 @@ export class FileEditor {
         editorSetup(`File ${file.path}`, onChange, () => this.#submit()),
         LANGUAGES[language],
         file.is_object ? folding : [],
-        assistance((kind, request) => this.#ask(tab, kind, request), language),
+        assistance(
+          (kind, request) => this.connection.ask(kind, withFields(request, { path: file.path })),
+          language,
+          (text) => this.#lint(tab, { text, language, path: file.path }),
+        ),
         placeholder("This file is empty."),
         keymap.of([{ key: "Mod-s", run: save }]),
         EditorView.updateListener.of(({ docChanged }) => {
@@ -249,20 +318,25 @@ export class FileEditor {
         }),
       ],
     });
+    /** @type {Tab} */
     const tab = { ...file, view, button: tabButton(file.path, () => this.#select(tab)) };
     if (file.is_vi) viTabs.set(view, tab);
     this.tabBar.append(tab.button);
     return tab;
   }
 
-  /** The marks of a manifest come with its preview, which changes the picture, and so waits for its turn. */
-  #ask(tab, kind, request) {
-    const content = { ...request, path: tab.path };
-    if (kind !== "lint" || !tab.has_preview || tab !== this.#active) return this.connection.ask(kind, content);
+  /**
+   * The marks of a manifest come with its preview, which changes the picture, and so waits for its turn.
+   * @param {Tab} tab
+   * @param {DraftRequest} request
+   */
+  #lint(tab, request) {
+    if (!tab.has_preview || tab !== this.#active) return this.connection.ask("lint", request);
     // Of several waiting requests, only the last one is still about the text.
-    return this.connection.send("draft", () => (tab.view.state.doc.toString() === request.text ? content : null));
+    return this.connection.send("draft", () => (tab.view.state.doc.toString() === request.text ? request : null));
   }
 
+  /** @param {Tab | undefined} tab */
   #select(tab) {
     this.#active = tab;
     this.dom.hidden = !tab;
@@ -275,7 +349,7 @@ export class FileEditor {
     this.secondary.title = isModal ? "Discard the changes" : "Restore the original text";
     this.dom.classList.toggle("k8s-wb-modal", isModal);
     this.dom.classList.toggle("k8s-wb-previews", Boolean(tab.has_preview));
-    this.primary.textContent = isModal ? "Save and continue" : tab.action;
+    this.primary.textContent = isModal ? "Save and continue" : (tab.action ?? "");
     this.primary.title = isModal ? "Ctrl+S" : "Ctrl+Enter";
     this.command.textContent = tab.command ?? "";
     this.primary.hidden = !isModal && !tab.command;
@@ -294,7 +368,7 @@ export class FileEditor {
     if (paths.join() !== [...this.picker.options].map(({ value }) => value).join()) {
       this.picker.replaceChildren(...paths.map((path) => element("option", { value: path }, path)));
     }
-    if (this.picker.value !== this.#active.path) this.picker.value = this.#active.path;
+    if (this.#active && this.picker.value !== this.#active.path) this.picker.value = this.#active.path;
   }
 
   /** Below a cell's code, the window often ends above the status and Apply. */
@@ -305,8 +379,8 @@ export class FileEditor {
   #submit() {
     this.#scrollIntoNotebook();
     const tab = this.#active;
-    if (tab === this.#modal) tab.finish(tab.view.state.doc.toString());
-    else if (tab.command) this.run(tab.command);
+    if (tab === this.#modal) tab.finish?.(tab.view.state.doc.toString());
+    else if (tab?.command) this.run(tab.command);
   }
 
   #showStatus() {
@@ -314,6 +388,7 @@ export class FileEditor {
     const { view, original } = this.#active;
     const { state } = view;
     this.secondary.hidden = this.#active !== this.#modal && (!original || original === state.doc.toString());
+    /** @type {{severity: string, from: number, text: string}[]} */
     const problems = [];
     forEachDiagnostic(state, ({ message, severity }, from) =>
       problems.push({ severity, from, text: `Line ${state.doc.lineAt(from).number}: ${message}` }),

@@ -1,15 +1,30 @@
 // The parts of a card that only an incident has. Each function gets `inline(text)`, which renders Markdown.
 import { button, element } from "../dom.js";
 
+/** @import {CardDebrief, CardGoal, IncidentReport} from "../messages.js" */
+
+/** @typedef {(text: string) => HTMLElement} Inline */
+
+/** @param {IncidentReport} report */
 export function reportView({ from, text }) {
-  const sender = element("figcaption", {}, element("span", { "aria-hidden": "true" }, from.split(" ").at(-1)[0]), from);
+  const sender = element(
+    "figcaption",
+    {},
+    element("span", { "aria-hidden": "true" }, from.split(" ").at(-1)?.[0]),
+    from,
+  );
   return element("figure", { className: "k8s-wb-report" }, sender, element("blockquote", {}, text));
 }
 
-/** The options are buttons, because the first answer counts, and the arrow keys would select radio buttons. */
+/**
+ * The options are buttons, because the first answer counts, and the arrow keys would select radio buttons.
+ * @param {CardGoal} goal
+ * @param {Inline} inline
+ * @param {(name: string) => void} choose
+ */
 export function followUpView(goal, inline, choose) {
   const isSettled = goal.verdict === "passed";
-  const shown = goal.options.filter(({ name }) => !isSettled || name === goal.chosen);
+  const shown = (goal.options ?? []).filter(({ name }) => !isSettled || name === goal.chosen);
   const options = shown.map(({ name, label }) => {
     if (isSettled) return element("p", {}, inline(label));
     const option = button("", () => choose(name));
@@ -22,6 +37,11 @@ export function followUpView(goal, inline, choose) {
   return element("div", group, element("b", {}, goal.text), ...options);
 }
 
+/**
+ * @param {CardDebrief} debrief
+ * @param {Inline} inline
+ * @param {(path: string) => void} openLesson
+ */
 export function debriefView({ faults, distraction, own_commands }, inline, openLesson) {
   const section = element("section", { className: "k8s-wb-debrief", "aria-label": "Debrief" });
   for (const { chain } of faults) {
@@ -51,6 +71,11 @@ export function debriefView({ faults, distraction, own_commands }, inline, openL
   return section;
 }
 
+/**
+ * @param {string} heading
+ * @param {[string, string][]} commands
+ * @param {Inline} inline
+ */
 function commandList(heading, commands, inline) {
   const items = commands.map(([command, meaning]) => element("li", {}, element("code", {}, command), inline(meaning)));
   return element("div", {}, element("b", {}, heading), element("ol", {}, ...items));

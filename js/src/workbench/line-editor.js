@@ -22,6 +22,7 @@ export class LineEditor {
     [this.before, this.after] = [value, ""];
   }
 
+  /** @param {string} line */
   remember(line) {
     if (line.trim() && line !== this.history.at(-1)) this.history = [...this.history, line].slice(-MAX_HISTORY);
     this.position = this.history.length;
@@ -76,24 +77,35 @@ export class LineEditor {
     }
   }
 
+  /**
+   * @param {"before" | "after"} side
+   * @param {RegExp} pattern
+   */
   #cut(side, pattern) {
     const removed = pattern.exec(this[side])?.[0] ?? "";
     this[side] = this[side].replace(pattern, "");
     return removed;
   }
 
+  /**
+   * @param {"before" | "after"} side
+   * @param {RegExp} pattern
+   */
   #kill(side, pattern) {
     this.#killed = this.#cut(side, pattern) || this.#killed;
   }
 
+  /** @param {RegExp} pattern */
   #left(pattern) {
     this.after = this.#cut("before", pattern) + this.after;
   }
 
+  /** @param {RegExp} pattern */
   #right(pattern) {
     this.before += this.#cut("after", pattern);
   }
 
+  /** @param {number} step */
   #recall(step) {
     if (this.position === this.history.length) this.#draft = this.text;
     this.position = Math.max(0, Math.min(this.history.length, this.position + step));

@@ -1,18 +1,25 @@
 // The clock and the task's card, as they are in the frame that the picture shows.
 
+/** @import {CardGoal, ExamCard, GoalsCard, Instructions} from "../messages.js" */
+/** @import {OneOf, ShownFrame} from "../types.js" */
+
+/** @typedef {OneOf<Instructions | ExamCard | (GoalsCard & {summary?: string})>} ShownTask */
+
 /** The mark of the task as a whole; see widgets/frames.py. */
 const SOLVED = "solved task";
 
 /**
  * Returns a task with only those results that a frame supports.
- * @param {Record<string, any>} task The results of the checker, which runs ahead of the picture.
- * @param {{met?: string[], awaited?: string[], refuted?: string[]} | null} frame The goals that hold, those whose test
+ * @param {ShownTask} task The results of the checker, which runs ahead of the picture.
+ * @param {ShownFrame | null} frame The goals that hold, those whose test
  *   is still playing, and those whose test has just failed.
+ * @returns {ShownTask}
  */
 export function taskInFrame(task, frame) {
   if (task.exam || !task.goals) return task;
-  const met = frame?.met ?? task.met;
+  const met = frame?.met ?? task.met ?? [];
   const awaited = frame?.awaited ?? [];
+  /** @type {CardGoal[]} */
   const marked = task.goals.map((goal) => {
     if (awaited.includes(goal.id)) return { ...goal, verdict: "testing", feedback: [], diagnosis: null };
     if (frame?.refuted?.includes(goal.id) && goal.verdict === "open") return { ...goal, verdict: "failed" };
@@ -25,7 +32,11 @@ export function taskInFrame(task, frame) {
   return { ...task, goals, solved, problems, summary: solved ? "Solved" : task.status || score(task, goals) };
 }
 
-/** Chooses among the scores that the kernel has worded. There are none before the first result. */
+/**
+ * Chooses among the scores that the kernel has worded. There are none before the first result.
+ * @param {GoalsCard} task
+ * @param {CardGoal[]} goals
+ */
 function score(task, goals) {
   const counted = goals.filter((goal) => goal.verdict !== "hidden");
   const passed = counted.filter((goal) => goal.verdict === "passed");
@@ -34,10 +45,10 @@ function score(task, goals) {
 
 /**
  * Returns the time of a frame since the work began, or since its test began.
- * @param {{seconds: number, since?: number}} frame
+ * @param {Pick<ShownFrame, "seconds" | "since">} frame
  * @param {number} started
  */
-export function clockOf({ seconds, since }, started) {
+export function clockOf({ seconds = 0, since }, started) {
   const elapsed = Math.max(0, seconds - (since ?? started));
   const days = Math.floor(elapsed / 86400);
   const time = new Date(elapsed * 1000).toISOString().slice(11, 19);

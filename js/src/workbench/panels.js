@@ -1,16 +1,25 @@
 import { element } from "../dom.js";
 import { markSelected, tabButton } from "./layout.js";
 
+/** @import {PanelStatus} from "../messages.js" */
+/** @import {EventDetails, Model, SendRequest} from "../types.js" */
+
 /** Other widgets, such as the live picture, as tabs. Only the selected one exists in the kernel. */
 export class PanelPane {
   #id = "";
+  /** @type {(() => void) | undefined} */
   #cleanup;
   /** Whether the kernel has named a panel that is not on the screen yet. */
   isChanging = false;
-  /** The frame that the picture shows, or null if the panel has none. @type {any} */
+  /** The frame that the picture shows, or null if the panel has none. @type {EventDetails["frame"] | null} */
   frame = null;
 
-  /** @param {Record<string, any>} options `onFrame()` is called when `frame` or `isChanging` has a new value. */
+  /**
+   * @param {object} options `onFrame()` is called when `frame` or `isChanging` has a new value.
+   * @param {Model} options.model
+   * @param {SendRequest} options.send
+   * @param {() => void} options.onFrame
+   */
   constructor({ model, send, onFrame }) {
     this.onFrame = onFrame;
     this.model = model;
@@ -19,7 +28,7 @@ export class PanelPane {
     this.body = element("div", { className: "k8s-wb-body", tabIndex: 0, role: "group" });
     this.dom = element("div", { className: "k8s-wb-panels", hidden: true });
     this.dom.append(this.body);
-    this.dom.addEventListener("k8scourse:frame", (/** @type {CustomEvent} */ event) => {
+    this.dom.addEventListener("k8scourse:frame", (event) => {
       this.frame = event.detail;
       onFrame();
     });
@@ -30,7 +39,7 @@ export class PanelPane {
     this.body.querySelector(".k8s-live")?.dispatchEvent(new Event("k8scourse:ran"));
   }
 
-  /** @param {{titles: string[], selected: string, id: string}} panels */
+  /** @param {PanelStatus} panels */
   async update({ titles, selected, id }) {
     this.dom.hidden = titles.length === 0;
     if (this.dom.hidden) return;
@@ -38,7 +47,7 @@ export class PanelPane {
       this.tabs.append(...titles.map((title) => tabButton(title, () => this.send("panel", { title }))));
     markSelected(this.tabs.children[titles.indexOf(selected)]);
     this.body.setAttribute("aria-label", selected);
-    if (id === this.#id) return;
+    if (!id || id === this.#id) return;
     this.#id = id;
     this.isChanging = true;
     const renderers = await globalThis.k8scourseBundles[this.model.get("_bundle")];

@@ -1,11 +1,13 @@
 import { element } from "../dom.js";
 import { browserStorage } from "./storage.js";
 
+/** @import {SendRequest} from "../types.js" */
+
 /** Lets the learner see the effect of a manifest before Apply. All tasks share the choice. */
 export class PreviewSwitch {
   #storage = browserStorage("settings");
 
-  /** @param {(kind: string, request: object) => Promise<any>} send */
+  /** @param {SendRequest} send */
   constructor(send) {
     this.send = send;
     const onchange = () => {

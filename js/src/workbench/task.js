@@ -4,6 +4,13 @@ import { ExamView, primary } from "./exam.js";
 import { debriefView, followUpView, reportView } from "./incident.js";
 import { listing, WalkthroughView } from "./walkthrough.js";
 
+/** @import {Chunks} from "../chunk.js" */
+/** @import {CardDiagnosis, CardGoal, CardProblem, CardWarning, GoalsCard} from "../messages.js" */
+/** @import {Instructions, Unapplied} from "../messages.js" */
+/** @import {Emit, OneOf, SendRequest} from "../types.js" */
+/** @import {ShownTask} from "./moment.js" */
+/** @import {BrowserStorage} from "./storage.js" */
+
 const VERDICTS = {
   passed: ["✓", "done"],
   failed: ["✕", "not met"],
@@ -13,17 +20,30 @@ const VERDICTS = {
   hidden: ["?", "checked by your instructor"],
 };
 
-const hasDiagnosis = (task) => task?.goals?.some((goal) => goal.diagnosis);
+/** @param {ShownTask | undefined} task */
+const hasDiagnosis = (task) => !task?.exam && task?.goals?.some((goal) => goal.diagnosis);
 
 /** The task: its goals, feedback, hints and solution. */
 export class TaskPane {
+  /** @type {ShownTask | undefined} */
   #task;
   #shown = "";
   #isChecking = false;
   /** The selector of the element to scroll to after the next update. */
   #scrollTarget = "";
 
-  /** @param {Record<string, any>} options `emit(name, detail)` tells the page, and returns whether it took over. */
+  /**
+   * @param {object} options `emit(name, detail)` tells the page, and returns whether it took over.
+   * @param {SendRequest} options.send
+   * @param {(command: string) => void} options.run
+   * @param {Emit} options.emit
+   * @param {(path: string, line: number) => void} options.showLine
+   * @param {BrowserStorage} options.storage
+   * @param {Chunks["workbench"]} options.libraries
+   * @param {string} options.id
+   * @param {boolean} options.isDocked
+   * @param {boolean} options.isInCard
+   */
   constructor({ send, run, emit, showLine, storage, libraries, id, isDocked, isInCard }) {
     this.send = send;
     this.run = run;
@@ -49,12 +69,15 @@ export class TaskPane {
     this.dom.append(this.announcer);
   }
 
+  /** @param {ShownTask} task */
   update(task) {
     const text = JSON.stringify(task);
     if (text === this.#shown) return;
-    if (task.warnings?.length > (this.#task?.warnings?.length ?? 0)) this.#scrollTarget = ":scope > *";
-    if (task.solved > this.#task?.solved) this.#scrollTarget = ".k8s-wb-success";
-    if (task.goals?.length > this.#task?.goals?.length) this.#scrollTarget ||= ".k8s-wb-goal:last-child";
+    const before = this.#task;
+    if ((task.warnings?.length ?? 0) > (before?.warnings?.length ?? 0)) this.#scrollTarget = ":scope > *";
+    if (task.solved && before?.solved === false) this.#scrollTarget = ".k8s-wb-success";
+    if (task.goals && before?.goals && task.goals.length > before.goals.length)
+      this.#scrollTarget ||= ".k8s-wb-goal:last-child";
     if (hasDiagnosis(task) && !hasDiagnosis(this.#task)) this.#scrollTarget ||= ".k8s-wb-failed";
     this.#shown = text;
     this.#task = task;
@@ -67,11 +90,12 @@ export class TaskPane {
 
   #draw() {
     const task = this.#task;
+    if (!task) return;
     const focused = this.dom.contains(document.activeElement) && document.activeElement?.getAttribute("data-key");
     const opened = [...this.body.querySelectorAll("details[open] > summary")].map((node) => node.textContent);
     const { controls, content } = task.exam
       ? this.exam.render(task)
-      : { controls: this.#controls(), content: this.#content() };
+      : { controls: task.goals ? this.#controls(task) : [], content: this.#content(task) };
     this.title.textContent = task.title;
     this.controls.replaceChildren(...controls);
     this.body.replaceChildren(...(task.warnings ?? []).map((warning) => this.#warning(warning)), ...content);
@@ -93,18 +117,17 @@ export class TaskPane {
     }
   }
 
-  #controls() {
-    const task = this.#task;
-    if (!task.goals) return [];
+  /** @param {GoalsCard & {summary?: string}} task */
+  #controls(task) {
     const score = element("span", { className: "k8s-wb-score" }, task.summary);
     const mainLabel = this.#isChecking || task.is_checking ? "Checking…" : "Check";
-    const main = task.solved ? primary("Next", () => this.#next()) : primary(mainLabel, () => this.#check());
+    const main = task.solved ? primary("Next", () => this.#next(task.id)) : primary(mainLabel, () => this.#check());
     main.dataset.key = "main";
-    return [main, ...this.#helpButtons(), score];
+    return [main, ...this.#helpButtons(task), score];
   }
 
-  #helpButtons() {
-    const { solved, has_hint, can_show_solution, retake, export_label } = this.#task;
+  /** @param {GoalsCard} task */
+  #helpButtons({ solved, has_hint, can_show_solution, retake, export_label }) {
     const buttons = [];
     if (has_hint && !solved) buttons.push(button("Hint", () => this.#hint()));
     if (retake && solved) buttons.push(button("Try it again", () => this.#retake(retake)));
@@ -119,11 +142,11 @@ export class TaskPane {
   }
 
   get #showsSolution() {
-    return this.walkthrough.isOpen && Boolean(this.#task.solution);
+    return this.walkthrough.isOpen && Boolean(this.#task?.solution);
   }
 
-  #content() {
-    const task = this.#task;
+  /** @param {OneOf<Instructions | GoalsCard>} task */
+  #content(task) {
     const text = this.#prose(task.text);
     if (!task.goals) return [text];
     const parts = [];
@@ -131,27 +154,32 @@ export class TaskPane {
     if (!this.isDocked || task.has_own_text) parts.push(text);
     parts.push(...(task.reports ?? []).map(reportView));
     parts.push(...task.problems.map((problem) => this.#problem(problem)));
-    const goals = task.goals.map((goal) => this.#goal(goal));
+    const goals = task.goals.map((goal) => this.#goal(goal, task));
     parts.push(element("ul", { className: "k8s-wb-goals", "aria-label": "Goals" }, ...goals));
     if (task.solved) parts.push(element("p", { className: "k8s-wb-success" }, this.#inline(task.success)));
     else if (task.unapplied) parts.push(this.#applyOffer(task.unapplied));
     else if (task.subject) parts.push(element("p", { className: "k8s-hint" }, this.#inline(task.subject)));
     if (task.solved && task.debrief) {
+      /** @param {string} path */
       const openLesson = (path) => this.emit("lesson", { path });
       parts.push(debriefView(task.debrief, (text) => this.#inline(text), openLesson));
     }
-    if (this.#showsSolution) parts.push(this.walkthrough.render(task.solution));
+    if (task.solution && this.#showsSolution) parts.push(this.walkthrough.render(task.solution));
     // The notebook beside a docked workbench shows the rest of the text.
     if (this.isDocked && task.rules && !task.solved)
       parts.push(element("details", {}, element("summary", {}, "Rules"), this.#prose(task.rules)));
     return parts;
   }
 
-  #goal(goal) {
+  /**
+   * @param {CardGoal} goal
+   * @param {GoalsCard} task
+   */
+  #goal(goal, task) {
     const [symbol, label] = VERDICTS[goal.verdict];
     const mark = element("span", { className: "k8s-wb-mark", role: "img", "aria-label": label, title: label }, symbol);
     const content = element("div", {}, goal.options ? this.#question(goal) : this.#inline(goal.text));
-    if (goal.verdict === "waiting" && this.#task.goals.some(({ verdict }) => verdict === "failed"))
+    if (goal.verdict === "waiting" && task.goals.some(({ verdict }) => verdict === "failed"))
       content.append(element("span", { className: "k8s-hint" }, " (not checked yet)"));
     if (goal.test) content.append(this.#testButton(goal));
     if (goal.feedback.length) {
@@ -159,10 +187,10 @@ export class TaskPane {
       content.append(element("div", { className: "k8s-wb-feedback" }, ...lines));
     }
     if (goal.diagnosis) content.append(this.#diagnosis(goal.diagnosis));
-    else if (this.#task.is_searching && goal.verdict === "failed")
+    else if (task.is_searching && goal.verdict === "failed")
       content.append(element("p", { className: "k8s-hint" }, "Looking for the cause…"));
     // The solution says what the hints say, and needs their room.
-    const hints = this.#showsSolution ? [] : this.#task.hints.filter((hint) => hint.goal === goal.id);
+    const hints = this.#showsSolution ? [] : task.hints.filter((hint) => hint.goal === goal.id);
     for (const { title, text, is_latest } of hints) {
       const className = is_latest ? "k8s-wb-hint k8s-wb-latest" : "k8s-wb-hint";
       content.append(element("aside", { className, role: "note" }, this.#inline(`**${title}.** ${text}`)));
@@ -170,7 +198,8 @@ export class TaskPane {
     return element("li", { className: `k8s-wb-goal k8s-wb-${goal.verdict}` }, mark, content);
   }
 
-  #testButton({ id, test, verdict }) {
+  /** @param {CardGoal} goal */
+  #testButton({ id, test = "", verdict }) {
     const control = button(test, () => this.send("test", { goal: id }));
     control.classList.add("k8s-wb-test");
     control.dataset.key = `test-${id}`;
@@ -178,6 +207,7 @@ export class TaskPane {
     return control;
   }
 
+  /** @param {Unapplied} unapplied */
   #applyOffer({ paths, commands, action }) {
     const names = new Intl.ListFormat("en").format(paths.map((path) => `\`${path}\``));
     const text = this.#inline(`Your changes to ${names} are not in the cluster yet.`);
@@ -187,12 +217,14 @@ export class TaskPane {
     return element("div", { className: "k8s-wb-warning", role: "status" }, text, apply);
   }
 
+  /** @param {CardDiagnosis} diagnosis */
   #diagnosis({ cause, rule, place, file, line, quoted, remedy, has_fix, details }) {
+    /** @param {string} text */
     const paragraph = (text) => element("p", {}, this.#inline(text));
     const node = element("div", { className: "k8s-wb-feedback k8s-wb-diagnosis" }, paragraph(cause));
     if (rule) node.append(paragraph(rule));
     if (place) {
-      const onclick = () => this.showLine(file, line);
+      const onclick = () => line && this.showLine(file, line);
       const label = line ? element("button", { className: "k8s-wb-link", "data-key": "line", onclick }, place) : place;
       node.append(element("p", {}, label, ...(quoted ? [": ", element("code", {}, quoted)] : [])));
     }
@@ -207,7 +239,7 @@ export class TaskPane {
       // The link above the first diff already names its file.
       node.append(listing([kind, index === 0 && line && !quoted ? "" : title, lines]));
     }
-    if (has_fix && this.#task.can_show_fix) {
+    if (has_fix && this.#task?.can_show_fix) {
       const control = button("Show the fix", () => this.#showFix());
       control.dataset.key = "fix";
       node.append(element("p", {}, control));
@@ -218,10 +250,12 @@ export class TaskPane {
     return node;
   }
 
+  /** @param {CardGoal} goal */
   #question(goal) {
+    /** @param {string} name */
     const choose = (name) => this.send("act", { action: ["choose", goal.id, name] });
     if (goal.is_follow_up) return followUpView(goal, (text) => this.#inline(text), choose);
-    const options = goal.options.map(({ name, label }) => {
+    const options = (goal.options ?? []).map(({ name, label }) => {
       const radio = element("input", {
         type: "radio",
         name: `${this.id}-${goal.id}`,
@@ -236,21 +270,23 @@ export class TaskPane {
     return element("fieldset", { "data-question": goal.id }, legend, ...options);
   }
 
+  /** @param {CardWarning} warning */
   #warning({ text, step }) {
-    const undo = button("Undo", () => this.send("remove", { step }));
+    const undo = button("Undo", () => step !== null && this.send("remove", { step }));
     undo.title = "Take back this command, and keep the others";
     const warning = element("div", { className: "k8s-wb-warning", role: "alert" }, this.#inline(text));
     if (step !== null) warning.append(undo);
     return warning;
   }
 
+  /** @param {CardProblem} problem */
   #problem({ heading, text }) {
     const details = text ? [element("pre", {}, text)] : [];
     return element("div", { className: "k8s-wb-problem-box" }, this.#inline(heading), ...details);
   }
 
   async #check() {
-    if (this.#isChecking || this.#task.is_checking) return;
+    if (this.#isChecking || this.#task?.is_checking) return;
     this.#isChecking = true;
     this.#draw();
     await this.send("check");
@@ -258,7 +294,7 @@ export class TaskPane {
     this.#scrollTarget ||= ".k8s-wb-success, .k8s-wb-warning, .k8s-wb-problem-box, .k8s-wb-failed";
     this.#draw();
     // While the finale plays, its card loses the earlier feedback, and would slide out of view.
-    if (this.isInCard && this.#scrollTarget && !this.#task.is_checking) this.dom.scrollIntoView({ block: "nearest" });
+    if (this.isInCard && this.#scrollTarget && !this.#task?.is_checking) this.dom.scrollIntoView({ block: "nearest" });
   }
 
   async #hint() {
@@ -278,6 +314,7 @@ export class TaskPane {
     if (response?.download) saveFile(response.download.name, response.download.content);
   }
 
+  /** @param {string} task */
   #retake(task) {
     if (this.emit("retake", { task })) return;
     this.body.prepend(element("p", { role: "status" }, this.#inline(`Run \`%task ${task}\` in a new cell.`)));
@@ -285,24 +322,28 @@ export class TaskPane {
 
   async #toggleSolution() {
     this.walkthrough.isOpen = !this.#showsSolution;
-    if (!this.#task.solution) await this.send("solution");
+    if (!this.#task?.solution) await this.send("solution");
     this.#drawAndScroll(this.#showsSolution ? ".k8s-wb-solution" : ".k8s-wb-goals");
   }
 
+  /** @param {string} selector */
   #drawAndScroll(selector) {
     this.#scrollTarget = selector;
     this.#draw();
   }
 
-  #next() {
-    if (this.emit("next", { task: this.#task.id })) return;
+  /** @param {string} task */
+  #next(task) {
+    if (this.emit("next", { task })) return;
     this.body.prepend(element("p", { role: "status" }, "Continue with the notebook below this workbench."));
   }
 
+  /** @param {string} text */
   #inline(text) {
     return element("span", { innerHTML: this.markdown.renderInline(text) });
   }
 
+  /** @param {string} text */
   #prose(text) {
     const node = element("div", { className: "k8s-wb-prose", innerHTML: this.markdown.render(text) });
     for (const link of node.querySelectorAll("a")) link.target = "_blank";

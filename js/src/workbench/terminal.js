@@ -2,6 +2,16 @@ import { element } from "../dom.js";
 import { LineEditor } from "./line-editor.js";
 import { tableWidth, wrapCharacters, wrapOutput } from "./wrap-output.js";
 
+/** @import {Chunks} from "../chunk.js" */
+/** @import {ActRequest, TerminalOutput, TerminalScreen, TerminalStatus, WorkbenchState} from "../messages.js" */
+/** @import {OneOf, SendRequest} from "../types.js" */
+/** @import {FileEditor} from "./files.js" */
+/** @import {BrowserStorage} from "./storage.js" */
+
+/** @typedef {string | OneOf<{command: string} | {screen: TerminalScreen}>} Input */
+
+/** @typedef {TerminalOutput & Pick<WorkbenchState, "terminal">} Printed */
+
 /** Splits input into escape sequences, control characters and runs of text. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminals send keys as control characters
 const KEYS = /\x1b\[[\d;]*[A-Z~]|\x1b.?|[\x00-\x1f\x7f]|[^\x00-\x1f\x7f]+/g;
@@ -25,9 +35,16 @@ const EDITOR_NOTE = "\x1b[33mThe file is open in the editor. Save it there to co
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colors are escape sequences
 const COLORS = /\x1b\[\d+m/g;
 
+/** @param {number} milliseconds */
 const delay = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
-/** The largest font in which 80 columns fit, as the tables of kubectl need. */
+/** @param {Input} input */
+const isScreen = (input) => typeof input !== "string" && Boolean(input.screen);
+
+/**
+ * The largest font in which 80 columns fit, as the tables of kubectl need.
+ * @param {number} width
+ */
 function fontSizeFor(width) {
   if (width >= 655) return 13;
   if (width >= 605) return 12;
@@ -36,26 +53,33 @@ function fontSizeFor(width) {
 
 /** An xterm.js terminal that edits lines locally and runs them in the kernel. */
 export class ShellTerminal {
-  /** Pending input: keys, `{command}` from a button, and `{screen}` to replace the content. */
+  /** Pending input: keys, `{command}` from a button, and `{screen}` to replace the content. @type {Input[]} */
   #queue = [];
   #busy = false;
   /** The cursor's distance in characters from the start of the prompt. */
   #offset = 0;
-  /** The finished lines and outputs, before wrapping. */
+  /** The finished lines and outputs, before wrapping. @type {string[]} */
   #printed = [];
   /** The columns that can be seen without scrolling. A wide table gives the terminal more. */
   #visible = 80;
   #tableWidth = 0;
   #rewrapTimer = 0;
   #lastKeyTime = 0;
-  /** The kernel's latest description of the terminal. */
-  #status = null;
+  /** The kernel's latest description of the terminal. @type {TerminalStatus} */
+  #status = { prompt: "", running: false, edit: null };
 
   /**
    * @param {HTMLElement} host
-   * @param {Record<string, any>} options `send(kind, request)` calls the kernel. `editor` is a FileEditor.
+   * @param {object} options `send(kind, request)` calls the kernel. `editor` is a FileEditor.
    *   `onOpen()` is called once the terminal can take the focus, `onInput()` for each key or restored history, and
    *   `onCommand(line)` for each entered line.
+   * @param {Chunks["workbench"]} options.libraries
+   * @param {SendRequest} options.send
+   * @param {FileEditor} options.editor
+   * @param {BrowserStorage} options.storage
+   * @param {() => void} options.onOpen
+   * @param {() => void} options.onInput
+   * @param {(line: string) => void} options.onCommand
    */
   constructor(host, { libraries, send, editor, storage, onOpen, onInput, onCommand }) {
     this.onInput = onInput;
@@ -115,19 +139,29 @@ export class ShellTerminal {
     return this.#busy || this.line.text !== "";
   }
 
-  /** Handles text as if its keys were pressed. */
+  /**
+   * Handles text as if its keys were pressed.
+   * @param {string} text
+   */
   type(text) {
     for (const keys of text.replaceAll("\n", "\r").split(/(\t)/)) this.#input(keys);
   }
 
-  /** Runs a command as if it had been typed, and keeps the unfinished line. */
+  /**
+   * Runs a command as if it had been typed, and keeps the unfinished line.
+   * @param {string} command
+   */
   run(command) {
     this.#queue.push({ command });
     void this.#drain();
   }
 
-  /** Replaces the content, after Undo or a change in another window. */
+  /**
+   * Replaces the content, after Undo or a change in another window.
+   * @param {WorkbenchState} state
+   */
   reset({ screen, terminal }) {
+    if (!screen) return;
     if (screen.history.length) {
       this.line.history = screen.history;
       this.onInput();
@@ -135,7 +169,7 @@ export class ShellTerminal {
     this.line.position = this.line.history.length;
     this.#status = terminal;
     if (!terminal.edit) this.editor.cancelEdit();
-    this.#queue = [{ screen }, ...this.#queue.filter((key) => !key.screen)];
+    this.#queue = [{ screen }, ...this.#queue.filter((key) => !isScreen(key))];
     void this.#drain();
   }
 
@@ -145,6 +179,10 @@ export class ShellTerminal {
     this.xterm.dispose();
   }
 
+  /**
+   * @param {number} columns
+   * @param {number} rows
+   */
   #resize(columns, rows) {
     if (columns !== this.#visible && this.#printed.length) {
       clearTimeout(this.#rewrapTimer);
@@ -162,18 +200,22 @@ export class ShellTerminal {
     if (!this.#busy) this.#draw();
   }
 
-  /** Copy, paste and moving the focus keep their usual keys. */
+  /**
+   * Copy, paste and moving the focus keep their usual keys.
+   * @param {KeyboardEvent} event
+   */
   #belongsToBrowser({ key, ctrlKey, shiftKey }) {
     if (key === "Tab") return shiftKey || !(this.line.text || this.#queue.some((queued) => queued !== "\x1b"));
     return ctrlKey && (key === "v" || (key === "c" && this.xterm.hasSelection()));
   }
 
+  /** @param {string} data */
   #input(data) {
     if (data) this.onInput();
     this.viewport.scrollLeft = 0;
     this.#lastKeyTime = Date.now();
     if (data === "\x03") {
-      this.#queue = this.#queue.filter((key) => key.screen);
+      this.#queue = this.#queue.filter(isScreen);
       this.editor.cancelEdit();
     }
     // A pasted tab must not trigger completion.
@@ -186,8 +228,8 @@ export class ShellTerminal {
     if (this.#busy || !this.xterm.element) return;
     this.#busy = true;
     try {
-      while (this.#queue.length) {
-        await this.#handle(this.#queue.shift());
+      for (let input = this.#queue.shift(); input; input = this.#queue.shift()) {
+        await this.#handle(input);
         this.#draw();
       }
     } finally {
@@ -196,12 +238,13 @@ export class ShellTerminal {
     }
   }
 
+  /** @param {Input} key */
   async #handle(key) {
-    if (key.screen) {
+    if (typeof key !== "string" && key.screen) {
       this.#clear();
       this.log.replaceChildren();
       await this.#follow({ output: key.screen.text, terminal: this.#status });
-    } else if (key.command) {
+    } else if (typeof key !== "string") {
       const unfinished = this.line.text;
       this.line.text = key.command;
       await this.#enter();
@@ -214,6 +257,7 @@ export class ShellTerminal {
     else this.line.press(key);
   }
 
+  /** @param {ActRequest["action"]} action */
   async #act(...action) {
     const response = await this.send("act", { action });
     if (response) this.#status = response.terminal;
@@ -235,9 +279,12 @@ export class ShellTerminal {
     await this.#follow(await response);
   }
 
-  /** Shows a response, and keeps the command going while it runs or waits for the editor. */
+  /**
+   * Shows a response, and keeps the command going while it runs or waits for the editor.
+   * @param {Printed | null} response
+   */
   async #follow(response) {
-    const isReplaced = () => this.#queue.some((key) => key.screen);
+    const isReplaced = () => this.#queue.some(isScreen);
     this.#show(response);
     while ((response?.terminal.edit || response?.terminal.running) && !isReplaced()) {
       if (response.terminal.edit) {
@@ -258,6 +305,10 @@ export class ShellTerminal {
     }
   }
 
+  /**
+   * @param {"interrupt" | "eof"} kind
+   * @param {string} echo
+   */
   async #signal(kind, echo) {
     this.#endLine(echo);
     this.line.text = "";
@@ -284,6 +335,7 @@ export class ShellTerminal {
     }
   }
 
+  /** @param {Printed | null} response */
   #show(response) {
     const { output, terminal } = response ?? { output: "The kernel has stopped.", terminal: this.#status };
     this.prompt = terminal.prompt;
@@ -294,6 +346,7 @@ export class ShellTerminal {
     if (this.log.childNodes.length > MAX_LOG_ENTRIES) this.log.firstChild?.remove();
   }
 
+  /** @param {string} text */
   #print(text) {
     this.#printed.push(text);
     if (this.#printed.length > MAX_PRINTED_ENTRIES) this.#printed.shift();

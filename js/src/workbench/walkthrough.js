@@ -1,5 +1,10 @@
 import { button, element } from "../dom.js";
 
+/** @import {CardSolution, SolutionStep} from "../messages.js" */
+
+/** @typedef {SolutionStep["listings"][number]} Listing */
+
+/** @type {{[Role in Listing[2][number][0]]?: keyof HTMLElementTagNameMap}} */
 const LINE_TAGS = { decisive: "mark", added: "ins", removed: "del" };
 const SCROLL_MARGIN = 24;
 
@@ -8,12 +13,17 @@ export class WalkthroughView {
   #index = 0;
   isOpen = false;
 
-  /** @param {Record<string, any>} options `redraw()` draws the task again, and `prose(text)` renders Markdown. */
+  /**
+   * @param {object} options `redraw()` draws the task again, and `prose(text)` renders Markdown.
+   * @param {() => void} options.redraw
+   * @param {(text: string) => HTMLElement} options.prose
+   */
   constructor({ redraw, prose }) {
     this.redraw = redraw;
     this.prose = prose;
   }
 
+  /** @param {CardSolution} solution */
   render({ introduction, steps }) {
     const step = steps[this.#index];
     const content = element("div", { className: "k8s-wb-step" }, this.prose(step.text));
@@ -25,6 +35,7 @@ export class WalkthroughView {
     return element("section", { className: "k8s-wb-solution", "aria-label": "Solution" }, this.#bar(steps), content);
   }
 
+  /** @param {SolutionStep[]} steps */
   #bar(steps) {
     const position = element("span", { className: "k8s-wb-aside" }, `Step ${this.#index + 1} of ${steps.length}`);
     const bar = element("div", { className: "k8s-wb-step-bar" }, element("b", {}, steps[this.#index].title), position);
@@ -32,6 +43,11 @@ export class WalkthroughView {
     return bar;
   }
 
+  /**
+   * @param {string} label
+   * @param {number} distance
+   * @param {SolutionStep[]} steps
+   */
   #turn(label, distance, steps) {
     const target = this.#index + distance;
     const control = button(label, () => {
@@ -46,7 +62,10 @@ export class WalkthroughView {
   }
 }
 
-/** Draw a command with its output, or a diff. */
+/**
+ * Draw a command with its output, or a diff.
+ * @param {Listing} listing
+ */
 export function listing([kind, title, lines]) {
   const figure = element("figure", { className: "k8s-wb-listing", "data-kind": kind });
   if (title) figure.append(element("figcaption", {}, title));
@@ -61,11 +80,13 @@ export function listing([kind, title, lines]) {
   return figure;
 }
 
+/** @param {Listing[2][number]} line */
 function line([role, text, [start, end]]) {
   const decisive = end ? element("b", {}, text.slice(start, end)) : "";
   return element(LINE_TAGS[role] ?? "span", { "data-role": role }, text.slice(0, start), decisive, text.slice(end));
 }
 
+/** @param {HTMLElement} body */
 function scrollToDecisiveText(body) {
   const right = body.querySelector("b")?.getBoundingClientRect().right ?? 0;
   const hidden = right - body.getBoundingClientRect().right;

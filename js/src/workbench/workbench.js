@@ -1,6 +1,6 @@
 import "../styles/workbench/index.css";
 import { loadChunk } from "../chunk.js";
-import { button, element, frame, watchKernel } from "../dom.js";
+import { button, element, frame, targetOf, watchKernel } from "../dom.js";
 import { AddFiles } from "./add-files.js";
 import { Background } from "./background.js";
 import { ClusterMenu } from "./cluster-menu.js";
@@ -14,9 +14,16 @@ import { browserStorage } from "./storage.js";
 import { TaskPane } from "./task.js";
 import { ShellTerminal } from "./terminal.js";
 
+/** @import {Chunks} from "../chunk.js" */
+/** @import {AnswerCells, InitialState, UploadLimits, WorkbenchState, WorkbenchTraits} from "../messages.js" */
+/** @import {Emit, EventDetails, Model, RenderContext, SendRequest} from "../types.js" */
+/** @import {ShownTask} from "./moment.js" */
+
+/** @typedef {Omit<WorkbenchState, "task"> & {task?: ShownTask | null}} ShownState */
+
 /**
  * Renders the task, editor, picture and terminal. Parts without content are omitted.
- * @param {{model: any, el: HTMLElement}} context
+ * @param {RenderContext<WorkbenchTraits>} context
  * @returns {() => void} cleanup
  */
 export function renderWorkbench({ model, el }) {
@@ -38,7 +45,10 @@ export function renderWorkbench({ model, el }) {
   };
 }
 
-/** The layout depends on whether the widget is in a dock, which is known only once it is part of the page. */
+/**
+ * The layout depends on whether the widget is in a dock, which is known only once it is part of the page.
+ * @param {HTMLElement} node
+ */
 function whenAttached(node) {
   return new Promise((resolve) => {
     const observer = new ResizeObserver(() => {
@@ -52,12 +62,20 @@ function whenAttached(node) {
 
 /** Shows the state that the kernel sends with each response. All state is in the kernel. */
 class Workbench {
+  /** @type {ShownState | undefined} */
   #state;
+  /** @type {string | undefined} */
   #progress;
   #saveError = "";
 
+  /**
+   * @param {Model<WorkbenchTraits>} model
+   * @param {HTMLElement} root
+   * @param {Chunks["workbench"]} libraries
+   */
   constructor(model, root, libraries) {
     const initial = model.get("initial");
+    /** @type {HTMLElement | null} */
     const dock = root.closest(".k8s-dock");
     const isDocked = Boolean(dock);
     // The kernel does not know to which page a workbench belongs.
@@ -69,9 +87,10 @@ class Workbench {
       onSlow: (isSlow) => this.#emit("slow", isSlow),
       onLost: () => this.#disconnect(),
     });
-    const send = (kind, request) => {
+    /** @type {SendRequest} */
+    const send = (kind, ...content) => {
       this.editor.flush();
-      return this.connection.send(kind, request);
+      return this.connection.send(kind, content[0]);
     };
     this.editor = new FileEditor({
       connection: this.connection,
@@ -102,26 +121,32 @@ class Workbench {
     const isLesson = isDocked && !initial.task && !initial.is_sandbox;
     this.panels.dom.classList.toggle("k8s-wb-reading", initial.has_small_terminal || isLesson);
     this.menu = this.#createMenu(initial, dock, send);
+    /** @type {Emit} */
     const emit = (name, detail) => this.#emit(name, detail);
     const isInCard = isDocked && Boolean(initial.task) && initial.has_terminal;
+    /**
+     * @param {string} path
+     * @param {number} line
+     */
     const showLine = (path, line) => this.editor.showLine(path, line);
     const id = this.connection.channel.view;
+    /** @param {string} command */
     const run = (command) => this.terminal.run(command);
     this.task = new TaskPane({ send, run, emit, showLine, storage, libraries, isDocked, isInCard, id });
     // The page puts these into the task's card.
-    this.goals = isInCard ? frame(element("div"), "card-goals", initial.task.title) : null;
+    this.goals = isInCard && initial.task ? frame(element("div"), "card-goals", initial.task.title) : null;
     this.goals?.append(this.task.dom);
     this.goals?.remove();
     this.notices = element("div", { className: "k8s-wb-notices" });
     this.connectionNotice = element("div", { className: "k8s-wb-notice", role: "alert", hidden: true });
     this.answer = element("details", { className: "k8s-wb-answer", hidden: true });
     root.replaceChildren(this.connectionNotice, this.notices, this.#layout(initial), this.answer);
-    if (initial.is_sandbox) this.#offerOwnProject(initial.upload_limits, send);
+    if (initial.upload_limits) this.#offerOwnProject(initial.upload_limits, send);
     root.addEventListener("k8scourse:load", (event) => this.editor.replace(event.detail));
     root.addEventListener("k8scourse:run", (event) => {
       event.preventDefault();
       // The output of this command is what the learner has asked for, so it needs room.
-      if (event.target.closest(".k8s-lp-details")) this.panels.dom.classList.remove("k8s-wb-reading");
+      if (targetOf(event).closest(".k8s-lp-details")) this.panels.dom.classList.remove("k8s-wb-reading");
       this.terminal.run(event.detail);
     });
 
@@ -130,7 +155,7 @@ class Workbench {
       isTyping: () => this.terminal.isTyping || this.editor.isTyping,
     });
     this.#show(initial);
-    if (initial.controls?.length) this.editor.addControls(model.widget_manager, initial);
+    this.editor.addControls(model.widget_manager, initial);
     this.editorObserver = new ResizeObserver(() => root.offsetWidth && this.#emit("editor", this.#showsEditor));
     this.editorObserver.observe(this.editor.dom);
     this.unwatch = watchKernel(model, null, () => this.#disconnect());
@@ -151,19 +176,23 @@ class Workbench {
     return this.editor.dom.offsetWidth > 0;
   }
 
-  /** Gives the page the goals, and the means to direct the keyboard here. */
+  /**
+   * Gives the page the goals, and the means to direct the keyboard here.
+   * @param {InitialState} initial
+   */
   #announceReady({ has_terminal }) {
     this.#emit("ready", {
       goals: this.goals,
       hasEditor: this.#showsEditor,
-      hasWork: () => Boolean(this.terminal.hasHistory || this.#state.undo || this.#state.task?.exam?.started),
-      isFinished: () => Boolean(this.#state.task?.solved || this.#state.task?.exam?.finished),
+      hasWork: () => Boolean(this.terminal.hasHistory || this.#state?.undo || this.#state?.task?.exam?.started),
+      isFinished: () => Boolean(this.#state?.task?.solved || this.#state?.task?.exam?.finished),
       focus: () => (has_terminal ? this.terminal.xterm : this.task.body).focus(),
       type: (text) => this.terminal.type(text),
       isUnfinished: () => this.terminal.isUnfinished || this.editor.body.contains(document.activeElement),
     });
   }
 
+  /** @param {InitialState} initial */
   #layout({ task, has_terminal }) {
     const grid = element("div", { className: "k8s-wb-grid" });
     const showsTask = task && !this.goals;
@@ -179,6 +208,10 @@ class Workbench {
     return grid;
   }
 
+  /**
+   * @param {UploadLimits} limits
+   * @param {SendRequest} send
+   */
   #offerOwnProject(limits, send) {
     const { dom } = new AddFiles({ target: this.root, limits, send });
     const status = button("What runs?", () => this.terminal.run("course status"));
@@ -186,6 +219,11 @@ class Workbench {
     this.editor.dom.prepend(element("div", { className: "k8s-wb-bar k8s-wb-project" }, dom, status));
   }
 
+  /**
+   * @param {ShownState} state
+   * @param {HTMLElement | null} dock
+   * @param {SendRequest} send
+   */
   #createMenu({ task, is_sandbox }, dock, send) {
     let owner = "Clock";
     if (dock) owner = task ? `Task: ${task.title.replace(/^\w+: /, "")}` : "Lesson's cluster";
@@ -202,6 +240,7 @@ class Workbench {
     return menu;
   }
 
+  /** @param {ShownState} state */
   #show(state) {
     const before = this.#state;
     this.#state = state;
@@ -221,6 +260,7 @@ class Workbench {
   /** The clock and the card show the same moment as the picture. Results are saved before they are shown. */
   #showMoment() {
     const state = this.#state;
+    if (!state) return;
     const { frame } = this.panels;
     // The picture of the present is drawn again only if something in it changes.
     const isCurrent = !frame || (frame.isPresent && !state.panels.is_stale) || frame.seconds === undefined;
@@ -233,6 +273,7 @@ class Workbench {
     this.#emit("progress");
   }
 
+  /** @param {string} error */
   #showSaveError(error) {
     if (!error && !this.#saveError) return;
     const isShownByPage = this.#emit("unsaved", error);
@@ -241,6 +282,7 @@ class Workbench {
     this.connectionNotice.hidden = isShownByPage || !error;
   }
 
+  /** @param {string[]} notices */
   #showNotices(notices) {
     const dismiss = () => this.connection.send("dismiss");
     this.notices.replaceChildren(
@@ -250,7 +292,10 @@ class Workbench {
     );
   }
 
-  /** Lets the JupyterLab extension write the answer cells. Elsewhere, the text can be copied. */
+  /**
+   * Lets the JupyterLab extension write the answer cells. Elsewhere, the text can be copied.
+   * @param {AnswerCells} answer
+   */
   #writeAnswer(answer) {
     if (this.#emit("answer", answer)) return;
     this.answer.hidden = false;
@@ -271,7 +316,12 @@ class Workbench {
     this.#emit("stopped");
   }
 
-  /** Sends an event to the page, and returns whether the page has handled it. */
+  /**
+   * Sends an event to the page, and returns whether the page has handled it.
+   * @template {keyof EventDetails} Name
+   * @param {Name} name
+   * @param {EventDetails[Name]} [detail]
+   */
   #emit(name, detail) {
     return !this.root.dispatchEvent(new CustomEvent(`k8scourse:${name}`, { detail, bubbles: true, cancelable: true }));
   }

@@ -7,7 +7,10 @@ const HEADER = /^[A-Z][A-Z\d()%/. -]*?(?: {2,}|\t)[A-Z][A-Z\d()%/. \t-]*$/;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colors are escape sequences
 const CHARACTER = /(?:\x1b\[\d+m)*.(?:\x1b\[0m)?/gu;
 
-/** Returns the width of the widest table in some output, or 0. */
+/**
+ * Returns the width of the widest table in some output, or 0.
+ * @param {string} output
+ */
 export function tableWidth(output) {
   const rows = withRoles(output).filter(({ isRow }) => isRow);
   return Math.min(MAX_TABLE_COLUMNS, Math.max(0, ...rows.map(({ line }) => line.trimEnd().length)));
@@ -28,7 +31,11 @@ export function wrapOutput(output, visible, columns) {
   return wrapped.join("\n");
 }
 
-/** Breaks a line wherever a row is full, as a terminal does. */
+/**
+ * Breaks a line wherever a row is full, as a terminal does.
+ * @param {string} line
+ * @param {number} columns
+ */
 export function wrapCharacters(line, columns) {
   const characters = line.match(CHARACTER) ?? [""];
   const rows = [];
@@ -37,7 +44,9 @@ export function wrapCharacters(line, columns) {
   return rows;
 }
 
+/** @param {string} output */
 function withRoles(output) {
+  /** @type {number[]} */
   let starts = [];
   return output.split("\n").map((line) => {
     if (HEADER.test(line)) starts = [...line.matchAll(/(?<=^| {2})\S/g)].map(({ index }) => index);
@@ -46,6 +55,10 @@ function withRoles(output) {
   });
 }
 
+/**
+ * @param {string} text
+ * @param {number} columns
+ */
 function wrapWords(text, columns) {
   const lines = [];
   let rest = text;

@@ -37,7 +37,7 @@ function openPicture(state, present) {
     html: `<p>About ${key}</p><button data-command="describe ${key}">Describe</button>`,
   });
   const model = new Model(
-    { story, test: {}, preview: {}, present: { ...frameOf("now"), ...present }, ...state },
+    { story, test: null, preview: null, present: { ...frameOf("now"), ...present }, ...state },
     respond,
   );
   const el = newHost();

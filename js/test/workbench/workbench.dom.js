@@ -59,7 +59,7 @@ test("a workbench's name and parts depend on what it is for", async () => {
     [{ task: TASK }, {}, "Task: Scale", "terminal"],
     [{ task: { ...TASK, reports: [] } }, {}, "Task: Scale", "terminal folded brief"],
     [{ task: TASK, has_terminal: false }, {}, undefined, "task"],
-    [{ is_sandbox: true }, {}, "Sandbox", "terminal project"],
+    [{ is_sandbox: true, upload_limits: {} }, {}, "Sandbox", "terminal project"],
   ]) {
     const { events } = await openWorkbench(fields, dock);
     const shown = ["task", "terminal", "folded", "reading", "brief", "project"].filter((part) =>

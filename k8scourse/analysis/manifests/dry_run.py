@@ -23,6 +23,7 @@ from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.machinery.error_locations import position_of
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path, set_path
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
+from k8scourse.messages.editor import Diagnostic
 from k8scourse.simulation.engine import StepLimitError
 
 if TYPE_CHECKING:
@@ -31,9 +32,6 @@ if TYPE_CHECKING:
 MAX_STEPS = 1500
 """The simulation steps that a dry run may take, so that `replicas: 1000` does not keep the kernel busy."""
 _MAX_TRIED_CHANGES = 10
-
-Diagnostic = dict[str, Any]
-"""A mark in a text: its 1-based `line`, `column` and `end_column`, its `severity`, and a `message` in Markdown."""
 
 
 class DryRun(NamedTuple):

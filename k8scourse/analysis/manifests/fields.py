@@ -6,14 +6,14 @@ import json
 from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from importlib import resources
-from typing import Any, overload
+from typing import overload
 
 from k8scourse.analysis.manifests.cursor import ITEM, Cursor, Path, cursor_at
 from k8scourse.analysis.manifests.custom_fields import CustomField, CustomType, Definitions, find_custom_kind
 from k8scourse.kube.kinds.registry import Registry
 from k8scourse.kube.kinds.schemas import DescriptionsMissingError, FieldSchema, Schemas, TypeSchema
+from k8scourse.messages.editor import CompletionOption
 
-Option = dict[str, Any]
 Field = FieldSchema | CustomField
 Struct = TypeSchema | CustomType
 
@@ -24,12 +24,8 @@ _MAX_INFO_LENGTH = 280
 
 def completions(
     text: str, line: int, column: int, *, schemas: Schemas, kinds: Registry, definitions: Definitions = ()
-) -> list[Option]:
-    """Return completions for the word before the cursor at the 1-based *line* and *column*.
-
-    Each is ``{label, apply, detail, info, boost, more}``: the text to show, the text to insert, the type, a short
-    description, 1 if the field is required, and whether further completions follow immediately.
-    """
+) -> list[CompletionOption]:
+    """Return completions for the word before the cursor at the 1-based *line* and *column*."""
     cursor = cursor_at(text, line, column)
     if cursor.path == ("kind",) and cursor.mode == "value":
         return [_value(name, "kind") for name in _kind_names(cursor.api_version, kinds)]
@@ -98,7 +94,7 @@ def _available_fields(struct: Struct, cursor: Cursor) -> Iterator[Field]:
             yield struct.fields[name]
 
 
-def _field(field: Field, cursor: Cursor) -> Option:
+def _field(field: Field, cursor: Cursor) -> CompletionOption:
     ending, more = " ", bool(field_values(field))
     if not cursor.flow and field.type in ("array", "object", "map"):
         deeper = "\n" + " " * (cursor.indent + 2)
@@ -113,13 +109,13 @@ def _field(field: Field, cursor: Cursor) -> Option:
     }
 
 
-def _header(name: str, cursor: Cursor) -> Option:
+def _header(name: str, cursor: Cursor) -> CompletionOption:
     known = {"apiVersion", "kind"}
-    option = {"label": name, "apply": f"{name}: ", "detail": "", "info": "", "boost": 1, "more": name in known}
-    return option | {"boost": 0 if name in cursor.siblings else 1}
+    boost = 0 if name in cursor.siblings else 1
+    return {"label": name, "apply": f"{name}: ", "detail": "", "info": "", "boost": boost, "more": name in known}
 
 
-def _value(text: str, detail: str) -> Option:
+def _value(text: str, detail: str) -> CompletionOption:
     return {"label": text, "apply": text, "detail": detail, "info": "", "boost": 0, "more": False}
 
 

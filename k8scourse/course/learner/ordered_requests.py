@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import json
 import logging
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Callable
 
 from IPython.core.error import UsageError
 
 from k8scourse.errors import K8sCourseError
-
-Message = dict[str, Any]
+from k8scourse.messages.common import ErrorStatus
+from k8scourse.messages.lesson import NumberedMessage
 
 _log = logging.getLogger(__name__)
 
@@ -25,15 +24,12 @@ class OrderedRequests:
         perform: Returns the result for the kind and the content of a request.
     """
 
-    def __init__(self, perform: Callable[[str, Message], Message]) -> None:
+    def __init__(self, perform: Callable[[str, object], object]) -> None:
         self._perform = perform
-        self._response: Message = {"number": 0}
+        self._response: NumberedMessage = {"number": 0, "kind": "", "json": ""}
 
-    def respond(self, request: Mapping[str, Any]) -> Message | None:
-        """Return the response, which has the result or an `error`, or None if the page no longer waits for one.
-
-        The content of both is JSON text, because the static site's kernel would convert `null` and tuples.
-        """
+    def respond(self, request: NumberedMessage) -> NumberedMessage | None:
+        """Return the response, which has the result or an `error`, or None if the page no longer waits for one."""
         number = request["number"]
         if number < self._response["number"]:
             return None
@@ -41,13 +37,13 @@ class OrderedRequests:
             self._response = {"number": number, "kind": request["kind"], "json": self._result(request)}
         return self._response
 
-    def _result(self, request: Mapping[str, Any]) -> str:
+    def _result(self, request: NumberedMessage) -> str:
         try:
             return json.dumps(self._perform(request["kind"], json.loads(request["json"])))
         except (UsageError, K8sCourseError, OSError) as error:
-            return json.dumps({"error": str(error)})
+            return json.dumps(ErrorStatus(error=str(error)))
         except KeyboardInterrupt:
-            return json.dumps({"error": "The kernel was interrupted."})
+            return json.dumps(ErrorStatus(error="The kernel was interrupted."))
         except Exception as error:  # noqa: BLE001 - whatever the cause, the page must get a response
             _log.exception("a request of the page failed")
-            return json.dumps({"error": f"The simulator failed: {error!r}"})
+            return json.dumps(ErrorStatus(error=f"The simulator failed: {error!r}"))

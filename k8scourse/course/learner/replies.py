@@ -6,12 +6,10 @@ import base64
 import io
 import json
 import zipfile
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import asdict
 from pathlib import Path, PurePosixPath
 from tempfile import TemporaryDirectory
-from typing import Any
 
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner.archive import (
@@ -27,9 +25,19 @@ from k8scourse.course.learner.lab import COPY_PATTERNS, original_notebooks
 from k8scourse.course.learner.progress import working_folder
 from k8scourse.course.learner.work_folder import content_without_outputs, copy_course, keep_edited_copy
 from k8scourse.course.tasks.assignment_file import AssignmentError
+from k8scourse.messages.common import ErrorStatus
+from k8scourse.messages.transfer import (
+    NotebookCells,
+    OpenedAssignment,
+    PackedSubmission,
+    PackedWork,
+    RestoredWork,
+    TransferRequests,
+    UpdatedCells,
+)
 
 
-def download_reply(stored: Mapping[str, str] | None = None, unsaved: Sequence[Sequence[str]] = ()) -> dict[str, Any]:
+def download_reply(stored: Mapping[str, str] | None = None, unsaved: Sequence[Sequence[str]] = ()) -> PackedWork:
     """Return all work, with the path and the text of each *unsaved* edit. See `_folder_with` for *stored*."""
     with _folder_with(stored) as folder:
         archive, notes = pack_work(folder)
@@ -42,7 +50,7 @@ def download_reply(stored: Mapping[str, str] | None = None, unsaved: Sequence[Se
     return {"archive": base64.b64encode(buffer.getvalue()).decode(), "notes": notes}
 
 
-def restore_reply(encoded: str, stored: Mapping[str, str] | None = None) -> dict[str, Any]:
+def restore_reply(encoded: str, stored: Mapping[str, str] | None = None) -> RestoredWork | ErrorStatus:
     """Restore an archive. If the browser has *stored* the work, return the `files` that it must save."""
     with _folder_with(stored) as folder:
         try:
@@ -51,7 +59,7 @@ def restore_reply(encoded: str, stored: Mapping[str, str] | None = None) -> dict
             return {"error": f"Nothing was changed: {error}."}
         paths = {} if stored is None else {name: folder / name for name in (*result.written, PROGRESS_PATH)}
         files = {name: base64.b64encode(path.read_bytes()).decode() for name, path in paths.items() if path.exists()}
-    return {**asdict(result), "files": files}
+    return {"written": result.written, "notes": result.notes, "files": files}
 
 
 @contextmanager
@@ -69,27 +77,27 @@ def _folder_with(stored: Mapping[str, str] | None) -> Iterator[Path]:
         yield Path(folder)
 
 
-def open_reply(encoded: str, learner: str) -> dict[str, Any]:
+def open_reply(encoded: str, learner: str) -> OpenedAssignment | ErrorStatus:
     """Open an assignment file."""
     try:
         assignment, result = open_assignment(base64.b64decode(encoded), learner, working_folder())
     except (ArchiveError, AssignmentError) as error:
         return {"error": f"Nothing was changed: {error}."}
-    return {**asdict(result), "folder": assignment.folder}
+    return {"written": result.written, "notes": result.notes, "folder": assignment.folder}
 
 
-def hand_in_reply(name: str) -> dict[str, Any]:
+def hand_in_reply(name: str) -> PackedSubmission:
     """Return the submission for an assignment, with what it holds."""
     submission = hand_in(working_folder(), name)
     return {
         "archive": base64.b64encode(submission.archive).decode(),
         "name": submission.file_name,
-        "items": [status._asdict() for status in submission.items],
+        "items": [{"title": item.title, "state": item.state, "detail": item.detail} for item in submission.items],
         "notes": submission.notes,
     }
 
 
-def original_reply(name: str) -> dict[str, Any]:
+def original_reply(name: str) -> NotebookCells | ErrorStatus:
     """Return the cells that a learner first gets at the path *name* of their working folder."""
     original = original_notebooks().get(name)
     if original is None:
@@ -97,17 +105,17 @@ def original_reply(name: str) -> dict[str, Any]:
     return {"cells": json.loads(content_without_outputs(original))["cells"]}
 
 
-def update_reply(name: str) -> dict[str, Any]:
+def update_reply(name: str) -> UpdatedCells | ErrorStatus:
     """Return the cells of a corrected notebook, and the name under which the learner's edits are kept."""
     reply = original_reply(name)
     return reply if "error" in reply else {**reply, "kept": keep_edited_copy(working_folder() / name)}
 
 
-REPLIES: Mapping[str, Callable[..., dict[str, Any]]] = {
-    "download": download_reply,
-    "restore": restore_reply,
-    "open": open_reply,
-    "hand_in": hand_in_reply,
-    "original": original_reply,
-    "update": update_reply,
+REPLIES: TransferRequests = {
+    "download": lambda request: download_reply(**request),
+    "restore": lambda request: restore_reply(**request),
+    "open": lambda request: open_reply(**request),
+    "hand_in": lambda request: hand_in_reply(**request),
+    "original": lambda request: original_reply(**request),
+    "update": lambda request: update_reply(**request),
 }

@@ -26,6 +26,7 @@ from k8scourse.course.tasks.variants import (
 from k8scourse.host.build import build_id
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.yaml import read_documents
+from k8scourse.messages.task import IncidentReport
 from k8scourse.scenario.model import LocatedValue, Path, ScenarioFile
 from k8scourse.shop.packages import MANIFEST_FOLDER, SOURCE_FOLDER
 
@@ -176,7 +177,7 @@ class TaskInstance:
     """The commands with which the terminal opens."""
     image_tag: str = ""
     """The name and tag that the Build button gives an image, if the goals need a particular one."""
-    reports: tuple[Mapping[str, str], ...] = ()
+    reports: tuple[IncidentReport, ...] = ()
     """What people have noticed in an incident: who it is `from`, and their `text`."""
     test_pods: tuple[tuple[str, str], ...] = ()
     """The name and namespace of each Pod that only serves an exam's tests. The goals get it back as it was."""
@@ -428,7 +429,7 @@ def _instance(task: Task, seed: str) -> TaskInstance:
         goals=goals,
         files=raw.get("files", {}),
         image_tag=raw.get("image_tag", ""),
-        reports=tuple({key: str(report[key]) for key in ("from", "text")} for report in raw.get("reports", ())),
+        reports=tuple({"from": str(report["from"]), "text": str(report["text"])} for report in raw.get("reports", ())),
         test_pods=tuple((str(pod["name"]), str(pod.get("namespace", "default"))) for pod in raw.get("test_pods", ())),
         opening=tuple(raw.get("opening", ())),
         starter=starter if isinstance(starter, dict) else {task.parts[0].name: starter},

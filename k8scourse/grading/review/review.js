@@ -1,7 +1,12 @@
 // Keyboard control and the replay. The server renders everything, and escapes all text of learners.
 
-const select = (selector) => document.querySelector(selector);
-const selectAll = (selector) => [...document.querySelectorAll(selector)];
+/**
+ * Returns the first match. Only a caller that looks for an optional part of the page needs to test it.
+ * @param {string} selector
+ */
+const select = (selector) => selectAll(selector)[0];
+/** @param {string} selector */
+const selectAll = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
 
 /** The picture of the cluster follows JupyterLab's attribute for a dark theme. */
 function followTheme() {
@@ -11,7 +16,10 @@ function followTheme() {
   apply();
 }
 
-/** Letters are shortcuts, except where they are text. Number fields take no letters. */
+/**
+ * Letters are shortcuts, except where they are text. Number fields take no letters.
+ * @param {Record<string, (() => void) | null>} actions
+ */
 function handleShortcuts(actions) {
   document.addEventListener("keydown", (event) => {
     const target = /** @type {HTMLElement} */ (event.target);
@@ -20,7 +28,7 @@ function handleShortcuts(actions) {
     const control = select(`[data-key="${CSS.escape(event.key)}"]`);
     if (!control && !actions[event.key]) return;
     event.preventDefault();
-    if (!control) actions[event.key]();
+    if (!control) actions[event.key]?.();
     else if (control.matches("input, textarea")) control.focus();
     else control.click();
   });
@@ -29,22 +37,25 @@ function handleShortcuts(actions) {
 function showProgressWhileGrading() {
   for (const progress of selectAll("form progress")) {
     const form = progress.closest("form");
-    form.addEventListener("submit", () => {
+    form?.addEventListener("submit", () => {
       progress.hidden = false;
-      form.querySelector("button").disabled = true;
+      form.querySelector("button")?.toggleAttribute("disabled", true);
     });
   }
 }
 
 // Overview
 
+/** @param {HTMLTableElement} table */
 function setUpTable(table) {
   const rows = [...table.tBodies[0].rows];
-  const search = select("input[type=search]");
+  const search = /** @type {HTMLInputElement} */ (select("input[type=search]"));
+  /** @param {string} text */
   const plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
   const visible = () => rows.filter((row) => !row.hidden);
   /** @type {HTMLAnchorElement | null} */
   let current = null;
+  /** @param {HTMLAnchorElement | null} link */
   const makeTabStop = (link) => {
     if (!link) return;
     if (current) current.tabIndex = -1;
@@ -53,7 +64,7 @@ function setUpTable(table) {
   };
   for (const link of table.querySelectorAll("a")) link.tabIndex = -1;
   makeTabStop(table.querySelector("a"));
-  table.addEventListener("focusin", (event) => makeTabStop(event.target));
+  table.addEventListener("focusin", (event) => makeTabStop(/** @type {HTMLAnchorElement} */ (event.target)));
 
   search.addEventListener("input", () => {
     for (const row of rows) row.hidden = !plain(row.cells[0].textContent).includes(plain(search.value.trim()));
@@ -67,7 +78,7 @@ function setUpTable(table) {
       current?.focus();
     } else if (move && current && event.target === current && !event.altKey && !event.metaKey) {
       event.preventDefault();
-      const row = /** @type {HTMLElement} */ (current.closest("tr"));
+      const row = /** @type {HTMLTableRowElement} */ (current.closest("tr"));
       const column = [...row.querySelectorAll("a")].indexOf(current) + move[1];
       visible()[visible().indexOf(row) + move[0]]?.querySelectorAll("a")[column]?.focus();
     }
@@ -76,8 +87,10 @@ function setUpTable(table) {
 
 // Grade
 
+/** @param {HTMLFormElement} form */
 function setUpForm(form) {
-  const points = [...form.querySelectorAll("input[data-full]")];
+  const points = /** @type {HTMLInputElement[]} */ ([...form.querySelectorAll("input[data-full]")]);
+  /** @param {HTMLInputElement} field */
   const focus = (field) => {
     field.focus();
     field.select();
@@ -92,7 +105,8 @@ function setUpForm(form) {
   });
   addEventListener("beforeunload", (event) => isEdited && !isSent && event.preventDefault());
   form.addEventListener("keydown", (event) => {
-    const following = points.includes(event.target) && points[points.indexOf(event.target) + 1];
+    const target = /** @type {HTMLInputElement} */ (event.target);
+    const following = points.includes(target) && points[points.indexOf(target) + 1];
     if (event.key === "Escape") focus(points[0]);
     if (event.key !== "Enter") return;
     if (event.ctrlKey || event.metaKey) {
@@ -100,27 +114,30 @@ function setUpForm(form) {
       form.requestSubmit();
     } else if (following) {
       event.preventDefault();
-      if (event.target.reportValidity()) focus(following);
+      if (target.reportValidity()) focus(following);
     }
   });
   focus(points[0]);
   return () => {
-    for (const field of points) field.value = field.dataset.full;
+    for (const field of points) field.value = field.dataset.full ?? "";
     isEdited = true;
-    focus(points.at(-1));
+    focus(points[points.length - 1]);
   };
 }
 
 // Replay
 
+/** @param {HTMLElement} replay */
 function setUpReplay(replay) {
-  const slider = replay.querySelector("input");
-  const label = replay.querySelector("output");
+  const slider = /** @type {HTMLInputElement} */ (replay.querySelector("input"));
+  const label = select("#replay output");
   const tabs = selectAll("[data-tab]");
   let requests = 0;
 
+  /** @param {string} step */
   async function load(step) {
     const request = ++requests;
+    /** @type {{error: string} | {error?: undefined, step: number, last: number, html: string}} */
     let reply;
     try {
       reply = await (await fetch(`${replay.dataset.source}&step=${step}`)).json();
@@ -129,14 +146,15 @@ function setUpReplay(replay) {
     }
     if (request !== requests) return;
     label.textContent = reply.error ?? (reply.step ? `Step ${reply.step} of ${reply.last}` : "Starting state");
-    if (reply.error) return;
-    slider.max = reply.last;
-    slider.value = reply.step;
+    if (reply.error !== undefined) return;
+    slider.max = String(reply.last);
+    slider.value = String(reply.step);
     select("#step").innerHTML = reply.html;
     const terminal = select("#step .terminal");
-    terminal.scrollTop = terminal.querySelector("mark").offsetTop - terminal.clientHeight / 3;
+    terminal.scrollTop = select("#step .terminal mark").offsetTop - terminal.clientHeight / 3;
   }
 
+  /** @param {string | undefined} name */
   function show(name) {
     for (const tab of tabs) {
       tab.setAttribute("aria-pressed", String(tab.dataset.tab === name));
@@ -160,8 +178,8 @@ function setUpReplay(replay) {
 
 followTheme();
 showProgressWhileGrading();
-if (select(".grid table")) setUpTable(select(".grid table"));
+if (select(".grid table")) setUpTable(/** @type {HTMLTableElement} */ (select(".grid table")));
 handleShortcuts({
-  f: select("#grade") && setUpForm(select("#grade")),
+  f: select("#grade") && setUpForm(/** @type {HTMLFormElement} */ (select("#grade"))),
   r: select("#replay") && setUpReplay(select("#replay")),
 });

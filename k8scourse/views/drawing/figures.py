@@ -12,7 +12,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from html import escape
 from textwrap import wrap
-from typing import Literal
+from typing import Literal, TypedDict
 
 from k8scourse.views.drawing.markup import Child, Html, element
 
@@ -56,6 +56,38 @@ class ChartEvent:
     lines: Sequence[str]
 
 
+class TimeChartSpec(TypedDict):
+    """What the page gets of `time_chart`."""
+
+    panels: Sequence[Panel]
+    extent: tuple[float, float]
+    bands: Sequence[Band]
+    events: Sequence[ChartEvent]
+    focus: tuple[float, float] | None
+
+
+class Bar(TypedDict):
+    """A value, and its formatted text."""
+
+    name: str
+    value: float
+    text: str
+
+
+class BarChartSpec(TypedDict):
+    """What the page gets of `bar_chart`."""
+
+    label: str
+    bars: Sequence[Bar]
+
+
+class GraphSpec(TypedDict):
+    """What the page gets of a `Graph`."""
+
+    label: str
+    dot: str
+
+
 def bands(name: str, color: str, states: Iterable[tuple[float, bool]], end: float) -> list[Band]:
     """Return a band for each period in which the (time, state) samples are true."""
     result: list[Band] = []
@@ -79,16 +111,18 @@ def time_chart(
     focus: tuple[float, float] | None = None,
 ) -> Html:
     """Return panels on one time axis, initially zoomed to *focus*."""
-    return _figure("charts", alternative, panels=panels, extent=extent, bands=shaded, events=events, focus=focus)
+    return _figure(
+        "charts", alternative, TimeChartSpec(panels=panels, extent=extent, bands=shaded, events=events, focus=focus)
+    )
 
 
 def bar_chart(label: str, bars: Iterable[tuple[str, float, str]], alternative: Child = None) -> Html:
     """Return a chart of (name, value, formatted value) bars, or nothing if there are none."""
-    rows = [{"name": name, "value": value, "text": text} for name, value, text in bars]
-    return _figure("charts", alternative, label=label, bars=rows) if rows else Html()
+    rows: list[Bar] = [{"name": name, "value": value, "text": text} for name, value, text in bars]
+    return _figure("charts", alternative, BarChartSpec(label=label, bars=rows)) if rows else Html()
 
 
-def _figure(library: str, alternative: Child, **spec: object) -> Html:
+def _figure(library: str, alternative: Child, spec: TimeChartSpec | BarChartSpec | GraphSpec) -> Html:
     encoded = json.dumps(spec, default=vars, separators=(",", ":"))
     return element("div", alternative, data_figure=library, data_spec=encoded)
 
@@ -144,7 +178,7 @@ class Graph:
         """Return the graph as a figure, or only *alternative* if it is empty."""
         if not self.nodes:
             return element("div", alternative)
-        return _figure("graphs", alternative, label=self.label, dot=self.to_dot())
+        return _figure("graphs", alternative, GraphSpec(label=self.label, dot=self.to_dot()))
 
 
 def _label(*parts: tuple[str, float]) -> str:

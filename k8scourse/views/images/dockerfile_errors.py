@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 
-from k8scourse.analysis.manifests.dry_run import Diagnostic, diagnostic
+from k8scourse.analysis.manifests.dry_run import diagnostic
 from k8scourse.kube.images.builder.errors import BuildError
 from k8scourse.kube.images.builder.instruction_parser import read_instruction
 from k8scourse.kube.images.builder.parser import parse
+from k8scourse.messages.editor import Diagnostic
 
 _QUOTED = re.compile(r"""(?<!\w)["']([^"']+)["']""")  # The apostrophe in "can't" opens no quotation.
 

@@ -5,8 +5,7 @@ Source: docs.docker.com/reference/dockerfile
 
 from __future__ import annotations
 
-from typing import Any
-
+from k8scourse.messages.editor import CompletionOption
 from k8scourse.views.drawing.markup import element, prose
 
 _DESCRIPTIONS = {
@@ -31,7 +30,7 @@ _DESCRIPTIONS = {
 }
 
 
-def instruction_completions(text: str, line: int, column: int) -> list[dict[str, Any]]:
+def instruction_completions(text: str, line: int, column: int) -> list[CompletionOption]:
     """Return instruction completions in the format of `fields.completions`, for the first word of a line only."""
     before = _row(text, line)[: column - 1]
     if (before.strip() and not before.strip().isalpha()) or before != before.rstrip():

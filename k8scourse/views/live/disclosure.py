@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, TypeVar
 
+from k8scourse.messages.picture import Traffic
 from k8scourse.views.live.diagram import Arrow, Box, Dots, Line, Members, Row, Tags
 from k8scourse.views.live.placed import Part, Wire
 from k8scourse.views.live.scene import ASSUMED, BUDGET, Caption, Card, Scene, actor_key
@@ -53,7 +54,7 @@ class Disclosure:
         """Return the part of a caption that may be told, if any."""
         return caption
 
-    def traffic(self, traffic: dict[str, Any]) -> dict[str, Any]:
+    def traffic(self, traffic: Traffic) -> Traffic:
         """Return what may be shown of the visitors' requests."""
         return traffic
 
@@ -92,8 +93,8 @@ class SymptomsOnly(Disclosure):
         is_telling = isinstance(caption, Event) and caption.key.startswith(_TELLING_KEYS)
         return None if caption.is_finding or is_telling else caption._replace(cause="")
 
-    def traffic(self, traffic: dict[str, Any]) -> dict[str, Any]:
-        return traffic | {"trouble": {}, "blame": ""}
+    def traffic(self, traffic: Traffic) -> Traffic:
+        return {**traffic, "trouble": {}, "blame": ""}
 
     def explanation(self, explain: Callable[[], Explanation]) -> Explanation:
         return _NO_DETAILS, ()

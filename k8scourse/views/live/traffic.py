@@ -7,13 +7,14 @@ from dataclasses import dataclass
 from http import HTTPStatus
 from itertools import pairwise
 from math import gcd
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from k8scourse.analysis.reasons.links import gist
 from k8scourse.analysis.reasons.words import capitalized, with_causes
 from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.networking import request_trace
+from k8scourse.messages.picture import Traffic
 from k8scourse.views.live.damage import orders_fail
 from k8scourse.views.live.scene import ROUTES, Objects, pod_state, short_name
 from k8scourse.views.live.wording import event_for
@@ -50,7 +51,7 @@ class Audience:
     _latest: tuple[int, list[Visit]] | None = None
     """The time and the requests of the last result. A command at the same time starts from them."""
 
-    def at(self, cluster: BaseCluster, objects: Objects, time: int, *, is_result: bool = True) -> dict[str, Any] | None:
+    def at(self, cluster: BaseCluster, objects: Objects, time: int, *, is_result: bool = True) -> Traffic | None:
         """Return some requests, the page of one, and the counts so far, or None if the cluster has no visitors.
 
         *time* is in nanoseconds. Requests see only the result of all steps at that moment. Until then, which
@@ -68,7 +69,6 @@ class Audience:
         traffic = _results(visitors, visits, objects, time)
         traffic["requests"] = [{"path": visit.path, "answered": visit.is_answered} for visit in moving]
         traffic["trouble"] = _trouble(visits, objects, "plain" in self.fields)
-        traffic["share"], traffic["blame"] = _share(visits)
         # An order can be traced only in the present, so the frames on the way there keep the previous result.
         if "orders" in self.fields and time == cluster.now:
             self._orders_fail = orders_fail(cluster)
@@ -87,12 +87,13 @@ class Audience:
         return cluster.view.visits(time) if is_page and not has_server else visits
 
 
-def _results(visitors: Visitors, visits: list[Visit], objects: Objects, time: int) -> dict[str, Any]:
+def _results(visitors: Visitors, visits: list[Visit], objects: Objects, time: int) -> Traffic:
     # One failure among many successes is what a learner needs to notice. Otherwise, it is the newest Pod's page.
     shown = max(visits, key=lambda visit: (not visit.is_answered, _novelty(visit, objects)), default=None)
     answered, failed = visitors.counts(time)
     seconds = (answered + failed) // visitors.config.rate
     bar_seconds = next((length for length in _BAR_SECONDS if length * MAX_BARS >= seconds), _BAR_SECONDS[-1])
+    share, blame = _share(visits)
     return {
         "url": visitors.config.url,
         "entrances": shown.path[:1] if shown else (),
@@ -104,13 +105,17 @@ def _results(visitors: Visitors, visits: list[Visit], objects: Objects, time: in
         "assumed": visitors.assumed_count(time),
         "bars": _bars(visitors, time, bar_seconds * SECOND),
         "bar_seconds": bar_seconds,
+        "requests": [],
+        "trouble": {},
+        "share": share,
+        "blame": blame,
     }
 
 
-def _as_strangers(traffic: dict[str, Any]) -> dict[str, Any]:
+def _as_strangers(traffic: Traffic) -> Traffic:
     """Return the traffic of visitors who should get no page, so that each one that they get counts as damage."""
     share = traffic["share"] if traffic["error"] else "Strangers see this"
-    return traffic | {"is_unwanted": True, "share": share, "bars": [1 - failed for failed in traffic["bars"]]}
+    return {**traffic, "is_unwanted": True, "share": share, "bars": [1 - failed for failed in traffic["bars"]]}
 
 
 def _reaches_ready_pod(visit: Visit, objects: Objects) -> bool:

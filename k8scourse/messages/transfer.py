@@ -1,0 +1,97 @@
+"""Moves work into and out of the working folder. Files are in base64."""
+
+from collections.abc import Callable, Sequence
+from typing import Literal, NotRequired, TypedDict
+
+from k8scourse.messages.common import ErrorStatus
+
+
+class DownloadRequest(TypedDict):
+    """The files that a browser has `stored`, by path, and the path and the text of each `unsaved` edit."""
+
+    stored: NotRequired[dict[str, str]]
+    unsaved: NotRequired[Sequence[tuple[str, str]]]
+
+
+class PackedWork(TypedDict):
+    """A ZIP file, and what the learner should know about it."""
+
+    archive: str
+    notes: Sequence[str]
+
+
+class RestoreRequest(TypedDict):
+    """An archive, and the files that a browser has `stored`, by path."""
+
+    encoded: str
+    stored: NotRequired[dict[str, str]]
+
+
+class WrittenFiles(TypedDict):
+    """The paths that have changed."""
+
+    written: Sequence[str]
+    notes: Sequence[str]
+
+
+class RestoredWork(WrittenFiles):
+    """Also has the files that a browser must store."""
+
+    files: dict[str, str]
+
+
+class AssignmentRequest(TypedDict):
+    """An assignment file, and the learner's ID."""
+
+    encoded: str
+    learner: str
+
+
+class OpenedAssignment(WrittenFiles):
+    """Also says where the assignment is."""
+
+    folder: str
+
+
+class NameRequest(TypedDict):
+    """Names an assignment, a notebook or an experiment."""
+
+    name: str
+
+
+class SubmittedItem(TypedDict):
+    """What a submission holds for one task or question."""
+
+    title: str
+    state: Literal["done", "started", "empty"]
+    detail: str
+
+
+class PackedSubmission(PackedWork):
+    """The file to hand in."""
+
+    name: str
+    items: Sequence[SubmittedItem]
+
+
+class NotebookCells(TypedDict):
+    """Cells in the notebook file format."""
+
+    cells: Sequence[dict[str, object]]
+
+
+class UpdatedCells(NotebookCells):
+    """Also has the name under which the learner's edits are kept, or ""."""
+
+    kept: str
+
+
+class TransferRequests(TypedDict):
+    """The actions of a `transfer` request."""
+
+    download: Callable[[DownloadRequest], PackedWork]
+    restore: Callable[[RestoreRequest], RestoredWork | ErrorStatus]
+    open: Callable[[AssignmentRequest], OpenedAssignment | ErrorStatus]
+    hand_in: Callable[[NameRequest], PackedSubmission]
+    original: Callable[[NameRequest], NotebookCells | ErrorStatus]
+    update: Callable[[NameRequest], UpdatedCells | ErrorStatus]
