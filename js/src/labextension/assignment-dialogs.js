@@ -16,10 +16,11 @@ const closing = (dialog) => new Promise((resolve) => dialog.addEventListener("cl
 
 /**
  * Asks for the learner's ID until `open` accepts it.
+ * @template {OpenedAssignment} Opened
  * @param {string} fileName
  * @param {string | undefined} suggestion
- * @param {(id: string) => Promise<OpenedAssignment>} open
- * @returns {Promise<OpenedAssignment | undefined>} The result of `open`, or undefined if the learner cancels.
+ * @param {(id: string) => Promise<Opened>} open
+ * @returns {Promise<Opened | undefined>} The result of `open`, or undefined if the learner cancels.
  */
 export function askForId(fileName, suggestion, open) {
   const input = element("input", { value: suggestion, required: true, autocapitalize: "none", spellcheck: false });

@@ -17,7 +17,7 @@ import { Runner } from "./runner.js";
 import { locate, RESEND_MS } from "./save-status.js";
 import { Saver } from "./saver.js";
 import { isIndependent, isOnly, isSetup, magicLine, sourceOf, taskId, taskOf } from "./sources.js";
-import { watchDownload } from "./static-site.js";
+import { isStaticSite, watchDownload } from "./static-site.js";
 
 /** @import {NotebookPanel} from "@jupyterlab/notebook" */
 /** @import {Kernel} from "@jupyterlab/services" */
@@ -58,8 +58,8 @@ export class Lesson {
   #editTimer;
   /** What waits for a kernel. @type {((protocol: import("./protocol.js").Protocol) => void)[]} */
   #waiting = [];
-  /** What waits only while a kernel is starting. @type {((value?: undefined) => void)[]} */
-  #afterStart = [];
+  /** Whether the kernel has yet to answer the requests with which the lesson opens. */
+  #isOpening = false;
 
   /**
    * @param {NotebookPanel} panel
@@ -293,22 +293,18 @@ export class Lesson {
   /** Starts to wait for a kernel, or goes on waiting after a sign of progress. */
   #expectKernel() {
     clearTimeout(this.#startTimer);
-    this.#startTimer = setTimeout(() => {
-      this.#endStart();
-      this.#setInterruption("slow");
-    }, SLOW_MS);
+    this.#startTimer = setTimeout(() => this.#setInterruption("slow"), SLOW_MS);
     this.#setInterruption(undefined);
   }
 
-  #endStart() {
-    clearTimeout(this.#startTimer);
-    this.#startTimer = undefined;
-    for (const resolve of this.#afterStart.splice(0)) resolve();
-  }
-
-  /** Waits until a kernel that is starting is ready, has failed or has become slow, or until the lesson is closed. */
-  async waitForStart() {
-    while (this.#startTimer) await new Promise((resolve) => this.#afterStart.push(resolve));
+  /** Whether a kernel is on its way, however slowly, or is still opening the lesson. */
+  get isStarting() {
+    const isSlow = this.#interruption === "slow";
+    if (this.protocol) return this.#isOpening && !isSlow;
+    if (!this.#startTimer) return false;
+    // A server's kernel can outlive the page, and be stuck in a cell from before the reload.
+    const status = this.panel.sessionContext.session?.kernel?.status ?? "starting";
+    return !isSlow || isStaticSite() || status.endsWith("starting");
   }
 
   /** @param {{bytes: number, hasFailed: boolean}} report */
@@ -327,7 +323,8 @@ export class Lesson {
   }
 
   #dropKernel() {
-    this.#endStart();
+    clearTimeout(this.#startTimer);
+    this.#startTimer = undefined;
     const { protocol } = this;
     this.protocol = null;
     protocol?.close();
@@ -349,8 +346,16 @@ export class Lesson {
     this.#presenter.showCards(protocol);
     void this.#presenter.experiment.connect(protocol);
     if (task) for (const dock of [task, cluster]) void dock?.connect(protocol);
+    void this.#followOpening(protocol);
     for (const resolve of this.#waiting.splice(0)) resolve(protocol);
     this.#host.showDocks();
+  }
+
+  /** @param {Protocol} protocol */
+  async #followOpening(protocol) {
+    this.#isOpening = true;
+    await protocol.ask("follow").catch(() => {}); // It is answered after all earlier requests.
+    if (this.protocol === protocol) this.#isOpening = false;
   }
 
   /**
@@ -455,7 +460,7 @@ export class Lesson {
   }
 
   /**
-   * Replaces all cells, and starts again with a new cluster. `waitForStart` waits for its kernel.
+   * Replaces all cells, and starts again with a new cluster.
    * @param {NotebookCells["cells"]} cells
    */
   async reset(cells) {

@@ -262,6 +262,12 @@ export class Navigator {
     return this.#opening.add(() => this.#open(path, place)).catch((error) => console.warn(error));
   }
 
+  /** Waits until the notebook that is being opened or restored, if any, is among the `lessons`. */
+  async whenOpened() {
+    const panel = this.#notebooks.currentWidget;
+    if (panel && (await hasLoaded(panel))) this.adopt(panel);
+  }
+
   showTopics() {
     const start = this.#course.outline?.start;
     return start && this.open(start.path, { fragment: TOPICS_FRAGMENT });

@@ -6,6 +6,7 @@ import { button, mainButton } from "./elements.js";
 import { withNewKernel } from "./kernel.js";
 import { REPORT_FILE, reportBody, reportHead } from "./report-text.js";
 import { isStaticSite } from "./static-site.js";
+import { waitWhile } from "./waiting.js";
 
 /** @import {Protocol} from "./protocol.js" */
 
@@ -34,11 +35,13 @@ export async function reportProblem(services, course, { currentLesson: lesson, c
     return;
   }
   contents.append(element("li", {}, "Whether the simulator runs."));
+  status.textContent = "Collecting your log…";
+  await waitWhile(() => lesson.isStarting && status.isConnected); // A second Python would slow the first one down.
+  if (!status.isConnected) return;
   const { protocol, reportRequest } = lesson;
   /** @param {Protocol} kernel */
   const ask = (kernel) => kernel.ask("report", reportRequest);
   const askOwnKernel = protocol ? () => lesson.sendEdits().then(() => ask(protocol)) : undefined;
-  status.textContent = "Collecting your log…";
   try {
     const body = await reportBody(askOwnKernel, () => withNewKernel(services, course.root, ask));
     text.append(body.text);

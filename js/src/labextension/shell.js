@@ -13,6 +13,7 @@ import { Course } from "./course.js";
 import { CourseView } from "./course-view.js";
 import { cyclePanes, forwardSave, redirectTyping } from "./keyboard.js";
 import { DockLayout } from "./layout.js";
+import { LessonCopies } from "./lesson-copies.js";
 import { recall, remember } from "./memory.js";
 import { Navigator, TOPICS_FRAGMENT } from "./navigator.js";
 import { InterruptionNotice } from "./notice.js";
@@ -31,6 +32,7 @@ import {
 } from "./static-site.js";
 import styles from "./styles/index.css";
 import { Transfer } from "./transfer.js";
+import { WorkFolder } from "./work-folder.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
 /** @import {CommandRegistry} from "@lumino/commands" */
@@ -92,8 +94,9 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
   await app.serviceManager.ready;
   await Promise.all([course.load(), app.restored]);
   if (course.outline) {
-    const transfer = new Transfer(app, course, navigator);
-    addCommands(app, course, navigator, transfer);
+    const workFolder = new WorkFolder(app.serviceManager, course, navigator);
+    const transfer = new Transfer(app, course, navigator, workFolder);
+    addCommands(app, course, navigator, transfer, new LessonCopies(course, navigator, workFolder));
     addCourseBar(app, shell, course, navigator, layout);
     const panel = new CoursePanel(course, navigator, app.commands);
     Widget.attach(panel, document.body);
@@ -159,8 +162,9 @@ function addCourseBar({ commands }, shell, course, navigator, layout) {
  * @param {Course} course
  * @param {Navigator} navigator
  * @param {Transfer} transfer
+ * @param {LessonCopies} copies
  */
-function addCommands(app, course, navigator, transfer) {
+function addCommands(app, course, navigator, transfer, copies) {
   const { commands } = app;
   commands.addCommand(COMMANDS.resume, { label: "Continue the course", execute: () => navigator.resume() });
   commands.addCommand(COMMANDS.download, { label: "Download my work", execute: () => transfer.download() });
@@ -174,7 +178,7 @@ function addCommands(app, course, navigator, transfer) {
   commands.addCommand(COMMANDS.reset, {
     label: "Reset this lesson",
     isEnabled: () => navigator.currentLesson?.canReset ?? false,
-    execute: () => navigator.currentLesson && transfer.reset(navigator.currentLesson),
+    execute: () => navigator.currentLesson && copies.reset(navigator.currentLesson),
   });
   commands.addCommand(COMMANDS.report, {
     label: "Report a problem",

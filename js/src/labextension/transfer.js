@@ -1,315 +1,196 @@
-import { Dialog, Notification, showDialog, showErrorMessage } from "@jupyterlab/apputils";
+import { Dialog, showDialog, showErrorMessage } from "@jupyterlab/apputils";
 import { PathExt } from "@jupyterlab/coreutils";
 import { Widget } from "@lumino/widgets";
 import { element } from "../dom.js";
 import { saveFile } from "../download.js";
 import { pageEdits } from "../edits.js";
 import { messageOf } from "../errors.js";
-import { Queue } from "../queue.js";
+import { announce } from "./announce.js";
 import { askForId, confirmHandIn } from "./assignment-dialogs.js";
 import { BrowserFiles, toBase64 } from "./browser-files.js";
-import { withNewKernel } from "./kernel.js";
 import { locate } from "./save-status.js";
 import { isStaticSite } from "./static-site.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
-/** @import {DownloadRequest, RestoreRequest, TransferRequests, WrittenFiles} from "../messages.js" */
+/** @import {DownloadRequest, RestoreRequest, TransferRequests} from "../messages.js" */
 /** @import {Assignment} from "./assignment.js" */
 /** @import {Course} from "./course.js" */
-/** @import {Step} from "./files.js" */
-/** @import {Lesson} from "./lesson.js" */
 /** @import {Navigator} from "./navigator.js" */
-/** @import {Protocol, TransferResult} from "./protocol.js" */
+/** @import {Try, WorkFolder} from "./work-folder.js" */
 
 /** The file is sent to the kernel as base64, and Jupyter Server limits a message to 10 MiB. */
 const MAX_UPLOAD_BYTES = 7 * 1024 * 1024;
-const VERSION_KEY = "k8scourse_version";
 
 /** Moves assignments and work between the working folder and one file. The kernel does the packing and merging. */
 export class Transfer {
   #app;
   #course;
   #navigator;
+  #folder;
   #browserFiles;
-  #checked = new WeakSet();
-  /** Each lesson's transfers. @type {WeakMap<object, Queue>} */
-  #queues = new WeakMap();
 
   /**
    * @param {JupyterFrontEnd} app
    * @param {Course} course
    * @param {Navigator} navigator
+   * @param {WorkFolder} folder
    */
-  constructor(app, course, navigator) {
+  constructor(app, course, navigator, folder) {
     this.#app = app;
     this.#course = course;
     this.#navigator = navigator;
+    this.#folder = folder;
     if (isStaticSite()) this.#browserFiles = new BrowserFiles(app.serviceManager.contents);
-    navigator.rearranged.connect(() => {
-      const lesson = navigator.currentLesson;
-      if (!lesson || this.#checked.has(lesson)) return;
-      const isInCourse = course.pageAt(lesson.path);
-      if (isInCourse && !lesson.protocol) return;
-      this.#checked.add(lesson);
-      if (isInCourse) void this.#inTurn(() => this.#update(lesson));
-      else if (lesson.panel.context.model.getMetadata(VERSION_KEY)) this.#leadOn(lesson);
-    });
   }
 
   async download() {
-    /** @returns {Promise<DownloadRequest>} */
-    const collect = async () => ({
-      stored: await this.#browserFiles?.read(),
-      unsaved: unsavedEdits().map(({ path, text }) => [path, text]),
-    });
-    const request = () => this.#pack("download", collect);
-    const reply = await announce("Collecting your work…", "Your work was not downloaded", request);
+    let busyNote = "";
+    const request = () =>
+      this.#folder.ask("download", async ({ busyLessons }) => {
+        busyNote = busyLessons.map(stillRunning).join(" ");
+        const stored = await this.#browserFiles?.read();
+        return /** @satisfies {DownloadRequest} */ ({ stored, unsaved: unsavedTexts() });
+      });
+    const reply = await this.#run("Collecting your work…", "Your work was not downloaded", request);
     if (!reply) return;
     saveFile(`k8scourse-work-${new Date().toISOString().slice(0, 10)}.zip`, reply.archive);
-    const { error } = this.#navigator.saveStatus;
-    const notes = error ? [...reply.notes, `Your latest commands may be missing. ${error}`] : reply.notes;
+    const problem = this.#navigator.saveStatus.error || busyNote;
+    const notes = problem ? [...reply.notes, `Your latest commands may be missing. ${problem}`] : reply.notes;
     if (notes.length) await report("Your work is downloaded", notes);
   }
 
   restore() {
     chooseFile(".zip", "restore", async (_, encoded) => {
-      const request = () => this.#changeFiles(() => this.#merge(encoded));
-      const reply = await announce("Restoring your work…", "Your work was not restored", request);
-      if (reply) await report("Your work is restored", reply.notes);
+      const files = this.#browserFiles;
+      const request = () => (files ? this.#restoreInBrowser(encoded, files) : this.#write("restore", { encoded }));
+      const reply = await this.#run("Restoring your work…", "Your work was not restored", request);
+      if (reply) await report("Your work is restored", [...reply.notes, ...reply.warnings]);
     });
   }
 
-  /** @param {string} encoded */
-  async #merge(encoded) {
-    const files = this.#browserFiles;
-    if (!files) return this.#request("restore", () => ({ encoded }));
-    const { node } = this.#app.shell;
-    try {
-      /** @type {Record<string, string>} */
-      let stored = {};
-      const reply = await this.#request("restore", async (protocol) => {
-        // This also stops the clocks, whose ticks would change the logs that are being merged.
-        node.inert = true;
-        await protocol.ask("follow");
-        stored = await files.read();
-        return /** @satisfies {RestoreRequest} */ ({ encoded, stored });
-      });
-      const skipped = await files.write(reply.files, stored);
-      const notes = skipped.map((path) => `${path} was in use, and was left out. Restore again from another lesson.`);
-      return { ...reply, notes: [...reply.notes, ...notes] };
-    } finally {
-      node.inert = false;
-    }
-  }
-
   /**
-   * Asks for an assignment file and the learner's ID, and calls `reveal` with the assignment's folder.
-   * @param {(folder: string) => void} reveal
+   * Asks for an assignment file and the learner's ID.
+   * @param {(folder: string) => void} reveal Called with the assignment's folder.
    */
   openAssignment(reveal) {
     // Any name is accepted, because an LMS or a browser may have changed the extension.
     chooseFile("", "open", async (name, encoded) => {
       const known = this.#course.assignments;
       /** @param {string} learner */
-      const request = (learner) => this.#changeFiles(() => this.#request("open", () => ({ encoded, learner })));
+      const request = (learner) => this.#folder.inTurn(() => this.#write("open", { encoded, learner }));
       const reply = await askForId(name, known[0]?.learner, request);
       if (!reply) return;
       const folder = PathExt.join(this.#course.root, reply.folder);
-      if (known.some((assignment) => assignment.folder === folder)) await report("The assignment is open", reply.notes);
+      const wasOpen = known.some((assignment) => assignment.folder === folder);
+      if (wasOpen || reply.warnings.length) await report("The assignment is open", [...reply.notes, ...reply.warnings]);
       reveal(folder);
     });
   }
 
   /** @param {Assignment} assignment */
   async handIn(assignment) {
-    const requireSaved = () => {
-      /** @param {string} notebook */
-      const isHandedIn = (notebook) => assignment.items.some(({ path }) => path === notebook);
+    const paths = new Set(assignment.items.map(({ path }) => path));
+    /** @param {Try} current */
+    const requireSaved = ({ busyLessons }) => {
       if (this.#course.answers.error) throw new Error(this.#course.answers.error);
-      const edit = unsavedEdits().find(({ notebook }) => isHandedIn(notebook));
+      const busy = busyLessons.find(({ path }) => paths.has(path));
+      if (busy) throw new Error(`${stillRunning(busy)} Wait for it or stop it, and try again.`);
+      const edit = unsavedEdits().find(({ notebook }) => paths.has(notebook));
       if (edit) throw new Error(`Your edit of ${edit.path} is not saved yet. Open ${edit.notebook}, and try again.`);
-      const lesson = this.#navigator.lessons.find(({ path, saveError }) => saveError && isHandedIn(path));
+      const lesson = this.#navigator.lessons.find(({ path, saveError }) => saveError && paths.has(path));
       if (lesson) throw new Error(lesson.saveError);
       return { name: PathExt.basename(assignment.folder) };
     };
-    const request = () => this.#pack("hand_in", requireSaved);
-    const reply = await announce("Collecting your answers…", "Your answers were not collected", request);
+    const request = () => this.#folder.ask("hand_in", requireSaved);
+    const reply = await this.#run("Collecting your answers…", "Your answers were not collected", request);
     if (reply) confirmHandIn(assignment, reply, () => saveFile(reply.name, reply.archive));
   }
 
   /**
-   * Makes a request for an archive. It is repeated if the learner leaves the lesson, which ends its kernel.
-   * @template {keyof TransferRequests} Action
+   * Announces a transfer, and runs it in its turn.
+   * @template Result
+   * @param {string} message
+   * @param {string} failure
+   * @param {() => Promise<Result>} transfer
+   */
+  #run(message, failure, transfer) {
+    return announce(message, failure, () => this.#folder.inTurn(transfer));
+  }
+
+  /**
+   * Has a kernel write files, and shows them.
+   * @template {"restore" | "open"} Action
    * @param {Action} action
-   * @param {() => TransferRequests[Action][0] | Promise<TransferRequests[Action][0]>} prepare
-   * @returns {Promise<TransferResult<Action>>}
+   * @param {TransferRequests[Action][0]} request
    */
-  async #pack(action, prepare) {
-    const lesson = this.#navigator.currentLesson;
-    try {
-      return await this.#inTurn(() => this.#request(action, prepare));
-    } catch (error) {
-      if (!lesson?.panel.isDisposed) throw error;
-      return this.#pack(action, prepare);
-    }
+  async #write(action, request) {
+    let tries = 0;
+    const reply = await this.#folder.ask(action, () => {
+      tries++;
+      return request;
+    });
+    // A try that was cut off may have written files that the reply does not list.
+    return { ...reply, warnings: await this.#showFiles(tries === 1 ? reply.written : null) };
   }
 
   /**
-   * Makes a request that writes files, shows them, and returns the reply.
-   * @template {WrittenFiles} Reply
-   * @param {() => Promise<Reply>} request
+   * Has a kernel merge an archive with the browser's files, and stores and shows the result.
+   * @param {string} encoded
+   * @param {BrowserFiles} files
    */
-  #changeFiles(request) {
-    return this.#inTurn(async () => {
-      const reply = await request();
-      await this.#course.reload();
-      for (const lesson of this.#navigator.lessons) {
-        if (reply.written.some((path) => PathExt.join(this.#course.root, path) === lesson.path)) {
-          await lesson.reload();
-        }
-        void lesson.reconnect();
-      }
-      return reply;
-    });
-  }
-
-  /**
-   * Asks for confirmation, and replaces a lesson's cells with those of the installed course.
-   * @param {Lesson} lesson
-   */
-  async reset(lesson) {
-    const { button } = await showDialog({
-      title: "Reset this lesson?",
-      body: "This discards your changes to its cells, and starts a new cluster. Your tasks and files are kept.",
-      buttons: [Dialog.cancelButton(), Dialog.warnButton({ label: "Reset" })],
-      defaultButton: 0,
-    });
-    if (!button.accept) return;
-    const name = PathExt.relative(this.#course.root, lesson.path);
-    const reset = async () => {
-      const { cells } = await this.#request("original", () => ({ name }));
-      await lesson.reset(cells);
+  async #restoreInBrowser(encoded, files) {
+    const { node } = this.#app.shell;
+    /** @type {Record<string, string>} */
+    let stored = {};
+    /** @param {Try} current */
+    const prepare = async ({ protocol }) => {
+      // This also stops the clocks, whose ticks would change the logs that are being merged.
+      node.inert = true;
+      await protocol.ask("follow");
+      stored = await files.read();
+      return /** @satisfies {RestoreRequest} */ ({ encoded, stored });
     };
-    await announce("Resetting the lesson…", "The lesson was not reset", () => this.#inTurn(reset), lesson.panel);
+    const merge = async () => {
+      const reply = await this.#folder.ask("restore", prepare);
+      return { reply, skipped: await files.write(reply.files, stored) };
+    };
+    const { reply, skipped } = await merge().finally(() => (node.inert = false));
+    const warnings = skipped.map((path) => `${path} was in use, and was left out. Restore again from another lesson.`);
+    return { ...reply, warnings: [...warnings, ...(await this.#showFiles(reply.written))] };
   }
 
   /**
-   * Replaces a lesson or exercise that has been corrected since it was copied. A copy with edits is kept beside it.
-   * @param {Lesson} lesson
-   * @returns {Promise<void>}
+   * Draws the menu and the lessons from their files again. Those are written, so a failure only returns a warning.
+   * @param {string[] | null} written The paths that have changed, or null if any may have.
    */
-  async #update(lesson) {
-    const { panel } = lesson;
-    if (panel.isDisposed) return;
-    const name = PathExt.relative(this.#course.root, lesson.path);
-    const version = this.#course.outline?.versions?.[name];
-    if (!version || version === panel.context.model.getMetadata(VERSION_KEY)) return;
-    const request = () => this.#request("update", () => ({ name }));
-    const text = () => panel.context.model.sharedModel.cells.map(({ source }) => source).join("\n");
-    const before = text();
-    const reply = await announce("Updating the page…", "The page was not updated", request, panel);
-    if (!reply || panel.isDisposed) return;
-    if (text() !== before) return this.#update(lesson); // The kept copy lacks what was typed in the meantime.
-    panel.context.model.setMetadata(VERSION_KEY, version);
-    const notes = [
-      "This page was updated.",
-      reply.kept && `Your earlier copy is ${reply.kept}.`,
-      !this.#course.replacedTasks.length && "Your tasks are kept.",
-    ];
-    Notification.info(notes.filter(Boolean).join(" "), { autoClose: 15000 });
-    await lesson.reset(reply.cells);
-  }
-
-  /**
-   * Offers the way from a copy of a lesson that the course no longer has under this name, to where its work now is.
-   * @param {Lesson} lesson
-   */
-  #leadOn(lesson) {
-    const course = this.#course;
-    /** @param {Step} step */
-    const hasWork = ({ tasks }) => tasks.some((task) => course.isStarted(task) && lesson.hasTask(task));
-    const step = course.steps.find(hasWork) ?? course.renumbered(lesson.path) ?? course.nextStep(lesson.path);
-    const actions = step ? [{ label: `Open: ${step.title}`, callback: () => this.#navigator.moveOn(step.path) }] : [];
-    const message = `${PathExt.basename(lesson.path)} is a copy that is not part of the present course.`;
-    const notification = Notification.info(message, { actions, autoClose: false });
-    lesson.panel.disposed.connect(() => Notification.dismiss(notification));
-  }
-
-  /**
-   * Runs `action` after the current lesson's earlier ones, because some end with a new connection or kernel.
-   * @template Result
-   * @param {() => Promise<Result>} action
-   */
-  #inTurn(action) {
-    const owner = this.#navigator.currentLesson ?? this;
-    const queue = this.#queues.get(owner) ?? new Queue();
-    this.#queues.set(owner, queue);
-    return queue.add(action);
-  }
-
-  /**
-   * Saves everything, and calls a function of replies.py with the arguments that `prepare` returns then.
-   * @template {keyof TransferRequests} Action
-   * @param {Action} action
-   * @param {(protocol: Protocol) => TransferRequests[Action][0] | Promise<TransferRequests[Action][0]>} prepare
-   */
-  async #request(action, prepare) {
-    // A second kernel would compete with this one, and time out on a slow computer or network.
-    await this.#navigator.currentLesson?.waitForStart();
-    await this.#saveDocuments();
-    return this.#withKernel(async (protocol) => {
-      await protocol.ask("follow"); // A running command may still write a file.
-      return protocol.transfer(action, await prepare(protocol));
-    });
-  }
-
-  /** The kernel reads the disk, so everything that was typed must be there first. */
-  async #saveDocuments() {
-    const { lessons } = this.#navigator;
-    await Promise.all([this.#course.answers.save(), ...lessons.map((lesson) => lesson.sendEdits())]);
-    await Promise.all(lessons.map((lesson) => lesson.save()));
-    for (const context of this.#navigator.unsavedDocuments) if (context.contentsModel?.writable) await context.save();
-  }
-
-  /**
-   * A kernel finds the working folder from its own directory, so it must have been started in there.
-   * @template Result
-   * @param {(protocol: Protocol) => Promise<Result>} action
-   */
-  async #withKernel(action) {
-    const { currentLesson, lessons } = this.#navigator;
-    const running = [currentLesson, ...lessons].find((lesson) => lesson?.protocol && this.#course.pageAt(lesson.path));
-    return running?.protocol
-      ? action(running.protocol)
-      : withNewKernel(this.#app.serviceManager, this.#course.root, action);
+  async #showFiles(written) {
+    const paths = written?.map((path) => PathExt.join(this.#course.root, path));
+    /** @type {unknown[]} */
+    const errors = [];
+    await this.#course.reload().catch((error) => errors.push(error));
+    await this.#navigator.whenOpened();
+    for (const lesson of this.#navigator.lessons) {
+      const { panel } = lesson;
+      if (panel.isDisposed) continue;
+      const isOutdated = paths ? paths.includes(lesson.path) : !panel.context.model.dirty;
+      if (isOutdated) await lesson.reload().catch((error) => panel.isDisposed || errors.push(error));
+      const awaitsKernel = lesson.isStarting && !lesson.protocol;
+      if (!awaitsKernel && !panel.isDisposed) void lesson.reconnect();
+    }
+    return errors.length
+      ? [`Reload this page to see the changes. It could not read them: ${messageOf(errors[0])}`]
+      : [];
   }
 }
 
-/**
- * Shows `message` while `action` runs. Returns its result, or null after showing why it failed.
- * @template Result
- * @param {string} message
- * @param {string} failure
- * @param {() => Promise<Result>} action
- * @param {Widget} [subject] The notebook for which this is done. A failure is not shown once it is closed.
- */
-async function announce(message, failure, action, subject) {
-  const id = Notification.emit(message, "in-progress", { autoClose: false });
-  try {
-    return await action();
-  } catch (error) {
-    if (!subject?.isDisposed) void showErrorMessage(failure, messageOf(error));
-    return null;
-  } finally {
-    Notification.dismiss(id);
-  }
-}
+/** @param {{title: string}} lesson */
+const stillRunning = ({ title }) => `A command in "${title}" is still running.`;
 
 /**
- * Lets the learner choose a file, and calls `use` with its name and its content in base64.
+ * Lets the learner choose a file.
  * @param {string} accept
- * @param {string} verb
- * @param {(name: string, encoded: string) => Promise<void>} use
+ * @param {string} verb The command that takes a larger file.
+ * @param {(name: string, encoded: string) => Promise<void>} use Gets the content in base64.
  */
 function chooseFile(accept, verb, use) {
   const onchange = async () => {
@@ -326,6 +207,9 @@ function chooseFile(accept, verb, use) {
 
 /** Returns the edits that are still queued, on this page or another. */
 const unsavedEdits = () => locate([...pageEdits().pending, ...pageEdits().foreign]);
+
+/** @returns {[path: string, text: string][]} */
+const unsavedTexts = () => unsavedEdits().map(({ path, text }) => [path, text]);
 
 /**
  * @param {string} title

@@ -6,10 +6,13 @@ import { element } from "../../src/dom.js";
 import { EditQueue, pageEdits } from "../../src/edits.js";
 import { editAnswer } from "../../src/labextension/assignment-dialogs.js";
 import { BrowserFiles, toBase64 } from "../../src/labextension/browser-files.js";
+import { LessonCopies } from "../../src/labextension/lesson-copies.js";
 import { SLOW_MS } from "../../src/labextension/protocol.js";
 import { reportProblem } from "../../src/labextension/report.js";
 import { ownerOf, RESEND_MS } from "../../src/labextension/save-status.js";
 import { Transfer } from "../../src/labextension/transfer.js";
+import { POLL_MS } from "../../src/labextension/waiting.js";
+import { BACKGROUND_PATIENCE_MS, PATIENCE_MS, WorkFolder } from "../../src/labextension/work-folder.js";
 import { downloads, elapse, emit, expectWarnings, press, texts, useStaticSite } from "./support/browser.js";
 import { shown } from "./support/jupyterlab.js";
 import { kernelOf, markdown, setKernelStatus, sourcesIn, startLab } from "./support/lab.js";
@@ -23,7 +26,12 @@ async function startTransfer(reply = {}, options = {}) {
     requests.push([request.action, request.arguments]);
     return { archive: btoa("zip"), notes: [], written: [], items: [], ...reply };
   };
-  return { ...lab, requests, transfer: new Transfer(lab.app, lab.course, lab.navigator) };
+  const { app, course, navigator } = lab;
+  const folder = new WorkFolder(app.serviceManager, course, navigator);
+  const transfer = new Transfer(app, course, navigator, folder);
+  const startNew = mock.method(app.serviceManager.sessions, "startNew");
+  const extraKernels = () => startNew.mock.calls.filter((call) => call.arguments[0].type === "console").length;
+  return { ...lab, requests, folder, transfer, extraKernels, copies: new LessonCopies(course, navigator, folder) };
 }
 
 /** Calls `action`, and gives its file chooser a file. */
@@ -40,6 +48,13 @@ function upload(action, size = 3) {
   );
   action();
   return elapse();
+}
+
+/** Lets a lesson's kernel ignore one kind of request, which holds up all later ones. */
+function stall(lesson, kind) {
+  const kernel = kernelOf(lesson);
+  const send = kernel.sendShellMessage.bind(kernel);
+  kernel.sendShellMessage = (message) => message.content.data.kind === kind || send(message);
 }
 
 const typeEdit = (notebook, file) => pageEdits().type(ownerOf(notebook, "pods/create"), file, "", "new");
@@ -95,7 +110,8 @@ describe("downloading and restoring", () => {
   for (const [outcome, endStart, usesLessonKernel] of [
     ["is ready", (lesson) => setKernelStatus(lesson, "idle"), true],
     ["crashes", (lesson) => setKernelStatus(lesson, "autorestarting"), false],
-    ["is slow", () => elapse(SLOW_MS), false],
+    ["is ready after a long time", (lesson) => elapse(3 * SLOW_MS).then(() => setKernelStatus(lesson, "idle")), true],
+    ["turns out to be stuck", (lesson) => setKernelStatus(lesson, "busy").then(() => elapse(SLOW_MS)), false],
     ["is closed", (lesson) => lesson.panel.dispose(), false],
   ]) {
     test(`a download waits until a starting lesson ${outcome}`, async () => {
@@ -107,7 +123,7 @@ describe("downloading and restoring", () => {
       await setKernelStatus(lesson, "restarting"); // One restart can be reported several times.
       assert.deepEqual([requests, notifications()], [[], ["Collecting your work…"]]);
       await endStart(lesson);
-      await elapse();
+      await elapse(POLL_MS);
       assert.deepEqual([downloads.length, kernelOf(lesson).asked("transfer").length > 0], [1, usesLessonKernel]);
     });
   }
@@ -119,18 +135,77 @@ describe("downloading and restoring", () => {
     void transfer.download();
     await elapse();
     await open("03-labels");
+    await elapse(POLL_MS);
     assert.deepEqual([downloads.length, shown.dialogs], [1, []]);
   });
 
-  test("a stuck lesson does not hold up a download from the Sandbox", async () => {
-    const { transfer, open, responses } = await startTransfer();
-    mock.method(responses, "transfer", neverRespond, { times: 1 });
-    for (const page of ["01-run", "sandbox"]) {
-      await open(page);
+  for (const [when, kind, wait] of [
+    ["before", "follow", BACKGROUND_PATIENCE_MS],
+    ["during", "transfer", SLOW_MS],
+  ]) {
+    test(`a lesson that gets stuck ${when} a download does not hold up one from the Sandbox`, async () => {
+      const { transfer, open, extraKernels } = await startTransfer();
+      stall(await open("01-run"), kind);
       void transfer.download();
       await elapse();
-    }
-    assert.equal(downloads.length, 1);
+      await open("sandbox");
+      void transfer.download();
+      for (const time of [wait, BACKGROUND_PATIENCE_MS, BACKGROUND_PATIENCE_MS]) await elapse(time);
+      assert.deepEqual([downloads.length, extraKernels()], [2, 0]);
+    });
+  }
+
+  test("beside an endless command, a download warns, and nothing is handed in", async () => {
+    const { transfer, course, open, requests } = await startTransfer();
+    stall(await open("01-run"), "follow");
+    void transfer.download();
+    void transfer.handIn(course.assignments[0]);
+    for (const time of [PATIENCE_MS, PATIENCE_MS]) await elapse(time);
+    assert.deepEqual([downloads.length, requests.length], [1, 1]);
+    assert.deepEqual(
+      shown.dialogs.map(([title]) => title),
+      ["Your work is downloaded", "Your answers were not collected"],
+    );
+  });
+
+  for (const [event, interrupt] of [
+    ["is left", ({ open }) => open("03-labels")],
+    ["crashes", ({ navigator }) => setKernelStatus(navigator.currentLesson, "autorestarting")],
+    ["restarts", ({ navigator }) => navigator.currentLesson.reset([])],
+  ]) {
+    test(`a restore goes on when its lesson ${event}, and shows what its first try may have written`, async () => {
+      const lab = await startTransfer();
+      stall(await lab.open("01-run"), "transfer");
+      await upload(() => lab.transfer.restore());
+      await interrupt(lab);
+      await elapse(POLL_MS);
+      assert.deepEqual([shown.dialogs, notifications()], [[["Your work is restored"]], []]);
+      assert.equal(lab.navigator.currentLesson.panel.context.revert.mock.callCount(), 1);
+    });
+  }
+
+  test("a download from the Sandbox waits for a restore in a lesson", async () => {
+    const { transfer, open, responses } = await startTransfer();
+    await open("01-run");
+    const restored = new Promise((resolve) => setTimeout(resolve, 1000, { written: [], notes: [] }));
+    mock.method(responses, "transfer", () => restored, { times: 1 });
+    await upload(() => transfer.restore());
+    await open("sandbox");
+    void transfer.download();
+    await elapse(500);
+    assert.equal(downloads.length, 0);
+    for (const time of [500, POLL_MS]) await elapse(time);
+    assert.deepEqual([downloads.length, shown.dialogs], [1, [["Your work is restored"]]]);
+  });
+
+  test("work counts as restored even if the page cannot read it afterward", async () => {
+    const { transfer, open } = await startTransfer({ written: ["notebooks/01-run.ipynb"] });
+    const lesson = await open("01-run");
+    lesson.panel.context.revert = () => Promise.reject(new Error("offline"));
+    await upload(() => transfer.restore());
+    const [[title, warning]] = shown.dialogs;
+    assert.deepEqual([title, kernelOf(lesson).asked("workbench").length], ["Your work is restored", 2]);
+    assert.match(warning, /offline/);
   });
 
   test("a failed download does not hold up the next one", async () => {
@@ -250,16 +325,28 @@ describe("resetting and updating a page", () => {
   const cells = [markdown("Corrected")];
 
   test("Reset needs a confirmation, and then replaces the cells and the kernel", async () => {
-    const { transfer, open, requests } = await startTransfer({ cells });
+    const { copies, open, requests } = await startTransfer({ cells });
     const lesson = await open("01-run", { task: "pods/create" });
     const kernel = kernelOf(lesson);
-    await transfer.reset(lesson);
+    await copies.reset(lesson);
     assert.deepEqual(requests, []);
     shown.choice = "Reset";
-    await transfer.reset(lesson);
+    await copies.reset(lesson);
     assert.deepEqual(requests, [["original", { name }]]);
     assert.deepEqual([sourcesIn(lesson.panel), lesson.docks.all.length], [["Corrected"], 0]);
     assert.notEqual(kernelOf(lesson), kernel);
+  });
+
+  test("Reset says that it did nothing if its lesson is closed first", async () => {
+    const { copies, open } = await startTransfer({ cells });
+    const lesson = await open("01-run");
+    stall(lesson, "transfer");
+    shown.choice = "Reset";
+    void copies.reset(lesson);
+    await elapse();
+    await open("03-labels");
+    await elapse(POLL_MS);
+    assert.equal(shown.dialogs.at(-1)[0], "The lesson was not reset");
   });
 
   test("only a page of another version is updated", async () => {
@@ -268,6 +355,7 @@ describe("resetting and updating a page", () => {
     course.outline.versions = { [name]: "2", "notebooks/start.ipynb": "1" };
     await open("start");
     const { panel } = await open("01-run");
+    await elapse(POLL_MS);
     assert.deepEqual(requests, [["update", { name }]]);
     assert.deepEqual([sourcesIn(panel), panel.context.model.getMetadata("k8scourse_version")], [["Corrected"], "2"]);
     assert.deepEqual(notifications(), ["This page was updated. Your earlier copy is copy.ipynb. Your tasks are kept."]);
@@ -275,7 +363,7 @@ describe("resetting and updating a page", () => {
 
   for (const change of ["an update", "Reset"]) {
     test(`a download during ${change} waits for the new kernel`, async () => {
-      const { transfer, course, open, responses } = await startTransfer();
+      const { transfer, copies, course, open, responses } = await startTransfer();
       responses.transfer = async () => {
         await new Promise((resolve) => setTimeout(resolve, 100));
         return { cells, archive: btoa("zip"), notes: [] };
@@ -283,10 +371,10 @@ describe("resetting and updating a page", () => {
       if (change === "an update") course.outline.versions = { [name]: "2" };
       const lesson = await open("01-run");
       shown.choice = "Reset";
-      if (change === "Reset") void transfer.reset(lesson);
+      if (change === "Reset") void copies.reset(lesson);
       await elapse();
       void transfer.download();
-      for (const time of [0, 100, 100]) await elapse(time);
+      for (const time of [0, POLL_MS, 100, POLL_MS, 100]) await elapse(time);
       assert.deepEqual(
         [sourcesIn(lesson.panel), downloads.length, kernelOf(lesson).asked("transfer").length],
         [["Corrected"], 1, 1],
@@ -295,14 +383,17 @@ describe("resetting and updating a page", () => {
   }
 
   test("a page that is closed while its update waits for a download is left alone", async () => {
-    const { app, course, navigator, open, responses, requests } = await startTransfer();
+    const { transfer, folder, course, navigator, open, responses, requests } = await startTransfer();
     const lesson = await open("01-run");
     await setKernelStatus(lesson, "restarting");
     course.outline.versions = { [name]: "2" };
     mock.method(responses, "transfer", neverRespond, { times: 1 });
-    void new Transfer(app, course, navigator).download(); // Unlike the first, it has yet to check the page.
+    new LessonCopies(course, navigator, folder); // Unlike the first, it has yet to check the page.
+    void transfer.download();
     await setKernelStatus(lesson, "idle");
+    await elapse(POLL_MS);
     await open("03-labels");
+    await elapse(POLL_MS);
     assert.deepEqual([requests, notifications()], [[["download", { unsaved: [] }]], []]);
   });
 
@@ -314,6 +405,7 @@ describe("resetting and updating a page", () => {
       return { cells };
     });
     await open("01-run");
+    await elapse(POLL_MS);
     assert.equal(responses.transfer.mock.callCount(), 2);
   });
 
@@ -477,6 +569,20 @@ describe("a problem report", () => {
       "pods/delete in pods/run",
     ]);
     assert.match(texts("dialog")[0], /Your log\..*do not publish it.*The file is complete/);
+  });
+
+  test("it starts no second Python while the lesson's own starts and opens the lesson", async () => {
+    const { app, course, navigator, open, responses, extraKernels } = await startTransfer();
+    const lesson = await open("01-run");
+    responses.report = () => ({ text: "the log", contents: ["Your log."] });
+    responses.workbench = () => new Promise((resolve) => setTimeout(resolve, 20000, { data: {} }));
+    await setKernelStatus(lesson, "restarting");
+    void reportProblem(app.serviceManager, course, navigator);
+    await elapse(2 * SLOW_MS);
+    await setKernelStatus(lesson, "idle");
+    for (const time of [POLL_MS, 10000, 10000, POLL_MS]) await elapse(time);
+    assert.match(texts("dialog pre")[0], /the log/);
+    assert.equal(extraKernels(), 0);
   });
 
   test("it is offered even if no kernel can read the log", async () => {
