@@ -19,6 +19,7 @@ from prompt_toolkit.document import Document
 from k8scourse.cli.cluster_options import add_cluster_options, make_cluster
 from k8scourse.cli.subparsers import SubParsers
 from k8scourse.course.learner.practice_cluster import practice_terminal
+from k8scourse.host.encoding import decode_text
 from k8scourse.kube.kubectl.output import format_note
 from k8scourse.kube.shell.events import EditRequest
 from k8scourse.kube.terminal.session import TerminalSession
@@ -48,7 +49,7 @@ def main(args: argparse.Namespace) -> int:
         return 2
     terminal = practice_terminal(cluster)
     if args.script is not None or not sys.stdin.isatty():
-        output = terminal.run(sys.stdin.read() if args.script is None else args.script)
+        output = terminal.run(_read_script() if args.script is None else args.script)
         sys.stdout.write(output.stdout)
         sys.stderr.write(output.stderr)
         _print_notes(output.notes)
@@ -76,6 +77,11 @@ def interact(terminal: TerminalSession, read_line: Callable[[str], str]) -> int:
         print(text, end="" if terminal.running or text[-1:] in "\n" else "\n", flush=True)
         _print_notes(terminal.take_notes())
     return terminal.exit_code
+
+
+def _read_script() -> str:
+    """Read standard input like a file. On Windows, Python would decode it with a code page."""
+    return decode_text(sys.stdin.buffer.read(), errors="replace").replace("\r\n", "\n")
 
 
 def _print_notes(notes: Iterable[str]) -> None:

@@ -8,6 +8,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import BinaryIO, TextIO
 
+from k8scourse.host.locks import retry_if_locked
+
 
 @contextmanager
 def atomic_write(path: Path, *, durable: bool = True) -> Iterator[TextIO]:
@@ -39,10 +41,18 @@ def _staging_path(path: Path) -> Iterator[Path]:
     temporary = path.with_name(f".k8scourse-{os.urandom(16).hex()}.part")
     try:
         yield temporary
-        temporary.replace(path)
+        _replace(temporary, path)
     except OSError as error:
         if error.filename == str(temporary):
             error.filename = str(path)
         raise
     finally:
         temporary.unlink(missing_ok=True)
+
+
+def _replace(temporary: Path, path: Path) -> None:
+    try:
+        retry_if_locked(lambda: temporary.replace(path))
+    except PermissionError as error:
+        remedy = "if the file is open in another program, close it there and try again"
+        raise PermissionError(error.errno, f"{error.strerror}; {remedy}", str(path)) from error

@@ -5,6 +5,7 @@ from __future__ import annotations
 from itertools import count
 from typing import TYPE_CHECKING
 
+from k8scourse.host.encoding import decode_text
 from k8scourse.messages.editor import FileEdit
 from k8scourse.session.actions import Action
 
@@ -63,7 +64,7 @@ class EditReceiver:
         workspace = self._model.cluster.workspace
         if workspace.kind(path) != "file":
             return None
-        return _as_saved(workspace.read_bytes(path).decode(errors="replace"))
+        return _as_saved(decode_text(workspace.read_bytes(path), errors="replace"))
 
 
 def _as_saved(text: str) -> str:

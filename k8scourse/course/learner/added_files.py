@@ -17,6 +17,7 @@ from typing import NamedTuple
 from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
 
 from k8scourse.errors import K8sCourseError
+from k8scourse.host.encoding import decode_text
 from k8scourse.kube.machinery.text import pluralize
 
 MAX_FILES = 200
@@ -177,9 +178,10 @@ def _text_of(candidate: _Candidate, room: int) -> str | Skip:
     if content is None or len(content) > candidate.size:
         return Skip.UNREADABLE
     try:
-        return Skip.BINARY if b"\0" in content else content.decode("utf-8-sig")
+        text = decode_text(content)
     except UnicodeDecodeError:
         return Skip.BINARY
+    return Skip.BINARY if "\0" in text else text
 
 
 def _is_usable(path: str) -> bool:

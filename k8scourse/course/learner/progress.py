@@ -11,6 +11,7 @@ from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.learner.work_folder import HASH_RECORD_FILE, OUTLINE_FILE
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.host.atomic import atomic_write
+from k8scourse.host.locks import retry_if_locked
 
 FOLDER = "my-work"
 """The folder, inside the working folder, that holds the attempts and the summary."""
@@ -73,8 +74,15 @@ class Progress:
     def read(self) -> dict[str, Entry]:
         """Return the entries by key. A missing or corrupt file has none; opening a task restores its entry."""
         try:
-            return _valid_entries(json.loads(self.path.read_text("utf-8")))
-        except (OSError, ValueError, RecursionError):
+            return self._read()
+        except OSError:
+            return {}
+
+    def _read(self) -> dict[str, Entry]:
+        """Raise OSError for a file that is there and cannot be read, so that it is not replaced as if it were empty."""
+        try:
+            return _valid_entries(json.loads(retry_if_locked(self.path.read_bytes)))
+        except (FileNotFoundError, ValueError, RecursionError):
             return {}
 
     def record(self, result: TaskResult, key: str = "") -> None:
@@ -84,7 +92,7 @@ class Progress:
 
     def merge(self, entries: object) -> None:
         """Add entries, which may be hostile, keeping the higher of each value. Raises OSError."""
-        before = self.read()
+        before = self._read()
         after = dict(before)
         for key, entry in _valid_entries(entries).items():
             after[key] = _merged(before.get(key, {}), entry)

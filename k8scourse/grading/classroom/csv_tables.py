@@ -96,7 +96,7 @@ def _unquote_cell(cell: str) -> str:
     return kept[1] if kept else cell
 
 
-def format_csv(rows: Sequence[Sequence[str]]) -> str:
+def format_csv(rows: Sequence[Sequence[str | int | None]]) -> str:
     """Format *rows* as CSV with RFC 4180 line endings."""
     file = io.StringIO(newline="")
     csv.writer(file, lineterminator="\r\n").writerows(rows)

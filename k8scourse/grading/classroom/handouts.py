@@ -32,6 +32,7 @@ from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.lms import moodle
 from k8scourse.grading.lms.grade_sheet import GradeSheet
 from k8scourse.grading.sanitize import escape_formula, file_name
+from k8scourse.host.encoding import encode_for_spreadsheets
 from k8scourse.host.filenames import is_portable
 from k8scourse.host.output import OutputFolder
 
@@ -119,7 +120,7 @@ def _distribution_files(
         rows.append(list(map(escape_formula, cells)))
         if learner.id in accounts:
             uploads.append((accounts[learner.id], name, files[name]))
-    extra = {RECIPIENTS: format_csv(rows).encode()}
+    extra = {RECIPIENTS: encode_for_spreadsheets(format_csv(rows))}
     if uploads:
         archive = io.BytesIO()
         moodle.pack_feedback(archive, uploads)

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-import csv
 import hashlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
+from k8scourse.grading.classroom.csv_tables import format_csv
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.lms.grade_entry import format_number
 from k8scourse.grading.sanitize import canonical_json, escape_formula, printable
 from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
-from k8scourse.host.atomic import atomic_write
+from k8scourse.host.atomic import atomic_write, atomic_write_binary
+from k8scourse.host.encoding import encode_for_spreadsheets
 
 REPORTS = "reports"
 ANSWERS_FILE, JSONL_FILE, FINAL_GRADES_FILE = "answers.csv", "grades.jsonl", "final-grades.csv"
@@ -57,11 +58,9 @@ def _number(value: float | None) -> str | None:
 
 def write_csv(path: Path, header: Sequence[str], rows: Iterable[Sequence[Cell]]) -> None:
     """Write a CSV file whose cells a spreadsheet does not interpret as formulas."""
-    with atomic_write(path) as file:
-        writer = csv.writer(file, lineterminator="\r\n")
-        writer.writerow(header)
-        for row in rows:
-            writer.writerow([_cell(cell) for cell in row])
+    cells = [list(map(_cell, row)) for row in rows]
+    with atomic_write_binary(path) as file:
+        file.write(encode_for_spreadsheets(format_csv([header, *cells])))
 
 
 def _cell(value: Cell) -> Cell:

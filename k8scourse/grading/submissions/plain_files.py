@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import codecs
 import re
 from collections.abc import Sequence
 from pathlib import Path, PurePosixPath
@@ -11,6 +10,7 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.written import WrittenQuestion
 from k8scourse.grading.submissions.discovery import read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
+from k8scourse.host.encoding import decode_text
 
 _KINDS = {".yaml": "manifest", ".yml": "manifest", ".sh": "shell", ".dockerfile": "dockerfile", ".txt": "choice"}
 
@@ -52,8 +52,7 @@ def _names(stem: str) -> list[str]:
 def read_text(path: Path) -> str:
     """Read a file as UTF-8, or as the UTF-16 that PowerShell writes. Raises UnreadableNotebookError."""
     data = read_file(path)
-    encoding = "utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig"
     try:
-        return data.decode(encoding).replace("\r\n", "\n")
+        return decode_text(data).replace("\r\n", "\n")
     except UnicodeDecodeError as error:
         raise UnreadableNotebookError("is not a text file; save it as UTF-8") from error

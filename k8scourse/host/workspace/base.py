@@ -9,6 +9,7 @@ from collections.abc import Callable
 from typing import Literal, NamedTuple
 
 from k8scourse.errors import K8sCourseError
+from k8scourse.host.encoding import decode_text
 
 FileKind = Literal["file", "directory", "symlink", "other"]
 
@@ -107,8 +108,8 @@ class Workspace(ABC):
             return None
 
     def read_text(self, path: str) -> str:
-        """Return the text of a UTF-8 file, without a byte order mark and with Unix line endings."""
-        return self.read_bytes(path).decode("utf-8-sig").replace("\r\n", "\n")
+        """Return the text of a UTF-8 or UTF-16 file, without a byte order mark and with Unix line endings."""
+        return decode_text(self.read_bytes(path)).replace("\r\n", "\n")
 
     def write_text(self, path: str, text: str) -> None:
         """Create or overwrite a UTF-8 file in an existing directory."""

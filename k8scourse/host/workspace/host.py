@@ -8,6 +8,7 @@ import stat
 import sys
 from pathlib import Path
 
+from k8scourse.host.locks import retry_if_locked
 from k8scourse.host.workspace.base import (
     DownloadError,
     FileInfo,
@@ -73,7 +74,7 @@ class HostWorkspace(Workspace):
     def write_bytes(self, path: str, content: bytes) -> None:
         target = self._locate(path)
         self._announce(path)
-        target.write_bytes(content)
+        retry_if_locked(lambda: target.write_bytes(content))
 
     def listdir(self, path: str = ".") -> list[str]:
         return sorted(entry.name for entry in self._locate(path).iterdir())

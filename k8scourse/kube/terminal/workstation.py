@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from posixpath import basename
 from urllib.parse import urlsplit
 
+from k8scourse.host.encoding import decode_text
 from k8scourse.host.workspace import DownloadError, Workspace
 from k8scourse.kube.apiserver.pod_connections import PortTarget
 from k8scourse.kube.images.builder.image_builder import ImageBuilder
@@ -21,7 +22,7 @@ from k8scourse.kube.kubectl.session import Clock, Console
 from k8scourse.kube.networking.public_names import is_public
 from k8scourse.kube.shell.builtins import COMMAND_RUNNERS, SHELLS
 from k8scourse.kube.shell.events import INTERRUPTED, Completion, EditRequest, Events, Interrupted, Process, Wait, Write
-from k8scourse.kube.shell.filesystem import decode, printable
+from k8scourse.kube.shell.filesystem import decode, encode, printable
 from k8scourse.kube.shell.interpreter import Shell
 from k8scourse.kube.shell.kernel import DeadlineExceeded, FailureNote, Kernel
 from k8scourse.kube.shell.limits import ScriptLimitError, check_size
@@ -300,7 +301,7 @@ class Workstation(Kernel):
         self.notes += (f"The variable {name} is not simulated and has no effect." for name in ignored)
         # Other commands must leave the input to an enclosing `while read` loop.
         reads_input = not {"-", "-f-", "--filename=-", "-i", "-it", "-ti", "--stdin"}.isdisjoint(argv)
-        stdin = printable(machine.read() if reads_input else machine.input)
+        stdin = _as_text(machine.read() if reads_input else machine.input)
         output = yield from client.start(
             [printable(word) for word in argv[1:]], stdin if stdin or reads_input else None, console, program
         )
@@ -447,3 +448,11 @@ def _combine(outputs: list[Output], *, text: bool = True) -> Output:
         warnings=tuple(warning for each in outputs for warning in each.warnings),
         written=tuple(written for each in outputs for written in each.written),
     )
+
+
+def _as_text(stdin: str) -> str:
+    """Return piped bytes as text. They may be a manifest in UTF-16."""
+    try:
+        return stdin if printable(stdin) == stdin else decode_text(encode(stdin))
+    except UnicodeError:
+        return printable(stdin)

@@ -1,0 +1,31 @@
+import codecs
+from pathlib import Path
+
+import pytest
+
+from k8scourse import Cluster, MemoryWorkspace
+from k8scourse.grading.classroom.csv_tables import read_table
+from k8scourse.grading.reports.exports import write_csv
+
+MANIFEST = "\ufeffapiVersion: v1\r\nkind: ConfigMap\r\nmetadata: {name: a}\r\ndata: {drink: café}\r\n"
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16-le", "utf-16-be"])
+@pytest.mark.parametrize(
+    "command", ["kubectl apply -f a.yaml", "kubectl create -f .", "cat a.yaml | kubectl apply -f -"]
+)
+def test_kubectl_follows_a_byte_order_mark(encoding: str, command: str) -> None:
+    workspace = MemoryWorkspace()
+    workspace.write_bytes("a.yaml", MANIFEST.encode(encoding))
+    cluster = Cluster(workspace=workspace)
+    assert "configmap/a created" in str(cluster.shell(command))
+    assert "drink: café" in str(cluster.shell("kubectl get configmap a -o yaml"))
+
+
+@pytest.mark.parametrize(("name", "is_marked"), [("Zoë 李", True), ("Ada", False)])
+def test_a_grade_table_tells_excel_its_encoding_if_that_matters(tmp_path: Path, name: str, is_marked: bool) -> None:
+    path = tmp_path / "grades.csv"
+    write_csv(path, ["name", "earned", "points"], [[name, None, 3]])
+    table = read_table(path)
+    assert path.read_bytes().startswith(codecs.BOM_UTF8) == is_marked
+    assert (table.column("name"), table.rows[0].cells) == (0, (name, "", "3"))
