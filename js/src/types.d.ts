@@ -126,15 +126,16 @@ declare global {
 /** What `browserStorage` keeps, by name. */
 export interface Remembered {
   "announced replaced tasks": number;
+  "downloaded results": string[];
   edit: { text: string; edited: string };
   "exam-goal": number;
   "full interface": boolean;
   history: string[];
   line: string;
   preview: boolean;
+  "reminded to download": { day: string; count: number };
   "unfinished task": { path: string; title: string; task: string };
   visit: { path: string; time: number };
-  "warned about storage": boolean;
   [place: `place ${string}`]: { id: string; top: number };
   [task: `${"task" | "started"} ${string}`]: string;
 }

@@ -266,7 +266,10 @@ def running_browser(folder: Path, scale: int = 1, options: Sequence[str] = ()) -
 
 def set_theme(page: Page, theme: str) -> None:
     """Switch JupyterLab to the "Light" or "Dark" theme. This can take away the keyboard focus."""
-    page.evaluate(f"jupyterapp.commands.execute('apputils:change-theme', {{theme: 'JupyterLab {theme}'}})")
+    if page.evaluate("jupyterapp.commands.isToggled('apputils:adaptive-theme')"):
+        page.emulate_media(color_scheme="dark" if theme == "Dark" else "light")
+    else:
+        page.evaluate(f"jupyterapp.commands.execute('apputils:change-theme', {{theme: 'JupyterLab {theme}'}})")
     page.wait_for_selector(
         f"body[data-jp-theme-name='JupyterLab {theme}']:not(:has(#jupyterlab-splash))", state="attached"
     )

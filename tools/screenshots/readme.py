@@ -162,7 +162,9 @@ def main() -> None:
             page.set_viewport_size({"width": 1366, "height": 768})
             page.set_default_timeout(60_000)
             settings = f"{lab.url}/lab/api/settings/@jupyterlab/apputils-extension:themes?token={TOKEN}"
-            page.request.put(settings, data={"raw": json.dumps({"theme": f"JupyterLab {theme}"})})
+            page.request.put(
+                settings, data={"raw": json.dumps({"theme": f"JupyterLab {theme}", "adaptive-theme": False})}
+            )
             page.goto(f"{lab.url}/lab/tree/{SCALING_LESSON}?token={TOKEN}")
             scale_on_a_queue(page, IMAGES / f"workbench-{theme.lower()}.png")
             page.emulate_media(reduced_motion="reduce")

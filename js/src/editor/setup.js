@@ -12,6 +12,7 @@ import {
   keymap,
   lineNumbers,
 } from "@codemirror/view";
+import { withCtrlOrCmd } from "./shortcuts.js";
 import { theme } from "./theme.js";
 import { wrapping } from "./wrapping.js";
 
@@ -40,7 +41,7 @@ function tabPassesThrough() {
  * The extensions of an editor that is not a notebook cell.
  * @param {string} label the accessible name
  * @param {(text: string) => void} onChange
- * @param {() => void} onSubmit called for Ctrl-Enter
+ * @param {() => void} onSubmit called for Ctrl+Enter and Cmd+Enter
  */
 export function editorSetup(label, onChange, onSubmit) {
   return [
@@ -62,13 +63,10 @@ export function editorSetup(label, onChange, onSubmit) {
     EditorView.contentAttributes.of({ "aria-label": label, spellcheck: "false", tabindex: "0" }),
     EditorView.updateListener.of((update) => update.docChanged && onChange(update.state.doc.toString())),
     keymap.of([
-      {
-        key: "Mod-Enter",
-        run: () => {
-          onSubmit();
-          return true;
-        },
-      },
+      ...withCtrlOrCmd("Enter", () => {
+        onSubmit();
+        return true;
+      }),
       ...closeBracketsKeymap,
       ...defaultKeymap,
       ...searchKeymap,

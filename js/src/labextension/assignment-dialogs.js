@@ -39,7 +39,7 @@ export function askForId(fileName, suggestion, open) {
     actions(button("Cancel", { onclick: () => dialog.close() }), submit),
   );
   const dialog = showModal("Open an assignment", fileName, form);
-  /** @type {OpenedAssignment | undefined} */
+  /** @type {Opened | undefined} */
   let result;
   form.addEventListener("submit", async (event) => {
     event.preventDefault();

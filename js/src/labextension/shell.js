@@ -11,6 +11,7 @@ import { HAND_IN, OPEN_ITEM } from "./assignment-views.js";
 import { CourseBar } from "./bar.js";
 import { Course } from "./course.js";
 import { CourseView } from "./course-view.js";
+import { DownloadReminder } from "./download-reminder.js";
 import { cyclePanes, forwardSave, redirectTyping } from "./keyboard.js";
 import { DockLayout } from "./layout.js";
 import { LessonCopies } from "./lesson-copies.js";
@@ -26,7 +27,6 @@ import {
   followAddress,
   guardSessions,
   isStaticSite,
-  keepWork,
   linkToAddresses,
   pathInAddress,
 } from "./static-site.js";
@@ -108,6 +108,7 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
     for (const command of Object.values(COMMANDS)) palette?.addItem({ command, category: "Course" });
     menu?.fileMenu.addGroup([{ command: COMMANDS.download }, { command: COMMANDS.restore }], 0.5);
     promoteDownload(app.commands);
+    if (isStaticSite()) new DownloadReminder(course, transfer, downloadAction(app.commands));
     announceReplacedTasks(course);
   }
   if (isStaticSite()) await navigator.closeRestored(pathInAddress());
@@ -115,7 +116,6 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
   if (!isStaticSite()) followHistory(course, navigator);
   if (course.outline && isStaticSite()) {
     await followAddress(app, notebooks, course, navigator);
-    keepWork(course, downloadAction(app.commands));
   }
 }
 

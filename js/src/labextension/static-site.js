@@ -3,13 +3,11 @@ import { Notification } from "@jupyterlab/apputils";
 import { PageConfig, URLExt } from "@jupyterlab/coreutils";
 import { RenderMimeRegistry } from "@jupyterlab/rendermime";
 import { element } from "../dom.js";
-import { recall, remember } from "./memory.js";
 import { asks } from "./predictions.js";
 import { stillOf } from "./sources.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
 
-const WARNED = "warned about storage";
 const NO_HTTPS = "Your tasks cannot be saved without HTTPS. Open the course at an address that begins with https.";
 const NO_WORKER = "Your tasks cannot be saved: the service worker did not start. Reload, or use another browser.";
 
@@ -152,30 +150,5 @@ export async function followAddress({ commands, serviceManager: { contents } }, 
     pendingMoves++;
     const isOpen = await open(pathInAddress(), (path) => navigator.open(path)).finally(() => pendingMoves--);
     if (!isOpen) record("replaceState");
-  });
-}
-
-/**
- * Asks the browser to keep the learner's work, and says once if it will not. Some browsers ask for consent, so this
- * waits until there is something to keep.
- * @param {import("./course.js").Course} course
- * @param {{label: string, callback: () => unknown}} download The action that saves the work as a file.
- */
-export function keepWork(course, download) {
-  const onChange = () => {
-    if (!course.score(course.steps).solved) return;
-    course.changed.disconnect(onChange);
-    void requestLastingStorage(download);
-  };
-  course.changed.connect(onChange);
-}
-
-/** @param {Notification.IAction} download */
-async function requestLastingStorage(download) {
-  if (recall(WARNED) || (await navigator.storage?.persist?.())) return;
-  remember(WARNED, true);
-  Notification.info("This browser may delete your work when it needs space. Download it from time to time.", {
-    actions: [download],
-    autoClose: 15000,
   });
 }

@@ -1,5 +1,6 @@
 import { Dialog, showDialog, showErrorMessage } from "@jupyterlab/apputils";
 import { PathExt } from "@jupyterlab/coreutils";
+import { Signal } from "@lumino/signaling";
 import { Widget } from "@lumino/widgets";
 import { element } from "../dom.js";
 import { saveFile } from "../download.js";
@@ -23,6 +24,8 @@ const MAX_UPLOAD_BYTES = 7 * 1024 * 1024;
 
 /** Moves assignments and work between the working folder and one file. The kernel does the packing and merging. */
 export class Transfer {
+  /** Emitted when all work has been saved as a file. */
+  downloaded = new Signal(this);
   #app;
   #course;
   #navigator;
@@ -54,6 +57,7 @@ export class Transfer {
     const reply = await this.#run("Collecting your work…", "Your work was not downloaded", request);
     if (!reply) return;
     saveFile(`k8scourse-work-${new Date().toISOString().slice(0, 10)}.zip`, reply.archive);
+    this.downloaded.emit(undefined);
     const problem = this.#navigator.saveStatus.error || busyNote;
     const notes = problem ? [...reply.notes, `Your latest commands may be missing. ${problem}`] : reply.notes;
     if (notes.length) await report("Your work is downloaded", notes);

@@ -9,6 +9,7 @@ import { folding, openAtSpec } from "../editor/generated-fields.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
 import { DEBOUNCE_MS, recheck, withCode } from "../editor/lint.js";
 import { editorSetup, KEYBOARD_HINT } from "../editor/setup.js";
+import { shortcutName, withCtrlOrCmd } from "../editor/shortcuts.js";
 import { pageEdits } from "../edits.js";
 import { markSelected, tabButton } from "./layout.js";
 
@@ -35,7 +36,7 @@ const FAILURE = "The simulator failed while it saved a file.";
 const MAX_TABS = 2;
 const MAX_TAB_CHARACTERS = 26;
 const PLAIN_FILE_HINT = "Changes are saved as you type · Esc, Tab leaves";
-const MODAL_HINT = "This is an ordinary editor. Ctrl+S saves and returns to the terminal.";
+const MODAL_HINT = `This is an ordinary editor. ${shortcutName("S")} saves and returns to the terminal.`;
 const VI_HINT = "vi: press i to type. Esc, then :wq and Enter saves. :q! discards.";
 
 /** The tab of each editor that `vi` has opened. @type {WeakMap<EditorView, Tab>} */
@@ -311,7 +312,7 @@ export class FileEditor {
           (text) => this.#lint(tab, { text, language, path: file.path }),
         ),
         placeholder("This file is empty."),
-        keymap.of([{ key: "Mod-s", run: save }]),
+        keymap.of(withCtrlOrCmd("s", save)),
         EditorView.updateListener.of(({ docChanged }) => {
           this.#showStatus();
           if (docChanged && view.hasFocus) this.#scrollIntoNotebook();
@@ -350,7 +351,7 @@ export class FileEditor {
     this.dom.classList.toggle("k8s-wb-modal", isModal);
     this.dom.classList.toggle("k8s-wb-previews", Boolean(tab.has_preview));
     this.primary.textContent = isModal ? "Save and continue" : (tab.action ?? "");
-    this.primary.title = isModal ? "Ctrl+S" : "Ctrl+Enter";
+    this.primary.title = shortcutName(isModal ? "S" : "Enter");
     this.command.textContent = tab.command ?? "";
     this.primary.hidden = !isModal && !tab.command;
     this.#showStatus();

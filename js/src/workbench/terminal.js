@@ -1,5 +1,6 @@
 import { element } from "../dom.js";
 import { LineEditor } from "./line-editor.js";
+import { scrollByTouch } from "./touch-scroll.js";
 import { tableWidth, wrapCharacters, wrapOutput } from "./wrap-output.js";
 
 /** @import {Chunks} from "../chunk.js" */
@@ -31,6 +32,7 @@ const ECHO_DELAY_MS = 30;
 const REWRAP_DELAY_MS = 150;
 /** How long after a key the user is assumed to be in the middle of a command. */
 const TYPING_MS = 1500;
+const WAITING_NOTE = "\x1b[33mThis command is still running. Select Stop, and the next one will run.\x1b[0m\n";
 const EDITOR_NOTE = "\x1b[33mThe file is open in the editor. Save it there to continue.\x1b[0m\n";
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colors are escape sequences
 const COLORS = /\x1b\[\d+m/g;
@@ -65,6 +67,18 @@ export class ShellTerminal {
   #tableWidth = 0;
   #rewrapTimer = 0;
   #lastKeyTime = 0;
+  /** On-screen keyboards have no Ctrl+C. */
+  #stopButton = element(
+    "button",
+    {
+      type: "button",
+      className: "k8s-button k8s-wb-stop",
+      title: "Stop the command (Ctrl+C)",
+      hidden: true,
+      onclick: () => this.#stop(),
+    },
+    "Stop",
+  );
   /** The kernel's latest description of the terminal. @type {TerminalStatus} */
   #status = { prompt: "", running: false, edit: null };
 
@@ -93,7 +107,7 @@ export class ShellTerminal {
     this.log = element("div", { className: "k8s-wb-log", role: "log", "aria-label": "Terminal output" });
     const viewport = element("div", { className: "k8s-wb-screen", "data-jp-suppress-context-menu": "" });
     this.viewport = viewport;
-    host.append(viewport, this.log);
+    host.append(this.#stopButton, viewport, this.log);
     const fontFamily = 'ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monospace';
     this.xterm = new libraries.Terminal({
       convertEol: true,
@@ -103,6 +117,7 @@ export class ShellTerminal {
       scrollback: 5000,
       theme: THEME,
     });
+    scrollByTouch(viewport, this.xterm);
     const fit = new libraries.FitAddon();
     this.xterm.loadAddon(fit);
     // xterm.js measures its font when it opens, so it must wait until the output is visible.
@@ -152,6 +167,7 @@ export class ShellTerminal {
    * @param {string} command
    */
   run(command) {
+    if (this.#status.running) this.#print(WAITING_NOTE);
     this.#queue.push({ command });
     void this.#drain();
   }
@@ -198,6 +214,13 @@ export class ShellTerminal {
     this.#clear(Math.max(0, ...printed.map(tableWidth)));
     for (const text of printed) this.#print(text);
     if (!this.#busy) this.#draw();
+  }
+
+  /** Interrupts like Ctrl+C, but keeps the commands of buttons such as Apply. */
+  #stop() {
+    this.#queue = ["\x03", ...this.#queue.filter((key) => typeof key !== "string")];
+    this.xterm.focus();
+    void this.#drain();
   }
 
   /**
@@ -339,6 +362,7 @@ export class ShellTerminal {
   #show(response) {
     const { output, terminal } = response ?? { output: "The kernel has stopped.", terminal: this.#status };
     this.prompt = terminal.prompt;
+    this.#stopButton.hidden = !response?.terminal.running;
     if (!output) return;
     this.#print(output.endsWith("\n") ? output : `${output}\n`);
     this.xterm.scrollToBottom();

@@ -12,7 +12,7 @@ import { CourseView } from "../../src/labextension/course-view.js";
 import { connectionLostPlugin, InterruptionNotice } from "../../src/labextension/notice.js";
 import { ownerOf, RESEND_MS } from "../../src/labextension/save-status.js";
 import { sourceOf } from "../../src/labextension/sources.js";
-import { followAddress, keepWork, pathInAddress } from "../../src/labextension/static-site.js";
+import { followAddress, pathInAddress } from "../../src/labextension/static-site.js";
 import { elapse, emit, press, resizeWindow, texts, useStaticSite } from "./support/browser.js";
 import { shown } from "./support/jupyterlab.js";
 import { kernelOf, setKernelStatus, startLab } from "./support/lab.js";
@@ -385,17 +385,4 @@ describe("the address", () => {
     assert.deepEqual([navigator.currentPath, pathInAddress()], [pathOf("01-theory"), pathOf("01-theory")]);
     assert.equal(history.length, length + 1);
   });
-});
-
-test("the static site warns once about its storage, when there is a solved task to lose", async () => {
-  const { course, setProgress } = await startLab();
-  keepWork(course, {});
-  await setProgress({ "pods/drill": {} });
-  await elapse();
-  assert.equal(shown.notifications.length, 0);
-  await setProgress(solved("pods/drill"));
-  keepWork(course, {});
-  await course.refresh();
-  await elapse();
-  assert.equal(shown.notifications.length, 1);
 });

@@ -6,6 +6,7 @@ import { element } from "../../src/dom.js";
 import { EditQueue, pageEdits } from "../../src/edits.js";
 import { editAnswer } from "../../src/labextension/assignment-dialogs.js";
 import { BrowserFiles, toBase64 } from "../../src/labextension/browser-files.js";
+import { CONSENT_MS, DownloadReminder, RESULTS_BETWEEN_REMINDERS } from "../../src/labextension/download-reminder.js";
 import { LessonCopies } from "../../src/labextension/lesson-copies.js";
 import { SLOW_MS } from "../../src/labextension/protocol.js";
 import { reportProblem } from "../../src/labextension/report.js";
@@ -318,6 +319,50 @@ describe("the static site's files", () => {
     ]);
     assert.equal(app.shell.node.inert, false);
   });
+});
+
+describe("the reminder to download", () => {
+  const DAY_MS = 24 * 60 * 60 * 1000;
+
+  /** Returns `remindsAt`, which says whether a reminder appears once that many tasks are solved. */
+  async function startReminder(persist) {
+    const { course, transfer, setProgress } = await startTransfer();
+    Object.defineProperty(navigator, "storage", { value: { persist }, configurable: true });
+    new DownloadReminder(course, transfer, {});
+    const remindsAt = async (count) => {
+      shown.notifications = [];
+      await setProgress({ opened: {}, ...solved(...Array.from({ length: count }, (_, index) => `task/${index}`)) });
+      course.changed.emit();
+      await elapse(CONSENT_MS);
+      return shown.notifications.length > 0;
+    };
+    return { transfer, remindsAt };
+  }
+
+  test("it returns after more work and on a later day, until the work is downloaded", async () => {
+    const { transfer, remindsAt } = await startReminder(async () => false);
+    const more = 1 + RESULTS_BETWEEN_REMINDERS;
+    assert.deepEqual(
+      [await remindsAt(0), await remindsAt(1), await remindsAt(2), await remindsAt(more)],
+      [false, true, false, true],
+    );
+    await elapse(DAY_MS);
+    assert.equal(await remindsAt(more), true);
+    await transfer.download();
+    assert.deepEqual(notifications(), []);
+    await elapse(DAY_MS);
+    assert.deepEqual([await remindsAt(more), await remindsAt(more + 1)], [false, true]);
+  });
+
+  for (const [answer, persist, reminds] of [
+    ["granted", async () => true, false],
+    ["never answered", neverRespond, true],
+  ]) {
+    test(`it ${reminds ? "appears" : "stays away"} if the request for lasting storage is ${answer}`, async () => {
+      const { remindsAt } = await startReminder(persist);
+      assert.equal(await remindsAt(1), reminds);
+    });
+  }
 });
 
 describe("resetting and updating a page", () => {

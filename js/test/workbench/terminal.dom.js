@@ -98,6 +98,20 @@ test("a running command is polled until Ctrl+C, which discards only the keys bef
   assert.deepEqual(actionsOf(terminal), ["line watch", "poll 1", "interrupt"]);
 });
 
+test("Stop is there while a command runs, and lets a waiting Apply run", async () => {
+  const terminal = await openTerminal(reply("1", { running: true }));
+  const stop = terminal.viewport.parentNode.querySelector("button");
+  assert.equal(stop.hidden, true);
+  await type(terminal, "watch\nlost");
+  assert.equal(stop.hidden, false);
+  terminal.run("apply");
+  stop.click();
+  stop.click();
+  await pass(250);
+  assert.equal((await type(terminal)).at(-1), "$");
+  assert.deepEqual([actionsOf(terminal), stop.hidden], [["line watch", "interrupt", "line apply"], true]);
+});
+
 test("a new screen replaces the output and the history, and ends the polling", async () => {
   const terminal = await openTerminal(reply("old", { running: true }));
   await type(terminal, "watch\n");

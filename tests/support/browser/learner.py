@@ -28,7 +28,7 @@ class Learner:
         self.next = self.notebook.get_by_role("button", name="Next", exact=True)
         self.goals = page.get_by_role("list", name="Goals")
         page.set_viewport_size({"width": 1366, "height": 768})
-        theme = {"theme": f"JupyterLab {os.environ.get('K8SCOURSE_THEME', 'Light')}"}
+        theme = {"theme": f"JupyterLab {os.environ.get('K8SCOURSE_THEME', 'Light')}", "adaptive-theme": False}
         self.api("PUT", "lab/api/settings/@jupyterlab/apputils-extension:themes", {"raw": json.dumps(theme)})
         page.goto(f"{lab.url}/?token={TOKEN}")
         self.expect_notebook(start_heading)

@@ -12,6 +12,7 @@ export const Notification = {
     return notification;
   },
   info: (message, options) => Notification.emit(message, "info", options),
+  warning: (message, options) => Notification.emit(message, "warning", options),
   dismiss: (id) => (shown.notifications = shown.notifications.filter((other) => other !== id)),
 };
 
