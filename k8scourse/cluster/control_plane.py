@@ -28,6 +28,7 @@ from k8scourse.kube.apiserver.request import JSON, SUPERUSER, SUPERUSER_GROUPS, 
 from k8scourse.kube.apiserver.revision_times import RevisionTimes
 from k8scourse.kube.apiserver.server import APIServer
 from k8scourse.kube.apiserver.storage import Listener, Storage
+from k8scourse.kube.apiserver.writing import with_defaults
 from k8scourse.kube.autoscaling.metrics_apis import APIS, MetricsAPIs
 from k8scourse.kube.client.component import Component, ComponentContext
 from k8scourse.kube.client.heartbeats import Heartbeats
@@ -659,6 +660,10 @@ class ControlPlane:
             return self.registry.kind(obj["apiVersion"], obj["kind"])
         except UnknownResourceError as error:
             raise bad_request(str(error)) from None
+
+    def with_defaults(self, manifest: Mapping[str, Any]) -> Object:
+        """Return an object with the API server's defaults, without admitting or storing it. Raises ApiError."""
+        return with_defaults(self.server, self.resource_of(manifest), manifest)
 
     def load_fixture(self, obj: Mapping[str, Any]) -> Object:
         """Create or replace an object from a scenario's `given` section, preserving its status.

@@ -271,6 +271,10 @@ class ClusterControl(Protocol):
         """Let a traced request take effect: its application writes its files and its log. This does not settle."""
         ...
 
+    def with_defaults(self, manifest: Mapping[str, Any]) -> Object:
+        """Return an object with the API server's defaults, without admitting or storing it. Raises ApiError."""
+        ...
+
     def load_fixture(self, obj: Mapping[str, Any]) -> Object:
         """Create or replace an object, preserving its status. Raises ApiError."""
         ...

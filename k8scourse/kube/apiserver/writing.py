@@ -24,6 +24,7 @@ from k8scourse.kube.apiserver.patching import apply_patch, check_options, read_p
 from k8scourse.kube.apiserver.request import APPLY_PATCH, PROTOBUF
 from k8scourse.kube.apiserver.request_context import RequestContext
 from k8scourse.kube.apiserver.server_side_apply import apply
+from k8scourse.kube.apiserver.server_state import ServerState
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.kinds.catalog import default_object
 from k8scourse.kube.kinds.conversion import convert
@@ -132,11 +133,22 @@ def _parse(text: str) -> Any:
 
 def set_defaults(obj: Object, call: RequestContext) -> None:
     """Apply defaults to *obj* in place."""
-    custom = call.server.custom_resources.version(call.resource)
+    _set_defaults(obj, call.server, call.resource)
+
+
+def with_defaults(server: ServerState, resource: ResourceInfo, body: Any) -> Object:
+    """Return a manifest as the server has it before admission. Raises ApiError 400."""
+    obj, _ = decode(body, resource, server.schemas)
+    _set_defaults(obj, server, resource)
+    return obj
+
+
+def _set_defaults(obj: Object, server: ServerState, resource: ResourceInfo) -> None:
+    custom = server.custom_resources.version(resource)
     if custom is not None:
         custom.set_defaults(obj)
         return
-    group, kind = call.resource.group, call.resource.kind
+    group, kind = resource.group, resource.kind
     default_object(group, kind, obj)
     # Some fields are stored in a different form than they are submitted.
     convert(obj, group, kind)

@@ -97,7 +97,7 @@ def find_backend(ingresses: Iterable[Object], host: str, path: str) -> Backend |
 
 def rules_for(ingresses: Iterable[Object], host: str) -> list[Rule]:
     """Return the rules for the most specific match of *host* (exact, wildcard or no host), oldest Ingress first."""
-    rules = [rule for ingress in sorted(ingresses, key=_age) for rule in _rules_of(ingress)]
+    rules = [rule for ingress in sorted(ingresses, key=_age) for rule in rules_of(ingress)]
     # If the exact host has rules, wildcards are ignored even when no path matches.
     for is_meant in (_exact_host_predicate(host), _wildcard_host_predicate(host), _is_hostless):
         group = [rule for rule in rules if is_meant(rule)]
@@ -129,7 +129,7 @@ def _is_hostless(rule: Rule) -> bool:
     return not rule.host
 
 
-def _rules_of(ingress: Object) -> Iterator[Rule]:
+def rules_of(ingress: Object) -> Iterator[Rule]:
     """Yield one rule per path, and a rule without a backend for each host that has no paths."""
     for rule in ingress["spec"].get("rules") or ():
         host = rule.get("host") or ""
