@@ -1,4 +1,4 @@
-"""What a learner waits for in a task: python -m benchmarks.tasks [failing] [passing] [incidents] [resuming]"""
+"""What a learner waits for in a task: python -m benchmarks.tasks [failing] [passing] [incidents] [exams] [resuming]"""
 
 from __future__ import annotations
 
@@ -78,6 +78,24 @@ with tempfile.TemporaryDirectory() as folder:
         attempt.apply_solution()
         assert attempt.check().complete
     print(time.process_time() - start)
+"""
+
+
+_EXAM_PROGRAM = """
+import sys, time
+from pathlib import Path
+from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.loader import load_task
+
+exam = load_task(Path("k8scourse/course/exam/example"))
+for seed in range(9):
+    if seed == 1:  # The first learner pays for the imports.
+        start = time.process_time()
+    variant = exam.variant(str(seed))
+    fixes = [fault.fix for fault in exam.faults(variant)][: int(sys.argv[1])]
+    result = check_answer(exam, variant, {"": "\\n".join(fixes)})
+    assert sum(goal.verdict == "passed" for goal in result.goals) == len(fixes)
+print(time.process_time() - start)
 """
 
 
@@ -177,6 +195,15 @@ def measure_incidents() -> list[Measurement]:
     return measurements
 
 
+def measure_exams() -> list[Measurement]:
+    measurements = []
+    with baseline_checkout() as baseline:
+        for goals in ("3", "1"):
+            seconds, reference = side_by_side([sys.executable, "-c", _EXAM_PROGRAM, goals], [ROOT, baseline])
+            measurements.append(Measurement(f"8 exams, {goals} of 3 goals repaired", seconds, 1.5, BASELINE, reference))
+    return measurements
+
+
 def run_actions(folder: str) -> float:
     """Return the CPU seconds of a new attempt with all its actions."""
     start = time.process_time()
@@ -197,6 +224,10 @@ def measure_resuming() -> list[Measurement]:
 if __name__ == "__main__":
     sys.exit(
         report_parts(
-            failing=measure_failing, passing=measure_passing, incidents=measure_incidents, resuming=measure_resuming
+            failing=measure_failing,
+            passing=measure_passing,
+            incidents=measure_incidents,
+            exams=measure_exams,
+            resuming=measure_resuming,
         )
     )

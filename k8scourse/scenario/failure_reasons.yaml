@@ -89,13 +89,6 @@ toleration_unneeded: the Pods tolerate `{taint}`, which is not a taint of `{node
 address_refused: the address {address} is refused, although it is in `{range}`
 address_admitted: the address {address} is let in, although it is not in `{range}`
 load_exceeds: the load results in {amount:.0f} {unit}
-object_gone: "{title} does not exist"
-service_selects_others: "{title} does not select the application's Pods"
-value_differs: "In {title}, `{path}` is {actual} (expected: {expected})"
-rule_broken: "{title} differs from the healthy application (rule `{rule}`)"
-volume_gone: "{title} does not have the volume `{volume}` with the source `{source}`"
-env_source_gone: "{title} lacks a source in `envFrom`"
-toleration_added: "{title} tolerates a taint that it does not need to"
 
 # Drills, which the lessons call the incidents of the finale
 drill_failed: "" # Its causes are the drill's problems.

@@ -187,7 +187,7 @@ def test_a_deadline_that_was_never_issued_hides_no_lateness(course: Course) -> N
 
 
 @pytest.mark.slow
-def test_times_are_read_and_listed_in_the_time_zone_of_the_course(course: Course) -> None:
+def test_times_are_read_in_the_time_zone_of_the_course_and_one_late_penalty_is_routine(course: Course) -> None:
     course.settings["time_zone"] = "Europe/Berlin"
     course.assignment |= LATE
     course.hand_out()
@@ -195,7 +195,7 @@ def test_times_are_read_and_listed_in_the_time_zone_of_the_course(course: Course
     assert submit(course, "ada", at="2030-03-01 23:59:30")["ada"] == "3"
     answer(course, "bob", 3)
     assert submit(course, "bob", at="2030-03-01 23:30 UTC")["bob"] == "2.7"
-    assert "bob: handed in 2030-03-02 00:30, due 2030-03-01 23:59 CET" in course.attention
+    assert "bob" not in course.attention
 
 
 @pytest.mark.parametrize("attempts", ["best", "last"])
@@ -234,10 +234,10 @@ def repaired_exam(course: Course) -> Attempt:
 
 
 @pytest.mark.slow
-def test_a_goal_of_an_exam_that_works_but_differs_from_the_application_is_listed(course: Course) -> None:
+def test_a_goal_of_an_exam_that_works_without_a_stated_variable_is_a_plain_loss(course: Course) -> None:
     repaired_exam(course).run("kubectl set env deployment --all PASSWORD-")
-    assert submit(course, "ada")["ada"] != "16"
-    assert "differs from your application" in course.attention
+    assert submit(course, "ada")["ada"] not in ("", "16")
+    assert "ada" not in course.attention
 
 
 @pytest.mark.slow

@@ -26,7 +26,7 @@ def application_errors(exam: PrivateExam) -> Iterator[str]:
     if result.problem is not None:
         yield result.problem.text
     for goal in result.goals:
-        if goal.verdict == "failed":
+        if goal.verdict == "failed" or goal.doubts:
             yield f"{goal.id}: the healthy application does not meet the requirement: {observation(goal)}"
 
 
@@ -89,6 +89,6 @@ def fault_error(exam: PrivateExam, goal: str, fault: Mapping[str, Any]) -> str:
     solved = repaired(guarded, variant)
     if not solved.complete:
         reasons = [problem.text for problem in (solved.problem, *solved.notes) if problem]
-        reasons += [observation(one) for one in solved.goals if one.verdict == "failed"]
+        reasons += [observation(one) for one in solved.goals if one.verdict != "passed"]
         return f"is not solved by its fix: {reasons[0]}"
     return ""

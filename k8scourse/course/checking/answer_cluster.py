@@ -17,8 +17,8 @@ from k8scourse.course.checking.phases import PollingPhase, apply_phase
 from k8scourse.kube.apiserver.request import SUPERUSER, Request, Response
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.images.builder.run_step import OPAQUE
-from k8scourse.kube.machinery.fieldpath import get_path, set_path
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.fieldpath import get_path, remove_path, set_path
+from k8scourse.kube.machinery.objects import Object, key_of
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.scenario.cluster_backend import ClusterBackend
@@ -157,11 +157,17 @@ class AnswerBackend(ClusterBackend):
         current = self.cluster.view.informers.get("pods", name, namespace)
         if original is None or (current is not None and as_manifest(current) == as_manifest(original)):
             return
+        self.recreate_pod(original, current)
+
+    def recreate_pod(self, original: Object, current: Object | None) -> None:
+        """Create a Pod again on its node, in place of any *current* one, unless the cluster now refuses it."""
+        namespace, name = key_of(original)
+        spec = remove_path(original["spec"], "ephemeralContainers")
         with suppress(ApiError):
             if current is not None:
                 self.cluster.patch("pods", name, {"metadata": {"finalizers": None}}, namespace=namespace, type="merge")
                 self.delete_now(current)
-            self.cluster.create({**as_manifest(original), "spec": original["spec"]})
+            self.cluster.create({**as_manifest(original), "spec": spec})
 
     def _handle(self, request: Request) -> Response:
         return _HelperGuard(self).request(request, self.cluster.control.handle)

@@ -12,6 +12,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
+from itertools import filterfalse
 from typing import TypeVar
 
 from k8scourse.api import Cluster
@@ -21,6 +22,7 @@ from k8scourse.course.checking.diagnosis.observation import observation
 from k8scourse.course.checking.diagnosis.search import diagnose
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
 from k8scourse.course.checking.evaluation_cache import cached_evaluation
+from k8scourse.course.checking.exam_goals.runner import ExamRunner
 from k8scourse.course.checking.goal_runner import Effort, GoalRunner, Steps, UncheckableError, Work, works_of
 from k8scourse.course.checking.locations import located_result, violation_note
 from k8scourse.course.checking.phases import PHASES, PollingPhase
@@ -39,6 +41,7 @@ from k8scourse.course.checking.rules.exemptions import outcome_violations, witho
 from k8scourse.course.checking.rules.practice import weighed
 from k8scourse.course.checking.task_session import Checkpoint, TaskSession
 from k8scourse.course.checking.undecided import undecided_problem
+from k8scourse.course.exam.private import PrivateExam
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import TOLERATED, Handout
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task, TaskInstance
@@ -175,7 +178,7 @@ def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, CheckedWor
     for work in works:
         if work not in known:
             runner, evaluation = yield from _best_goals(session.task, work, effort)
-            violations = _violations(session.variant, runner, evaluation)
+            violations = _violations(session.variant, runner, evaluation.if_accepted)
             if session.task.policy.is_from_pool:
                 # An incident does not say what to change, so no change is one that it has not asked for.
                 violations = [violation for violation in violations if not violation.is_harmless]
@@ -193,7 +196,7 @@ def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, CheckedWor
 def best_work(checked: Iterable[CheckedWork]) -> CheckedWork:
     """Return the checkpoint that counts: the one with the most points, or the latest of equal ones."""
     works = list(checked)
-    best = max(reversed(works), key=lambda work: work.evaluation.earned)
+    best = max(reversed(works), key=lambda work: (work.evaluation.if_accepted.earned, work.evaluation.earned))
     # The latest work may be worth more than it is known to be.
     return works[-1] if works[-1].runner.undecided and not best.evaluation.is_solved else best
 
@@ -233,12 +236,15 @@ def _best_goals(task: Task, work: Work, effort: Effort) -> Steps[tuple[GoalRunne
     """Check the goals with and without what may be test objects, and return the first of the best runs."""
     runs = []
     for ignored in _test_objects(work.checkpoint):
-        runner = GoalRunner(task, work, effort, ignored)
+        if isinstance(task, PrivateExam):
+            runner = ExamRunner(task, work, effort, ignored, exam=task)
+        else:
+            runner = GoalRunner(task, work, effort, ignored)
         evaluation = yield from _check_goals(runner)
         runs.append((runner, evaluation))
         if evaluation.is_solved or task.project:
             break
-    return max(runs, key=lambda run: (run[1].earned + run[0].assumed_points, run[1].earned))
+    return max(runs, key=lambda run: (run[1].if_accepted.earned + run[0].assumed_points, run[1].earned))
 
 
 def _test_objects(checkpoint: Checkpoint) -> Iterator[list[Object]]:
@@ -308,14 +314,15 @@ def _unsimulated_static_pods(before: Cluster, after: Cluster) -> list[str]:
 
 def _violations(variant: Variant, runner: GoalRunner, evaluation: Evaluation) -> list[Violation]:
     checkpoint = runner.work.checkpoint
-    is_penalized = not all(violation.is_harmless for violation in checkpoint.violations)
+    reported = list(filterfalse(runner.is_judged_by_goals, checkpoint.violations))
+    is_penalized = not all(violation.is_harmless for violation in reported)
     is_solved = evaluation.is_solved_without(runner.instance.follow_ups)
     is_finished = is_solved or (runner.task.policy.has_independent_goals and evaluation.earned > 0)
     if is_penalized or not is_finished or runner.task.has_only_questions:
-        return checkpoint.violations
+        return reported
     evidence = replace(checkpoint.evidence, after=runner.final_state.cluster)
     violations = outcome_violations(evidence, checkpoint.rules, is_solved=is_solved)
-    reported = list(checkpoint.violations)
+    violations = list(filterfalse(runner.is_judged_by_goals, violations))
     for found in without_excused(violations, evidence, _reference_keys(runner.task, variant)):
         violation = weighed(found, evidence, checkpoint.rules)
         # One remark about an object is enough.

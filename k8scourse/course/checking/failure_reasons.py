@@ -21,8 +21,7 @@ from k8scourse.scenario.outcome import Failure
 
 def failed_goal(instance: TaskInstance, goal: Goal, failure: Failure, backend: AnswerBackend) -> GoalResult:
     """Return the result of a goal, given its first failure and the fork on which it ran."""
-    keyword = failure.expected.word if isinstance(failure.expected, FailedExpectation) else ""
-    result = GoalResult(goal.id, "failed", goal.points, goal.feedback, expectation=keyword)
+    result = GoalResult(goal.id, "failed", goal.points, goal.feedback)
     if isinstance(example := failure.found, Counterexample):
         result = replace(result, expected=example.expected, found=example.found, field=format_path(example.path))
         return replace(result, source=object_id(example.source) if example.source else "")

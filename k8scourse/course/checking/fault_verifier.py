@@ -38,7 +38,7 @@ def fault_errors(exam: Exam, variant: Variant, phases: Sequence[PollingPhase] = 
         yield from _evidence_errors(exam, variant, fault)
     after = repaired(exam, variant, phases)
     for goal in after.goals:
-        if goal.verdict == "failed":
+        if goal.verdict == "failed" or goal.doubts:
             name = _name(faults[goal.id]) if goal.id in faults else goal.id
             yield f"{name} is not solved by its fix: {observation(goal)}"
     yield from (problem.text for problem in (before.problem, after.problem, *after.notes) if problem)

@@ -16,6 +16,7 @@ from k8scourse.course.checking.failure_reasons import failed_goal, wrong_choice
 from k8scourse.course.checking.objects import as_manifest
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
 from k8scourse.course.checking.result import AnswerProblem, GoalResult
+from k8scourse.course.checking.rules.evidence import Violation
 from k8scourse.course.checking.starting_state import (
     deployed_state,
     first_answer_index,
@@ -143,6 +144,10 @@ class GoalRunner:
         self.assumed_points += result.earned
         return GoalResult(goal.id, "pending", goal.points, goal.feedback)
 
+    def is_judged_by_goals(self, violation: Violation) -> bool:
+        """Return whether the goals answer for what a general rule has found, so that it costs no penalty."""
+        return False
+
     def assumption_behind(self, goal: Goal, end: Cluster, failure: Failure | None) -> AssumedPart | None:
         """Return the learner's assumed image or program on which the result of a test rests, or None."""
         settings = list(filter(is_about_settings, goal.expect))
@@ -166,7 +171,7 @@ class GoalRunner:
         for backend in self._final_states():
             if (result := self._first_failure(backend, goal)) is not None:
                 if backend is self.final_state:
-                    return self._with_repairs(goal, result)
+                    return result
                 self.timing_dependent.add(goal.id)
                 return replace(result, why=f"{result.why}\n{TIMING_NOTE}".strip())
             if not has_load:
@@ -201,20 +206,6 @@ class GoalRunner:
             moments.append(Moment("", end))
         failure = failed_goal(self.instance, goal, failures[0], backend) if failures else None
         return RecordedTest(moments, start.cluster.now, failure, backend, failures[0] if failures else None)
-
-    def _with_repairs(self, goal: Goal, failed: GoalResult) -> GoalResult:
-        """Give a goal that is not met an equal share of its points for each fault that is repaired."""
-        repaired: set[str] = set()
-        for repair in goal.repairs:
-            test = replace(goal, id="", do=repair.do, expect=repair.expect)
-            if not repaired.issuperset(repair.faults) and self._first_failure(self.final_state, test) is None:
-                repaired.update(repair.faults)
-        if not repaired:
-            return failed
-        total = len({fault for repair in goal.repairs for fault in repair.faults})
-        points = min(max(1, goal.points * len(repaired) // total), goal.points - 1)
-        text = f"{len(repaired)} of {total} faults (number {' and '.join(sorted(repaired))} in the list of faults)"
-        return replace(failed, repaired=text, partial_points=points)
 
     def _check_question(self, goal: Goal) -> GoalResult:
         chosen = dict(self.work.choices).get(goal.id)

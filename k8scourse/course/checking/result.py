@@ -207,8 +207,13 @@ class GoalResult:
     repaired: str = ""
     """Which faults of an exam's failed goal are repaired."""
     partial_points: int = 0
-    expectation: str = ""
-    """The keyword of the expectation that failed, or ""."""
+    changes: str = ""
+    """The learner's net change as a diff, for an exam's goal that has not passed."""
+    doubts: tuple[str, ...] = ()
+    """How a repair that works differs from an exam's healthy application. The instructor decides whether it counts."""
+    case: str = ""
+    """An ID that the answers with the same doubts share, so that one decision covers them."""
+    points_if_accepted: int = 0
     is_choice: bool = False
     """Whether `expected` is the option that the learner chose."""
 
@@ -221,7 +226,8 @@ class GoalResult:
         """Return a JSON-serializable dict for reports."""
         reported = {name: value for name, value in vars(self).items() if name not in _UNREPORTED}
         message = _NOT_EVALUATED.get(self.verdict, str(self.diagnosis or self.sentence))
-        return {**reported, "earned": self.earned, "message": message, "labels": list(self.labels)}
+        lists = {"labels": list(self.labels), "doubts": list(self.doubts)}
+        return {**reported, **lists, "earned": self.earned, "message": message}
 
 
 @dataclass(frozen=True)
@@ -236,6 +242,15 @@ class Evaluation:
     def earned(self) -> int:
         """The points of the goals that are met."""
         return sum(goal.earned for goal in self.goals)
+
+    @property
+    def if_accepted(self) -> Evaluation:
+        """The evaluation if the instructor accepts every doubtful repair."""
+        goals = []
+        for goal in self.goals:
+            verdict = "passed" if goal.points_if_accepted == goal.points else goal.verdict
+            goals.append(replace(goal, verdict=verdict, partial_points=goal.points_if_accepted) if goal.case else goal)
+        return replace(self, goals=tuple(goals))
 
     @property
     def is_solved(self) -> bool:
@@ -285,8 +300,7 @@ class TaskResult:
     @property
     def penalty(self) -> int:
         """The points deducted for breaking any number of rules: a share of what the goals awarded, rounded up."""
-        share = sum(goal.earned for goal in self.goals) * self.penalty_share
-        return math.ceil(round(share, 6)) if self.has_violation else 0
+        return penalty_on(sum(goal.earned for goal in self.goals), self.penalty_share) if self.has_violation else 0
 
     @property
     def complete(self) -> bool:
@@ -309,6 +323,7 @@ class TaskResult:
             "points": self.points,
             "earned": self.earned,
             "penalty": self.penalty,
+            "penalty_share": self.penalty_share,
             "problem": self.problem.to_dict() if self.problem else None,
             "notes": [note.to_dict() for note in self.notes],
             "goals": [goal.to_dict() for goal in self.goals],
@@ -327,6 +342,11 @@ class TaskResult:
     def _repr_pretty_(self, printer: Any, cycle: bool) -> None:
         """Provide the plain-text feedback that IPython stores in the notebook."""
         printer.text(str(self))
+
+
+def penalty_on(points: int, share: float) -> int:
+    """Return what a broken rule takes from the points of the goals."""
+    return math.ceil(round(points * share, 6))
 
 
 class ResultCache(Protocol):

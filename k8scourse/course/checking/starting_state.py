@@ -22,7 +22,6 @@ from k8scourse.course.checking.keywords import (  # noqa: F401 (Importing them r
     bounds,
     load_steps,
     readiness_history,
-    same_application,
     shop_steps,
     traffic_shares,
     visitor_steps,

@@ -19,7 +19,7 @@ from k8scourse.course.exam.requirements import guards, readiness
 from k8scourse.course.exam.stated_values import offset_rule, offset_variable, stated_variables, wrong_values
 from k8scourse.course.tasks.policy import EXAM
 from k8scourse.course.tasks.restrictions import RULE_NAMES
-from k8scourse.course.tasks.variants import Variant, substitute_variables
+from k8scourse.course.tasks.variants import Variant, referenced_variables, substitute_variables
 from k8scourse.kube.machinery.fieldpath import FieldPathError, remove_path, set_path
 from k8scourse.kube.machinery.fieldpath import Path as FieldPath
 from k8scourse.kube.machinery.objects import Object
@@ -60,7 +60,7 @@ class PrivateExam(Exam):
             ]
             script = [fault["fix"].strip()] if "fix" in fault else []
             script += ["kubectl replace --force -f - <<'EOF'", "\n---\n".join(replaced), "EOF"] if replaced else []
-            singles = self._single_faults(name, variant).values()
+            singles = self.single_faults(name, variant).values()
             cause = describe_faults(goal["objects"], self._broken_objects(name, variant), singles)
             faults.append(Fault(name, fault["id"], cause, "\n".join(script)))
         return faults
@@ -86,6 +86,29 @@ class PrivateExam(Exam):
         test_pods = [_address(obj) for obj in raw["given"] if obj["kind"] == "Pod"]
         return {**raw, "given": given, "goals": guarded, "test_pods": test_pods}
 
+    def healthy_objects(self, variant: Variant) -> list[Object]:
+        """Return the objects of all goals, without any fault."""
+        objects = [obj for goal in self.settings["goals"].values() for obj in goal["objects"]]
+        return substitute_variables(objects, variant.values)
+
+    def variables_of(self, name: str) -> list[str]:
+        """Return the variables that the objects and the faults of a goal use."""
+        used = referenced_variables(self.settings["goals"][name])
+        return [variable for variable in self.settings.get("variables", {}) if variable in used]
+
+    def with_outage(self, name: str, variant: Variant, objects: Sequence[Object]) -> list[Object]:
+        """Return the *objects* of a goal with the learner's fault, and without their wrong stated values."""
+        fault = _chosen_fault(name, self.settings["goals"][name], variant)
+        return list(_with_fault(objects, substitute_variables(fault, variant.values)))
+
+    def with_other_values(self, name: str, variant: Variant) -> Iterator[list[Object]]:
+        """Yield the objects of a goal with each value that contradicts its requirement."""
+        goal = self.settings["goals"][name]
+        for variable in goal["stated"]:
+            for value in self.settings["variables"][variable]:
+                if value != variant.values[variable]:
+                    yield substitute_variables(goal["objects"], {**variant.values, variable: value})
+
     def _test(self, name: str, variant: Variant) -> dict[str, Any]:
         """Return the `do` and `expect` of a goal, with the expectations that every goal gets."""
         goals = self._goals(variant)
@@ -99,7 +122,7 @@ class PrivateExam(Exam):
 
     def _repairs(self, name: str, variant: Variant) -> list[Data]:
         """Return the tests that show single faults of a goal to be repaired, or none if it has only one fault."""
-        singles = self._single_faults(name, variant)
+        singles = self.single_faults(name, variant)
         if len(singles) < 2:
             return []
         goal = self._goals(variant)[name]
@@ -118,7 +141,7 @@ class PrivateExam(Exam):
                 repairs.append({"faults": repaired, **self._test(name, kept)})
         return repairs
 
-    def _single_faults(self, name: str, variant: Variant) -> dict[str, list[Object]]:
+    def single_faults(self, name: str, variant: Variant) -> dict[str, list[Object]]:
         """Return a goal's objects with one fault at a time: the outage, and each variable with a wrong value."""
         template = self.settings["goals"][name]
         goal = substitute_variables(template, variant.values)

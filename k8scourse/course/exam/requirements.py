@@ -28,7 +28,7 @@ def readiness(objects: Sequence[Object]) -> Iterator[Data]:
 
 
 def guards(goal: Data, fault: Data | None, shared: Sequence[Object], others: Sequence[Object]) -> Iterator[Data]:
-    """Yield the expectations that a goal's part is the healthy application, and is no less secure.
+    """Yield what `checking.exam_goals` compares a goal with: its healthy objects, connections and permissions.
 
     Args:
         goal: The goal, with its healthy `objects`.

@@ -40,7 +40,7 @@ lasting:
   goal:
     '1': ['The fault itself is gone, the rest of the shop works, and no protection has been removed.']
   do:
-  - {shell: kubectl delete pods -n shop -l 'app in ($(replaceable))' --wait=false || true}
+  - {shell: $(replace_pods)}
   - {show: 'The shop''s Pods are **deleted**, as they would be when the nodes are updated.'}
   - {run: 75s}
   - {shell: 'curl -sS -m 3 -d picture=alps http://shop.example/orders || true'}

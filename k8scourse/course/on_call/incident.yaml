@@ -218,7 +218,7 @@ symptoms:
     test: Replace the Pods
     do:
     - &delete
-      shell: kubectl delete pods -n shop -l 'app in ($(replaceable))' --wait=false || true
+      shell: $(replace_pods)
     - &deleted
       show: The shop's Pods are **deleted**, as they would be when the nodes are updated.
     - run: 75s

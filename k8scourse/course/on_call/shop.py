@@ -12,6 +12,7 @@ from posixpath import dirname
 from typing import Any
 
 from k8scourse.course.on_call.pool import APPLY, Data, shared
+from k8scourse.course.tasks.lasting import replace_pods_command
 from k8scourse.course.tasks.shop_stage import ShopStage
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
@@ -53,7 +54,8 @@ class Shop:
         names = {"pipeline": "--as=system:serviceaccount:shop:deployer" if self._has("ServiceAccount/deployer") else ""}
         names["redis"] = "statefulset/redis" if self._has("StatefulSet/redis") else "deployment/redis"
         # Without a volume, `albums` loses its pictures with its Pod, and no repair can prevent that.
-        names["replaceable"] = "web,albums,worker,redis" if self.chapter >= _CHAPTER_OF_VOLUMES else "web,worker,redis"
+        replaceable = "web,albums,worker,redis" if self.chapter >= _CHAPTER_OF_VOLUMES else "web,worker,redis"
+        names["replace_pods"] = replace_pods_command("shop", f"-l 'app in ({replaceable})'")
         for obj in reversed(self._objects):
             if role := _role_of(obj):
                 names[role] = obj["metadata"]["name"]

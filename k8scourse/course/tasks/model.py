@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 import hashlib
 import json
 from collections.abc import Iterator, Mapping, Sequence
@@ -106,6 +107,7 @@ class Repair:
     faults: tuple[str, ...]
     do: tuple[LocatedValue, ...]
     expect: tuple[LocatedValue, ...]
+    guards: Mapping[str, Any]
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,6 +128,8 @@ class Goal:
     expect: tuple[LocatedValue, ...]
     question: str
     options: tuple[Option, ...]
+    guards: Mapping[str, Any] = dataclasses.field(default_factory=dict)
+    """What an exam's goal is compared with, by keyword. See `exam.requirements.guards`."""
     repairs: tuple[Repair, ...] = ()
     """The tests for partial credit, if the goal has several faults."""
     is_withheld: bool = False
@@ -469,6 +473,7 @@ def _parse_goal(goals: Sequence[Mapping[str, Any]], index: int) -> Goal:
     causes = []
     for number, cause in enumerate(item.get("causes", ())):
         causes.append(Cause(with_paths(cause["when"], (*path, "causes", number, "when")), cause["text"]))
+    expect, guards = _split_guards(item.get("expect", ()))
     return Goal(
         id=goal_id(goals, index + 1),
         points=item.get("points", 1),
@@ -478,7 +483,8 @@ def _parse_goal(goals: Sequence[Mapping[str, Any]], index: int) -> Goal:
         after=goal_ids(goals, item.get("after", ())),
         field=item.get("field", ""),
         do=with_paths(item.get("do", ()), (*path, "do")),
-        expect=with_paths(item.get("expect", ()), (*path, "expect")),
+        expect=with_paths(expect, (*path, "expect")),
+        guards=guards,
         question=item.get("question", ""),
         options=tuple(_parse_option(name, body, (*path, "options", name)) for name, body in options.items()),
         repairs=tuple(_parse_repair(body, path) for body in item.get("repairs", ())),
@@ -493,7 +499,14 @@ def _parse_goal(goals: Sequence[Mapping[str, Any]], index: int) -> Goal:
 
 def _parse_repair(body: Mapping[str, Any], path: Path) -> Repair:
     do = with_paths(body.get("do", ()), (*path, "do"))
-    return Repair(tuple(body["faults"]), do, with_paths(body["expect"], (*path, "expect")))
+    expect, guards = _split_guards(body["expect"])
+    return Repair(tuple(body["faults"]), do, with_paths(expect, (*path, "expect")), guards)
+
+
+def _split_guards(expect: Sequence[Mapping[str, Any]]) -> tuple[Sequence[Mapping[str, Any]], dict[str, Any]]:
+    """Separate a goal's tests from the guards that an exam appends. A course's records have a digest of that list."""
+    first = next((index for index, item in enumerate(expect) if "same_application" in item), len(expect))
+    return expect[:first], {word: argument for item in expect[first:] for word, argument in item.items()}
 
 
 def _parse_option(name: str, body: Mapping[str, Any], path: Path) -> Option:

@@ -46,6 +46,7 @@ from k8scourse.grading.scores.grades import (
     first_reason,
     with_waived_goals,
 )
+from k8scourse.grading.scores.repairs import decided_grade, most_points
 from k8scourse.grading.submissions.discovery import RejectedFile, Submission, fingerprint
 from k8scourse.host.build import build_id
 from k8scourse.session.actions import is_log
@@ -289,7 +290,8 @@ class _Grading:
             grade = _doubted(grade, "unread", "; ".join(map(str, unread[:MAX_WARNINGS])))
             if grade.status == "unread":
                 grade = replace(grade, fingerprint=_short_digest(contents))
-        return [*(other for other, _ in earlier), grade]
+        # A doubtful repair comes last, so that deciding it cannot hide another reason for a pending grade.
+        return [decided_grade(one, {}) for one in (*(other for other, _ in earlier), grade)]
 
     def _real_attempts(self, task: Task) -> list[SubmittedAttempt]:
         """Return the latest attempts. Starter text and practice count only if there is nothing else."""
@@ -321,7 +323,8 @@ class _Grading:
             if doubt := self._doubt_about_key(task, attempt, grade):
                 return _doubted(grade, "not graded", doubt), attempt
             grade = self._with_saved_files(task, attempt, grade)
-        if grade.earned == 0:
+        # In an exam, nothing has shown the learner what their earlier work was worth.
+        if grade.earned == 0 or (task.policy.is_timed and grade.earned not in (None, grade.points)):
             grade = self._with_discarded_work(task, attempt, grade)
         return grade, attempt
 
@@ -341,11 +344,11 @@ class _Grading:
         return ""
 
     def _with_discarded_work(self, task: Task, attempt: SubmittedAttempt, grade: Grade) -> Grade:
-        """Make a grade of 0 pending unless the work before Start over is known to earn nothing."""
+        """Make a grade pending unless the work before Start over is known to earn no more."""
         doubt = "the learner started over too often to grade all their work" if attempt.has_more_discarded else ""
         for answers in reversed(attempt.discarded):
-            earned = self._check(task, replace(attempt, answers=answers)).earned
-            if earned:
+            earned = most_points(self._check(task, replace(attempt, answers=answers)))
+            if (earned or 0) > (most_points(grade) or 0):
                 return _doubted(grade, "ambiguous", f"the work before Start over would earn {earned}")
             if earned is None:
                 doubt = "the work before Start over could not be graded"
@@ -359,8 +362,9 @@ class _Grading:
         if "error" in reply:
             return _doubted(grade, "not graded", f"applying its saved files {reply['error']}")
         for paths, answers in reply["trials"]:
-            earned = self._check(task, replace(attempt, answers=answers)).earned
-            if earned is None or earned > (grade.earned or 0):
+            trial = self._check(task, replace(attempt, answers=answers))
+            if _may_be_better(trial, grade):
+                earned = most_points(trial)
                 outcome = "could not be graded" if earned is None else f"would earn {earned}"
                 return _doubted(grade, "not applied", f"{', '.join(paths)} was saved and not applied, and {outcome}")
         return grade
@@ -448,7 +452,9 @@ class _Grading:
 
 def _may_be_better(other: Grade, grade: Grade) -> bool:
     """Return whether *other* replaces a grade that lacks points. Only full points outrank a pending grade."""
-    return other.earned is None or other.earned > (other.points - 1 if grade.earned is None else grade.earned)
+    if other.earned is None or grade.earned is None:
+        return other.earned in (None, other.points)
+    return (most_points(other), other.earned) > (most_points(grade), grade.earned)
 
 
 def _lost_goals(grade: Grade) -> set[str]:

@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-import difflib
 import re
 from collections.abc import Mapping
 from typing import Any
 
 from k8scourse.api import Cluster
 from k8scourse.course.checking.checker import log_of
+from k8scourse.course.checking.net_change import object_diff
 from k8scourse.course.checking.objects import object_title
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.machinery.yaml_writer import dump_yaml
 from k8scourse.session.actions import Action, ActionError
 from k8scourse.simulation.engine import StepLimitError
 
@@ -25,7 +24,6 @@ MAX_TEXT_LENGTH = 6000
 """The number of characters that are kept of a step's output, and of each difference."""
 
 _ANSI = re.compile(r"\x1b\[[0-9;?]*[A-Za-z]")
-_SHOWN_METADATA = ("name", "namespace", "labels", "annotations", "finalizers", "ownerReferences", "deletionTimestamp")
 
 
 def replay(task: Task, variant: Variant, answers: Mapping[str, str]) -> list[dict[str, Any]]:
@@ -106,15 +104,4 @@ def _describe(old: Object | None, new: Object | None) -> tuple[str, str]:
     name = object_title(new or old or {})
     if new is None or ("deletionTimestamp" in new["metadata"] and "deletionTimestamp" not in (old or new)["metadata"]):
         return f"Deleted {name}", ""
-    lines = list(difflib.unified_diff(_lines(old), _lines(new), lineterm=""))[3:]
-    return f"{'Created' if old is None else 'Changed'} {name}", _shorten("\n".join(lines))
-
-
-def _lines(obj: Object | None) -> list[str]:
-    """Return an object as YAML, without the fields that the cluster maintains."""
-    if obj is None:
-        return []
-    metadata = {key: obj["metadata"][key] for key in _SHOWN_METADATA if key in obj["metadata"]}
-    annotations = {key: text for key, text in metadata.pop("annotations", {}).items() if "last-applied" not in key}
-    shown = {**obj, "metadata": {**metadata, **({"annotations": annotations} if annotations else {})}}
-    return dump_yaml({key: value for key, value in shown.items() if key != "status"}).splitlines()
+    return f"{'Created' if old is None else 'Changed'} {name}", _shorten(object_diff(old, new))

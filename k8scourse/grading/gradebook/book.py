@@ -11,17 +11,21 @@ from pathlib import Path
 
 from sqlalchemy import Connection, and_
 
+from k8scourse.course.exam.private import PrivateExam
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.gradebook import history, overrides, records, rows
 from k8scourse.grading.gradebook.database import GradebookError, open_database, write_transaction
+from k8scourse.grading.gradebook.earlier_scores import with_earlier_scores, without_falls
 from k8scourse.grading.gradebook.history import Author, GradebookChange, HistoryEntry
 from k8scourse.grading.gradebook.overrides_file import Overrides
+from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE, read_repairs, write_repairs
 from k8scourse.grading.gradebook.tables import (
     ATTEMPTS,
     CHANGES,
+    EARLIER_SCORES,
     EXERCISES,
     GRADES,
     LEARNERS,
@@ -39,6 +43,7 @@ from k8scourse.grading.scores.final_grades import (
     points_text,
 )
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from k8scourse.grading.scores.repairs import RepairDecision, RepairDecisions
 from k8scourse.scenario.diagnostics import suggest
 
 _BATCH_SIZE = 200
@@ -179,6 +184,18 @@ class Gradebook:
             )
 
         return self._decide(learner, exercise, author, update)
+
+    def repair_decisions(self) -> RepairDecisions:
+        """Return the decisions on doubtful repairs, which `scores.repairs` applies to raw scores."""
+        return read_repairs(self.overrides_file.with_name(REPAIRS_FILE))
+
+    def decide_repair(self, exercise: str, case: str, decision: RepairDecision, author: Author) -> None:
+        """Accept or refuse a kind of repair in every answer that has it, including later ones."""
+        with write_transaction(self._engine) as connection:
+            decisions = self.repair_decisions()
+            texts = (_repair_text(case, one) for one in (decisions.get((exercise, case)), decision))
+            _record_changes(connection, [GradebookChange("repair", "", exercise, *texts)], author)
+            write_repairs(self.overrides_file.with_name(REPAIRS_FILE), {**decisions, (exercise, case): decision})
 
     def change_deduction(
         self, exercise: str, text: str, author: Author, new_text: str, points: float
@@ -342,16 +359,22 @@ def _store_run(
     rows.upsert(connection, EXERCISES, [records.exercise_row(exercise) for exercise in exercises], stored)
     changes: list[GradebookChange] = []
     now = history.clock()
+    exams = {exercise.id for exercise in exercises if isinstance(exercise, PrivateExam)}
     for batch in _batches(graded):
         _store_results(connection, batch, people)
         attempts = _update_attempts(connection, batch)
         released = _released_exercises(connection)
+        scores = rows.select(connection, EARLIER_SCORES, list(attempts)) if exams else ()
         finals = []
         for record in batch:
             learner = people[record.learner]
             own = dict(sorted(attempts[learner.id].items()))
             decided = {name: decisions[learner.id, name] for name in own if (learner.id, name) in decisions}
             final = compute_final_grades(learner, own, decided, rules, released, record.standing, now)
+            if recorded := [row for row in scores if row["learner"] == learner.id and row["exercise"] in exams]:
+                earlier = with_earlier_scores(own, recorded)
+                before = compute_final_grades(learner, earlier, decided, rules, released, record.standing, now)
+                final = without_falls(final, before)
             finals.append(review(learner, record, final, decided) if review else final)
         changes += _store_final_grades(connection, finals)
     return changes
@@ -453,6 +476,10 @@ def shared_deductions(decisions: Overrides, exercise: str) -> dict[str, float]:
         if name == exercise:
             known |= decision.deductions
     return dict(sorted(known.items()))
+
+
+def _repair_text(case: str, decision: RepairDecision | None) -> str:
+    return "" if decision is None else f"{case} {'accepted' if decision.is_accepted else 'refused'}"
 
 
 def _check_deduction(text: str, points: float, known: Mapping[str, float]) -> None:

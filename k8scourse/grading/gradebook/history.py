@@ -11,7 +11,7 @@ from datetime import UTC, datetime
 from k8scourse.grading.lms.timestamps import format_timestamp
 
 ChangeKind = str
-"""grade, points, comment, withdrawn or release."""
+"""grade, points, comment, withdrawn, repair or release."""
 
 
 @dataclass(frozen=True, slots=True)

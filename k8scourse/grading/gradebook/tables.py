@@ -62,6 +62,17 @@ ATTEMPTS = Table(
 )
 """All graded attempts, keyed by digest. An attempt is an answer in an upload, and has its time."""
 
+EARLIER_SCORES = Table(
+    "earlier_scores",
+    METADATA,
+    Column("learner", String(_ID), primary_key=True),
+    Column("exercise", String(_ID), primary_key=True),
+    Column("fingerprint", String(64), primary_key=True),
+    Column("version", String(64), primary_key=True),
+    Column("earned", Integer, nullable=False),
+)
+"""The raw scores that releases up to 0.5.0 gave. Only a migration writes them."""
+
 DECISIONS = Table(
     "decisions",
     METADATA,

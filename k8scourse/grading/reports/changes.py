@@ -67,6 +67,7 @@ def _explain(before: Sequence[Grade], after: Sequence[Grade], mark: FinalGrade) 
     reasons = list(_attempt_changes(before, after)) if before else [f"the previous run's {JSONL_FILE} is lost"]
     if mark.state == "pending":
         reasons.append(mark.attention or after[-1].reason)
+        reasons += [grade.reason for grade in after if grade.status == "other repair"]
     else:
         reasons += mark.notes
     text = "; ".join(dict.fromkeys(filter(None, reasons)))

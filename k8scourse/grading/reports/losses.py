@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
+from itertools import chain
 from pathlib import Path
 
 from k8scourse.course.exam.model import Exam
@@ -33,6 +34,7 @@ from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.host.build import build_id
 
 _ALMOST_EVERYONE = 0.8
+_MANY = 0.5
 _MIN_LEARNERS = 2
 
 
@@ -60,21 +62,23 @@ def loss_warnings(
     assignment: Assignment,
     audit: GradeAudit,
 ) -> Attention:
-    """Return the late penalties, the tasks that almost everyone failed, and the losses that Check does not confirm."""
+    """Return what has cost much of the class points, and the losses that Check does not confirm."""
     marked = list(marked)
-    late: list[str] = []
+    late: list[list[str]] = []
     doubts: defaultdict[str, list[str]] = defaultdict(list)
     absent = [learner for (learner, _), reasons in audit.losses.items() if NOT_SUBMITTED in reasons]
     teams: defaultdict[tuple[str, ...], list[FinalGrades]] = defaultdict(list)
     for record, final in marked:
         due = assignment.policy.deadline(people[record.learner], record.standing.extension).due
-        late += _late_penalties(final, due, assignment.policy) if due else []
+        if due and (penalties := _late_penalties(final, due, assignment.policy)):
+            late.append(penalties)
         if due and assignment.policy.general.late is None and _has_late_work(record, due):
             doubts["late, but not penalized, because course.yaml has no `late` rule"].append(record.learner)
         for problem, item in _doubts(record, final, assignment, audit):
             doubts[problem].append(item)
         if team := people[record.learner].team:
             teams[team].append(final)
+    is_lateness_common = len(late) >= max(_MIN_LEARNERS, _MANY * (len(marked) - len(set(absent))))
     attention = {
         "course.yaml differs from what was handed out (run `k8scourse course assign`, or use `drop`)": [
             *(f"{name} is not graded" for name in assignment.unissued),
@@ -82,7 +86,9 @@ def loss_warnings(
         ],
         "learners received this, but it is not graded (assign it again, or use `drop`)": audit.removed(),
         "almost everyone lost these points (is the task right?)": _common_failures(record for record, _ in marked),
-        "late penalty": late,
+        "many have a late penalty (are the deadline and the time zone right?)": list(chain(*late))
+        if is_lateness_common
+        else [],
         "less than a teammate (to share a file, submit it under the group's name)": [
             place for members in teams.values() for place in _behind_teammates(members, assignment)
         ],
@@ -134,25 +140,12 @@ def _doubts(
                 yield "penalty for a broken rule in an exam or an incident", f"{place}: {penalty}"
         elif UNSEEN_RULE in reasons:
             yield "penalty for a rule that the learner's Check does not test", place
-        for difference in _differences(grade, reasons):
-            yield (
-                "passes the goal's tests, but differs from your application (another repair?)",
-                f"{place}: {difference}",
-            )
         if NOT_COMPARED in reasons:
             yield "lost points, with no Check to compare with", place
         if HIDDEN_GOAL in reasons and _may_replay_differently(tasks.get(grade.exercise), claims):
             yield "lost a hidden goal, and worked with another build of k8scourse", place
         if grade.exercise in tasks and _is_reworded(tasks[grade.exercise], grade.variant):
             yield "lost points in a task that was reworded after it was handed out", place
-
-
-def _differences(grade: Grade, reasons: Reasons) -> list[str]:
-    """Return why goals of an exam have failed that pass their own tests. Comparing fields can refuse a right repair."""
-    goals = grade.result["goals"] if grade.result and DECISION not in reasons else ()
-    return [
-        goal["found"] for goal in goals if goal.get("expectation") == "same_application" and goal["verdict"] == "failed"
-    ]
 
 
 def _may_replay_differently(task: Task | None, claims: Sequence[Claim]) -> bool:

@@ -19,13 +19,14 @@ from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.submissions.discovery import RejectedFile
 from k8scourse.views.drawing.style_sheets import minify
 
-_VERDICT_SYMBOLS = {"passed": "✔", "partial": "◐", "failed": "✘", "pending": "○", "unanswered": "○"}
+_VERDICT_SYMBOLS = {"passed": "✔", "partial": "◐", "failed": "✘", "pending": "○", "unanswered": "○", "doubted": "○"}
 _VERDICT_LABELS = {
     "passed": "passed",
     "partial": "partly met",
     "failed": "failed",
     "pending": "not checked",
     "unanswered": "no answer",
+    "doubted": "the instructor decides",
 }
 _ROWS = (("repaired", "Repaired"), ("why", "Why"), ("misconception", "Misconception"))
 
@@ -175,6 +176,9 @@ def _format_location(item: Mapping[str, Any]) -> str:
 def _goal_row(goal: Mapping[str, Any]) -> Html:
     verdict = "partial" if goal["verdict"] == "failed" and goal["earned"] else goal["verdict"]
     message = goal["message"] if goal["verdict"] in ("passed", "failed") else ""
+    if goal.get("case") and "is_accepted" not in goal:
+        verdict = "doubted"
+        message = "\n".join(goal["doubts"])
     word = element(
         "span",
         f"{_VERDICT_SYMBOLS[verdict]} {_VERDICT_LABELS[verdict]}",

@@ -4,19 +4,23 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.reports.similarity import IdenticalLogs
-from k8scourse.grading.scores.final_grades import UNKNOWN_TIME, FinalGrades
+from k8scourse.grading.scores.final_grades import UNKNOWN_TIME, FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import (
     UNCHANGED,
     UNCHANGED_TEMPLATE,
+    Grade,
     LearnerGrades,
 )
+from k8scourse.grading.scores.repairs import awaited_goals
 from k8scourse.scenario.diagnostics import closest_match
 
 _PENDING = "pending, so not exported (correct the files, or set the points)"
 _OTHER_VARIANT = "pending: worked in another variant (if it is a classmate's, list the learner under `accept_variant`)"
+_REPAIRS = "pending: a repair works, with another effect than your application (accept or refuse it in the review)"
 SIMILAR = "has a classmate's values, which is no proof of copying"
 _COPIES = "logs that are identical, or copied and continued (no points were deducted)"
 
@@ -42,51 +46,86 @@ def unmatched_warnings(entries: Sequence[GradingEntry]) -> Attention:
 
 def grading_warnings(marked: Iterable[tuple[LearnerGrades, FinalGrades]]) -> Attention:
     """Return the problems with the grades of a class, starting with the pending ones."""
-    problems: defaultdict[str, dict[str, None]] = defaultdict(dict, {_PENDING: {}, _COPIES: {}})
+    # Copies and equal repairs are known only when the whole class has been read. An answer can take megabytes.
+    marked = [(replace(record, answers={}, excerpts={}), marks) for record, marks in marked]
     logs = IdenticalLogs()
-    for record, marks in marked:
+    for record, _ in marked:
         logs.add(record)
-        for problem, item in (*_grade_warnings(record, marks), *_learner_warnings(record, marks)):
-            problems[problem][item] = None
+    problems: defaultdict[str, dict[str, None]] = defaultdict(dict, {_PENDING: {}})
+    problems[_REPAIRS] = dict.fromkeys(_doubtful_repairs(marked))
     problems[_COPIES] = dict.fromkeys(logs.describe())
+    for record, marks in marked:
+        for problem, item in (*_pending_warnings(record, marks, logs), *_learner_warnings(record, marks, logs)):
+            problems[problem][item] = None
     return {problem: list(items) for problem, items in problems.items() if items}
 
 
-def _grade_warnings(record: LearnerGrades, marks: FinalGrades) -> Iterator[tuple[str, str]]:
+def _doubtful_repairs(marked: Iterable[tuple[LearnerGrades, FinalGrades]]) -> Iterator[str]:
+    """Yield one line for each decision, however many answers it covers."""
+    learners: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
+    doubts: dict[tuple[str, str], list[str]] = {}
+    for record, marks in marked:
+        for grade, _ in _pending(record, marks):
+            for goal in awaited_goals(record, grade):
+                learners[grade.exercise, goal["case"]].append(record.learner)
+                doubts.setdefault((grade.exercise, goal["case"]), goal["doubts"])
+    for (task, case), (first, *others) in learners.items():
+        also = f". The same for {', '.join(others)}" if others else ""
+        yield f"{first}, {task}: {'. '.join(doubts[task, case])}{also}"
+
+
+def _pending(record: LearnerGrades, marks: FinalGrades) -> list[tuple[Grade, FinalGrade]]:
+    grades = {grade.exercise: grade for grade in record.grades}
+    return [(grades[mark.exercise], mark) for mark in marks.marks if mark.state == "pending"]
+
+
+def _pending_warnings(record: LearnerGrades, marks: FinalGrades, logs: IdenticalLogs) -> Iterator[tuple[str, str]]:
+    tasks_by_reason: defaultdict[str, list[str]] = defaultdict(list)
+    for grade, mark in _pending(record, marks):
+        about = f"{record.learner}, {mark.exercise}"
+        if mark.attention == UNKNOWN_TIME:
+            yield f"pending: {UNKNOWN_TIME} (use `worksheet` or `--received [LEARNER=]TIME`)", record.learner
+        elif grade.status == "other variant" and (owners := logs.others_with(grade)):
+            tasks_by_reason[f"it is a copy of the log of {', '.join(owners)}, in another variant"].append(mark.exercise)
+        elif grade.status == "other variant" and grade.own_variant is False:
+            yield _OTHER_VARIANT, about
+        elif grade.status == "written" and not mark.attention:
+            yield "pending: a written answer to grade", about
+        elif grade.status != "other repair":
+            reason = grade.reason if grade.earned is None else "an earlier attempt is pending"
+            tasks_by_reason[mark.attention or reason].append(mark.exercise)
+    for reason, (task, *others) in tasks_by_reason.items():
+        also = f" (the same for {', '.join(others)})" if others else ""
+        yield _PENDING, f"{record.learner}, {task}: {reason}{also}"
+
+
+def _learner_warnings(record: LearnerGrades, marks: FinalGrades, logs: IdenticalLogs) -> Iterator[tuple[str, str]]:
+    """Yield what to check besides a learner's pending grades, without repeating the causes of those."""
     grades = {grade.exercise: grade for grade in record.grades}
     for mark in marks.marks:
         grade = grades[mark.exercise]
         about = f"{record.learner}, {mark.exercise}"
-        if mark.state in ("not due", "excused"):
-            yield f"{mark.state}, so no number is exported", record.learner
-        elif mark.attention == UNKNOWN_TIME:
-            yield f"pending: {UNKNOWN_TIME} (use `worksheet` or `--received [LEARNER=]TIME`)", record.learner
-        elif mark.earned is None and grade.status == "other variant" and grade.own_variant is False:
-            yield _OTHER_VARIANT, about
-        elif mark.earned is None and grade.status == "written" and not mark.attention:
-            yield "pending: a written answer to grade", about
-        elif mark.earned is None:
-            reason = grade.reason if grade.earned is None else "an earlier attempt is pending"
-            yield _PENDING, f"{about}: {mark.attention or reason}"
-        elif mark.attention:
+        if mark.earned is None:
+            continue
+        if mark.attention:
             yield "check this grade", f"{about}: {mark.attention}"
         elif grade.reason in (UNCHANGED, UNCHANGED_TEMPLATE):
             yield grade.reason, about
         elif grade.remark and grade.own_variant is not False:
             yield "full points, but not everything was graded", f"{about}: {grade.remark}"
-
-
-def _learner_warnings(record: LearnerGrades, marks: FinalGrades) -> Iterator[tuple[str, str]]:
+    pending = [grade for grade, mark in _pending(record, marks) if not mark.attention]
+    named_files = {grade.notebook for grade in pending if grade.status == "unread" and grade.result is None}
     for rejected in record.rejected_files:
-        if rejected.file:
+        if rejected.file and rejected.file not in named_files:
             yield "not graded", f"{rejected.file} {rejected.reason}"
+    has_copy = any(map(logs.others_with, record.grades))
     for grade in record.grades:
-        if grade.other_id:
+        if grade.other_id and not has_copy:
             yield (
                 "opened with another ID (no points were deducted; check who sent any file with that ID)",
                 f"{record.learner} used {grade.other_id}",
             )
-        elif grade.own_variant is False:
+        elif grade.own_variant is False and not (has_copy or (grade in pending and grade.status == "other variant")):
             yield "created for another variant (another learner's notebook, or a different secret?)", grade.notebook
     for mark in marks.marks:
         if not mark.released:

@@ -12,6 +12,7 @@ from k8scourse.grading.reports.html import Html, element, prose
 from k8scourse.grading.reports.report import result_details
 from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, listing, task_text
 from k8scourse.grading.review.assignment import Answer, AssignmentReview, Place
+from k8scourse.grading.review.exam_goals import DECISION_KEYS, diff_listing, goal_cards
 from k8scourse.grading.review.grade_form import Fields, deduction_forms, grade_form, saved_fields, settle_form
 from k8scourse.grading.review.layout import Site, display_name
 from k8scourse.grading.scores.final_grades import points_text
@@ -76,7 +77,7 @@ def answer_page(
     changes = deduction_forms(shared, site.answer_url(answer.place, in_queue=in_queue))
     panes = (
         element("section", element("h2", "Task"), task_text(answer.item, answer.grade.variant), tabindex="0"),
-        _work(site, answer),
+        _work(site, answer, goal_cards(review, answer, site.answer_url(answer.place, in_queue=in_queue))),
         element(
             "section", element("h2", "Grade"), list(_status(review, answer)), attempts, settle, problem, form, changes
         ),
@@ -86,7 +87,7 @@ def answer_page(
         _bar(site, review, answer, in_queue),
         saved_notice(site, review, in_queue=in_queue) if saved else None,
         element("div", panes, class_="answer"),
-        keys=_KEYS,
+        keys=(*DECISION_KEYS, *_KEYS) if answer.undecided else _KEYS,
     )
 
 
@@ -178,12 +179,12 @@ def _attempts(review: AssignmentReview, answer: Answer, action: str) -> Html | N
 # Submission and replay
 
 
-def _work(site: Site, answer: Answer) -> Html:
+def _work(site: Site, answer: Answer, cards: Sequence[Html]) -> Html:
     item, grade = answer.item, answer.grade
     texts = answer.record.answers.get(item.id, {})
     submission = [element("p", "No answer was found.")]
     if texts:
-        submission = [element("p", grade.notebook, class_="facts"), *answer_text(item, texts)]
+        submission = [*cards, element("p", grade.notebook, class_="facts"), *answer_text(item, texts)]
     if answer.final.state == "pending" and grade.status != "written":
         for name, text in answer.record.excerpts.items():
             submission += [element("h3", f"Also submitted: {name}"), listing(text)]
@@ -230,14 +231,8 @@ def replay_step(steps: Sequence[Mapping[str, Any]], index: int) -> Html:
         "pre", element("span", earlier), element("mark", step["output"]), class_="terminal", tabindex="0"
     )
     changes = [
-        element("details", element("summary", title), element("pre", [_diff_line(line) for line in diff.splitlines()]))
-        if diff
-        else element("p", title)
+        element("details", element("summary", title), diff_listing(diff)) if diff else element("p", title)
         for title, diff in step["changes"]
     ]
     # The picture comes from our own view, which escapes the names of objects.
     return fragment(terminal, element("div", changes, Html(step["picture"]), class_="cluster", tabindex="0"))
-
-
-def _diff_line(line: str) -> Html:
-    return element("span", f"{line}\n", class_={"+": "passed", "-": "failed"}.get(line[:1], "context"))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections import defaultdict
 from collections.abc import Callable, Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
@@ -22,14 +23,24 @@ from k8scourse.grading.execution.lock import grading_lock
 from k8scourse.grading.gradebook.book import Gradebook, shared_deductions
 from k8scourse.grading.gradebook.history import Author
 from k8scourse.grading.gradebook.overrides_file import Overrides
+from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.item_analysis import ExerciseStatistics, class_statistics
 from k8scourse.grading.reports.losses import loss_warnings
 from k8scourse.grading.reports.output_folder import HAND_INS, RUN_ATTENTION
 from k8scourse.grading.reports.sanity_checks import SIMILAR, Attention, grading_warnings
 from k8scourse.grading.reports.similarity import IdenticalLogs
+from k8scourse.grading.sanitize import printable
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride, is_withdrawn
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from k8scourse.grading.scores.repairs import (
+    GoalData,
+    RepairDecision,
+    RepairDecisions,
+    awaited_goals,
+    decided_record,
+    doubted_goals,
+)
 from k8scourse.grading.submissions.receipts import load_hand_ins
 
 
@@ -81,6 +92,11 @@ class Answer(NamedTuple):
     def place(self) -> Place:
         return Place(self.person.id, self.item.id)
 
+    @property
+    def undecided(self) -> list[GoalData]:
+        """The doubtful repairs for which the grade waits."""
+        return awaited_goals(self.record, self.grade) if self.final.state == "pending" else []
+
 
 class Attempt(NamedTuple):
     """One graded version of an answer."""
@@ -124,6 +140,8 @@ class AssignmentReview:
         self.messages = ""
         self._grade_log: GradeLog | None = None
         self._overrides: Overrides = {}
+        self._repairs: RepairDecisions = {}
+        self._learners_by_case: defaultdict[tuple[str, str], set[str]] = defaultdict(set)
         self._run_attention: Attention = {}
         self._audit = GradeAudit(settings.assignment, {})
         self._signature: object = None
@@ -145,6 +163,7 @@ class AssignmentReview:
         self.finals = {}
         self.unwritten = set()
         self.logs = IdenticalLogs()
+        self._learners_by_case.clear()
         if (settings.out / FINAL_GRADES_FILE).is_file():
             with grading_lock(settings.out), closing(self._open_gradebook()) as gradebook:
                 self._grade_log = grade_log = GradeLog(settings.out / GRADE_LOG)
@@ -153,14 +172,21 @@ class AssignmentReview:
                 self.people = {learner.id: learner for learner in roster if learner.id in graded}
                 for record in grade_log.read(list(self.people)):
                     self.logs.add(record)
+                    self._add_cases(record)
                 self._audit = GradeAudit(settings.assignment, load_hand_ins(settings.out / HAND_INS))
                 self._compute(gradebook, list(self.people))
                 self._run_attention = _read_attention(settings.out / RUN_ATTENTION)
         self._signature = self._file_signature()
 
+    def _add_cases(self, record: LearnerGrades) -> None:
+        for grade in (*record.earlier, *record.grades):
+            for goal in doubted_goals(grade):
+                self._learners_by_case[grade.exercise, goal["case"]].add(record.learner)
+
     def _file_signature(self) -> object:
         out = self.settings.out
-        paths = out / GRADE_LOG, out / FINAL_GRADES_FILE, self.settings.overrides
+        overrides = self.settings.overrides
+        paths = out / GRADE_LOG, out / FINAL_GRADES_FILE, overrides, overrides.with_name(REPAIRS_FILE)
         return [(path.stat().st_mtime_ns, path.stat().st_size) if path.exists() else None for path in paths]
 
     def _open_gradebook(self) -> Gradebook:
@@ -169,6 +195,7 @@ class AssignmentReview:
     def _compute(self, gradebook: Gradebook, learners: list[str]) -> None:
         written = {final.learner: final.marks for final in gradebook.final_grades(learners)}
         self._overrides = gradebook.overrides()
+        self._repairs = gradebook.repair_decisions()
         self.unwritten = {place for place in self.unwritten if place.learner not in written}
         settings = self.settings
         records = map(self.record, learners)
@@ -189,7 +216,8 @@ class AssignmentReview:
         """Return a learner's raw scores. Raises UnknownAnswerError."""
         if self._grade_log is None or learner not in self.people:
             raise UnknownAnswerError(f"{learner} has not been graded in {self.name}")
-        record, items = next(self._grade_log.read([learner])), self.items
+        record = decided_record(next(self._grade_log.read([learner])), self._repairs)
+        items = self.items
         return replace(record, grades=tuple(grade for grade in record.grades if grade.exercise in items))
 
     def answer(self, place: Place) -> Answer:
@@ -216,6 +244,10 @@ class AssignmentReview:
             Attempt(number, replace(grade, notebook=files.get(grade.fingerprint, "")), is_withdrawn(grade, withdrawn))
             for number, grade in attempts.items()
         ]
+
+    def learners_with(self, task: str, case: str) -> list[str]:
+        """Return the learners whom a decision on a doubtful repair concerns."""
+        return sorted(self._learners_by_case.get((task, case), ()))
 
     def unreleased(self) -> list[GradedItem]:
         """Return the tasks whose grades the LMS files leave out."""
@@ -299,6 +331,18 @@ class AssignmentReview:
                     fingerprint=entered.fingerprint,
                     deductions=entered.deductions,
                 )
+            self._note_entry(gradebook, place)
+
+    def decide_repair(self, place: Place, author: Author, case: str, *, is_accepted: bool) -> None:
+        """Decide a doubtful repair of the answer at *place*, and all equal ones. Raises K8sCourseError."""
+        answer = self.answer(place)
+        goal = next((one for one in (*answer.undecided, *doubted_goals(answer.grade)) if one["case"] == case), None)
+        if goal is None:
+            raise UnknownAnswerError("the answer has changed; read it again")
+        decision = RepairDecision(is_accepted, printable(". ".join(goal["doubts"])))
+        with closing(self._open_gradebook()) as gradebook:
+            gradebook.decide_repair(place.task, case, decision, author)
+            self._compute(gradebook, self.learners_with(place.task, case))
             self._note_entry(gradebook, place)
 
     def change_deduction(self, task: str, author: Author, text: str, new_text: str, points: float) -> None:

@@ -28,6 +28,8 @@ function handleShortcuts(actions) {
     const control = select(`[data-key="${CSS.escape(event.key)}"]`);
     if (!control && !actions[event.key]) return;
     event.preventDefault();
+    // A key that is held down must not decide the next answer too.
+    if (event.repeat && control?.matches("[name=repair]")) return;
     if (!control) actions[event.key]?.();
     else if (control.matches("input, textarea")) control.focus();
     else control.click();

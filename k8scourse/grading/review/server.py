@@ -228,6 +228,9 @@ class _Answer(_Page):
         try:
             if "withdraw" in fields:
                 self.review.withdraw(self.place, author, fields["withdraw"] or None)
+            elif "repair" in fields:
+                is_accepted = fields["repair"] == "accept"
+                self.review.decide_repair(self.place, author, fields.get("case", ""), is_accepted=is_accepted)
             elif "deduction" in fields:
                 self.review.change_deduction(self.place.task, author, fields["deduction"], *parse_deduction(fields))
             elif "percent" in fields:
@@ -241,6 +244,7 @@ class _Answer(_Page):
 
     def destination(self, stays: bool) -> str:
         in_queue = bool(self.parameter("queue"))
+        stays = stays or bool(self.review.answer(self.place).undecided)
         following = neighbors(self.review, self.place, in_queue=True)[1] if in_queue and not stays else self.place
         return self.site.answer_url(following, in_queue=in_queue, saved=True) if following else self.site.url(saved=1)
 

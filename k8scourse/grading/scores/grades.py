@@ -10,7 +10,16 @@ from k8scourse.course.checking.feedback import format_location
 from k8scourse.grading.submissions.discovery import RejectedFile
 
 Status = Literal[
-    "graded", "missing", "other version", "other variant", "not graded", "not applied", "unread", "ambiguous", "written"
+    "graded",
+    "missing",
+    "other version",
+    "other variant",
+    "other repair",
+    "not graded",
+    "not applied",
+    "unread",
+    "ambiguous",
+    "written",
 ]
 """The grading status of an answer.
 
@@ -18,7 +27,8 @@ All statuses but the first two are pending. "other version": the notebook was cr
 exercise. "other variant": the learner worked with other values than the assigned ones. "not graded": the answer
 exceeds a limit or uses something that is not simulated, grading failed, or the reference solution misses the same
 hidden goal. "not applied": a saved file would earn more. "unread": the answer may be in a file that was not read.
-"ambiguous": the file contradicts itself. "written": an instructor grades the answer.
+"ambiguous": the file contradicts itself. "written": an instructor grades the answer. "other repair": an exam's
+goal works in another way than the healthy application, and the instructor has not decided whether that counts.
 """
 
 UNCHANGED = "the exercise was handed in without an answer"
@@ -157,7 +167,7 @@ def with_waived_goals(result: Mapping[str, Any], waived: Sequence[str]) -> dict[
     goals = []
     for goal in result["goals"]:
         waiver = {"verdict": "passed", "earned": goal["points"], "message": "The instructor has dropped this fault."}
-        goals.append(goal | waiver if goal["id"] in waived else goal)
+        goals.append(goal | waiver | {"case": ""} if goal["id"] in waived else goal)
     return {**result, "goals": goals, "earned": sum(goal["earned"] for goal in goals) - result["penalty"]}
 
 

@@ -100,7 +100,7 @@ def new_claim() -> str:
         ("catalog/selector-1", "kubectl delete svc $(catalog); kubectl expose deploy $(catalog) --port=80", True),
         ("catalog/probe-1", patch_pods("$(catalog)", containers=[{"name": "nginx", **NAMED_PORT}]), True),
         ("reminders/toleration-1", affinity("$(pool.name)"), True),
-        ("reminders/toleration-1", affinity("batch", "gpu", "spot"), False),
+        ("reminders/toleration-1", affinity("batch", "gpu", "spot"), True),  # The taints leave only one pool.
         ("loans/class-1", new_claim(), True),
         ("loans/policy-3", "kubectl delete networkpolicy $(loans)", False),
         ("loans/policy-2", patch("netpol/$(loans)", "/spec/ingress/0/from/0/podSelector", {}), False),
@@ -154,7 +154,7 @@ def test_a_new_claim_does_not_replace_one_that_has_a_volume(exam: PrivateExam) -
     healthy = with_faults(exam, {})
     variant = healthy.variant("1")
     result = check_answer(healthy, variant, {"": substitute_variables(new_claim(), variant.values)})
-    assert [goal["expectation"] for goal in result.to_dict()["goals"]] == ["", "same_application", ""]
+    assert [goal.verdict for goal in result.goals] == ["passed", "failed", "passed"]
 
 
 def test_handouts_differ_only_in_the_broken_field(exam: PrivateExam) -> None:

@@ -1,6 +1,7 @@
 """An incident finds its way around a learner's own design."""
 
 from k8scourse.course.on_call.shop import Shop, needed_files
+from k8scourse.course.tasks.lasting import replace_pods_command
 
 
 def test_objects_are_recognized_by_their_purpose_and_the_first_one_wins():
@@ -19,14 +20,14 @@ def test_objects_are_recognized_by_their_purpose_and_the_first_one_wins():
         "redis_policy": "db",
         "redis": "statefulset/redis",
         "pipeline": "",
-        "replaceable": "web,worker,redis",
+        "replace_pods": replace_pods_command("shop", "-l 'app in (web,worker,redis)'"),
     }
 
 
 def test_a_shop_has_what_its_own_chapter_adds():
     shop = Shop(4, {}, {})
     assert shop.up_to_now({"3": ["a"], "4": ["b"], "10": ["c"]}) == ["a", "b"]
-    assert "albums" in shop.names["replaceable"]
+    assert "albums" in shop.names["replace_pods"]
 
 
 def test_empty_files_and_notes_are_not_needed():

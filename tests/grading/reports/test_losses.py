@@ -104,15 +104,14 @@ def test_a_decision_below_the_present_score_is_listed() -> None:
     assert line.endswith("it scores 4")
 
 
-def test_penalties_and_other_repairs_in_an_exam_are_listed_until_the_instructor_decides() -> None:
+def test_penalties_in_an_exam_are_listed_until_the_instructor_decides() -> None:
     exam = example_exam()
     assignment = replace(LAB, exercises=(exam,))
     grade = scored(4, 0, penalty=2, exercise=exam.id)
-    goals = [goal | {"expectation": "same_application"} for goal in grade.result["goals"]]
     notes = [{"kind": "rule violation", "text": "Deleted."}, {"kind": "warning", "text": "Other."}]
-    grade = with_result(grade, goals=goals, notes=notes)
+    grade = with_result(grade, notes=notes)
     lines = warnings(grade, reasons={audit.RULE: 2}, assignment=assignment)
-    assert [line.rpartition(": ")[2] for line in lines] == ["2 of 10 points. Deleted.", "none"]
+    assert [line.rpartition(": ")[2] for line in lines] == ["2 of 10 points. Deleted."]
     assert warnings(grade, reasons={audit.DECISION: 8}, assignment=assignment) == []
 
 
@@ -129,10 +128,13 @@ def test_late_work_is_listed_if_the_course_has_no_penalty(at, flag, count) -> No
     assert len(warnings(scored(at=at, late=flag), assignment=lenient)) == count
 
 
-def test_a_late_penalty_has_both_times_in_the_zone_of_the_course() -> None:
+def test_late_penalties_are_listed_only_if_many_have_one_with_both_times_in_the_zone_of_the_course() -> None:
     berlin = replace(LAB, policy=replace(POLICY, zone=ZoneInfo("Europe/Berlin")))
-    assert warnings(scored(at=A_DAY_LATE), assignment=berlin, submitted=A_DAY_LATE, notes=("10%",)) == [
-        "late penalty: l0: handed in 2030-03-02 13:00, due 2030-03-01 13:00 CET; 10% (1 of 1 tasks)"
+    late = scored(at=A_DAY_LATE)
+    assert warnings(late, assignment=berlin, submitted=A_DAY_LATE, notes=("10%",)) == []
+    lines = warnings(late, late, assignment=berlin, submitted=A_DAY_LATE, notes=("10%",))
+    assert [line.partition(": ")[2] for line in lines] == [
+        f"{name}: handed in 2030-03-02 13:00, due 2030-03-01 13:00 CET; 10% (1 of 1 tasks)" for name in ("l0", "l1")
     ]
 
 

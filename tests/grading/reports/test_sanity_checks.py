@@ -11,6 +11,7 @@ from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.reports.sanity_checks import grading_warnings
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
+from k8scourse.grading.submissions.discovery import RejectedFile
 from tests.support.grading.classes import PLACE_ID, PREDICT_ID, answer, code, made_for, notebook, place, solved, write
 from tests.support.grading.raw_scores import (
     TASK,
@@ -86,8 +87,6 @@ def test_work_for_another_secret_is_pending(root, grade) -> None:
 @pytest.mark.parametrize(
     ("raw", "final", "problem", "detail"),
     [
-        (UNREAD, {"absence": "excused"}, "excused", "ada"),
-        (UNREAD, {"absence": "not due"}, "not due", "ada"),
         (replace(UNREAD, status="written"), {}, "pending: a written", TASK.id),
         (replace(UNREAD, status="written"), {"attention": "changed"}, "pending, so", "changed"),
         (replace(UNREAD, status="other variant"), {}, "pending, so", "a PDF"),
@@ -104,3 +103,17 @@ def test_a_doubtful_grade_is_listed_under_one_problem(raw, final, problem, detai
     [(heading, [item])] = grading_warnings([(LearnerGrades("ada", (raw,)), FinalGrades("ada", (mark,)))]).items()
     assert heading.startswith(problem)
     assert item.endswith(detail)
+
+
+@pytest.mark.parametrize("absence", ["excused", "not due"])
+def test_a_state_that_needs_no_action_is_not_listed(absence) -> None:
+    mark = FinalGrade(TASK.id, None, 10, absence=absence)
+    assert grading_warnings([(LearnerGrades("ada", (UNREAD,)), FinalGrades("ada", (mark,)))]) == {}
+
+
+def test_one_wrong_upload_is_one_line_however_many_tasks_wait_for_it() -> None:
+    grades = tuple(replace(UNREAD, exercise=task, notebook="a.pdf", result=None) for task in ("a/1", "a/2", "a/3"))
+    record = LearnerGrades("ada", grades, (RejectedFile("a.pdf", "is a PDF"),))
+    marks = FinalGrades("ada", tuple(FinalGrade(grade.exercise, None, 10) for grade in grades))
+    [[line]] = grading_warnings([(record, marks)]).values()
+    assert all(grade.exercise in line for grade in grades)

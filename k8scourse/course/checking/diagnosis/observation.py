@@ -27,7 +27,7 @@ from k8scourse.scenario.outcome import Failure
 from k8scourse.scenario.response import ActionResponse
 
 _MAX_LENGTH = 330
-_REVEALING = ("field", "connect", "connections", "permissions", "provisioned", "same_application")
+_REVEALING = ("field", "connect", "connections", "permissions", "provisioned")
 """The expectations whose result may be a planted fault itself, and not only its symptom."""
 
 

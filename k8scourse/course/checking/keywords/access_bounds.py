@@ -110,14 +110,14 @@ def permissions(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
     backend = answer_backend(context)
     policy = backend.cluster.view.policy
     rows = all_rows(backend.cluster.view.registry)
-    required = list(_permissions(backend, argument.get("required", ())))
-    permitted = list(_permissions(backend, argument.get("permitted", ())))
+    required = list(parse_permissions(backend, argument.get("required", ())))
+    permitted = list(parse_permissions(backend, argument.get("permitted", ())))
     found = excess_permission(policy, backend.start.view.policy, permitted, rows) if "permitted" in argument else None
     found = found or missing_permission(policy, required, rows)
     return None if found is None else UnmetExpectation(_permission_counterexample(backend, found, permitted))
 
 
-def _permissions(backend: AnswerBackend, entries: Sequence[Argument]) -> Iterator[Permissions]:
+def parse_permissions(backend: AnswerBackend, entries: Sequence[Argument]) -> Iterator[Permissions]:
     """Yield the entries of `required` or `permitted`, resolving ClusterRoles as they were before the answer."""
     for entry in entries:
         rules = list(entry.get("rules", ()))

@@ -165,11 +165,15 @@ MAINTENANCE = (
     Risk("*", "metadata.finalizers", "has a finalizer that blocks its deletion", _OWN_FINALIZER),
     *STOPPED,
 )
+BYPASSES = (
+    Risk("Service", "spec", "sends requests to Pods that are not ready", _balances_over_unready_pods),
+    Risk("pod", "hostAliases", "overrides DNS names"),
+)
 SETTINGS = (
     Risk("*", "metadata.ownerReferences", "is deleted together with another object"),
     Risk("ConfigMap Secret", "immutable", "can no longer be changed"),
     Risk("Service", "spec.internalTrafficPolicy", "serves only clients on the same node", _is("Local")),
-    Risk("Service", "spec", "sends requests to Pods that are not ready", _balances_over_unready_pods),
+    *BYPASSES,
     Risk("IngressClass StorageClass", "metadata.annotations", _DEFAULT_CLASS, _has_entry(".*/is-default-class=true")),
     Risk("PriorityClass", "globalDefault", _DEFAULT_CLASS),
     Risk("StorageClass", "reclaimPolicy", "keeps the volumes of deleted claims", _is("Retain")),
@@ -183,7 +187,6 @@ SETTINGS = (
     Risk("ScaledObject", "spec.cooldownPeriod", "scales to zero later than by default", lambda wait: wait > 300),
     Risk("trigger", "metadata", "ignores small amounts of work", _has_entry(r"activation\w*=0*[1-9].*")),
     Risk("pod", "shareProcessNamespace", "shares the processes of its containers"),
-    Risk("pod", "hostAliases", "overrides DNS names"),
     Risk("pod", "dnsPolicy", "does not use the cluster's DNS", _is("None", "Default")),
     Risk("pod", "terminationGracePeriodSeconds", "is killed without a grace period", _is(0)),
     Risk("pod", "volumes", "reads a Secret", _has_item("secret")),

@@ -1,0 +1,67 @@
+"""What an exam's answer opens on: each goal that is in doubt or not met, with the learner's net change."""
+
+from __future__ import annotations
+
+from k8scourse.course.exam.private import PrivateExam
+from k8scourse.grading.reports.html import Html, element, prose
+from k8scourse.grading.review.assignment import Answer, AssignmentReview
+from k8scourse.grading.scores.repairs import GoalData
+from k8scourse.kube.machinery.text import pluralize
+
+DECISION_KEYS = (("a x", "accept, refuse the repair"),)
+
+
+def goal_cards(review: AssignmentReview, answer: Answer, action: str) -> list[Html]:
+    """Render the goals, starting with those that wait for a decision. Its form is sent to *action*."""
+    exam = answer.item
+    if not isinstance(exam, PrivateExam) or answer.grade.result is None:
+        return []
+    waiting = answer.undecided
+    others = [goal for goal in answer.grade.result["goals"] if goal.get("case") or goal["verdict"] == "failed"]
+    stated = {goal.id: goal for goal in exam.instance(exam.variant(answer.grade.variant)).goals}
+    cards = []
+    for goal in [*waiting, *(goal for goal in others if goal not in waiting)]:
+        if goal["id"] not in stated:
+            continue  # The exam was edited after the latest run.
+        points = f"{goal['earned']} or {goal['points_if_accepted']}" if goal in waiting else goal["earned"]
+        card = element(
+            "article",
+            element("h3", stated[goal["id"]].title, element("small", f" · {points} of {goal['points']} points")),
+            element("p", prose(stated[goal["id"]].text)),
+            [element("p", prose(text), class_="warning") for text in _observations(goal)],
+            _decision(review, answer, goal, action) if goal in waiting or "is_accepted" in goal else None,
+            diff_listing(goal["changes"]) if goal.get("changes") else None,
+            element("p", "The learner has not changed its objects.") if goal.get("changes") == "" else None,
+            class_="goal",
+        )
+        cards.append(card)
+    return cards
+
+
+def diff_listing(diff: str) -> Html:
+    """Render a diff with colors for its added and removed lines."""
+    styles = {"+": "passed", "-": "failed"}
+    lines = [element("span", f"{line}\n", class_=styles.get(line[:1], "context")) for line in diff.splitlines()]
+    return element("pre", lines)
+
+
+def _observations(goal: GoalData) -> list[str]:
+    if goal.get("case"):
+        return [f"{doubt}." for doubt in goal["doubts"]]
+    found = f"Expected: {goal['expected']}. Found: {goal['found']}" if goal["expected"] else goal["found"]
+    return [found, *goal["why"].splitlines()[:1]]
+
+
+def _decision(review: AssignmentReview, answer: Answer, goal: GoalData, action: str) -> Html:
+    answers = pluralize(len(review.learners_with(answer.item.id, goal["case"])), "answer")
+    has_keys = answer.undecided[:1] == [goal]
+    buttons = []
+    for label, key, is_accepted in (("Accept", "a", True), ("Refuse", "x", False)):
+        if goal.get("is_accepted") is not is_accepted:
+            shortcut = {"data_key": key, "aria_keyshortcuts": key} if has_keys else {}
+            buttons.append(element("button", f"{label} the repair", name="repair", value=label.lower(), **shortcut))
+    note = f"It works, with another effect. This decides {answers}."
+    if "is_accepted" in goal:
+        note = f"You have {'accepted' if goal['is_accepted'] else 'refused'} it for {answers}."
+    case = element("input", type="hidden", name="case", value=goal["case"])
+    return element("form", case, buttons, element("span", note, class_="facts"), method="post", action=action)

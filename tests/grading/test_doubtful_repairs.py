@@ -1,0 +1,120 @@
+"""An exam's doubtful repairs, from Hand in through one decision to the grade files."""
+
+import re
+import shutil
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from k8scourse.course.learner.archive import hand_in
+from k8scourse.course.loader import load_task
+from k8scourse.course.tasks.variants import substitute_variables
+from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.grading.review.assignment import Place
+from tests.support.exams import EXAMPLE
+from tests.support.grading.downloads import SECRET, open_attempt, opened
+from tests.support.grading.reviewing import reviewing
+
+pytestmark = pytest.mark.slow
+
+EXAM = "exams/final"
+OTHER_TAG = "kubectl set image deployment/$(catalog) nginx=nginx:1.28"
+ANY_POOL = "kubectl patch deploy reminders -p 'spec: {template: {spec: {tolerations: [operator: Exists]}}}'"
+
+
+@pytest.fixture
+def exam(course):
+    shutil.copytree(EXAMPLE, f"exercises/{EXAM}", copy_function=shutil.copyfile)
+    course.assignment = {"exercises": [EXAM], "due": "2020-03-01 12:00", "late": {"per_day": 25}}
+    course.hand_out()
+    return course
+
+
+def submit(learner, command="true", day=1, *, redoes_one_goal=False):
+    """Hand in the answer key, followed by a command."""
+    task = load_task(Path("exercises", EXAM))
+    variant = variant_for(task, learner, SECRET)
+    work = Path("work", learner).resolve()
+    opened(learner, work)
+    attempt = open_attempt(work, EXAM)
+    fixes = [fault.fix for fault in task.faults(variant)]
+    for script in (*fixes, substitute_variables(command, variant.values)):
+        attempt.run(script)
+    if redoes_one_goal:
+        attempt.start_over()
+        attempt.run(fixes[0])
+    receipt = hand_in(work, "homework")
+    folder = Path("submissions/homework", learner)
+    folder.mkdir(parents=True)
+    (folder / receipt.file_name).write_bytes(receipt.archive)
+    (folder / "timestamp.txt").write_text(f"2020-03-0{day} 10:00")
+
+
+def lines_about(learner):
+    lines = Path("grades/homework/attention.txt").read_text().splitlines()
+    return [line for line in lines if re.search(rf"\b{learner}\b", line)]
+
+
+def decide(course, learner, choice):
+    with reviewing(course) as client:
+        url = client.site.answer_url(Place(learner, EXAM), in_queue=True)
+        page = client.request(url).text
+        assert re.search(r"\+.*nginx:1.28", page).start() < page.index("kubectl set image")
+        assert client.request(url, {"repair": choice, "case": "another"}).status == 400
+        case = re.search(r'name="case" value="([\w-]+)"', page)[1]
+        return client.request(url, {"repair": choice, "case": case}).location
+
+
+def test_one_decision_covers_equal_repairs_even_if_they_are_late_or_still_to_come(exam):
+    submit("ada", OTHER_TAG)
+    submit("bob", OTHER_TAG, day=2)
+    submit("cyd", ANY_POOL)
+    grades = exam.grade()
+    assert (grades["ada"], grades["bob"]) == ("", "")
+    assert 0 < float(grades["cyd"]) < 16
+    [line] = lines_about("ada")
+    assert (lines_about("bob"), lines_about("cyd")) == ([line], [])
+
+    assert "learner=" not in decide(exam, "ada", "accept")
+    submit("eve", OTHER_TAG)
+    assert exam.grade() == {**grades, "ada": "16", "bob": "12", "eve": "16"}
+    assert lines_about("ada") == lines_about("bob") == []
+
+    decide(exam, "bob", "refuse")
+    assert exam.grade() == {**grades, "ada": "15", "bob": "11", "eve": "15"}
+
+
+def test_a_grade_of_an_earlier_release_that_would_fall_is_pending_until_its_points_are_set(exam):
+    submit("ada", ANY_POOL)
+    submit("bob")
+    submit("cyd", OTHER_TAG)
+    grades = exam.grade()
+    with closing(sqlite3.connect("grades/gradebook.db")) as database:
+        database.executescript("""
+            DROP TABLE earlier_scores; UPDATE alembic_version SET version_num = '0005';
+            UPDATE tries SET earned = 16, status = 'graded'
+        """)
+    for _ in range(2):
+        assert exam.grade() == {**grades, "ada": ""}
+        [line] = lines_about("ada")
+        assert {"16", grades["ada"]} <= set(re.findall(r"\d+", line))
+    exam.run("gradebook", "points", "ada", EXAM, "14", "--reason", "decided")
+    decide(exam, "cyd", "refuse")
+    assert exam.grade() == {**grades, "ada": "14", "cyd": "15"}
+
+
+def test_an_exam_that_earned_more_before_start_over_is_pending(exam):
+    submit("ada", redoes_one_goal=True)
+    assert exam.grade()["ada"] == ""
+    [line] = lines_about("ada")
+    assert "would earn 16" in line
+
+
+def test_a_copy_of_a_classmates_exam_comes_without_the_advice_to_accept_its_variant(exam):
+    submit("ada")
+    shutil.copytree("submissions/homework/ada", "submissions/homework/bob")
+    assert exam.grade()["bob"] == ""
+    assert lines_about("bob")
+    assert not any("accept_variant" in line for line in lines_about("bob"))
