@@ -34,7 +34,7 @@ _REMEMBERED_REQUESTS = 1000
 
 
 class Synced(traitlets.TraitType[_Value, _Value]):
-    """A trait that the page reads, such as `Synced[list[str]]([])`. Assign a new value to change it."""
+    """A trait that the page reads, such as `title: Synced[str] = Synced("")`. Assign a new value to change it."""
 
     def __init__(self, default: _Value | None = None) -> None:
         super().__init__(default, allow_none=True)
@@ -60,11 +60,11 @@ class CourseWidget(anywidget.AnyWidget):
     """
 
     _esm = loader()
-    _renderer = traitlets.Unicode("").tag(sync=True)
-    _bundle = traitlets.Unicode("").tag(sync=True)
-    _note = traitlets.Unicode("").tag(sync=True)
-    _id = traitlets.Unicode("").tag(sync=True)
-    html = traitlets.Unicode("").tag(sync=True)
+    _renderer: Synced[str] = Synced("")
+    _bundle: Synced[str] = Synced("")
+    _note: Synced[str] = Synced("")
+    _id: Synced[str] = Synced("")
+    html: Synced[str] = Synced("")
 
     def __init__(self, cluster: Cluster | None, **traits: Unpack[Traits]) -> None:
         self._lock = nullcontext() if cluster is None else cluster.view.lock
@@ -147,8 +147,8 @@ class CourseWidget(anywidget.AnyWidget):
 class ViewWidget(CourseWidget):
     """A widget that only displays its `html`."""
 
-    _renderer = traitlets.Unicode("view").tag(sync=True)
-    title = traitlets.Unicode("").tag(sync=True)
+    _renderer = Synced("view")
+    title: Synced[str] = Synced("")
 
 
 _OPEN_WIDGETS: weakref.WeakSet[CourseWidget] = weakref.WeakSet()

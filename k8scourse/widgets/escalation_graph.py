@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-import traitlets
-
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.access import who_could_become_admin
 from k8scourse.views.access.graphs import escalations_graph
 from k8scourse.views.drawing.markup import Html, view
-from k8scourse.widgets.base import ViewWidget
+from k8scourse.widgets.base import Synced, ViewWidget
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
@@ -29,7 +27,7 @@ class EscalationGraph(ViewWidget):
         <EscalationGraph 1 path>
     """
 
-    title = traitlets.Unicode("Escalation graph").tag(sync=True)
+    title = Synced("Escalation graph")
 
     def __init__(self, cluster: Cluster, *subjects: str) -> None:
         """Create the widget.

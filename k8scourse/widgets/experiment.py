@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import cast
 
-import traitlets
-
 from k8scourse.course.learner.experiment import Experiment, Outcome
 from k8scourse.messages.common import PlainText
 from k8scourse.messages.experiment import ExperimentStart, GoalOutcome, TryResult
@@ -22,8 +20,8 @@ from k8scourse.widgets.panels import find_panels
 class ExperimentWidget(CourseWidget):
     """Plays an experiment after each change. The text is the only state, so each request brings it along."""
 
-    _renderer = traitlets.Unicode("experiment").tag(sync=True)
-    initial = Synced[ExperimentStart]()
+    _renderer = Synced("experiment")
+    initial: Synced[ExperimentStart] = Synced()
 
     def __init__(self, experiment: Experiment) -> None:
         self.experiment = experiment

@@ -6,8 +6,6 @@ from abc import abstractmethod
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Unpack
 
-import traitlets
-
 from k8scourse.messages.common import Empty
 from k8scourse.messages.widget import CellRequest, FieldKind, FormField, WidgetRequests
 from k8scourse.widgets.base import CourseWidget, Handlers, Synced, Traits
@@ -34,14 +32,14 @@ def suggestions(words: Iterable[str]) -> list[list[str]]:
 class Explorer(CourseWidget):
     """A widget with a form. Subclasses read `_form_values` by field name and render the result in `refresh`."""
 
-    _renderer = traitlets.Unicode("explorer").tag(sync=True)
-    title = traitlets.Unicode("").tag(sync=True)
-    fields = Synced[Sequence[FormField]]([])
-    summary = traitlets.Unicode("").tag(sync=True)
+    _renderer = Synced("explorer")
+    title: Synced[str] = Synced("")
+    fields: Synced[Sequence[FormField]] = Synced([])
+    summary: Synced[str] = Synced("")
     """The outcome in one line."""
-    answer = traitlets.Unicode("").tag(sync=True)
+    answer: Synced[str] = Synced("")
     """HTML details shown with the view. Screen readers announce changes to it."""
-    answer_first = traitlets.Bool(False).tag(sync=True)
+    answer_first: Synced[bool] = Synced(False)
     """Whether to show `answer` between the form and the view."""
 
     def __init__(self, cluster: Cluster, form: dict[str, str], **traits: Unpack[Traits]) -> None:
@@ -70,7 +68,7 @@ class Explorer(CourseWidget):
 class CellExplorer(Explorer):
     """An explorer with a table whose selected cell is explained. Subclasses implement `_reason`."""
 
-    chosen = Synced[Sequence[str]]([])
+    chosen: Synced[Sequence[str]] = Synced([])
     """The row and column of the selected cell. Empty if no cell is selected."""
 
     @abstractmethod

@@ -6,8 +6,6 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from copy import copy
 from typing import TYPE_CHECKING
 
-import traitlets
-
 from k8scourse.analysis.reasons.words import word
 from k8scourse.course.outline import lesson_notes
 from k8scourse.kube.kubelet.kubelet import Kubelet
@@ -85,12 +83,12 @@ class LivePicture(CourseWidget):
     """
 
     _builder_type: type[SceneBuilder] = SceneBuilder
-    _renderer = traitlets.Unicode("picture").tag(sync=True)
-    story = Synced[Sequence[StoryStep]]([])
+    _renderer = Synced("picture")
+    story: Synced[Sequence[StoryStep]] = Synced([])
     """The steps since the last command."""
-    test = Synced[RecordedTest | None](None)
-    present = Synced[PresentFrame]({"scene": "", "traffic": None, "flows": [], "met": None})
-    preview = Synced[PreviewFrame | None](None)
+    test: Synced[RecordedTest | None] = Synced(None)
+    present: Synced[PresentFrame] = Synced({"scene": "", "traffic": None, "flows": [], "met": None})
+    preview: Synced[PreviewFrame | None] = Synced(None)
 
     def __init__(
         self, cluster: Cluster, *, has_history: bool = True, hides_causes: bool = False, fields: Collection[str] = ()

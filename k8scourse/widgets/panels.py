@@ -7,8 +7,6 @@ from dataclasses import dataclass, replace
 from pkgutil import resolve_name
 from typing import TYPE_CHECKING
 
-import traitlets
-
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.apiserver.users import AUTHENTICATED_GROUP
@@ -19,7 +17,7 @@ from k8scourse.messages.workbench import PanelStatus
 from k8scourse.views.autoscaling.manifest_forecast import SCALERS, describes_load, forecast_html
 from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.live.preview import Preview
-from k8scourse.widgets.base import CourseWidget, ViewWidget
+from k8scourse.widgets.base import CourseWidget, Synced, ViewWidget
 from k8scourse.widgets.drafts import Draft, Previewer
 from k8scourse.widgets.frames import Marks
 from k8scourse.widgets.live_picture import LivePicture, unstored_state
@@ -44,7 +42,7 @@ PANELS_FOR_KIND: Mapping[str, tuple[str, ...]] = {
 class Placeholder(ViewWidget):
     """Says what must exist before a picture can be drawn."""
 
-    title = traitlets.Unicode("Picture").tag(sync=True)
+    title = Synced("Picture")
 
     def __init__(self, cluster: Cluster, text: str) -> None:
         super().__init__(cluster, html=element("p", text, class_="k8s-lp-hint"))
@@ -56,7 +54,7 @@ class Placeholder(ViewWidget):
 class _PreviewCard(ViewWidget):
     """Stands in for a chart or a table while a manifest is being edited."""
 
-    title = traitlets.Unicode("Preview").tag(sync=True)
+    title = Synced("Preview")
 
     def __init__(self, cluster: Cluster) -> None:
         self.content = Html()

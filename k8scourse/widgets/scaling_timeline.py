@@ -6,11 +6,9 @@ from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING
 
-import traitlets
-
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.autoscaling.decision_timeline import scaling_timeline
-from k8scourse.widgets.base import ViewWidget
+from k8scourse.widgets.base import Synced, ViewWidget
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
@@ -46,7 +44,7 @@ class ScalingTimeline(ViewWidget):
         <ScalingTimeline shop>
     """
 
-    title = traitlets.Unicode("Scaling timeline").tag(sync=True)
+    title = Synced("Scaling timeline")
 
     def __init__(self, cluster: Cluster, name: str, *, namespace: str = "default", last: str = "") -> None:
         """Create the widget.

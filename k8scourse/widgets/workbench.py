@@ -8,8 +8,6 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from textwrap import dedent
 
-import traitlets
-
 from k8scourse.api import Cluster
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals
 from k8scourse.kube.machinery.duration import SECOND
@@ -60,8 +58,8 @@ class BaseWorkbench(CourseWidget):
         hides_causes: Whether the learner is to find a fault, which marks and previews must not name.
     """
 
-    _renderer = traitlets.Unicode("workbench").tag(sync=True)
-    initial = Synced[InitialState]()
+    _renderer = Synced("workbench")
+    initial: Synced[InitialState] = Synced()
 
     def __init__(
         self, model: EventSourcedSession, panels: Mapping[str, Panel], storage_key: str, *, hides_causes: bool = False

@@ -16,15 +16,19 @@ export function withOption({ text, bindings }, control, selected) {
   const lines = text.split("\n");
   lines.splice(start, end - start, ...replacement);
   const shift = replacement.length - (end - start);
-  const moved = bindings.map((other) => {
+  /**
+   * @param {ControlBinding | null} other
+   * @returns {ControlBinding | null}
+   */
+  const move = (other) => {
     if (other === edited) return { ...edited, end: end + shift, selected };
     if (!other) return null;
     const isAbove = other.end <= start;
     const isBelow = other.start >= end;
     if (isAbove === isBelow) return null;
     return isAbove ? other : { ...other, start: other.start + shift, end: other.end + shift };
-  });
-  return { text: lines.join("\n"), bindings: moved };
+  };
+  return { text: lines.join("\n"), bindings: bindings.map(move) };
 }
 
 /** A file up to this length is shown whole. */

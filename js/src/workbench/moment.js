@@ -19,12 +19,16 @@ export function taskInFrame(task, frame) {
   if (task.exam || !task.goals) return task;
   const met = frame?.met ?? task.met ?? [];
   const awaited = frame?.awaited ?? [];
-  /** @type {CardGoal[]} */
-  const marked = task.goals.map((goal) => {
+  /**
+   * @param {CardGoal} goal
+   * @returns {CardGoal}
+   */
+  const inFrame = (goal) => {
     if (awaited.includes(goal.id)) return { ...goal, verdict: "testing", feedback: [], diagnosis: null };
     if (frame?.refuted?.includes(goal.id) && goal.verdict === "open") return { ...goal, verdict: "failed" };
     return goal.verdict === "passed" && !met.includes(goal.id) ? { ...goal, verdict: "open" } : goal;
-  });
+  };
+  const marked = task.goals.map(inFrame);
   // An incident asks for its cause only when the picture has shown the repair.
   const goals = marked.filter((goal) => !goal.is_folded && (!goal.is_follow_up || met.includes(SOLVED)));
   const solved = task.solved && met.includes(SOLVED) && goals.every((goal) => goal.verdict === "passed");

@@ -360,6 +360,7 @@ export class ShellTerminal {
 
   /** @param {Printed | null} response */
   #show(response) {
+    /** @type {Printed} */
     const { output, terminal } = response ?? { output: "The kernel has stopped.", terminal: this.#status };
     this.prompt = terminal.prompt;
     this.#stopButton.hidden = !response?.terminal.running;
