@@ -11,6 +11,9 @@
 /** The names that have no property which takes their text. */
 const ATTRIBUTE = /^(aria-.*|data-.*|role|for|popovertarget|sandbox|style)$/;
 
+/** The handlers that have been given to any element, which `redraw` must carry over. @type {Set<string>} */
+export const handlerNames = new Set();
+
 /**
  * Creates an element with DOM properties, such as `className` and `onclick`. Undefined values are left out.
  * @template {keyof HTMLElementTagNameMap} Tag
@@ -23,6 +26,7 @@ export function element(tag, properties, ...children) {
   const node = document.createElement(tag);
   for (const [name, value] of Object.entries(properties ?? {})) {
     if (value === undefined) continue;
+    if (name.startsWith("on")) handlerNames.add(name);
     if (ATTRIBUTE.test(name)) node.setAttribute(name, String(value));
     else Object.assign(node, { [name]: value });
   }
@@ -106,35 +110,6 @@ export function watchKernel(model, root, ended = () => {}) {
     model.off("comm_live_update", look);
     model.off("comm:close", end);
   };
-}
-
-/** The current HTML of each host, to skip unchanged updates. */
-const shown = new WeakMap();
-
-/**
- * Replaces the HTML of *host* and keeps the keyboard focus on the element with the same data-key.
- * The HTML comes from the Python views, which escape every text of the cluster.
- * @param {HTMLElement} host
- * @param {string} html
- */
-export function replaceHtml(host, html) {
-  if (shown.get(host) === html) return;
-  const active = host.contains(document.activeElement) ? document.activeElement : null;
-  const key = active?.getAttribute("data-key");
-  const open = [...host.querySelectorAll("details[open]")].map((node) => node.getAttribute("data-key"));
-  host.innerHTML = html;
-  shown.set(host, html);
-  for (const name of open) find(host, name)?.setAttribute("open", "");
-  if (key) find(host, key)?.focus({ preventScroll: true });
-}
-
-/**
- * @param {HTMLElement} host
- * @param {string|null} key
- * @returns {HTMLElement|null}
- */
-function find(host, key) {
-  return key === null ? null : host.querySelector(`[data-key="${CSS.escape(key)}"]`);
 }
 
 /**

@@ -1,6 +1,7 @@
 import { Channel, newestOnly } from "./channel.js";
-import { element, frame, replaceHtml, watchKernel } from "./dom.js";
+import { element, frame, watchKernel } from "./dom.js";
 import { grid } from "./grid.js";
+import { redrawHtml } from "./redraw.js";
 
 /** @import {ExplorerTraits, FormField} from "./messages.js" */
 /** @import {RenderContext} from "./types.js" */
@@ -30,7 +31,7 @@ export function renderExplorer({ model, el }) {
     form.update(model.get("fields"));
     if (summary.textContent !== model.get("summary")) summary.textContent = model.get("summary");
     cells.draw(model.get("html"), model.get("chosen") ?? []);
-    replaceHtml(answer, model.get("answer"));
+    redrawHtml(answer, model.get("answer"));
   };
   const events = /** @type {const} */ ([
     "change:fields",

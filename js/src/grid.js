@@ -1,4 +1,4 @@
-import { replaceHtml } from "./dom.js";
+import { redrawHtml } from "./redraw.js";
 
 /** The number of rows that Page Up and Page Down skip. */
 const PAGE = 10;
@@ -56,7 +56,7 @@ export function grid(host, choose) {
   return {
     draw: (/** @type {string} */ html, /** @type {string[]} */ chosen) => {
       const focused = cellAt(document.activeElement) && host.contains(document.activeElement);
-      replaceHtml(host, html);
+      redrawHtml(host, html);
       host.querySelector("table")?.setAttribute("role", "grid");
       host.querySelector(".k8s-scroll")?.removeAttribute("tabindex"); // the cells are what one tabs to
       for (const cell of host.querySelectorAll("tr[data-row] > td")) {

@@ -1,4 +1,5 @@
-import { frame, replaceHtml } from "./dom.js";
+import { frame } from "./dom.js";
+import { redrawHtml } from "./redraw.js";
 
 /** @import {ViewTraits} from "./messages.js" */
 /** @import {RenderContext} from "./types.js" */
@@ -10,7 +11,7 @@ import { frame, replaceHtml } from "./dom.js";
  */
 export function renderView({ model, el }) {
   const root = frame(el, "view-widget k8s-card", model.get("title"));
-  const draw = () => replaceHtml(root, model.get("html"));
+  const draw = () => redrawHtml(root, model.get("html"));
   model.on("change:html", draw);
   draw();
   return () => {

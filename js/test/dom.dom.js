@@ -1,25 +1,8 @@
 import "./widget-page.js";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { button, frame, replaceHtml, watchKernel } from "../src/dom.js";
+import { button, frame, watchKernel } from "../src/dom.js";
 import { click, find, Model, newHost, pass, recorder, texts, visible } from "./widget-page.js";
-
-test("new HTML keeps the focus and the open details, and the same HTML keeps its elements", () => {
-  const host = newHost();
-  const html = (version) =>
-    ["a", "b"]
-      .map((key) => `<details data-key="${key}"><button data-key="go-${key}">${key}${version}</button></details>`)
-      .join("");
-  replaceHtml(host, html(1));
-  host.lastChild.open = true;
-  click("b1");
-  replaceHtml(host, html(2));
-  const focused = document.activeElement;
-  assert.deepEqual([focused.textContent, texts("[open]")], ["b2", ["b2"]]);
-  replaceHtml(host, html(2));
-  replaceHtml(newHost(), html(3));
-  assert.ok(document.activeElement === focused);
-});
 
 test("JupyterLab's shortcuts are off for the focused element of a widget", () => {
   frame(newHost(), "view", "View").append(button("Go", () => {}));

@@ -1,4 +1,5 @@
-import { element, replaceHtml } from "../dom.js";
+import { element } from "../dom.js";
+import { redrawHtml } from "../redraw.js";
 
 /** @import {GoalOutcome} from "../messages.js" */
 
@@ -45,7 +46,7 @@ export class Outcomes {
    */
   show(outcomes, previous) {
     for (const [index, row] of this.#rows.entries()) {
-      replaceHtml(row.sentence, outcomes[index].sentence);
+      redrawHtml(row.sentence, outcomes[index].sentence);
       showVerdict(row.now, outcomes[index], "Now");
       showVerdict(row.before, previous?.[index], "Last try");
     }

@@ -1,7 +1,8 @@
 import { Widget } from "@lumino/widgets";
 import { element } from "../dom.js";
+import { redraw } from "../redraw.js";
 import { handInButton, scoreText } from "./assignment-views.js";
-import { commandButton, progressBar, progressText, redraw } from "./elements.js";
+import { commandButton, progressBar, progressText } from "./elements.js";
 import { COMMANDS, PANEL_ID } from "./panel.js";
 
 /** @import {Lesson} from "./lesson.js" */

@@ -1,23 +1,10 @@
 import { LabIcon } from "@jupyterlab/ui-components";
-import { element, findAll } from "../dom.js";
+import { element } from "../dom.js";
 
 /** @import {CommandRegistry} from "@lumino/commands" */
 /** @import {Widget} from "@lumino/widgets" */
-/** @import {Child, Children, Properties} from "../dom.js" */
+/** @import {Child,  Properties} from "../dom.js" */
 /** @import {Score} from "./course.js" */
-
-/**
- * Replaces the children of `parent` if they differ, and keeps the focus on the control with the same `data-key`.
- * @param {HTMLElement} parent
- * @param {Children} children
- */
-export function redraw(parent, children) {
-  const draft = element("div", {}, ...children);
-  if (draft.innerHTML === parent.innerHTML) return;
-  const key = findAll(parent, ":focus")[0]?.dataset.key;
-  parent.replaceChildren(...draft.childNodes);
-  if (key) findAll(parent, `[data-key="${CSS.escape(key)}"]`)[0]?.focus({ preventScroll: true });
-}
 
 /**
  * @param {Child} label

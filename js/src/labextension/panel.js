@@ -1,8 +1,9 @@
 import { Widget } from "@lumino/widgets";
-import { element, findAll } from "../dom.js";
+import { element } from "../dom.js";
+import { redraw } from "../redraw.js";
 import { menuEntry } from "./assignment-views.js";
 import { PATH_NAMES } from "./course.js";
-import { commandButton, progressBar, progressText, redraw } from "./elements.js";
+import { commandButton, progressBar, progressText } from "./elements.js";
 
 /** @import {CommandRegistry} from "@lumino/commands" */
 /** @import {Children} from "../dom.js" */
@@ -83,7 +84,7 @@ export class CoursePanel extends Widget {
     const step = current && current !== outline.start ? current : next;
     const hasMoved = step !== this.#shownStep;
     this.#shownStep = step;
-    const scrollTop = this.node.querySelector(".k8s-course-list")?.scrollTop ?? 0;
+
     const review = outline.reference.find((page) => page.path.endsWith(REVIEW_PAGE));
     const sandbox = outline.reference.find((page) => page.path.endsWith(SANDBOX_PAGE));
     const reference = outline.reference
@@ -102,9 +103,9 @@ export class CoursePanel extends Widget {
       outline.chapters.map((chapter) => this.#chapter(chapter)),
       reference.length > 0 && this.#folded("reference", "Reference", element("ul", {}, reference)),
     );
-    expand(list, hasMoved ? this.#sectionsAt(step) : expandedIn(this.node));
+
     redraw(this.node, [this.#header(next), list, this.#footer()]);
-    list.scrollTop = scrollTop;
+    if (hasMoved) expand(this.node, this.#sectionsAt(step));
   }
 
   /**
@@ -159,7 +160,7 @@ export class CoursePanel extends Widget {
     return element(
       "label",
       {},
-      element("input", { type: "radio", name: "k8s-path", "data-key": name, defaultChecked: checked, onchange }),
+      element("input", { type: "radio", name: "k8s-path", "data-key": name, checked, onchange }),
       name,
     );
   }
@@ -328,9 +329,6 @@ const hidden = (text) => element("span", { className: "k8s-course-hidden" }, tex
  * @param {Children} content
  */
 const section = (key, className, ...content) => element("details", { className, "data-section": key }, ...content);
-
-/** @param {HTMLElement} node */
-const expandedIn = (node) => findAll(node, "details[open]").map((details) => details.dataset.section);
 
 /**
  * @param {HTMLElement} node

@@ -1,7 +1,8 @@
 import { CodeCell, MarkdownCell } from "@jupyterlab/cells";
 import { element } from "../dom.js";
+import { redraw } from "../redraw.js";
 import { addCellButtons } from "./cell-buttons.js";
-import { mainButton, observe, redraw } from "./elements.js";
+import { mainButton, observe } from "./elements.js";
 import { ExperimentHost } from "./experiment.js";
 import { coverExplanations, presentPredictions } from "./predictions.js";
 import { foldRecap } from "./recap.js";

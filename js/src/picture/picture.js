@@ -1,6 +1,7 @@
 import { select } from "d3-selection";
 import { Channel } from "../channel.js";
-import { element, replaceHtml, targetOf } from "../dom.js";
+import { element, targetOf } from "../dom.js";
+import { redrawHtml } from "../redraw.js";
 import { Playback } from "./playback.js";
 import { SceneView } from "./scene-view.js";
 import { Visitors } from "./visitors.js";
@@ -203,8 +204,8 @@ export class Picture {
     if (this.#selected && testStep !== this.#testStep) void this.#select("");
     this.#testStep = testStep;
     const previewCaption = preview?.is_outdated ? OUTDATED : preview?.caption;
-    replaceHtml(this.caption, previewCaption ?? steps[index]?.caption ?? present.invitation ?? "");
-    replaceHtml(this.heading, frame.heading ?? present.heading ?? "");
+    redrawHtml(this.caption, previewCaption ?? steps[index]?.caption ?? present.invitation ?? "");
+    redrawHtml(this.heading, frame.heading ?? present.heading ?? "");
     // A recording says in its own heading what it shows.
     this.#drawBanner(isPreview ? "preview" : present.is_recording ? "" : this.playback.detour, frame);
     this.root.classList.toggle("k8s-lp-outdated", isPreview && preview.is_outdated);
@@ -230,7 +231,7 @@ export class Picture {
    * @param {boolean} isPreview
    */
   #drawScene({ scene, traffic, flows, keys = [] }, isPreview) {
-    const requests = (traffic?.requests ?? []).map((request) => ({ ...request, path: ["visitors", ...request.path] }));
+    const requests = (traffic?.requests ?? []).map(({ answered, path }) => ({ answered, path: ["visitors", ...path] }));
     this.visitors.show(traffic);
     this.sceneView.entrances = traffic?.entrances ?? [];
     this.sceneView.show(scene, !this.playback.step);
@@ -256,7 +257,7 @@ export class Picture {
     this.banner.hidden = !kind;
     this.banner.dataset.kind = kind;
     this.banner.dataset.verdict = frame.verdict ?? "";
-    replaceHtml(this.bannerText, frame.banner ?? BANNERS[kind] ?? "");
+    redrawHtml(this.bannerText, frame.banner ?? BANNERS[kind] ?? "");
     this.bannerButton.textContent = kind === "forward" ? "Skip" : "Back to the present";
   }
 
@@ -306,7 +307,7 @@ export class Picture {
       const action = this.playback.steps[position]?.action;
       if (action && item.offsetTop + item.offsetHeight / 4 < this.list.scrollTop) actions.push(`<div>${action}</div>`);
     }
-    replaceHtml(this.listTitle, actions.slice(-2).join("") || "<b>What happened</b>");
+    redrawHtml(this.listTitle, actions.slice(-2).join("") || "<b>What happened</b>");
   }
 
   /** All objects share one tab stop, and the arrow keys move between them. */
@@ -334,7 +335,7 @@ export class Picture {
     if (key !== this.#selected) return;
     this.details.hidden = !response;
     if (!response) return;
-    replaceHtml(this.detailsText, response.html);
+    redrawHtml(this.detailsText, response.html);
     // A terminal cannot reach the objects of a copy.
     const hasTerminal = this.root.closest(".k8s-workbench")?.querySelector(".k8s-wb-terminal");
     for (const run of this.detailsText.querySelectorAll("button")) run.hidden = !hasTerminal || is_preview || step > 0;

@@ -24,7 +24,12 @@ export class ExamView {
     this.redraw = redraw;
     this.storage = storage;
     this.#index = storage.get("exam-goal") ?? 0;
-    this.timer = element("span", { className: "k8s-wb-timer", role: "timer", "aria-label": "Time left" });
+    this.timer = element("span", {
+      className: "k8s-wb-timer",
+      role: "timer",
+
+      "aria-label": "Time left",
+    });
     this.interval = setInterval(() => this.#drawTimer(), 1000);
   }
 

@@ -1,5 +1,6 @@
 import { button, element } from "../dom.js";
 import { saveFile } from "../download.js";
+import { redraw } from "../redraw.js";
 import { ExamView, primary } from "./exam.js";
 import { debriefView, followUpView, reportView } from "./incident.js";
 import { listing, WalkthroughView } from "./walkthrough.js";
@@ -53,8 +54,8 @@ export class TaskPane {
     this.isDocked = isDocked;
     this.isInCard = isInCard;
     this.markdown = new libraries.MarkdownIt().disable("image"); // escapes raw HTML, and loads nothing
-    const redraw = () => this.#draw();
-    this.exam = new ExamView({ send, storage, redraw, prose: (text) => this.#prose(text) });
+
+    this.exam = new ExamView({ send, storage, redraw: () => this.#draw(), prose: (text) => this.#prose(text) });
     this.walkthrough = new WalkthroughView({
       redraw: () => this.#drawAndScroll(".k8s-wb-solution"),
       prose: (text) => this.#prose(text),
@@ -91,21 +92,16 @@ export class TaskPane {
   #draw() {
     const task = this.#task;
     if (!task) return;
-    const focused = this.dom.contains(document.activeElement) && document.activeElement?.getAttribute("data-key");
-    const opened = [...this.body.querySelectorAll("details[open] > summary")].map((node) => node.textContent);
+
     const { controls, content } = task.exam
       ? this.exam.render(task)
       : { controls: task.goals ? this.#controls(task) : [], content: this.#content(task) };
     this.title.textContent = task.title;
-    this.controls.replaceChildren(...controls);
-    this.body.replaceChildren(...(task.warnings ?? []).map((warning) => this.#warning(warning)), ...content);
+    redraw(this.controls, controls);
+    redraw(this.body, [task.warnings?.map((warning) => this.#warning(warning)), content]);
     this.dom.classList.toggle("k8s-wb-solved", Boolean(task.solved));
     if (this.announcer.textContent !== (task.summary ?? "")) this.announcer.textContent = task.summary ?? "";
-    for (const summary of this.body.querySelectorAll("summary")) {
-      if (opened.includes(summary.textContent)) summary.closest("details")?.toggleAttribute("open", true);
-    }
-    const sameControl = focused && this.dom.querySelector(`[data-key="${CSS.escape(focused)}"]`);
-    if (sameControl instanceof HTMLElement) sameControl.focus({ preventScroll: true });
+
     const target = this.#scrollTarget && this.body.querySelector(this.#scrollTarget);
     if (target instanceof HTMLElement) {
       if (this.isInCard) {

@@ -70,7 +70,8 @@ export function listing([kind, title, lines]) {
   const figure = element("figure", { className: "k8s-wb-listing", "data-kind": kind });
   if (title) figure.append(element("figcaption", {}, title));
   if (!lines.length) return figure;
-  const body = element("div", {}, ...lines.map(line));
+  // Another listing must not inherit this one's scroll position.
+  const body = element("div", { "data-key": lines.join() }, ...lines.map(line));
   figure.append(body);
   if (kind !== "command") {
     // Wrapping would break up the columns of an output, so it scrolls sideways. A long edit scrolls down.

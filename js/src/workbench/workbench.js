@@ -1,6 +1,7 @@
 import "../styles/workbench/index.css";
 import { loadChunk } from "../chunk.js";
 import { button, element, frame, targetOf, watchKernel } from "../dom.js";
+import { redraw } from "../redraw.js";
 import { AddFiles } from "./add-files.js";
 import { Background } from "./background.js";
 import { ClusterMenu } from "./cluster-menu.js";
@@ -248,7 +249,7 @@ class Workbench {
     if (state.files) this.editor.update(state.files);
     if (state.screen) this.terminal.reset(state);
     if (state.answer) this.#writeAnswer(state.answer);
-    if (String(state.notices) !== String(before?.notices)) this.#showNotices(state.notices);
+    this.#showNotices(state.notices);
     this.#showSaveError(state.save_error || this.editor.saveError);
     if (before?.save_error && !state.save_error) this.editor.flush();
     void this.panels.update(state.panels);
@@ -285,8 +286,9 @@ class Workbench {
   /** @param {string[]} notices */
   #showNotices(notices) {
     const dismiss = () => this.connection.send("dismiss");
-    this.notices.replaceChildren(
-      ...notices.map((text) =>
+    redraw(
+      this.notices,
+      notices.map((text) =>
         element("div", { className: "k8s-wb-notice", role: "alert" }, element("span", {}, text), button("OK", dismiss)),
       ),
     );

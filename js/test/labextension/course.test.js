@@ -5,9 +5,9 @@ import { describe, test } from "node:test";
 import { dueText } from "../../src/labextension/assignment.js";
 import { assignmentEnding, HAND_IN, OPEN_ITEM } from "../../src/labextension/assignment-views.js";
 import { Course } from "../../src/labextension/course.js";
-import { redraw } from "../../src/labextension/elements.js";
 import { ending } from "../../src/labextension/ending.js";
 import { COMMANDS, CoursePanel } from "../../src/labextension/panel.js";
+import { redraw } from "../../src/redraw.js";
 import { expectWarnings, press, texts } from "./support/browser.js";
 import {
   ANSWER,
@@ -316,7 +316,7 @@ describe("the Course menu", () => {
       "Continue|02-extra",
     ]);
     assert.equal(document.querySelector(".k8s-course-bar span").style.width, "62.5%");
-    assert.equal(document.querySelector("[checked]").dataset.key, "Complete course");
+    assert.equal(document.querySelector(":checked").dataset.key, "Complete course");
   });
 
   test("it shows due reviews, diagnosed topics, and the replaced tasks that the learner had started", async () => {
