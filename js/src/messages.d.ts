@@ -35,6 +35,8 @@ export interface Messages {
   Completions: Completions;
   ControlBinding: ControlBinding;
   ControlDescription: ControlDescription;
+  CopiedCourse: CopiedCourse;
+  CopyRequest: CopyRequest;
   CursorRequest: CursorRequest;
   DetailsRequest: DetailsRequest;
   Diagnostic: Diagnostic;
@@ -495,6 +497,20 @@ export interface ControlDescription {
    * The ID of its ipywidgets model.
    */
   id: string;
+}
+/**
+ * The working folder, and what the learner should know about its update.
+ */
+export interface CopiedCourse {
+  folder: string;
+  notes: string[];
+}
+/**
+ * The folder that the file browser shows, and the working folder that the browser remembers.
+ */
+export interface CopyRequest {
+  shown: string;
+  last_used: string | null;
 }
 /**
  * The object that the learner has selected.
@@ -1283,6 +1299,7 @@ export interface ChartEvent {
   lines: string[];
 }
 export interface TransferRequests {
+  copy: [CopyRequest, CopiedCourse];
   download: [DownloadRequest, PackedWork];
   restore: [RestoreRequest, RestoredWork | ErrorStatus];
   open: [AssignmentRequest, OpenedAssignment | ErrorStatus];

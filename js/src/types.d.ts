@@ -135,6 +135,12 @@ export interface Remembered {
   preview: boolean;
   "reminded to download": { day: string; count: number };
   "unfinished task": { path: string; title: string; task: string };
+  "last copy of the course": { root: string; time: number };
+  "layout before the course view": {
+    mode: "single-document" | "multiple-document";
+    hasLeft: boolean;
+    hasRight: boolean;
+  };
   visit: { path: string; time: number };
   [place: `place ${string}`]: { id: string; top: number };
   [task: `${"task" | "started"} ${string}`]: string;

@@ -86,9 +86,24 @@ class UpdatedCells(NotebookCells):
     kept: str
 
 
+class CopyRequest(TypedDict):
+    """The folder that the file browser shows, and the working folder that the browser remembers."""
+
+    shown: str
+    last_used: str | None
+
+
+class CopiedCourse(TypedDict):
+    """The working folder, and what the learner should know about its update."""
+
+    folder: str
+    notes: Sequence[str]
+
+
 class TransferRequests(TypedDict):
     """The actions of a `transfer` request."""
 
+    copy: Callable[[CopyRequest], CopiedCourse]
     download: Callable[[DownloadRequest], PackedWork]
     restore: Callable[[RestoreRequest], RestoredWork | ErrorStatus]
     open: Callable[[AssignmentRequest], OpenedAssignment | ErrorStatus]

@@ -71,7 +71,7 @@ class Lab:
         page.wait_for_function(_KERNEL_IS_IDLE)
 
 
-_SETTINGS = {"@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": False}}
+NO_NEWS = {"@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": False}}
 # Earlier versions of `open_lab` start the server as a child, which would outlive its parent.
 _OPEN_LAB = """
 import os, pathlib, sys
@@ -106,7 +106,7 @@ def running_lab(folder: Path) -> Iterator[Lab]:
     command = [sys.executable, "-m", "jupyterlab"]
     if hasattr(os, "geteuid") and os.geteuid() == 0:
         command.append("--allow-root")
-    with _serving(folder, command, _environment(folder)) as lab:
+    with serving(folder, command, _environment(folder)) as lab:
         yield lab
 
 
@@ -124,7 +124,7 @@ def running_course(folder: Path, prefix: str = "") -> Iterator[Lab]:
     else:
         command = lab_command(folder / "work", options)
         environment = {**_environment(folder), **lab_environment()}
-    with _serving(folder, command, environment, prefix) as lab:
+    with serving(folder, command, environment, prefix) as lab:
         yield lab
 
 
@@ -135,7 +135,7 @@ def running_as_installed(folder: Path) -> Iterator[Lab]:
     if binder := os.environ.get("K8SCOURSE_BINDER"):
         home = Path(binder, "home")
         command = [*_binder_command(binder), f"--ServerApp.base_url={prefix}/"]
-        server = _serving(home, command, _binder_environment(binder, home), prefix, cwd=home)
+        server = serving(home, command, _binder_environment(binder, home), prefix, cwd=home)
     else:
         server = running_course(folder, prefix)
     with server as lab:
@@ -148,7 +148,7 @@ def running_checkout(folder: Path, python: Path) -> Iterator[Lab]:
     (folder / "work").mkdir(parents=True)
     environment = _environment(folder)
     del environment["PYTHONPATH"], environment["JUPYTER_PATH"]
-    with _serving(folder, [str(python), "-c", _OPEN_LAB], environment) as lab:
+    with serving(folder, [str(python), "-c", _OPEN_LAB], environment) as lab:
         yield lab
 
 
@@ -161,6 +161,15 @@ def _binder_environment(binder: str, home: Path) -> dict[str, str]:
     return {"HOME": str(home), "LANG": "C.UTF-8", "PATH": f"{binder}/environment/bin:/usr/bin:/bin"}
 
 
+def resident_bytes(server: psutil.Process) -> int:
+    """Return the memory of a server and its kernels together."""
+    total = 0
+    for process in [server, *server.children(recursive=True)]:
+        with suppress(psutil.NoSuchProcess):
+            total += process.memory_info().rss
+    return total
+
+
 @contextmanager
 def memory_samples(lab: Lab) -> Iterator[list[int]]:
     """Record the resident bytes of the server and its kernels together, four times a second."""
@@ -170,11 +179,7 @@ def memory_samples(lab: Lab) -> Iterator[list[int]]:
 
     def measure() -> None:
         while not finished.wait(0.25):
-            total = 0
-            for process in [server, *server.children(recursive=True)]:
-                with suppress(psutil.NoSuchProcess):
-                    total += process.memory_info().rss
-            samples.append(total)
+            samples.append(resident_bytes(server))
 
     thread = threading.Thread(target=measure)
     thread.start()
@@ -186,10 +191,11 @@ def memory_samples(lab: Lab) -> Iterator[list[int]]:
 
 
 @contextmanager
-def _serving(
+def serving(
     folder: Path, command: Sequence[str], environment: Mapping[str, str], prefix: str = "", cwd: Path | None = None
 ) -> Iterator[Lab]:
-    port = _free_port()
+    """Run a JupyterLab *command* on a free port, in the subdirectory `work` of *folder*."""
+    port = free_port()
     work = folder / "work"
     options = ["--no-browser", f"--port={port}", "--ServerApp.port_retries=0", f"--IdentityProvider.token={TOKEN}"]
     options.append("--LabApp.expose_app_in_browser=True")
@@ -197,7 +203,7 @@ def _serving(
         server = subprocess.Popen([*command, *options], cwd=cwd or work, env=environment, stdout=log, stderr=log)
         lab = Lab(f"http://127.0.0.1:{port}{prefix}", work, server.pid)
         try:
-            _wait_until_up(server, lab.url, folder / "server.log")
+            wait_until_up(server, lab.url, folder / "server.log")
             yield lab
         finally:
             server.terminate()
@@ -212,7 +218,7 @@ def _environment(folder: Path) -> dict[str, str]:
     configuration = folder / ".jupyter"  # The same as on Binder, where *folder* is the home.
     settings = configuration / "labconfig" / "default_setting_overrides.json"
     settings.parent.mkdir(parents=True)
-    settings.write_text(json.dumps(_SETTINGS), encoding="utf-8")
+    settings.write_text(json.dumps(NO_NEWS), encoding="utf-8")
     home = {name: str(folder / name.lower()) for name in ("JUPYTER_DATA_DIR", "IPYTHONDIR")}
     path = os.pathsep.join(filter(None, [str(ROOT), os.environ.get("PYTHONPATH", "")]))
     return {
@@ -225,13 +231,13 @@ def _environment(folder: Path) -> dict[str, str]:
     }
 
 
-def _free_port() -> int:
+def free_port() -> int:
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         return probe.getsockname()[1]
 
 
-def _wait_until_up(server: subprocess.Popen[bytes], url: str, log: Path) -> None:
+def wait_until_up(server: subprocess.Popen[bytes], url: str, log: Path) -> None:
     give_up = time.monotonic() + TIMEOUT_MS / 1000
     while time.monotonic() < give_up and server.poll() is None:
         try:

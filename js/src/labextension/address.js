@@ -40,3 +40,13 @@ export function followHistory(course, navigator) {
     if (course.pageAt(path) && path !== navigator.currentPath) void navigator.open(path);
   });
 }
+
+const LINK_PARAMETER = "k8scourse";
+
+/** What the address named when the page was loaded. JupyterLab rewrites it while it restores the last visit. */
+export const arrival = {
+  path: PageConfig.getOption("treePath"),
+  /** The value in `lab?k8scourse=PAGE`, which names a page in whichever folder the learner has the course, or null. */
+  page: new URLSearchParams(location.search).get(LINK_PARAMETER),
+  isReload: performance.getEntriesByType("navigation").some((entry) => "type" in entry && entry.type === "reload"),
+};

@@ -3,6 +3,7 @@ import { element } from "../dom.js";
 import { redraw } from "../redraw.js";
 import { handInButton, scoreText } from "./assignment-views.js";
 import { commandButton, progressBar, progressText } from "./elements.js";
+import { isOnHub } from "./hub.js";
 import { COMMANDS, PANEL_ID } from "./panel.js";
 
 /** @import {Lesson} from "./lesson.js" */
@@ -38,6 +39,7 @@ export class CourseBar extends Widget {
       commandButton(commands, COMMANDS.download),
       this.#viewButton,
     );
+    if (isOnHub()) this.node.append(commandButton(commands, COMMANDS.logOut));
     course.changed.connect(() => this.update());
     navigator.rearranged.connect(() => this.update());
     navigator.saveChanged.connect(() => this.#drawSaved());

@@ -21,6 +21,7 @@ const SHARED = [
   "@jupyterlab/ui-components",
   "@lezer/common",
   "@lezer/highlight",
+  "@lumino/coreutils",
   "@lumino/messaging",
   "@lumino/signaling",
   "@lumino/widgets",

@@ -4,6 +4,7 @@ import { recall, remember } from "./memory.js";
 /** @import {Widget} from "@lumino/widgets" */
 
 const VIEW_CLASS = "k8s-course-view";
+const EARLIER_LAYOUT = "layout before the course view";
 
 /**
  * Hides JupyterLab's menus, toolbars and tabs while a page of the course is in front. A class does this, because
@@ -12,16 +13,20 @@ const VIEW_CLASS = "k8s-course-view";
 export class CourseView {
   changed = new Signal(this);
   #shell;
+  #course;
   #belongsToCourse;
 
   /**
    * @param {import("@jupyterlab/application").ILabShell} shell
+   * @param {import("./course.js").Course} course
    * @param {(widget: import("@lumino/widgets").Widget) => boolean} belongsToCourse
    */
-  constructor(shell, belongsToCourse) {
+  constructor(shell, course, belongsToCourse) {
     this.#shell = shell;
+    this.#course = course;
     this.#belongsToCourse = belongsToCourse;
     shell.currentChanged.connect(() => this.#apply());
+    course.changed.connect(() => this.#apply());
     this.#apply();
   }
 
@@ -37,10 +42,15 @@ export class CourseView {
   #apply() {
     const shell = this.#shell;
     const current = shell.currentWidget;
-    const isOn = !recall("full interface") && (!current || this.#belongsToCourse(current));
+    const { isGuest } = this.#course;
+    const isInCourse = current ? this.#belongsToCourse(current) : this.isOn || !isGuest;
+    const isOn = isInCourse && !recall("full interface");
+    if (!isOn && current) restoreLayout(shell);
     if (isOn === this.isOn) return;
     document.body.classList.toggle(VIEW_CLASS, isOn);
     if (isOn) {
+      const layout = { mode: shell.mode, hasLeft: !shell.leftCollapsed, hasRight: !shell.rightCollapsed };
+      if (isGuest) remember(EARLIER_LAYOUT, recall(EARLIER_LAYOUT) ?? layout);
       if (shell.mode !== "multiple-document") shell.mode = "multiple-document";
       shell.collapseLeft();
       shell.collapseRight();
@@ -48,6 +58,19 @@ export class CourseView {
     measureAgain(shell);
     this.changed.emit(undefined);
   }
+}
+
+/**
+ * Gives the user's other work the window as it was before the course view, even if the page was reloaded since.
+ * @param {import("@jupyterlab/application").ILabShell} shell
+ */
+export function restoreLayout(shell) {
+  const layout = recall(EARLIER_LAYOUT);
+  if (!layout) return;
+  remember(EARLIER_LAYOUT, null);
+  if (layout.hasLeft) shell.expandLeft();
+  if (layout.hasRight) shell.expandRight();
+  shell.mode = layout.mode;
 }
 
 export const isCourseView = () => document.body.classList.contains(VIEW_CLASS);

@@ -16,8 +16,6 @@ const PREFERENCES = "preferences.json";
 const ASSIGNMENTS = "assignments";
 /** @type {{type: "file", format: "text"}} */
 const TEXT_FILE = { type: "file", format: "text" };
-/** Where the working folder may be, relative to the server's root. */
-const ROOTS = ["", "work"];
 export const PATH_NAMES = { core: "Core path", complete: "Complete course" };
 
 /** The course outline and the learner's progress. A step is a page or an exercise. */
@@ -50,23 +48,49 @@ export class Course {
     this.#contents = contents;
   }
 
-  /** Finds the working folder and reads it. Without one, `outline` stays null. */
-  async load() {
-    for (const root of ROOTS) {
-      /** @type {Outline | null} */
-      const outline = await this.#readJson(PathExt.join(root, OUTLINE));
-      if (!Array.isArray(outline?.chapters)) continue;
-      const lessons = outline.chapters.flatMap((chapter) => {
-        for (const exercise of chapter.exercises) exercise.tasks = [{ id: exercise.id, title: exercise.title }];
-        return [...chapter.pages, ...chapter.exercises];
-      });
-      this.steps = outline.start ? [outline.start, ...lessons] : lessons;
-      for (const step of [...this.steps, ...outline.reference]) step.path = PathExt.join(root, step.path);
-      this.root = root;
-      this.outline = outline;
-      this.glossary ??= new Glossary(outline.glossary ?? {});
-      return this.reload();
-    }
+  /**
+   * Returns the nearest working folder above the file `path`, if there is one.
+   * @param {string} path
+   * @returns {Promise<string | undefined>}
+   */
+  async rootOf(path) {
+    if (this.pageAt(path)) return this.root;
+    const folder = path.split("/").slice(0, -1).join("/");
+    if (await this.#readOutline(folder)) return folder;
+    return folder ? this.rootOf(folder) : undefined;
+  }
+
+  /** Another project's file can have the same name. @param {string} root */
+  async #readOutline(root) {
+    /** @type {Outline | null} */
+    const outline = await this.#readJson(PathExt.join(root, OUTLINE));
+    return Array.isArray(outline?.chapters) && Array.isArray(outline.reference) ? outline : null;
+  }
+
+  /**
+   * Reads the working folder `root`, and resolves to whether it is one. If not, nothing changes.
+   * @param {string} root
+   */
+  async load(root) {
+    const outline = await this.#readOutline(root);
+    if (!outline) return false;
+    const lessons = outline.chapters.flatMap((chapter) => {
+      for (const exercise of chapter.exercises) exercise.tasks = [{ id: exercise.id, title: exercise.title }];
+      return [...chapter.pages, ...chapter.exercises];
+    });
+    this.steps = outline.start ? [outline.start, ...lessons] : lessons;
+    for (const step of [...this.steps, ...outline.reference]) step.path = PathExt.join(root, step.path);
+    if (root !== this.root) this.progress = {};
+    this.root = root;
+    this.outline = outline;
+    this.glossary ??= new Glossary(outline.glossary ?? {});
+    await this.reload();
+    return true;
+  }
+
+  /** Whether the server also shows files that have nothing to do with the course. */
+  get isGuest() {
+    return !this.outline || this.root !== "";
   }
 
   /** Reads the assignments, the chosen path and the progress. */

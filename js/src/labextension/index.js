@@ -1,12 +1,12 @@
 import { CodeCellModel } from "@jupyterlab/cells";
 import { EditorExtensionRegistry, IEditorExtensionRegistry } from "@jupyterlab/codemirror";
-import { PageConfig } from "@jupyterlab/coreutils";
 import { INotebookTracker } from "@jupyterlab/notebook";
 import { addressPlugin } from "./address.js";
 import { magicCell } from "./cells.js";
+import { wrapCellExecutor } from "./executor.js";
+import { isOnHub } from "./hub.js";
 import { protocolOf } from "./kernel.js";
 import { connectionLostPlugin } from "./notice.js";
-import { executorPlugin } from "./runner.js";
 import { shellPlugin } from "./shell.js";
 import { manifestPath, sourceOf } from "./sources.js";
 import { holdOutputWhilePlaying } from "./watching.js";
@@ -72,6 +72,9 @@ const cellsPlugin = {
 };
 
 // JupyterHub's own dialog can start a stopped server again, which ours cannot.
-const serverPlugins = PageConfig.getOption("hubPrefix") ? [] : [connectionLostPlugin];
+const serverPlugins = isOnHub() ? [] : [connectionLostPlugin];
 
-export default [addressPlugin, cellsPlugin, executorPlugin, shellPlugin, widgetsPlugin, ...serverPlugins];
+// JupyterLab chooses its executor before it activates any of our plugins.
+wrapCellExecutor();
+
+export default [addressPlugin, cellsPlugin, shellPlugin, widgetsPlugin, ...serverPlugins];

@@ -27,19 +27,20 @@ export function protocolOf(kernel) {
 }
 
 /**
- * Starts a kernel in the working folder `root` for one action, and returns the action's result.
+ * Starts a kernel for one action, and returns the action's result.
  * @template Result
  * @param {import("@jupyterlab/services").ServiceManager.IManager} services
- * @param {string} root
+ * @param {string | null} root The working folder to run in, or null for the server's top folder.
  * @param {(protocol: Protocol) => Promise<Result>} action
  */
 export async function withNewKernel({ sessions, kernelspecs }, root, action) {
   await kernelspecs.ready;
   const session = await sessions.startNew({
-    path: PathExt.join(root, "notebooks", `transfer-${Date.now()}`),
+    path: PathExt.join(root === null ? "" : PathExt.join(root, "notebooks"), `transfer-${Date.now()}`),
     name: "My work",
     type: "console",
-    kernel: { name: kernelspecs.specs?.default },
+    // The lessons name this kernel. On a shared hub, the default may be another language.
+    kernel: { name: kernelspecs.specs?.kernelspecs.python3?.name ?? kernelspecs.specs?.default },
   });
   try {
     if (!session.kernel) throw new Error("The simulator did not start. Try again.");

@@ -1,13 +1,12 @@
 import { Dialog, Notification, showDialog } from "@jupyterlab/apputils";
 import { PathExt } from "@jupyterlab/coreutils";
 import { announce } from "./announce.js";
+import { VERSION_KEY } from "./sources.js";
 
 /** @import {Course} from "./course.js" */
 /** @import {Lesson} from "./lesson.js" */
 /** @import {Navigator} from "./navigator.js" */
 /** @import {WorkFolder} from "./work-folder.js" */
-
-const VERSION_KEY = "k8scourse_version";
 
 /** Brings a learner's copy of a lesson back to the installed one, when they ask or when it is out of date. */
 export class LessonCopies {

@@ -101,6 +101,9 @@ export class Lesson {
     this.#protect();
     preventLateFocus(panel.content);
     suppressCrashDialog(panel);
+    // The column is narrow, and a setting would also change the user's other notebooks.
+    const { editorConfig } = panel.content;
+    panel.content.editorConfig = { ...editorConfig, code: { ...editorConfig.code, lineWrap: true } };
     this.docks = new Docks(this.#page, course, {
       ...host,
       connect: (dock, isCurrent) => this.#connect(dock, isCurrent),

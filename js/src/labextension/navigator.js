@@ -10,8 +10,9 @@ import { recall, remember } from "./memory.js";
 import { suppressStartDialogs } from "./notice.js";
 import { PANEL_ID } from "./panel.js";
 import { saveStatus } from "./save-status.js";
-import { isLesson, taskId } from "./sources.js";
+import { isLesson, taskId, VERSION_KEY } from "./sources.js";
 import { SpareKernel } from "./spare-kernel.js";
+import { isStaticSite } from "./static-site.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
 /** @import {DocumentRegistry, IDocumentWidget} from "@jupyterlab/docregistry" */
@@ -37,6 +38,9 @@ async function hasLoaded(panel) {
   await Promise.race([panel.context.ready, new Promise((resolve) => panel.disposed.connect(resolve))]);
   return !panel.isDisposed;
 }
+
+/** @param {NotebookPanel} panel */
+const isCourseCopy = ({ context }) => Boolean(context.model.getMetadata(VERSION_KEY));
 
 /** Keeps track of the open lessons, and moves between them in one tab. */
 export class Navigator {
@@ -214,8 +218,28 @@ export class Navigator {
   /** @param {NotebookPanel} panel */
   async #adoptWhenReady(panel) {
     if (!(await hasLoaded(panel))) return;
+    await this.#enterFolderOf(panel);
+    if (panel.isDisposed) return;
     this.adopt(panel);
     this.#followCurrent();
+  }
+
+  /**
+   * Loads the working folder that a page is in. The window has one at a time, so the pages of another are closed.
+   * @param {NotebookPanel} panel
+   */
+  async #enterFolderOf(panel) {
+    const course = this.#course;
+    if (!isCourseCopy(panel) && !this.#isOurs(panel)) return;
+    const root = await course.rootOf(panel.context.path);
+    if (root === undefined || (course.outline && root === course.root)) return;
+    await this.leaveCourse();
+    await course.load(root);
+  }
+
+  /** Saves and closes all pages of the course. */
+  async leaveCourse() {
+    for (const lesson of this.lessons) if (this.#course.pageAt(lesson.path)) await this.#leave(lesson);
   }
 
   #followCurrent() {
@@ -335,12 +359,13 @@ export class Navigator {
    * @param {string | null} linked
    */
   async closeRestored(linked) {
-    if (!linked) return;
-    /** @param {NotebookPanel} panel */
-    const isReplaced = ({ context: { path } }) => path !== linked && Boolean(this.#course.pageAt(path));
-    for (const panel of this.#notebooks.filter(isReplaced)) {
-      await hasLoaded(panel);
-      this.#stopWhenStarted(panel);
+    if (linked === null) return;
+    for (const panel of this.#notebooks.filter(({ context }) => context.path !== linked)) {
+      const { context, sessionContext } = panel;
+      if (!(await hasLoaded(panel)) || !(this.#course.pageAt(context.path) || isCourseCopy(panel))) continue;
+      // On a server, another browser may be using the kernel. If none is, it is stopped with the other unused ones.
+      if (isStaticSite()) this.#stopWhenStarted(panel);
+      else sessionContext.kernelPreference = { ...sessionContext.kernelPreference, shutdownOnDispose: false };
       panel.dispose();
     }
   }

@@ -4,6 +4,7 @@ import { redraw } from "../redraw.js";
 import { menuEntry } from "./assignment-views.js";
 import { PATH_NAMES } from "./course.js";
 import { commandButton, progressBar, progressText } from "./elements.js";
+import { isOnHub } from "./hub.js";
 
 /** @import {CommandRegistry} from "@lumino/commands" */
 /** @import {Children} from "../dom.js" */
@@ -24,6 +25,7 @@ export const COMMANDS = {
   theme: "k8scourse:toggle-theme",
   view: "k8scourse:toggle-course-view",
   report: "k8scourse:report-problem",
+  logOut: "k8scourse:log-out",
 };
 const REVIEW_PAGE = "notebooks/review.ipynb";
 const SANDBOX_PAGE = "notebooks/sandbox.ipynb";
@@ -174,6 +176,7 @@ export class CoursePanel extends Widget {
       COMMANDS.theme,
       COMMANDS.view,
       COMMANDS.report,
+      ...(isOnHub() ? [COMMANDS.logOut] : []),
     ];
     const buttons = ids.map((id) => commandButton(this.#commands, id));
     return element("div", { className: "k8s-course-footer" }, buttons);

@@ -1,31 +1,14 @@
 import { CodeCell } from "@jupyterlab/cells";
-import { INotebookCellExecutor, runCell } from "@jupyterlab/notebook";
+import { runCell } from "@jupyterlab/notebook";
 import { Queue } from "../queue.js";
 import { sourceOf } from "./sources.js";
 
 /** @import {Cell} from "@jupyterlab/cells" */
+/** @import {INotebookCellExecutor} from "@jupyterlab/notebook" */
 /** @import {CellPlan} from "../messages.js" */
 /** @import {Protocol} from "./protocol.js" */
 
 const WAITING_NOTE = "This cell will run when the simulator has started.";
-
-/** The shell's plugin sets `lessonOf`. It cannot be a dependency, because notebooks need the executor. */
-export const cellExecutor = {
-  /** @type {(cell: CodeCell) => import("./lesson.js").Lesson | undefined} */
-  lessonOf: () => undefined,
-  /** @param {INotebookCellExecutor.IRunCellOptions} options */
-  runCell(options) {
-    const lesson = options.cell instanceof CodeCell && cellExecutor.lessonOf(options.cell);
-    return lesson ? lesson.run(options) : runCell(options);
-  },
-};
-
-export const executorPlugin = {
-  id: "k8scourse:cell-executor",
-  description: "Runs the earlier cells of a lesson on which a cell depends.",
-  provides: INotebookCellExecutor,
-  activate: () => cellExecutor,
-};
 
 /** @param {CellPlan} plan */
 function noteFor({ missing, failed }) {

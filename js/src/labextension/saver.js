@@ -1,6 +1,7 @@
 import { Queue } from "../queue.js";
 
 /** @import {NotebookPanel} from "@jupyterlab/notebook" */
+/** @import {Contents, ServiceManager} from "@jupyterlab/services" */
 
 /** @typedef {(error: Error, title: string) => Promise<void>} ShowSaveError */
 
@@ -29,6 +30,7 @@ export class Saver {
     this.#host = host;
     queueSaves(context, host.canSave);
     this.#replaceSaveDialog();
+    if (context.model.collaborative) ignoreServerSaves(context);
     context.model.contentChanged.connect(() => this.saveSoon());
     context.model.stateChanged.connect(host.changed);
   }
@@ -96,4 +98,18 @@ function queueSaves(context, canSave) {
   };
   const saves = new Queue();
   context.save = () => saves.add(save);
+}
+
+/**
+ * With jupyter-collaboration, the server also saves the notebook, and merges changes on disk into it. If its save overlaps
+ * with ours, a private method of JupyterLab would ask which of the two to keep.
+ * @param {NotebookPanel["context"] & {
+ *   _manager?: ServiceManager.IManager,
+ *   _contentProviderId?: string,
+ *   _raiseConflict?: (onDisk: Contents.IModel, ours: Partial<Contents.IModel>) => unknown,
+ * }} context
+ */
+function ignoreServerSaves(context) {
+  const contentProviderId = context._contentProviderId;
+  context._raiseConflict = (_, ours) => context._manager?.contents.save(context.path, { ...ours, contentProviderId });
 }

@@ -5,13 +5,16 @@ import { INotebookTracker } from "@jupyterlab/notebook";
 import { IRenderMimeRegistry } from "@jupyterlab/rendermime";
 import { Widget } from "@lumino/widgets";
 import { element, targetOf } from "../dom.js";
-import { followHistory } from "./address.js";
+import { arrival, followHistory } from "./address.js";
 import { editAnswer } from "./assignment-dialogs.js";
 import { HAND_IN, OPEN_ITEM } from "./assignment-views.js";
 import { CourseBar } from "./bar.js";
 import { Course } from "./course.js";
-import { CourseView } from "./course-view.js";
+import { CourseView, restoreLayout } from "./course-view.js";
 import { DownloadReminder } from "./download-reminder.js";
+import { Entrance } from "./entrance.js";
+import { cellExecutor } from "./executor.js";
+import { isOnHub } from "./hub.js";
 import { cyclePanes, forwardSave, redirectTyping } from "./keyboard.js";
 import { DockLayout } from "./layout.js";
 import { LessonCopies } from "./lesson-copies.js";
@@ -21,7 +24,6 @@ import { InterruptionNotice } from "./notice.js";
 import { COMMANDS, CoursePanel } from "./panel.js";
 import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
 import { reportProblem } from "./report.js";
-import { cellExecutor } from "./runner.js";
 import {
   endLoadingScreen,
   followAddress,
@@ -32,9 +34,11 @@ import {
 } from "./static-site.js";
 import styles from "./styles/index.css";
 import { Transfer } from "./transfer.js";
+import { stopKernelsLeftBehind } from "./unused-kernels.js";
 import { WorkFolder } from "./work-folder.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
+/** @import {IDocumentWidget} from "@jupyterlab/docregistry" */
 /** @import {CommandRegistry} from "@lumino/commands" */
 /** @import {EventDetails} from "../types.js" */
 /** @import {Lesson} from "./lesson.js" */
@@ -92,8 +96,12 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
   forwardSave(app.commands);
   addProtection(app.commands, navigator, palette, menu);
   await app.serviceManager.ready;
-  await Promise.all([course.load(), app.restored]);
-  if (course.outline) {
+  await Promise.all([
+    course.rootOf(arrival.path).then((root) => root === undefined || course.load(root)),
+    app.restored,
+  ]);
+  if (!course.outline) restoreLayout(shell);
+  whenLoaded(course, () => {
     const workFolder = new WorkFolder(app.serviceManager, course, navigator);
     const transfer = new Transfer(app, course, navigator, workFolder);
     addCommands(app, course, navigator, transfer, new LessonCopies(course, navigator, workFolder));
@@ -106,17 +114,50 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
     });
     addItemCommand(app.commands, course, navigator, rendermime);
     for (const command of Object.values(COMMANDS)) palette?.addItem({ command, category: "Course" });
-    menu?.fileMenu.addGroup([{ command: COMMANDS.download }, { command: COMMANDS.restore }], 0.5);
-    promoteDownload(app.commands);
+    if (!course.isGuest) menu?.fileMenu.addGroup([{ command: COMMANDS.download }, { command: COMMANDS.restore }], 0.5);
+    promoteDownload(app.commands, () => !course.isGuest || Boolean(navigator.activeLesson));
     if (isStaticSite()) new DownloadReminder(course, transfer, downloadAction(app.commands));
     announceReplacedTasks(course);
-  }
-  if (isStaticSite()) await navigator.closeRestored(pathInAddress());
+  });
+  if (!isStaticSite()) return arriveOnServer(app, course, navigator);
+  await navigator.closeRestored(pathInAddress());
   navigator.start();
-  if (!isStaticSite()) followHistory(course, navigator);
-  if (course.outline && isStaticSite()) {
+  if (course.outline) {
     await followAddress(app, notebooks, course, navigator);
   }
+}
+
+/**
+ * Calls `action` once there is a working folder. A guest has none until one of its pages is opened.
+ * @param {Course} course
+ * @param {() => void} action
+ */
+function whenLoaded(course, action) {
+  const check = () => {
+    if (!course.outline) return;
+    course.changed.disconnect(check);
+    action();
+  };
+  course.changed.connect(check);
+  check();
+}
+
+/**
+ * @param {JupyterFrontEnd} app
+ * @param {Course} course
+ * @param {Navigator} navigator
+ */
+async function arriveOnServer(app, course, navigator) {
+  const entrance = new Entrance(app, course, navigator);
+  entrance.addTile().catch(console.warn);
+  const { path, page, isReload } = arrival;
+  const isLink = page !== null || (!isReload && path.endsWith(".ipynb"));
+  if (isLink) await navigator.closeRestored(path);
+  stopKernelsLeftBehind(app.serviceManager, course, navigator);
+  navigator.start();
+  followHistory(course, navigator);
+  if (page !== null) await entrance.followLink(page);
+  else if (isOnHub()) await entrance.offerCopyOf(path);
 }
 
 /**
@@ -131,8 +172,8 @@ function addCourseBar({ commands }, shell, course, navigator, layout) {
   /** @param {Widget & {context?: {path: string}}} widget */
   const belongsToCourse = (widget) =>
     Boolean(course.pageAt(widget.context?.path ?? navigator.lessonAt(widget.node)?.path)) ||
-    widget.id.startsWith("launcher-");
-  const view = new CourseView(shell, belongsToCourse);
+    (!course.isGuest && widget.id.startsWith("launcher-"));
+  const view = new CourseView(shell, course, belongsToCourse);
   // Without tabs, the learner could not close a file that is open beside the lesson.
   const hideOtherDocuments = () => {
     const page = navigator.activeLesson?.panel ?? shell.currentWidget;
@@ -155,6 +196,14 @@ function addCourseBar({ commands }, shell, course, navigator, layout) {
   const bar = new CourseBar(course, navigator, commands);
   view.changed.connect(() => bar.update());
   shell.add(bar, "header");
+  const showBar = () => {
+    const current = /** @type {Partial<IDocumentWidget> | null} */ (shell.currentWidget);
+    const path = navigator.activeLesson?.path ?? current?.context?.path ?? "";
+    bar.setHidden(course.isGuest && !view.isOn && !course.isInWorkingFolder(path));
+  };
+  shell.currentChanged.connect(showBar);
+  course.changed.connect(showBar);
+  showBar();
 }
 
 /**
@@ -183,6 +232,14 @@ function addCommands(app, course, navigator, transfer, copies) {
   commands.addCommand(COMMANDS.report, {
     label: "Report a problem",
     execute: () => reportProblem(app.serviceManager, course, navigator),
+  });
+  commands.addCommand(COMMANDS.logOut, {
+    label: "Log Out",
+    isVisible: isOnHub,
+    execute: async () => {
+      await navigator.leaveCourse(); // This saves the work, and frees the memory of its kernels.
+      await commands.execute("hub:logout");
+    },
   });
   const otherTheme = () => (document.body.dataset.jpThemeLight === "false" ? "Light" : "Dark");
   commands.addCommand(COMMANDS.theme, {
@@ -250,10 +307,11 @@ function downloadAction(commands) {
 /**
  * A downloaded notebook lacks the attempts, so the complete download is offered after one.
  * @param {CommandRegistry} commands
+ * @param {() => boolean} isInCourse
  */
-function promoteDownload(commands) {
+function promoteDownload(commands, isInCourse) {
   commands.commandExecuted.connect((_, { id }) => {
-    if (!["docmanager:download", "filebrowser:download"].includes(id)) return;
+    if (!["docmanager:download", "filebrowser:download"].includes(id) || !isInCourse()) return;
     Notification.warning("A single file does not keep your tasks and progress.", {
       actions: [downloadAction(commands)],
       autoClose: 15000,

@@ -1,4 +1,5 @@
 import { PathExt } from "@jupyterlab/coreutils";
+import { isOnHub } from "./hub.js";
 import { protocolOf } from "./kernel.js";
 import { magicLine } from "./sources.js";
 import { isStaticSite } from "./static-site.js";
@@ -11,6 +12,9 @@ const NAME = "Next lesson";
 /** After its kernel has started, the lesson that was just opened gets the processor first. */
 const DELAY_MS = 6000;
 const MIN_MEMORY_GB = 4;
+
+/** @param {{name: string}} session */
+export const isSpare = ({ name }) => name === NAME;
 
 /** Starts the kernel of the next lesson while the learner reads. JupyterLab finds it by the notebook's path. */
 export class SpareKernel {
@@ -50,12 +54,13 @@ export class SpareKernel {
     // The learner reaches this lesson's first task before the next lesson.
     const task = await this.#firstLine(context.path, "task");
     if (task) await protocolOf(session.kernel).ask("warm_up_task", { task });
-    if (request !== this.#lastRequest) return;
-    if (session.name === NAME) await session.setName(PathExt.basename(session.path));
+    // A hub would need the memory of a second kernel for each learner.
+    if (request !== this.#lastRequest || isOnHub()) return;
+    if (isSpare(session)) await session.setName(PathExt.basename(session.path));
     await this.#sessions.refreshRunning();
     const running = [...this.#sessions.running()];
     for (const other of running) {
-      if (other.name === NAME && other.path !== path && !other.kernel?.connections) {
+      if (isSpare(other) && other.path !== path && !other.kernel?.connections) {
         await this.#sessions.shutdown(other.id);
       }
     }

@@ -9,6 +9,7 @@ import { messageOf } from "../errors.js";
 import { announce } from "./announce.js";
 import { askForId, confirmHandIn } from "./assignment-dialogs.js";
 import { BrowserFiles, toBase64 } from "./browser-files.js";
+import { hubLogin } from "./hub.js";
 import { locate } from "./save-status.js";
 import { isStaticSite } from "./static-site.js";
 
@@ -82,7 +83,7 @@ export class Transfer {
       const known = this.#course.assignments;
       /** @param {string} learner */
       const request = (learner) => this.#folder.inTurn(() => this.#write("open", { encoded, learner }));
-      const reply = await askForId(name, known[0]?.learner, request);
+      const reply = await askForId(name, known[0]?.learner ?? hubLogin(), request);
       if (!reply) return;
       const folder = PathExt.join(this.#course.root, reply.folder);
       const wasOpen = known.some((assignment) => assignment.folder === folder);

@@ -27,7 +27,8 @@ const titles = (steps) => steps.map(({ title }) => title);
 describe("the course", () => {
   test("the working folder is the one whose course.json has chapters", async () => {
     const { course } = await loadCourse({ files: { "course.json": { name: "another project" } } });
-    assert.equal(course.root, "work");
+    assert.equal(await course.rootOf("work/notebooks/deep/mine.ipynb"), "work");
+    assert.equal(await course.rootOf("workshop/a.ipynb"), undefined);
     assert.deepEqual(
       ["work/a", "workshop/a", "a"].filter((path) => course.isInWorkingFolder(path)),
       ["work/a"],
@@ -37,10 +38,10 @@ describe("the course", () => {
   test("the server's root is a working folder only if it has a course", async () => {
     const contents = new Contents({});
     const course = new Course(contents);
-    await course.load();
+    await course.load("");
     assert.equal(course.isInWorkingFolder("a.ipynb"), false);
     contents.files["course.json"] = { chapters: [], reference: [] };
-    await course.load();
+    await course.load("");
     assert.equal(course.isInWorkingFolder("a.ipynb"), true);
   });
 

@@ -2,6 +2,7 @@
 import "./support/browser.js";
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
+import { PageConfig } from "@jupyterlab/coreutils";
 import { Signal } from "@lumino/signaling";
 import { Widget } from "@lumino/widgets";
 import { element } from "../../src/dom.js";
@@ -13,6 +14,7 @@ import { connectionLostPlugin, InterruptionNotice } from "../../src/labextension
 import { ownerOf, RESEND_MS } from "../../src/labextension/save-status.js";
 import { sourceOf } from "../../src/labextension/sources.js";
 import { followAddress, pathInAddress } from "../../src/labextension/static-site.js";
+import { stopKernelsLeftBehind } from "../../src/labextension/unused-kernels.js";
 import { elapse, emit, press, resizeWindow, texts, useStaticSite } from "./support/browser.js";
 import { shown } from "./support/jupyterlab.js";
 import { kernelOf, setKernelStatus, startLab } from "./support/lab.js";
@@ -142,6 +144,45 @@ describe("the navigator", () => {
     );
   });
 
+  test("a kernel that was left behind stops, unless a tab uses it or it has work only in memory", async () => {
+    const { app, course, navigator, open, responses } = await startLab();
+    const { sessions } = app.serviceManager;
+    const paths = [pathOf("start"), pathOf("drill"), pathOf("exam"), "mine.ipynb"];
+    const kernels = paths.map((path) =>
+      Object.assign(sessions.startNew({ path }).kernel, { id: path, connections: 0 }),
+    );
+    const [, inOtherTab, startedByOtherTab] = kernels;
+    inOtherTab.connections = 1;
+    app.serviceManager.kernels = {
+      refreshRunning() {},
+      running: () => kernels,
+      connectTo({ model }) {
+        model.connections++;
+        return Object.assign(model, { dispose: () => model.connections-- });
+      },
+    };
+    const running = () => sessions.running().map(({ path }) => path);
+    stopKernelsLeftBehind(app.serviceManager, course, navigator);
+    responses.save = () => ({ error: "The disk is full." });
+    await open("01-run");
+    assert.deepEqual(running(), paths);
+    responses.save = () => {
+      if (startedByOtherTab.connections) startedByOtherTab.connections = 2;
+    };
+    await open("03-labels");
+    assert.deepEqual(running(), paths.slice(1));
+  });
+
+  test("a hub has no spare kernel", async (context) => {
+    PageConfig.setOption("hubPrefix", "/hub/");
+    context.after(() => PageConfig.setOption("hubPrefix", ""));
+    const { app, open } = await startLab();
+    const lesson = await open("01-run");
+    await elapse(10000);
+    assert.equal(kernelOf(lesson).asked("warm_up_task").length, 1);
+    assert.deepEqual(app.serviceManager.sessions.running(), []);
+  });
+
   test("one spare kernel is prepared, for the lesson after the open one", async () => {
     const { app, open } = await startLab();
     const spares = () =>
@@ -214,7 +255,7 @@ describe("the bar", () => {
       collapseLeft() {},
       collapseRight() {},
     });
-    const view = new CourseView(shell, (widget) => widget === "lesson");
+    const view = new CourseView(shell, { changed: new Signal({}), isGuest: false }, (widget) => widget === "lesson");
     const isOnFor = (widget) => {
       shell.currentWidget = widget;
       shell.currentChanged.emit();

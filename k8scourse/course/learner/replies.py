@@ -21,12 +21,14 @@ from k8scourse.course.learner.archive import (
     pack_work,
     restore_work,
 )
-from k8scourse.course.learner.lab import COPY_PATTERNS, original_notebooks
+from k8scourse.course.learner.folder_search import choose_working_folder
+from k8scourse.course.learner.lab import COPY_PATTERNS, original_notebooks, sync_work_folder
 from k8scourse.course.learner.progress import working_folder
 from k8scourse.course.learner.work_folder import content_without_outputs, copy_course, keep_edited_copy
 from k8scourse.course.tasks.assignment_file import AssignmentError
 from k8scourse.messages.common import ErrorStatus
 from k8scourse.messages.transfer import (
+    CopiedCourse,
     NotebookCells,
     OpenedAssignment,
     PackedSubmission,
@@ -111,6 +113,13 @@ def update_reply(name: str) -> UpdatedCells | ErrorStatus:
     return reply if "error" in reply else {**reply, "kept": keep_edited_copy(working_folder() / name)}
 
 
+def copy_reply(shown: str, last_used: str | None) -> CopiedCourse:
+    """Create or update the working folder. The kernel runs in the server's root, to which all paths are relative."""
+    root = Path.cwd()
+    folder = choose_working_folder(root, root / shown, None if last_used is None else root / last_used)
+    return {"folder": "/".join(folder.relative_to(root).parts), "notes": sync_work_folder(folder)}
+
+
 REPLIES: TransferRequests = {
     "download": lambda request: download_reply(**request),
     "restore": lambda request: restore_reply(**request),
@@ -118,4 +127,5 @@ REPLIES: TransferRequests = {
     "hand_in": lambda request: hand_in_reply(**request),
     "original": lambda request: original_reply(**request),
     "update": lambda request: update_reply(**request),
+    "copy": lambda request: copy_reply(**request),
 }

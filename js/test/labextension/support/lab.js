@@ -102,6 +102,7 @@ export function newPanel(cells, { path = pathOf("01-run"), metadata = {}, respon
   Object.assign(content, signals("activeCellChanged"), {
     model,
     widgets,
+    editorConfig: {},
     outerNode: content.node,
     activeCellIndex: 0,
     deselectAll() {},

@@ -102,6 +102,6 @@ export async function loadCourse({ progress = {}, files = {} } = {}) {
     return course.refresh();
   };
   await setProgress(progress);
-  await course.load();
+  await course.load("work");
   return { course, contents, setProgress };
 }

@@ -1,0 +1,73 @@
+"""The course in a JupyterLab that was not started for it, and reached through links."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from k8scourse.course.learner.lab import sync_work_folder
+from k8scourse.course.outline import course_outline
+from tests.support.browser import visit
+from tools.browser.experiment import ExperimentPage
+from tools.browser.lab import TIMEOUT_MS, TOKEN, Lab, running_lab
+
+
+def expect_kernels(page: Page, lab: Lab, paths: set[str]) -> None:
+    """Wait until exactly these notebooks have kernels, apart from one spare."""
+    for _ in range(TIMEOUT_MS // 500):
+        sessions = page.request.get(f"{lab.url}/api/sessions?token={TOKEN}").json()
+        others = [session["name"] for session in sessions if session["path"] not in paths]
+        if others in ([], ["Next lesson"]):
+            break
+        page.wait_for_timeout(500)
+    assert others in ([], ["Next lesson"])
+    assert paths <= {session["path"] for session in sessions}
+
+
+@pytest.mark.slow
+def test_the_tile_opens_the_course_in_any_folder_and_leaves_the_window_as_it_was(page: Page, tmp_path: Path) -> None:
+    with running_lab(tmp_path) as lab:
+        (lab.work / "año 2").mkdir()
+        page.goto(f"{lab.url}/lab/tree/año 2?token={TOKEN}")
+        expect(page.locator(".jp-Launcher-cwd")).to_have_text("año 2")
+        visit.course_tile(page).click()
+        visit.solve_first_task(page)
+        assert (lab.work / "año 2/kubernetes-course/my-work").is_dir()
+        expect(page.locator("#filebrowser")).to_be_hidden()
+        page.evaluate("void jupyterapp.commands.execute('launcher:create', {cwd: ''})")
+        visit.expect_usual_jupyterlab(page)
+        visit.course_tile(page).click()
+        expect(visit.course_bar(page)).to_be_visible()
+        expect(visit.course_bar(page)).to_contain_text("1 of ")
+
+        sync_work_folder(lab.work / "second")
+        page.evaluate("void jupyterapp.commands.execute('docmanager:open', {path: 'second/notebooks/00-start.ipynb'})")
+        expect(visit.course_bar(page)).to_contain_text("0 of ")
+        expect(page.locator(".jp-NotebookPanel")).to_have_count(1)
+
+
+@pytest.mark.long
+def test_links_replace_each_other_and_leave_other_tabs_and_notebooks_running(course_lab: Lab, page: Page) -> None:
+    lab = course_lab
+    lab.write_notebook("mine.ipynb", ["1"])
+    mine = {"path": "mine.ipynb", "name": "mine.ipynb", "type": "notebook"}
+    page.request.post(f"{lab.url}/api/sessions?token={TOKEN}", data=mine)
+    with page.context.new_page() as other_tab:
+        other_tab.emulate_media(reduced_motion="reduce")
+        # With another host name, it has the same workspace but no channel to the first tab, as in a second browser.
+        with other_tab.expect_request(lambda sent: "/workspaces/" in sent.url and "03-pods" in (sent.post_data or "")):
+            other_tab.goto(
+                f"{lab.url.replace('127.0.0.1', 'localhost')}/lab/tree/{visit.MANIFEST_LESSON}?token={TOKEN}"
+            )
+        visit.run_command(other_tab, "kubectl create namespace kept", "created")
+        page.bring_to_front()
+        for chapter in course_outline().chapters[:3]:
+            path = f"notebooks/{chapter.file}"
+            page.goto(f"{lab.url}/lab/tree/{path}?token={TOKEN}")
+            expect(ExperimentPage(page).verdicts.first).to_be_visible()
+            expect(page.locator(".jp-NotebookPanel")).to_have_count(1)
+            expect_kernels(page, lab, {path, visit.MANIFEST_LESSON, "mine.ipynb"})
+        other_tab.bring_to_front()
+        visit.run_command(other_tab, "kubectl get namespace kept", "Active")
