@@ -148,6 +148,9 @@ def packages() -> list[Wheel]:
     shims = LITE / "shims"
     package = wheel_from_files("k8scourse", __version__, course())
     package.files[f"k8scourse/{BUILD_FILE}"] = build_id().encode()
+    for name, content in package.files.items():
+        if name.endswith(".css") and name.startswith(("k8scourse/views/", "k8scourse/grading/")):
+            package.files[name] = minify(content.decode()).encode()
     return [
         package,
         wheel_from_files("piplite", "1", package_files(shims / "piplite")),
