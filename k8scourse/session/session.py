@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 import shlex
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from enum import Enum
@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from k8scourse.kube.kubectl.output import format_note
 from k8scourse.kube.machinery.lookalikes import lookalike_in_command
+from k8scourse.kube.shell.process_record import ProcessRecord, ShownField
 from k8scourse.session.actions import Action, ActionError, extend
 from k8scourse.session.files import TrackedFiles
 
@@ -71,6 +72,7 @@ class Session:
         changes: The steps that changed the cluster or a file, oldest first.
         successful_lines: The lines of the commands that have ended with exit code 0, oldest first.
         choices: The chosen option of each question.
+        shown: The parts of objects that commands have put out.
         scrollback: The most recent terminal content.
         max_action_steps: The simulation steps that one action may take.
         first_step: The number of simulation steps before the first action.
@@ -85,6 +87,7 @@ class Session:
         self.changes: list[Step] = []
         self.successful_lines: list[str] = []
         self.choices: dict[str, str] = {}
+        self.shown: frozenset[ShownField] = frozenset()
         self.scrollback = ""
         self.max_action_steps = MAX_ACTION_STEPS
         self.image_tag = ""
@@ -117,7 +120,7 @@ class Session:
                 self._command = None
                 if self.terminal.exit_code == 0:
                     self.successful_lines += [one.text for one in self.actions[command.start :] if one.kind == "line"]
-                output = _line(output) + self._finish_command(command)
+                output = _line(output) + self._finish_command(command, self._take_processes())
         self.print(output)
         return output
 
@@ -175,7 +178,12 @@ class Session:
         cluster = self.cluster
         return cluster.revision, cluster.now, cluster.view.side_state, self.files.version, self.terminal.settings
 
-    def _finish_command(self, command: Step) -> str:
+    def _take_processes(self) -> list[ProcessRecord]:
+        processes = self.terminal.take_processes()
+        self.shown = self.shown.union(*(process.shown for process in processes if not process.output_files))
+        return processes
+
+    def _finish_command(self, command: Step, processes: Sequence[ProcessRecord]) -> str:
         """Return text to print after a command has ended."""
         return ""
 

@@ -12,6 +12,7 @@ from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.duration import SECOND, human_duration
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.shell.process_record import ShownField
 from k8scourse.messages.common import Empty, HtmlText
 from k8scourse.messages.picture import (
     DetailsRequest,
@@ -153,9 +154,9 @@ class LivePicture(CourseWidget):
             self.present = {**present, "invitation": self._builder.invitation}
             self.html = self.static_html()
 
-    def note_printed(self, outputs: Sequence[str]) -> None:
+    def note_shown(self, shown: frozenset[ShownField]) -> None:
         """Tell a picture that hides causes what the learner's commands have printed. `refresh` then draws it."""
-        self._disclosure.printed = outputs
+        self._disclosure.shown = shown
 
     def show_marks(self, marks: Marks) -> None:
         """Change the goals that are ticked in the present."""

@@ -12,6 +12,7 @@ from k8scourse.cluster.origins import Reference
 from k8scourse.kube.apiserver.users import AUTHENTICATED_GROUP
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.shell.process_record import ShownField
 from k8scourse.messages.editor import Diagnostic
 from k8scourse.messages.workbench import PanelStatus
 from k8scourse.views.autoscaling.manifest_forecast import SCALERS, describes_load, forecast_html
@@ -81,7 +82,7 @@ class PanelTabs:
 
     Attributes:
         draft: The manifest that is being edited. It always gets marks in the editor.
-        terminal_text: What the terminal has printed. A picture that hides causes draws the fields that are in it.
+        shown_fields: What commands have put out of objects. A picture that hides causes draws only these settings.
         shows_preview: Whether the picture previews the draft's effect.
     """
 
@@ -94,7 +95,7 @@ class PanelTabs:
         marks: Callable[[], Marks] = Marks,
     ) -> None:
         self._marks = marks
-        self.terminal_text = ""
+        self.shown_fields: frozenset[ShownField] = frozenset()
         self.shows_preview = True
         self._panels = panels
         self._hides_causes = hides_causes
@@ -239,17 +240,16 @@ class PanelTabs:
             self.widget.close()
             self.widget = None
         self._subject = subject
-        outputs = self.terminal_text.split("\n$ ")
         try:
             if self.widget is None:
                 self.widget = self._panels[self._selected](cluster)
-                if self.live and self._hides_causes and self.terminal_text:
-                    self.live.note_printed(outputs)
+                if self.live and self._hides_causes and self.shown_fields:
+                    self.live.note_shown(self.shown_fields)
                     self.live.refresh()
                 if self.live:
                     self.live.show_marks(self._marks())
             elif self.live:
-                self.live.note_printed(outputs)
+                self.live.note_shown(self.shown_fields)
                 self.live.refresh(self._marks())
             else:
                 self.widget.refresh()
@@ -260,7 +260,7 @@ class PanelTabs:
         self._drawn = self._state(cluster)
 
     def _state(self, cluster: Cluster) -> object:
-        printed = self._hides_causes and self.terminal_text
+        printed = self._hides_causes and self.shown_fields
         return cluster, cluster.revision, unstored_state(cluster), cluster.view.visitors and cluster.now, printed
 
     def close(self) -> None:

@@ -13,6 +13,7 @@ from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING
 
 from k8scourse.course.checking.result import TaskResult
+from k8scourse.course.checking.unapplied import files_to_offer
 from k8scourse.course.learner.attempt import EXAM_SETTINGS, Attempt
 from k8scourse.course.learner.project_files import export
 from k8scourse.course.tasks.model import TaskInstance
@@ -140,7 +141,7 @@ class TaskWorkbench(BaseWorkbench):
         """Return what Apply applies while a manifest is open: that file, and all that Check would miss otherwise."""
         session = self.attempt.session
         folder = self._project_folder(path)
-        others = session.unapplied_files()
+        others = files_to_offer(session)
         if folder:
             others = [name for name in session.files.texts() if posixpath.dirname(name) == folder]
         return sorted({path, *(name for name in others if session.file_command(name)[0] is FileUse.APPLY)})
@@ -166,7 +167,7 @@ class TaskWorkbench(BaseWorkbench):
     def _unapplied(self) -> Unapplied | None:
         """Return the files that Check would judge differently from the cluster, and the commands that apply them."""
         attempt = self.attempt
-        paths = attempt.session.unapplied_files() if attempt.task.is_about_cluster and not self._finale else []
+        paths = files_to_offer(attempt.session) if attempt.task.is_about_cluster and not self._finale else []
         # An image must exist before a manifest can use it.
         buttons = sorted(map(self._file_command, paths), key=lambda button: button[0] is not FileUse.BUILD)
         commands = list(dict.fromkeys(command for _, command in buttons))

@@ -110,7 +110,7 @@ class BaseWorkbench(CourseWidget):
         terminal = session.terminal
         files = self._files()
         self.panels.draft = self._draft()
-        self.panels.terminal_text = session.scrollback
+        self.panels.shown_fields = session.shown
         panels = self.panels.describe(session.cluster)
         editor = terminal.editor
         edit: OpenedFile | None = editor and {

@@ -4,6 +4,8 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.kube.autoscaling.load.arrivals import read_arrivals
+from k8scourse.session.actions import Action
+from k8scourse.session.session import Session
 from k8scourse.widgets import panels
 from k8scourse.widgets.base import open_widgets
 from k8scourse.widgets.drafts import Draft
@@ -21,6 +23,12 @@ LOAD = read_arrivals("00:00 1/s")
 @pytest.fixture
 def cluster():
     return Cluster(nodes=1)
+
+
+def shown_by(cluster, command):
+    session = Session(cluster)
+    session.apply(Action("line", command))
+    return session.shown
 
 
 def open_tabs(cluster, *titles, **options):
@@ -80,14 +88,15 @@ def test_only_another_listed_title_replaces_the_picture(cluster, title, selected
         ("sleep 1", {}, False, False),
         ("sleep 1", {"visitors": {"url": "http://web"}}, False, True),
         ("echo hello", {}, False, False),
-        ("echo hello", {}, True, True),
+        ("echo hello", {}, True, False),
+        ("kubectl describe nodes", {}, True, True),
     ],
 )
 def test_a_picture_is_stale_only_after_something_that_it_may_show(command, config, hides_causes, is_stale):
     cluster = Cluster(nodes=1, **config)
     tabs = open_tabs(cluster, "Cluster", hides_causes=hides_causes)
     picture = tabs.widget
-    tabs.terminal_text = cluster.shell(command).stdout
+    tabs.shown_fields = shown_by(cluster, command)
     assert tabs.is_stale(cluster) == is_stale
     tabs.update(cluster)
     assert (tabs.is_stale(cluster), tabs.widget) == (False, picture)
@@ -201,7 +210,7 @@ def test_a_printed_setting_is_still_shown_after_a_visit_to_another_tab(cluster):
     tabs = PanelTabs(find_panels(["Cluster+labels", "Storage"], hides_causes=True), hides_causes=True)
     tabs.update(cluster)
     assert "tier=front" not in tabs.live.present["scene"]
-    tabs.terminal_text = cluster.kubectl("get pods --show-labels").stdout
+    tabs.shown_fields = shown_by(cluster, "kubectl get pods --show-labels")
     tabs.update(cluster)
     assert "tier=front" in tabs.live.present["scene"]
     tabs.select("Storage", cluster)

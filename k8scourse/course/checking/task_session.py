@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping, Sequence, Set
+from contextlib import suppress
 from copy import copy
 from dataclasses import dataclass, field, replace
 from functools import cached_property
@@ -21,13 +22,16 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.part_groups import PartGroup, part_groups_of
 from k8scourse.course.tasks.restrictions import Restrictions, combined
 from k8scourse.course.tasks.variants import Variant
+from k8scourse.host.workspace.base import plain_text
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.kubectl.output import Output, format_note
 from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.kube.shell.filesystem import encode
 from k8scourse.kube.shell.kernel import FailureNote
 from k8scourse.kube.shell.machine import ProgramResult
+from k8scourse.kube.shell.process_record import ProcessRecord
 from k8scourse.session.actions import Action
-from k8scourse.session.session import MAX_ACTION_STEPS, FileUse, Session, Step, note
+from k8scourse.session.session import MAX_ACTION_STEPS, Session, Step, note
 
 if TYPE_CHECKING:
     from k8scourse.kube.terminal.session import TerminalSession
@@ -41,15 +45,11 @@ _GROWING = (
     "saved_at",
     "unsimulated",
     "_finished_groups",
-    "_read_paths",
 )
 """The collections that a session changes in place."""
 _WAIT_TIMEOUT = "10m"
 """The default --timeout for commands that wait for a deletion. Real kubectl would wait for days."""
 _ONLY_SHOWS = re.compile(r"kubectl (get|describe|rollout history) (?!.*-w)[\w ,./=-]*")
-_USES_FILES = re.compile(r"\b(apply|create|replace|patch|install|upgrade|build|sh|bash)\b(?!.*--dry-run[^|]*$)")
-_ONLY_OPENS_FILES = re.compile(r"(cat|less|head|tail|grep|sed|vim?|nano) [^|;&]*")
-"""In such a line, `_USES_FILES` has matched an argument, such as `answer.sh`."""
 _REPLACE_NOTE = (
     "This field cannot be changed in an existing object. "
     "`kubectl replace --force -f FILE` deletes the objects in a file and creates them again."
@@ -68,6 +68,8 @@ class CommandRecord:
         result: Its exit code, its errors and the API server's responses.
         used_files: The files that it tried to apply, build or run, with the text that they had.
         needs_replace: Whether it failed to change an immutable field.
+        failed_files: Those of `used_files` whose last use failed.
+        backups: The files into which it only saved objects as they are in the cluster.
     """
 
     start: int
@@ -76,11 +78,17 @@ class CommandRecord:
     result: Output
     used_files: Mapping[str, str]
     needs_replace: bool
+    failed_files: Set[str] = frozenset()
+    backups: Set[str] = frozenset()
 
     @property
     def has_failed(self) -> bool:
         """Whether it ended with an error. `grep`, for example, uses its exit code as a result."""
-        return bool(self.result.stderr and (self.result.exit_code or self.result.failures))
+        return _has_failed(self.result)
+
+
+def _has_failed(result: Output) -> bool:
+    return bool(result.stderr and (result.exit_code or result.failures))
 
 
 @dataclass(frozen=True, eq=False)
@@ -177,7 +185,6 @@ class TaskSession(Session):
         self.course_commands: list[list[str]] = []
         self.commands: list[CommandRecord] = []
         self.saved_at: dict[str, int] = {}
-        self._read_paths: set[str] = set()
         self.last_result = Output()
         self.needs_replace = False
         self.unsimulated: list[str] = []
@@ -234,21 +241,6 @@ class TaskSession(Session):
         backend = self._backend.fork()
         backend.learners_keys = frozenset(edit.key for edit in self.edits() if edit.is_created)
         return backend
-
-    def unapplied_files(self) -> list[str]:
-        """Return the task's manifests and Dockerfiles that have changed since a command last used them."""
-        own = {*self.instance.files, *(part.file_name for part in self.task.parts)}
-        folders = tuple(f"{folder}/" for folder in self.task.project.folders) if self.task.project else ()
-        used: dict[str, str] = {}
-        for command in self.commands:
-            used |= command.used_files
-        paths = []
-        for path, text in self.files.texts().items():
-            is_changed = text.strip() and text != used.get(path, self.files.original(path))
-            is_judged = path in own or path.startswith(folders)
-            if is_changed and is_judged and self.file_command(path)[0] in (FileUse.APPLY, FileUse.BUILD):
-                paths.append(path)
-        return paths
 
     @property
     def violations(self) -> list[Violation]:
@@ -318,6 +310,7 @@ class TaskSession(Session):
             self.print(f"{self.terminal.prompt}{command}")
             self.print(self.terminal.feed(command))
         self.terminal.take_result()
+        self._take_processes()
         # What is assumed about the starting state is not about the learner's work. A click on a Pod still shows it.
         for text in self.terminal.take_notes():
             if isinstance(text, FailureNote):
@@ -332,43 +325,56 @@ class TaskSession(Session):
         if self._command is not None:
             self._guard.tracker.step = self._command.start
         version = self.files.version
-        self.cluster.workspace.before_read = self._read_paths.add if self._command else None
-        try:
-            output = super()._perform(action, index)
-        finally:
-            self.cluster.workspace.before_read = None
+        output = super()._perform(action, index)
         if self.files.version != version:
             previous = self._texts
             self._texts = self.files.texts()
             self.saved_at |= {path: index for path, text in self._texts.items() if text != previous.get(path)}
         return output
 
-    def _record(self, command: Step, result: Output) -> None:
+    def _record(self, command: Step, result: Output, processes: Sequence[ProcessRecord]) -> None:
         lines = [action.text for action in self.actions[command.start : command.end] if action.kind == "line"]
         text = re.sub(r" ?\\\n\s*", " ", "\n".join(lines)).strip()
-        first_line = text.partition("\n")[0][:1000]
-        uses_files = _USES_FILES.search(first_line) and not _ONLY_OPENS_FILES.fullmatch(first_line)
-        read_paths = self._read_paths if uses_files else ()
-        absolute = self.cluster.workspace.absolute
-        used_files = {path: content for path, content in self._texts.items() if absolute(path) in read_paths}
-        for path in re.findall(r"> *(\S+)$", text[:1000]):
-            used_files.pop(path, None)  # Undo reads a file before a redirection overwrites it.
-        self._read_paths = set()
-        if text and not text.startswith("#"):
-            self.commands.append(
-                CommandRecord(command.start, command.end, text, result, used_files, self.needs_replace)
+        if not text or text.startswith("#"):
+            return
+        used_files = {}
+        failed_files: set[str] = set()
+        backups: set[str] = set()
+        for process in processes:
+            if process.submits or process.runs:
+                files = self._own_files(process)
+                used_files |= files
+                # A script goes on after an error, and may end with a command whose exit code is a result.
+                has_failed = _has_failed(result) if process.runs else process.exit_code
+                failed_files = failed_files.union(files) if has_failed else failed_files.difference(files)
+            if process.shown:
+                backups.update(path.removeprefix("/") for path in process.output_files)
+        backups -= {path.removeprefix("/") for process in processes for path in process.files}
+        self.commands.append(
+            CommandRecord(
+                command.start, command.end, text, result, used_files, self.needs_replace, failed_files, backups
             )
+        )
+
+    def _own_files(self, process: ProcessRecord) -> dict[str, str]:
+        """Return the files of the editor that a process has read, with the text that they had then."""
+        files = {}
+        for path, content in process.files.items():
+            if (name := path.removeprefix("/")) in self._texts:
+                with suppress(UnicodeError):
+                    files[name] = plain_text(encode(content))
+        return files
 
     def _state(self) -> object:
         return super()._state(), len(self._guard.denied), self._guard.program_runs
 
-    def _finish_command(self, command: Step) -> str:
+    def _finish_command(self, command: Step, processes: Sequence[ProcessRecord]) -> str:
         result = self.last_result = self.terminal.take_result()
         if may_work_elsewhere(result.missing, result.is_unknown_command, command.title):
             self.unsimulated.append(result.missing)
         self.needs_replace = self._guard.has_immutable_rejection
         self._guard.has_immutable_rejection = False
-        self._record(command, result)
+        self._record(command, result, processes)
         messages = [_REPLACE_NOTE] if self.needs_replace else []
         if self.needs_replace and "PersistentVolumeClaim" in result.stderr:
             messages.append(_CLAIM_NOTE)

@@ -13,7 +13,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, Literal, NamedTuple, TypeVar
 
-from k8scourse.course.checking.unapplied import unapplied_files
+from k8scourse.course.checking.unapplied import files_to_try
 from k8scourse.course.learner.answer_text import answers_digest
 from k8scourse.course.learner.attempt import Attempt, attempt_path, check_of, work_digest
 from k8scourse.course.learner.exercise_notebook import handout_notebook, page_notebook
@@ -271,7 +271,7 @@ def item_status(assignment: LearnerAssignment, item: Item, claim: Claim, read: R
 def _omission(attempt: Attempt, item: Item, claim: Claim) -> str:
     """Return what is left to do in an exercise although its points do not say so, or ""."""
     session = attempt.session
-    if paths := unapplied_files(session):
+    if paths := files_to_try(session):
         return f"Not applied yet: {', '.join(paths)}. Open the task to do so"
     if claim.check is None or claim.check.earned < item.points - item.hidden_points:
         return ""

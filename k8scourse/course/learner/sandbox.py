@@ -5,7 +5,7 @@ from __future__ import annotations
 import posixpath
 import re
 import shlex
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 from k8scourse import __version__
@@ -16,6 +16,7 @@ from k8scourse.course.learner.progress import Progress
 from k8scourse.host.workspace import MemoryWorkspace
 from k8scourse.host.workspace.base import FileInfo
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.shell.process_record import ProcessRecord
 from k8scourse.session.action_log import ActionLog, has_work
 from k8scourse.session.actions import Action, ActionError, check_limits
 from k8scourse.session.event_sourcing import EventSourcedSession
@@ -144,7 +145,7 @@ class _SandboxSession(Session):
             self.changes = [step for step in self.changes if step.start < start]
             self.changes.append(Step(start - 1, end + 1, "Add files"))
 
-    def _finish_command(self, command: Step) -> str:
+    def _finish_command(self, command: Step, processes: Sequence[ProcessRecord]) -> str:
         lacks_path = _MISSING_PATH.search(self.terminal.take_result().stderr)
         has_added_files = any(action.kind == "note" for action in self.actions)
         return note(_OWN_FILES) if lacks_path and not has_added_files else ""

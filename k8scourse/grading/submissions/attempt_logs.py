@@ -15,7 +15,7 @@ from k8scourse.course.checking.checker import log_of
 from k8scourse.course.checking.goal_runner import Effort
 from k8scourse.course.checking.replay import Replay
 from k8scourse.course.checking.task_session import TaskSession
-from k8scourse.course.checking.unapplied import applying, unapplied_files
+from k8scourse.course.checking.unapplied import applying, files_to_try
 from k8scourse.course.learner.answer_text import all_answers, file_answers
 from k8scourse.course.learner.project_files import project_files, valid_files
 from k8scourse.course.tasks.model import Task
@@ -81,7 +81,7 @@ def with_saved_files(
     """Return the answer as it would be after applying all files that are only saved, and after applying each one."""
     replay = Replay(task, variant, log_of(task, variant, answers), Effort())
     session = replay.session
-    paths = [] if replay.is_too_long else unapplied_files(session)
+    paths = [] if replay.is_too_long else files_to_try(session)
     selections = [[path] for path in paths] + ([paths[::-1]] if len(paths) > 1 else [])
     trials = []
     for selection in selections:

@@ -46,8 +46,6 @@ class Workspace(ABC):
 
     before_change: Callable[[str], None] | None = None
     """Called with the absolute path of an entry before it is written, created or removed. Forks do not inherit it."""
-    before_read: Callable[[str], None] | None = None
-    """Called in the same way before a file in memory is read."""
 
     @abstractmethod
     def absolute(self, path: str) -> str:
@@ -109,7 +107,7 @@ class Workspace(ABC):
 
     def read_text(self, path: str) -> str:
         """Return the text of a UTF-8 or UTF-16 file, without a byte order mark and with Unix line endings."""
-        return decode_text(self.read_bytes(path)).replace("\r\n", "\n")
+        return plain_text(self.read_bytes(path))
 
     def write_text(self, path: str, text: str) -> None:
         """Create or overwrite a UTF-8 file in an existing directory."""
@@ -136,3 +134,8 @@ def rooted(path: str) -> str:
 def os_error(code: int, path: str) -> OSError:
     """Return the exception that the operating system raises for an `errno` code."""
     return OSError(code, os.strerror(code), path)
+
+
+def plain_text(content: bytes) -> str:
+    """Return what `Workspace.read_text` makes of the content of a file. Raises UnicodeError."""
+    return decode_text(content).replace("\r\n", "\n")

@@ -49,8 +49,6 @@ class MemoryWorkspace(Workspace):
         return FileInfo("file", len(found), 0o644) if isinstance(found, bytes) else FileInfo("directory", 0, 0o755)
 
     def read_bytes(self, path: str) -> bytes:
-        if self.before_read is not None:
-            self.before_read(self.absolute(path))
         found = self._find(path)
         if isinstance(found, _Marker):
             raise os_error(errno.EISDIR, path)

@@ -65,6 +65,8 @@ _DEPRECATED_FLAGS = {
     "record": "--record will be removed in the future",
 }
 """pflag writes these as soon as the flag is read."""
+_SUBMITTING_COMMANDS = ("apply", "create", "replace", "patch", "exec", "install", "upgrade")
+"""These send the content of their files to the cluster. For others, such as `delete`, a file only names objects."""
 _BAD_TIMEOUT = (
     "Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding "
     "time unit (e.g. 1s | 2m | 3h)"
@@ -280,6 +282,8 @@ class Kubectl:
             console=self._console,
             request_timeout=_timeout(arguments["request-timeout"]),
         )
+        is_trial = session.flag("local") or (session.flag("dry-run") or "none") not in ("none", *FALSE_WORDS)
+        self._console.process.submits = path.split()[1] in _SUBMITTING_COMMANDS and not is_trial
         if not is_config:
             session.reject_flags(*command_table.UNSUPPORTED_FLAGS)
         if arguments["v"]:

@@ -20,6 +20,7 @@ from k8scourse.kube.kubectl.kube_config import KubeConfig, new_config
 from k8scourse.kube.kubectl.output import Terminal, WrittenObject
 from k8scourse.kube.machinery.timestamps import format_time
 from k8scourse.kube.machinery.yaml import Document
+from k8scourse.kube.shell.process_record import ProcessRecord
 
 SECOND = 1_000_000_000
 TRUE_WORDS = ("1", "t", "T", "true", "TRUE", "True")
@@ -60,6 +61,8 @@ class Console:
     """Whether the command is a background job."""
     steps: float = 0
     """The work beyond that of a usual command, in steps of the shell's budget."""
+    process: ProcessRecord = field(default_factory=ProcessRecord)
+    """Where the command records what it does."""
 
 
 @dataclass(slots=True)

@@ -49,6 +49,17 @@ class JSONPath:
         """Return one list of values per literal, action and range iteration."""
         return _Evaluator(self.nodes, self.allow_missing_keys).find(obj)
 
+    def selected_fields(self, obj: Any) -> list[tuple[Any, str]]:
+        """Return the mapping and the name of each field whose value, or an entry of it, is among the results."""
+        evaluator = _Evaluator(self.nodes, self.allow_missing_keys)
+        results = {id(value) for values in evaluator.find(obj) for value in values}
+        selected = []
+        for mapping, name in evaluator.visited:
+            value = mapping[name]
+            if not results.isdisjoint(map(id, [value, *value] if isinstance(value, list) else [value])):
+                selected.append((mapping, name))
+        return selected
+
     def debug_text(self, error: JSONPathError, obj: Any) -> str:
         """Return what kubectl prints after `error: ` when `execute` fails on *obj* with *error*."""
         return jsonpath_parser.execute_error(self.template, error, _go_syntax(obj))
@@ -58,6 +69,7 @@ class _Evaluator:
     """The state of one template execution. `depth` is the current range nesting level."""
 
     def __init__(self, nodes: tuple[jsonpath_parser.Node, ...], allow_missing_keys: bool) -> None:
+        self.visited: list[tuple[Any, str]] = []
         self.nodes = nodes
         self.allow_missing_keys = allow_missing_keys
         # Upstream's counters (beginRange, endRange, inRange): a range is opened and closed by nodes on one level, not
@@ -126,6 +138,7 @@ class _Evaluator:
         return values
 
     def field(self, values: list[Any], name: str) -> list[Any]:
+        self.visited += [(value, name) for value in values if isinstance(value, dict) and name in value]
         # Without input values, a missing field is not an error.
         if not values:
             return []

@@ -163,6 +163,7 @@ def _source(shell: ShellState, argv: list[str]) -> Events:
     if len(argv) < 2 or not (machine.listed or machine.files.find(machine.path(argv[1]))):
         shell.code = yield from shell.kernel.execute(argv, shell.machine)
         return
+    shell.note_script()
     outer = shell.script_path
     shell.script_path = argv[1]
     try:
@@ -170,6 +171,11 @@ def _source(shell: ShellState, argv: list[str]) -> Events:
             yield from shell.evaluate(shell.machine.read_file(argv[1]))
     finally:
         shell.script_path = outer
+
+
+def _eval(shell: ShellState, argv: list[str]) -> Events:
+    shell.note_script()
+    return shell.evaluate(" ".join(argv[1:]))
 
 
 def _let(shell: ShellState, argv: list[str]) -> None:
@@ -419,7 +425,7 @@ BUILTINS: dict[str, Builtin] = {
     "umask": _umask,
     "alias": _alias,
     "cd": _cd,
-    "eval": lambda shell, argv: shell.evaluate(" ".join(argv[1:])),
+    "eval": _eval,
     "help": _help,
     "history": _history,
     "jobs": _jobs,

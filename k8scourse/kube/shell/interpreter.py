@@ -43,6 +43,7 @@ from k8scourse.kube.shell.kernel import COMMAND_NOT_FOUND, DeadlineExceeded, Fai
 from k8scourse.kube.shell.limits import ScriptLimitError, check_size, join
 from k8scourse.kube.shell.machine import FOREVER, MAIN_STREAMS, SECOND, Machine
 from k8scourse.kube.shell.network_programs import netcat
+from k8scourse.kube.shell.process_record import ProcessRecord
 from k8scourse.kube.shell.servers import may_be_server
 from k8scourse.kube.shell.state import Exit, LoopControl, Return, ShellState
 from k8scourse.kube.shell.syntax import (
@@ -208,6 +209,8 @@ class Shell(ShellState):
         if self.kernel.elapsed:
             self.kernel.updates.apply(self.machine.files, self.machine.now + self.kernel.elapsed)
         pipes = self.machine.pipes
+        outer = self.machine.process
+        process = self.machine.process = outer and outer.child()
         try:
             if isinstance(item, Simple):
                 yield from self._simple(item)
@@ -231,10 +234,20 @@ class Shell(ShellState):
             yield self.fail(f"{error.filename}: {error.strerror}")
         finally:
             self.machine.pipes = pipes
+            self.machine.process = outer
+            if process is not None:
+                self._keep_record(process)
         yield from self._flush_errors()
         # A shell runs a trap only after its foreground command has ended.
         if self.next_trap < self.kernel.elapsed:
             yield from self.run_sigterm_trap()
+
+    def _keep_record(self, process: ProcessRecord) -> None:
+        process.exit_code = self.code
+        if process.reader is not None:
+            process.reader.update(process.files)
+        if process.files or process.shown:
+            self.kernel.processes.append(process)
 
     def _background(self, item: Background) -> Events:
         child = self.subshell()
@@ -260,12 +273,15 @@ class Shell(ShellState):
     def _pipeline(self, item: Pipeline) -> Events:
         """Run the commands one after another, each with the complete output of the previous one."""
         failure, text = 0, ""
+        process = self.machine.process
         for index, command in enumerate(item.commands):
             child = self.subshell() if len(item.commands) > 1 else self
             if index:
                 child.machine.input, child.machine.has_terminal = text, False
             events = child.command(command) if child is self else child.until_exit(child.command(command))
             if index < len(item.commands) - 1:
+                # What this command reads becomes an input of the following ones.
+                child.machine.process = process and ProcessRecord(process.inputs, reader=process.inputs)
                 start = self.kernel.elapsed
                 text = yield from child._capture(events)
                 if self.machine.is_main and text.count("\n") > 1 and self.kernel.elapsed - start > _PIPE_DELAY:
@@ -297,6 +313,8 @@ class Shell(ShellState):
     def output_of(self, script: str) -> str:
         child = self.subshell()
         child.machine.has_terminal, child._substitution_errors = False, ""
+        if process := self.machine.process:
+            child.machine.process = ProcessRecord(reader=process.inputs)
         child._active_aliases = frozenset()  # A substitution is parsed anew, so `k get $(k ...)` expands both.
         script = f"cat {script}" if script.lstrip().startswith("<") else script
         failures = self.kernel.unsimulated_commands
@@ -612,6 +630,7 @@ class Shell(ShellState):
     def _main(self, argv: list[str]) -> Events:
         """Run the command line of a new shell process."""
         words, machine = set_options(self, argv[1:]), self.machine
+        self.note_script()
         self.parameters = [basename(argv[0])]
         if machine.has_minimal_sh and basename(argv[0]) != "bash":
             self.options.add("posix")
@@ -685,6 +704,9 @@ class Shell(ShellState):
                     return
                 target = self.machine.path(text)
             targets |= dict.fromkeys({"&": "12", ">": "1"}.get(sign[0], sign[0]), target)
+        if process := self.machine.process:
+            process.inputs.update(process.files_read)
+            process.output_files = (targets["1"],) if targets["1"].startswith("/") else process.output_files
         with self._input(stdin), self._noting_unsupported(is_hidden=targets["2"] != "2"), closing(events):
             for event in events:
                 if not isinstance(event, Write):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import deque
 from collections.abc import Collection
 from contextlib import closing
 from dataclasses import dataclass, field
@@ -15,6 +16,7 @@ from k8scourse.kube.shell.language_runtimes import INTERPRETERS
 from k8scourse.kube.shell.limits import REQUEST_STEPS, ScriptLimitError
 from k8scourse.kube.shell.machine import FOREVER, SECOND, Machine, Program, ProgramResult
 from k8scourse.kube.shell.paths import absolute
+from k8scourse.kube.shell.process_record import ProcessRecord
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS, PACKAGE_MANAGERS
 from k8scourse.kube.shell.updates import PendingUpdates
 from k8scourse.kube.shell.words import EndlessScriptError, UnsupportedScriptError
@@ -31,6 +33,8 @@ ROTATED = (
     "renamed file, and `tail -F` opens the new one."
 )
 _DECIDES_ON_TEXT = ("grep", "egrep", "jq", "diff", "cmp", "test", "[", "[[")
+
+MAX_PROCESS_RECORDS = 1000
 
 
 class DeadlineExceeded(Exception):
@@ -69,6 +73,8 @@ class Kernel:
         self.jobs: list[Job] = []
         self.last_pid = 100
         self.history: list[str] = []
+        self.processes: deque[ProcessRecord] = deque(maxlen=MAX_PROCESS_RECORDS)
+        """The latest commands that have read files or objects, in the order in which they ended."""
         self.missing = ""
         """The last unsupported feature that was reported."""
         self.unsimulated_commands = 0

@@ -16,6 +16,7 @@ from k8scourse.kube.shell.filesystem import NOT_FOUND, FileSystem, file_error
 from k8scourse.kube.shell.limits import Budget
 from k8scourse.kube.shell.paths import absolute, is_within
 from k8scourse.kube.shell.process import READ, SEARCH, WRITE, Demand, Identity, MountedDisk, VisibleProcess, file_sizes
+from k8scourse.kube.shell.process_record import ProcessRecord
 from k8scourse.kube.shell.tree import Directory, File, Node
 from k8scourse.kube.shell.updates import FileUpdate
 from k8scourse.kube.shell.words import EndlessScriptError, UnsupportedScriptError
@@ -139,6 +140,8 @@ class Machine:
     has_terminal: bool = False
     """Whether standard input is a terminal."""
     is_piped: bool = False
+    process: ProcessRecord | None = None
+    """The record of the command that is running. Only a user's shell keeps one."""
     is_background: bool = False
     deadline: int = FOREVER
     """The elapsed time at which `timeout` stops the process."""
@@ -288,6 +291,8 @@ class Machine:
                 if isinstance(node, File) and node.content is None and node.size and self.is_container:
                     raise UnsupportedScriptError(f"the content of {path}")
                 text = self.files.read(full)
+                if self.process is not None:
+                    self.process.files_read[full] = text
         self.budget.allocate(len(text))
         return text
 

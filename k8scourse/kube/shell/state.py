@@ -75,6 +75,11 @@ class ShellState(Expander):
     def until_exit(self, events: Events) -> Events:
         """Run *events* as the entire life of this shell."""
 
+    def note_script(self) -> None:
+        """Record that the present command runs what it reads."""
+        if self.machine.process is not None:
+            self.machine.process.runs = True
+
     def subshell(self) -> Self:
         """Return a copy that shares only the files and the kernel."""
         self.machine.budget.spend((len(self.machine.variables) + len(self.functions) + len(self.aliases)) / 500)

@@ -49,6 +49,8 @@ def _image_id(build: Build) -> str:
 def _build(options: Options, machine: Machine, builder: ImageBuilder, workspace: Workspace) -> ProgramResult:
     if len(options.operands) != 1:
         return ProgramResult(1, errors="ERROR: docker: 'docker buildx build' requires 1 argument\n")
+    if machine.process is not None:
+        machine.process.submits = True
     [folder], tags = options.operands, options.all("t")
     machine.budget.spend(_BUILD_STEPS * max(len(tags), 1))
     if workspace.kind(folder) != "directory":

@@ -83,6 +83,8 @@ class ProcessWorkspace(Workspace):
             return encode(self._machine.read_file(path))
         content = self._workspace.read_bytes(self._locate(path))
         self._machine.budget.allocate(len(content))
+        if process := self._machine.process:
+            process.files_read[self._machine.path(path)] = decode(content)
         return content
 
     def write_bytes(self, path: str, content: bytes) -> None:

@@ -22,6 +22,7 @@ from k8scourse.kube.shell.events import (
 from k8scourse.kube.shell.filesystem import printable
 from k8scourse.kube.shell.limits import ScriptLimitError, check_size
 from k8scourse.kube.shell.machine import FOREVER, SECOND
+from k8scourse.kube.shell.process_record import ProcessRecord
 from k8scourse.kube.terminal.workstation import Workstation
 from k8scourse.simulation.locking import YieldingLock, synchronized
 
@@ -121,6 +122,11 @@ class TerminalSession:
         """Return the exit code, and how the typed commands have failed since the last call. It has no `stdout`."""
         errors, self._errors = self._errors, ""
         return self._current().take_result(printable(errors))
+
+    def take_processes(self) -> list[ProcessRecord]:
+        """Return what the commands that have ended since the last call did with files and objects."""
+        processes = self._current().processes
+        return [processes.popleft() for _ in range(len(processes))]
 
     def run(self, script: str) -> Output:
         """Run a script as `Cluster.shell` does, and return its combined result."""

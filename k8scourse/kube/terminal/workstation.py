@@ -28,6 +28,7 @@ from k8scourse.kube.shell.kernel import DeadlineExceeded, FailureNote, Kernel
 from k8scourse.kube.shell.limits import ScriptLimitError, check_size
 from k8scourse.kube.shell.machine import CLOSED, FOREVER, OPEN, REFUSED, UNKNOWN, Machine, NetworkReply, ProgramResult
 from k8scourse.kube.shell.options import Options
+from k8scourse.kube.shell.process_record import ProcessRecord
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS, UTILITIES
 from k8scourse.kube.shell.state import Exit
 from k8scourse.kube.shell.syntax import parse_lines
@@ -119,6 +120,7 @@ class Workstation(Kernel):
         self.shell = Shell(Machine(variables, self._files, access.hostname, network=self, listed=True, gnu=True), self)
         self.shell.machine.is_unlisted = lambda path: path == _KUBECONFIG
         self.shell.machine.may_assume = self.shell.machine.is_main = False
+        self.shell.machine.process = ProcessRecord()
         self.shell.aliases["k"] = "kubectl"
 
     def connect(self, access: ClusterAccess) -> None:
@@ -297,6 +299,7 @@ class Workstation(Kernel):
         client = self.access.kubectl(ProcessWorkspace(machine), _CommandClock(self, machine))
         console = Console(True, machine.has_terminal, machine.can_be_stopped, self._ports, notes=self.notes)
         console.is_background = machine.is_background
+        console.process = machine.process or console.process
         ignored = (name for name, value in machine.variables.items() if value and name.startswith(_IGNORED_VARIABLES))
         self.notes += (f"The variable {name} is not simulated and has no effect." for name in ignored)
         # Other commands must leave the input to an enclosing `while read` loop.

@@ -95,8 +95,8 @@ class Tags(NamedTuple):
     """Labels, or the terms of a selector, after a word that says which."""
 
     title: str
-    terms: Mapping[str, str]
-    """Each with a pattern that finds it in kubectl's output."""
+    terms: Mapping[str, Sequence[str]]
+    """Each with the fields of the object that tell it."""
 
 
 class Entry(NamedTuple):

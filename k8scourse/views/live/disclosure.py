@@ -6,11 +6,12 @@ A scene builder always builds its whole scene and story. Both pass through a `Di
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import accumulate
 from typing import Any, TypeVar
 
+from k8scourse.kube.shell.process_record import LOG, WHOLE_OBJECT, ShownField
 from k8scourse.messages.picture import Traffic
 from k8scourse.views.live.diagram import Arrow, Box, Dots, Line, Members, Row, Tags
 from k8scourse.views.live.placed import Part, Wire
@@ -40,11 +41,11 @@ class Disclosure:
 
     Attributes:
         remark: What to say above the picture.
-        printed: The output of each command so far.
+        shown: The parts of objects that commands have put out so far.
     """
 
     remark = ""
-    printed: Sequence[str] = ()
+    shown: frozenset[ShownField] = frozenset()
 
     def scene(self, scene: Scene) -> Scene:
         """Return the part of a scene that may be drawn."""
@@ -99,10 +100,13 @@ class SymptomsOnly(Disclosure):
     def explanation(self, explain: Callable[[], Explanation]) -> Explanation:
         return _NO_DETAILS, ()
 
-    def _printed(self, key: str, texts: Iterable[str], patterns: Mapping[str, str]) -> list[str]:
-        """Return those texts about an object whose patterns match an output that names the object."""
-        outputs = "\n".join(output for output in self.printed if key.rpartition("/")[2] in output)
-        return [text for text in texts if text in patterns and re.search(patterns[text], outputs)]
+    def _known(self, key: str, texts: Iterable[str], sources: Mapping[str, Sequence[str]]) -> list[str]:
+        """Return those texts about an object for which a command has put out one of their *sources*."""
+        return [text for text in texts if any(self._was_shown(key, path) for path in sources.get(text, ()))]
+
+    def _was_shown(self, key: str, path: str) -> bool:
+        enclosing = [path] if path == LOG else [WHOLE_OBJECT, *accumulate(path.split("."), "{}.{}".format)]
+        return any(ShownField(key, outer) in self.shown for outer in enclosing)
 
     def _cards(self, cards: Iterable[Card]) -> list[Card]:
         return [self._card(card) for card in cards if not _is_telling(card)]
@@ -123,8 +127,8 @@ class SymptomsOnly(Disclosure):
             card.state,
             card.status,
             readings=card.readings,
-            notes=self._printed(card.key, card.notes, card.patterns),
-            tags=self._printed(card.key, card.tags, card.patterns),
+            notes=self._known(card.key, card.notes, card.sources),
+            tags=self._known(card.key, card.tags, card.sources),
             badges=badges,
             links=[(key, style) for key, style in card.links if style != "owns"],
             members=members,
@@ -174,7 +178,7 @@ class SymptomsOnly(Disclosure):
         for row in box.rows:
             if isinstance(row, Dots | Members) or (isinstance(row, Row) and row.style in styles):
                 yield row
-            elif isinstance(row, Tags) and (printed := self._printed(box.key, row.terms, row.terms)):
+            elif isinstance(row, Tags) and (printed := self._known(box.key, row.terms, row.terms)):
                 yield Tags(row.title, {term: row.terms[term] for term in printed})
 
 

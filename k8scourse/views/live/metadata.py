@@ -76,9 +76,9 @@ class MetadataSceneBuilder(SceneBuilder):
 
     def _box(self, obj: Object, aside: str = "") -> Box:
         rows: list[Row | Tags | Entry] = []
-        if labels := settings.labels(obj["metadata"].get("labels")):
+        if labels := settings.labels(obj):
             rows.append(Tags("labels", labels))
-        if obj["kind"] == "Service" and (selector := settings.labels(obj["spec"].get("selector"))):
+        if obj["kind"] == "Service" and (selector := settings.labels(obj, "spec.selector")):
             rows.append(Tags("selects", selector))
         rows += self._annotation_rows(obj)
         state = pod_state(obj) if obj["kind"] == "Pod" else "plain"

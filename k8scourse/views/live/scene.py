@@ -104,8 +104,8 @@ class Card:
     members: Sequence[Card | None] | None = None
     """The cards inside a group, such as a node's Pods. A place stays empty until a new Pod takes it."""
     tags: Sequence[str] = ()
-    patterns: Mapping[str, str] = field(default_factory=dict)
-    """For each note or tag that is a setting, a pattern that finds it in kubectl's output."""
+    sources: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """For each note or tag that is a setting, the fields of the object that tell it."""
     finding: State | None = None
     """How to draw it, if an analysis has found a problem that its own state does not show."""
     meter: float | None = None
@@ -577,7 +577,7 @@ class SceneBuilder:
         else:
             notes = self._placement(pod)
         ports = sorted(self._ports.get(pod["metadata"]["uid"], ()))
-        tags = self._settings(pod) | {f"listens on {port}": rf"\b{port}\b" for port in ports}
+        tags = self._settings(pod) | settings.listening(pod, ports)
         card = _with_settings(card_of(pod, pod_state(pod), pod_status_text(pod)), tags)
         is_strained = key_of(pod) in self._strained
         return replace(
@@ -613,7 +613,7 @@ class SceneBuilder:
         if system and "system" in self.fields:
             facts.append(pluralize(len(system), "system Pod"))
         taints = {
-            taint_text(taint).removeprefix("node.kubernetes.io/"): re.escape(taint["key"])
+            taint_text(taint).removeprefix("node.kubernetes.io/"): ("spec.taints.key",)
             for taint in self._taints_of(node, bool(waiting))
         }
         card = card_of(
@@ -647,10 +647,10 @@ class SceneBuilder:
             else card_of(service, "failing", "No endpoints")
         )
         is_in_question = "labels" in self.fields or not endpoints
-        selector = settings.labels(spec.get("selector")) if is_in_question else {}
+        selector = settings.labels(service, "spec.selector") if is_in_question else {}
         ports = {}
         for port in spec.get("ports", ()) if "ports" in self.fields else ():
-            ports[f"{port['port']} → {port.get('targetPort')}"] = rf"(?i)targetPort: +{port.get('targetPort')}\b"
+            ports[f"{port['port']} → {port.get('targetPort')}"] = ("spec.ports.targetPort",)
         links = [(key, "route" if is_ready else "idle") for key, is_ready in endpoints.items()]
         return _with_settings(replace(card, links=links), selector, ports | self._settings(service))
 
@@ -670,8 +670,10 @@ class SceneBuilder:
         return _with_settings(card, self._settings(owner))
 
 
-def _with_settings(card: Card, tags: Mapping[str, str], notes: Mapping[str, str] = MappingProxyType({})) -> Card:
-    return replace(card, tags=list(tags), notes=list(notes), patterns={**tags, **notes}) if tags or notes else card
+def _with_settings(
+    card: Card, tags: Mapping[str, Sequence[str]], notes: Mapping[str, Sequence[str]] = MappingProxyType({})
+) -> Card:
+    return replace(card, tags=list(tags), notes=list(notes), sources={**tags, **notes}) if tags or notes else card
 
 
 def card_of(obj: Object, state: State, status: str) -> Card:

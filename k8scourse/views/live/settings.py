@@ -1,27 +1,34 @@
 """The settings that a card shows if its lesson names them.
 
-Each function returns short texts, and for each a pattern that finds the setting in kubectl's output. A diagnosis task
-shows a setting only after the learner has printed it.
+Each function returns short texts, and for each the fields that tell it. A diagnosis task shows a setting only after a
+command has put out one of those.
 """
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Collection, Mapping
 
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.shell.process_record import LOG
 
-Facts = dict[str, str]
+Facts = dict[str, tuple[str, ...]]
 
 
-def labels(entries: Mapping[str, str] | None) -> Facts:
+def labels(obj: Object, path: str = "metadata.labels") -> Facts:
     """Return the labels, or the terms of a selector, that a person has chosen."""
     facts = {}
-    for key, value in (entries or {}).items():
+    for key, value in (get_path(obj, path) or {}).items():
         if key != "pod-template-hash" and "kubernetes.io/" not in key:
-            facts[f"{key}={value}"] = rf"(?<![\w./-]){re.escape(key)}(=|: ){re.escape(value)}(?![\w.-])"
+            facts[f"{key}={value}"] = (f"{path}.{key}",)
     return facts
+
+
+def listening(pod: Object, ports: Collection[int]) -> Facts:
+    """Return the open ports of a Pod. A server logs its port, and the manifest may declare it."""
+    declared = [entry["containerPort"] for one in pod["spec"]["containers"] for entry in one.get("ports") or ()]
+    both = LOG, "spec.containers.ports.containerPort"
+    return {f"listens on {port}": both if port in declared else (LOG,) for port in ports}
 
 
 def _annotations(obj: Object) -> Facts:
@@ -29,23 +36,19 @@ def _annotations(obj: Object) -> Facts:
     facts = {}
     for key, value in (obj["metadata"].get("annotations") or {}).items():
         if not key.startswith("kubectl.kubernetes.io/"):
-            facts[f"{key.rpartition('/')[2]}: {value}"] = rf"{re.escape(key)}: +{re.escape(value)}"
+            facts[f"{key.rpartition('/')[2]}: {value}"] = (f"metadata.annotations.{key}",)
     return facts
 
 
-def _own_labels(obj: Object) -> Facts:
-    return labels(obj["metadata"].get("labels"))
-
-
 def _node_selector(pod: Object) -> Facts:
-    return labels(pod["spec"].get("nodeSelector"))
+    return labels(pod, "spec.nodeSelector")
 
 
 def _probes(pod: Object) -> Facts:
     facts = {}
     for name in ("startup", "liveness", "readiness"):
         if any(f"{name}Probe" in container for container in pod["spec"]["containers"]):
-            facts[f"{name} probe"] = f"(?i){name}"
+            facts[f"{name} probe"] = (f"spec.containers.{name}Probe",)
     return facts
 
 
@@ -54,7 +57,7 @@ def _hooks(pod: Object) -> Facts:
     if not hook:
         return {}
     seconds = get_path(hook, "sleep.seconds")
-    return {f"preStop waits {seconds}s" if seconds else "preStop hook": "preStop"}
+    return {f"preStop waits {seconds}s" if seconds else "preStop hook": ("spec.containers.lifecycle.preStop",)}
 
 
 def _reached_limit(pod: Object) -> Facts:
@@ -63,24 +66,24 @@ def _reached_limit(pod: Object) -> Facts:
     for status in get_path(pod, "status.containerStatuses") or ():
         endings = [get_path(status, (field, "terminated", "reason")) for field in ("state", "lastState")]
         if "OOMKilled" in endings and (limit := limits.get(status["name"])):
-            return {f"limit: {limit}": "OOMKilled"}
+            return {f"limit: {limit}": ("spec.containers.resources.limits.memory",)}
     return {}
 
 
 def _strategy(workload: Object) -> Facts:
     strategy = get_path(workload, "spec.strategy.type")
-    return {strategy: strategy} if strategy else {}
+    return {strategy: ("spec.strategy.type",)} if strategy else {}
 
 
 _BY_KIND: Mapping[str, Mapping[str, Callable[[Object], Facts]]] = {
     "Pod": {
-        "labels": _own_labels,
+        "labels": labels,
         "node-labels": _node_selector,
         "probes": _probes,
         "hooks": _hooks,
         "capacity": _reached_limit,
     },
-    "Node": {"node-labels": _own_labels},
+    "Node": {"node-labels": labels},
     "Deployment": {"strategy": _strategy},
     **{kind: {"annotations": _annotations} for kind in ("Gateway", "Ingress", "HTTPRoute", "Service")},
 }

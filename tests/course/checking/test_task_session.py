@@ -3,6 +3,7 @@
 import pytest
 
 from k8scourse.course.checking.task_session import TaskSession
+from k8scourse.course.checking.unapplied import files_to_offer
 from k8scourse.session.actions import Action
 from tests.support.small_tasks import create, manifest, small_task
 
@@ -39,7 +40,7 @@ def test_a_file_is_unapplied_while_it_differs_from_the_version_that_was_last_use
         ("echo > a.yaml", False),
     ):
         run(session, line)
-        assert session.unapplied_files() == (["a.yaml"] if is_unapplied else []), line
+        assert files_to_offer(session) == (["a.yaml"] if is_unapplied else []), line
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8scourse.course.checking.unapplied import applying, unapplied_files
+from k8scourse.course.checking.unapplied import applying, files_to_try, unapplied_files
 from k8scourse.session.actions import Action
 from tests.support.small_tasks import create, manifest, small_attempt
 
@@ -24,7 +24,7 @@ def test_the_learners_files_are_listed_newest_first_until_their_text_is_used(tmp
     attempt = small_attempt(tmp_path, files={"given.yaml": manifest("given")})
     attempt.write("a.yaml", manifest("a"))
     attempt.run(script)
-    assert unapplied_files(attempt.session) == paths
+    assert files_to_try(attempt.session) == paths
 
 
 @pytest.mark.parametrize(
@@ -49,6 +49,13 @@ def test_only_a_file_that_changes_an_immutable_field_is_replaced(tmp_path):
     ("line", "has_run"),
     [
         ("cat fix.sh", False),
+        ("cat fix.sh | wc -l", False),
+        ("cp fix.sh /tmp/copy", False),
+        ("clear; cat fix.sh", False),
+        ("bash -c 'cat fix.sh'", False),
+        ("cat fix.sh; echo true | sh", False),
+        ("sh < fix.sh", True),
+        ('eval "$(cat fix.sh)"', True),
         ("vi fix.sh", False),
         ("sed -i s/old/new/ fix.sh", False),
         ("sed -i s/create/apply/ fix.sh", False),
@@ -67,4 +74,47 @@ def test_reading_or_editing_a_script_does_not_run_it(tmp_path, line, has_run):
     attempt.run(line)
     if attempt.session.terminal.editor:
         attempt.do(Action("edit", create("new")))
-    assert unapplied_files(attempt.session) == ([] if has_run else ["fix.sh"])
+    assert files_to_try(attempt.session) == ([] if has_run else ["fix.sh"])
+
+
+@pytest.mark.parametrize(
+    ("script", "is_applied"),
+    [
+        ("kubectl apply -f a.yaml --dry-run=server -o yaml | head", False),
+        ("flag=--dry-run=client\nkubectl create $flag -f a.yaml", False),
+        ("kubectl diff -f a.yaml # before I apply it", False),
+        ("kubectl delete -f a.yaml --ignore-not-found", False),
+        (f"cat a.yaml; {create('b')}", False),
+        ("kubectl apply -f a.yaml -n missing 2>/dev/null; true", False),
+        ("kubectl apply -f a.yaml; sed -i 's/name: a/name: b/' a.yaml", False),
+        ("alias up='kubectl apply -f'\nup a.yaml", True),
+        ("for file in *.yaml\ndo kubectl apply -f $file\ndone", True),
+        ("k apply -f - < a.yaml", True),
+        ("cat a.yaml | grep -v comment | kubectl apply -f -", True),
+        ("kubectl create -f a.yaml --dry-run=client -o yaml | kubectl apply -f -", True),
+        ("kubectl apply -f <(cat a.yaml)", True),
+        ("ls a.yaml | xargs kubectl apply -f", True),
+        ("mkdir other; cd other; kubectl apply -f .. --dry-run=none", True),
+        ("kubectl apply -f a.yaml; kubectl get missing", True),
+        ("kubectl create -f a.yaml\nkubectl create -f a.yaml", True),
+    ],
+)
+def test_a_manifest_is_applied_if_its_text_has_reached_the_cluster(tmp_path, script, is_applied):
+    attempt = small_attempt(tmp_path)
+    attempt.write("a.yaml", manifest("a"))
+    attempt.run(script)
+    assert unapplied_files(attempt.session) == ([] if is_applied else ["a.yaml"])
+
+
+@pytest.mark.parametrize(
+    ("line", "is_backup"),
+    [
+        ("k -n default get configmap a -o yaml > a.yaml", True),
+        ("kubectl get configmap a -o yaml | sed 's/name: a/name: b/' > a.yaml", False),
+        ("kubectl get configmap a -o yaml > a.yaml; sed -i 's/name: a/name: b/' a.yaml", False),
+    ],
+)
+def test_an_exported_object_is_a_backup_until_it_is_edited(tmp_path, line, is_backup):
+    attempt = small_attempt(tmp_path)
+    attempt.run(f"{create('a')}\n{line}\nkubectl delete configmap a")
+    assert files_to_try(attempt.session) == ([] if is_backup else ["a.yaml"])

@@ -16,6 +16,7 @@ from k8scourse.course.authoring.help_validation import fault_variants
 from k8scourse.course.loader import find_task, task_ids
 from k8scourse.kube.machinery.fieldpath import all_fields, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.kube.shell.process_record import ShownField
 from k8scourse.views.live.diagram import Arrow, Box, Dots, Entry, Meter, Rect, Row, Tags, diagram_scene
 from k8scourse.views.live.disclosure import SymptomsOnly
 from k8scourse.views.live.placed import Wire, placed_scene
@@ -177,7 +178,7 @@ def test_a_box_shows_its_status_unless_that_is_the_cause(key, state, text):
         Meter("cause", 1),
         Entry("cause", ""),
         Dots(2, "2 waiting"),
-        Tags("labels", {"a=1": "a=1", "b=2": "b=2"}),
+        Tags("labels", {"a=1": ["metadata.labels.a"], "b=2": ["metadata.labels.b"]}),
     ]
     box = Box(key, "web", aside="cause", rows=rows, state="failing", note=Note("web", ["cause"], ""))
     parts = [
@@ -188,7 +189,9 @@ def test_a_box_shows_its_status_unless_that_is_the_cause(key, state, text):
         Arrow("serve", "up", style="flow"),
     ]
     disclosure = SymptomsOnly()
-    disclosure.printed = ["web a=1"]
+    disclosure.shown = frozenset(
+        ShownField(f"{kind}/default/web", "metadata.labels.a") for kind in ("Pod", "ScaledObject")
+    )
     scene = disclosure.scene(diagram_scene("any", parts))
     assert (lines_of(scene), box_named(scene, "web").state) == ([text], state)
     assert arrow_styles(scene) == {"read": "plain", "serve": "flow"}

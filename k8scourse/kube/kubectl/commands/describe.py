@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from k8scourse.kube.kubectl.describe import Subject, describe
 from k8scourse.kube.kubectl.errors import AggregateError, KubectlError, raise_all
+from k8scourse.kube.kubectl.recording import record_shown
 from k8scourse.kube.kubectl.resource_builder import Builder, Info
 from k8scourse.kube.kubectl.session import Session
 from k8scourse.kube.machinery.status import ApiError
@@ -70,6 +71,7 @@ def _describe_object(session: Session, info: Info, events: bool) -> str:
     if info.manifest is not None:
         # The file only identifies the object. Describe the live version.
         obj = session.api.get(info.resource, info.namespace, info.name)
+    record_shown(session, obj)
     return describe(Subject(session, info.resource, obj, events))
 
 

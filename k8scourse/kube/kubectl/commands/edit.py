@@ -12,6 +12,7 @@ from k8scourse.kube.kubectl.change_cause import with_change_cause
 from k8scourse.kube.kubectl.commands.create import NO_EDITOR
 from k8scourse.kube.kubectl.errors import KubectlError, SilentExitError, raise_all
 from k8scourse.kube.kubectl.printers.objects import result_printer, without_managed_fields
+from k8scourse.kube.kubectl.recording import record_shown
 from k8scourse.kube.kubectl.resource_builder import Builder, Info
 from k8scourse.kube.kubectl.session import Session
 from k8scourse.kube.machinery import merge_patch
@@ -56,6 +57,8 @@ def run(session: Session) -> Events:
         if not _save(session, infos, session.stdin):
             raise SilentExitError(1)
         return
+    for info in infos:
+        record_shown(session, info.obj or {})
     text, errors_shown = _text(infos), ""
     while True:
         request = EditRequest(f"kubectl-edit-{infos[0].name}.yaml", _HEADER + errors_shown + text)

@@ -17,6 +17,7 @@ from k8scourse.kube.kubectl.printers import tabwriter
 from k8scourse.kube.kubectl.printers.objects import ObjectPrinter, object_printer
 from k8scourse.kube.kubectl.printers.sorting import sort_objects, sort_rows
 from k8scourse.kube.kubectl.printers.tables import TableOptions, TablePrinter, plain_table
+from k8scourse.kube.kubectl.recording import record_printed, record_table
 from k8scourse.kube.kubectl.resource_builder import Builder, BuilderResult, Info
 from k8scourse.kube.kubectl.session import Session
 from k8scourse.kube.machinery.json_body import encode_json
@@ -128,6 +129,7 @@ def _print_tables(session: Session, result: BuilderResult) -> None:
             previous = info.resource
             blocks.append("")
         obj = info.obj or {}
+        record_table(session, info.resource.kind, obj)
         blocks[-1] += printer.print(obj if obj.get("kind") == "Table" else plain_table(obj, session.clock.now))
     # Without headers, omit the blank line between blocks.
     separator = "" if session.flag("no-headers") else "\n"
@@ -178,11 +180,13 @@ def _print_objects(session: Session, result: BuilderResult, printer: ObjectPrint
     objects = [info.obj or {} for info in infos]
     # One object by name is printed as itself, a list of one as a List.
     if result.single and len(objects) == 1:
-        session.terminal.out(printer.print(objects[0]))
+        printed = objects[0]
     else:
         if session.flag("sort-by"):
             objects = sort_objects(objects, session.flag("sort-by"))
-        session.terminal.out(printer.print(as_list(objects)))
+        printed = as_list(objects)
+    session.terminal.out(printer.print(printed))
+    record_printed(session, printer, printed)
     return raise_all(errors)
 
 
@@ -240,6 +244,7 @@ class _WatchView:
     def __init__(self, session: Session, info: Info, chosen: ObjectPrinter | None) -> None:
         self._session = session
         self._chosen = chosen
+        self._kind = info.resource.kind
         self._widths: list[int] = []
         self.table = TablePrinter(_table_options(session, info.resource, with_kind=False)) if chosen is None else None
 
@@ -258,6 +263,7 @@ class _WatchView:
         self._show(event["object"], event["type"])
 
     def _show(self, obj: Object, event: str) -> None:
+        record_table(self._session, self._kind, obj)
         events = self._session.flag("output-watch-events")
         if self.table is not None:
             text = self.table.print(obj, event if events else "")

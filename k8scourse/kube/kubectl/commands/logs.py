@@ -10,6 +10,7 @@ from contextlib import suppress
 from k8scourse.kube.kubectl import pod_containers, streaming
 from k8scourse.kube.kubectl.errors import KubectlError, raise_all
 from k8scourse.kube.kubectl.pod_templates import go_type
+from k8scourse.kube.kubectl.recording import record_shown
 from k8scourse.kube.kubectl.resource_builder import Builder, Info
 from k8scourse.kube.kubectl.session import SECOND, Session
 from k8scourse.kube.machinery.go_format import go_quote
@@ -17,6 +18,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.timestamps import TimeError, parse_time
 from k8scourse.kube.shell.events import Events, Process, Write
+from k8scourse.kube.shell.process_record import LOG
 
 _USAGE = (
     "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\n"
@@ -155,6 +157,7 @@ def _containers(session: Session, pod: Object, given: str) -> list[str]:
 
 
 def _print(session: Session, pod: Object, container: str) -> None:
+    record_shown(session, {**pod, "kind": "Pod"}, LOG)
     metadata = pod["metadata"]
     resource = session.resource_of("v1", "Pod")
     path = session.api.path(resource, metadata["namespace"], metadata["name"], "log")
