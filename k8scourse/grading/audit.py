@@ -17,7 +17,7 @@ from typing import NamedTuple
 from k8scourse.course.tasks.handout import variant_id
 from k8scourse.course.tasks.receipt import Check, Claim, Receipt
 from k8scourse.grading.classroom.course import Assignment
-from k8scourse.grading.classroom.policy import apply_extension, extension_of
+from k8scourse.grading.classroom.policy import apply_extension, end_of_period, extension_of
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride, is_withdrawn
@@ -208,12 +208,14 @@ class GradeAudit:
         late = self._assignment.policy.general.late
         if not (late and due and at):
             return 0
-        delay = datetime.fromisoformat(at) - due
-        if delay <= late.grace:
+        arrived = datetime.fromisoformat(at)
+        due = due.astimezone(self._assignment.policy.zone)
+        if arrived <= end_of_period(due, late.grace):
             return 0
-        if late.refused_after is not None and delay > late.refused_after:
+        if late.refused_after is not None and arrived > end_of_period(due, late.refused_after):
             return grade.points
-        return min(late.per_day * math.ceil(delay / timedelta(days=1)), late.at_most) * grade.points / 100
+        days = max(1, math.ceil((arrived.astimezone(due.tzinfo) - due) / timedelta(days=1)))
+        return min(late.per_day * days, late.at_most) * grade.points / 100
 
 
 def _is_for_other_version(claim: Claim, grade: Grade) -> bool:

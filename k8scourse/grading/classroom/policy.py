@@ -45,6 +45,8 @@ class Deadline:
     late: LatePenalty | None = None
     is_extended: bool = False
     """Whether the learner has an extension."""
+    zone: tzinfo = field(default=UTC, repr=False, compare=False)  # Gradebooks store a digest of the `repr`.
+    """The course's time zone, on whose clock late days are counted."""
 
 
 @dataclass(frozen=True)
@@ -80,7 +82,7 @@ class GradingPolicy:
         texts = list(filter(None, (extension_of(learner, self.assignment), lms_extension)))
         if due and texts:
             due = max(apply_extension(due, text, self.zone) for text in texts)
-        return Deadline(due, self.general.late, bool(texts))
+        return Deadline(due, self.general.late, bool(texts), self.zone)
 
     def excuses(self, learner: Learner) -> bool:
         """Return whether the roster excuses the learner from the assignment."""
@@ -105,6 +107,12 @@ def extension_of(learner: Learner, assignment: str) -> str:
 def _roster_entry(learner: Learner, assignment: str) -> str:
     # The column needs no name if the course has no other assignment.
     return learner.more.get(f"{_EXTENSION} {assignment}") or learner.more.get(_EXTENSION, "")
+
+
+def end_of_period(start: datetime, period: timedelta) -> datetime:
+    """Return the time in UTC at which a period ends. Whole days follow the clock of the zone of *start*."""
+    same_time_of_day = start + timedelta(days=period.days) if period.days else start
+    return same_time_of_day.astimezone(UTC) + timedelta(seconds=period.seconds)
 
 
 def apply_extension(due: datetime, text: str, zone: tzinfo) -> datetime:

@@ -96,7 +96,9 @@ class Uploads:
         upload.late = False if upload.late is False else arrival.late  # What Canvas once had on time stays so.
         stated = arrival.at
         if arrival.source:
-            stated = datetime.fromisoformat(stated).astimezone(self._rules.zone).replace(tzinfo=None).isoformat()
+            local = datetime.fromisoformat(stated).astimezone(self._rules.zone)
+            # In the hour that repeats when summer time ends, only the offset tells which time is meant.
+            stated = (local if local.fold else local.replace(tzinfo=None)).isoformat()
         if stated not in ("", upload.stated):
             if not own_time and self._contradicts(upload, stated, arrival.source):
                 self.problems.add(_MISMATCH)

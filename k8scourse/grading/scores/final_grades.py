@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from fractions import Fraction
 from typing import Literal, NamedTuple
 
-from k8scourse.grading.classroom.policy import Deadline, GradingPolicy
+from k8scourse.grading.classroom.policy import Deadline, GradingPolicy, end_of_period
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.scores.grades import UNCHANGED, Grade, Standing
 
@@ -393,12 +393,14 @@ def _penalty(grade: Grade, deadline: Deadline) -> tuple[float | None, str]:
     if not (deadline.due and grade.at):
         is_on_time = grade.late is False or (grade.late is None and not deadline.due)
         return (0, "") if is_on_time else (None, "the submission time is not known")
-    delay = datetime.fromisoformat(grade.at) - deadline.due
-    if delay <= late.grace:
+    arrived = datetime.fromisoformat(grade.at)
+    due = deadline.due.astimezone(deadline.zone)
+    if arrived <= end_of_period(due, late.grace):
         return 0, ""
-    days = math.ceil(delay / _DAY)
+    # Python subtracts two times of one zone as its clock shows them, so a day can have 23 or 25 hours.
+    days = max(1, math.ceil((arrived.astimezone(deadline.zone) - due) / _DAY))
     message = f"{days} {'day' if days == 1 else 'days'} late"
-    if late.refused_after is not None and delay > late.refused_after:
+    if late.refused_after is not None and arrived > end_of_period(due, late.refused_after):
         return 100, _note(100, message)
     percent = min(late.per_day * days, late.at_most)
     return percent, _note(percent, message)
