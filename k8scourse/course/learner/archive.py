@@ -58,6 +58,7 @@ from k8scourse.course.learner.own_files import (
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.project_files import FILES_SUFFIX
 from k8scourse.course.learner.restored_notebooks import as_text, has_same_code, with_inert_notes
+from k8scourse.course.learner.sync_conflicts import merge_conflicting_copies
 from k8scourse.course.learner.work_folder import (
     OUTLINE_FILE,
     PREFERENCES_FILE,
@@ -79,6 +80,7 @@ from k8scourse.course.tasks.assignment_file import (
 )
 from k8scourse.course.tasks.receipt import Claim, write_receipt
 from k8scourse.errors import K8sCourseError
+from k8scourse.grading.submissions.work_folders import ATTEMPTS_FOLDER
 from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.host.filenames import is_portable
 from k8scourse.session.action_log import continues, current_actions, merge_logs
@@ -179,8 +181,10 @@ def hand_in(folder: Path, name: str) -> HandIn:
     """
     assignment = find_assignment(folder, name)
     paths = list(_files_in(folder / assignment.folder))
+    sync_notes = []
     for item in assignment.items:
         log = folder / log_name(item)
+        sync_notes += merge_conflicting_copies(log)
         paths += [log, log.with_name(log.stem + FILES_SUFFIX), *other_logs(folder, item)]
     files, notes, others = _collect(folder, filter(Path.exists, paths))
     for other in map(posixpath.basename, others):
@@ -195,7 +199,7 @@ def hand_in(folder: Path, name: str) -> HandIn:
     ).encode()
     claims = _add_receipt(folder, files, assignment, checks=True)
     statuses = [item_status(assignment, item, claims[item.id], files.get) for item in assignment.items]
-    return HandIn(assignment.hand_in_name, _zip(files), statuses, notes)
+    return HandIn(assignment.hand_in_name, _zip(files), statuses, [*sync_notes, *notes])
 
 
 def pack_work(folder: Path) -> tuple[bytes, list[str]]:
@@ -210,12 +214,14 @@ def pack_work(folder: Path) -> tuple[bytes, list[str]]:
     Raises:
         OSError: If a file cannot be read.
     """
+    logs = sorted(folder.glob(f"{ATTEMPTS_FOLDER}/*/*.jsonl"))
+    sync_notes = [note for log in logs for note in merge_conflicting_copies(log)]
     files, notes, others = _collect(folder, _files_in(folder))
     for name in list(files):
         if _kind(name) == "assignment":  # Some learners submit this file.
             _add_receipt(folder, files, parse_assignment(json.loads(files[name])), checks=False)
     notes += _add_own_files(folder, files, others)
-    return _zip(files), notes
+    return _zip(files), [*sync_notes, *notes]
 
 
 def _add_own_files(folder: Path, files: dict[str, bytes], names: list[str]) -> list[str]:

@@ -36,6 +36,7 @@ from k8scourse.course.learner.project_files import (
     valid_files,
 )
 from k8scourse.course.learner.review_schedule import record_incident
+from k8scourse.course.learner.sync_conflicts import merge_conflicting_copies
 from k8scourse.course.learner.walkthrough import WalkthroughStep, walkthrough_of
 from k8scourse.course.loader import find_task
 from k8scourse.course.on_call.incident import Incident
@@ -97,7 +98,9 @@ class Attempt(EventSourcedSession):
         self.key = name or progress_key(task.id, variant.seed)
         self.progress = Progress(None if folder is None else Path(folder))
         path = self.progress.folder / attempt_path(self.key)
-        action_log = ActionLog(path.with_name(f"{path.name}.jsonl"))
+        log_path = path.with_name(f"{path.name}.jsonl")
+        sync_notices = merge_conflicting_copies(log_path)
+        action_log = ActionLog(log_path)
         self.draw: on_call.Draw | None = None
         draw_notices: list[str] = []
         if isinstance(task, Incident) and task.policy.is_drawn:
@@ -120,7 +123,7 @@ class Attempt(EventSourcedSession):
             self.remember("draw", list(self.draw))
             options = task.drawn_options(variant)
             self.remember("options", {question: list(map(list, own)) for question, own in options.items()})
-        self.notices.extend([*draw_notices, *file_notices])
+        self.notices.extend([*sync_notices, *draw_notices, *file_notices])
         self._compare_with_recorded()
         self._report(opened=datetime.now(UTC).isoformat(timespec="seconds"))
 
