@@ -7,11 +7,11 @@ import sys
 from itertools import count
 from pathlib import Path
 
+from k8scourse.cli.report_replay import limited_replay
 from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.course.learner.archive import ArchiveError, hand_in, open_assignment, pack_work, restore_work
 from k8scourse.course.learner.lab import sync_work_folder
-from k8scourse.course.learner.problem_report.file_format import MAX_REPORT_BYTES, parse_report
-from k8scourse.course.learner.problem_report.replay import replay
+from k8scourse.course.learner.problem_report.file_format import MAX_REPORT_BYTES
 from k8scourse.course.learner.progress import working_folder
 from k8scourse.course.learner.work_folder import OUTLINE_FILE
 from k8scourse.course.tasks.assignment_file import AssignmentError
@@ -112,7 +112,7 @@ def _replay(args: argparse.Namespace) -> int:
     with args.file.open("rb") as file:
         content = file.read(MAX_REPORT_BYTES + 1)
     try:
-        for text in filter(None, replay(parse_report(content))):
+        for text in limited_replay(content):
             # A command can print codes that would control this terminal.
             print(printable(STYLE.sub("", text).expandtabs()).removesuffix("\n"), flush=True)
     except K8sCourseError as error:

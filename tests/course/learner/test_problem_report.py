@@ -12,15 +12,24 @@ from IPython.core.interactiveshell import InteractiveShell
 
 from k8scourse import __version__, load_ipython_extension
 from k8scourse.cli.main import main
+from k8scourse.cli.report_replay import limited_replay
 from k8scourse.course import Attempt
 from k8scourse.course.checking.starting_state import correct_options
 from k8scourse.course.learner.experiment import Experiment
-from k8scourse.course.learner.problem_report.file_format import MAX_REPORT_BYTES, TITLE, Report, format_report
+from k8scourse.course.learner.problem_report.file_format import (
+    MAX_REPORT_BYTES,
+    TITLE,
+    Report,
+    ReportError,
+    format_report,
+)
+from k8scourse.course.learner.problem_report.replay import UNVERIFIED_GOALS
 from k8scourse.course.learner.sandbox import open_sandbox
 from k8scourse.course.loader import experiment_ids, find_experiment, find_task
 from k8scourse.course.on_call.incident import Incident, assigned_ids
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from k8scourse.host.build import build_id
+from k8scourse.session.actions import Action
 from k8scourse.widgets.lesson_service import LessonService
 from tests.support.course.on_call import INCIDENT, repair, save_shop
 
@@ -207,6 +216,7 @@ BAD_REPORTS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("place", BAD_REPORTS)
 def test_a_bad_report_gets_one_error_with_its_place(
     place: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
@@ -216,3 +226,21 @@ def test_a_bad_report_gets_one_error_with_its_place(
     assert main(["work", "replay", str(path)]) == 1
     [error] = capsys.readouterr().err.splitlines()
     assert place in error.partition(f"{path}: ")[2]
+
+
+def with_own_goal(pattern: str) -> str:
+    test = {"field": {"kind": "ConfigMap", "name": "a", "path": "data.a", "matches": pattern}}
+    handout = {**HANDOUT, "goals": [{"goal": "It matches.", "expect": [test]}]}
+    actions = [Action("line", f"kubectl create configmap a --from-literal=a={'a' * 50}b")]
+    return HEAD + format_report(Report({"Task": TASK}, actions, {"handout": handout}))
+
+
+@pytest.mark.slow
+def test_a_result_ends_with_a_warning_if_its_goals_come_from_the_file(replay: Replay) -> None:
+    assert replay(with_own_goal("a+b")).splitlines()[-1] == UNVERIFIED_GOALS
+
+
+@pytest.mark.slow
+def test_a_goal_that_never_ends_is_stopped() -> None:
+    with pytest.raises(ReportError, match="CPU time"):
+        list(limited_replay(with_own_goal("(a+)+").encode(), seconds=3))

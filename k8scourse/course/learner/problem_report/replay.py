@@ -31,6 +31,11 @@ from k8scourse.session.actions import Action
 from k8scourse.session.session import MAX_SESSION_STEPS, Session
 from k8scourse.views.transcript import Transcript
 
+UNVERIFIED_GOALS = (
+    "The task and its goals come from the learner's file, which can be edited. "
+    "Only `k8scourse course grade` uses your own."
+)
+
 
 def replay(report: Report) -> Iterator[str]:
     """Repeat what a report describes.
@@ -76,7 +81,9 @@ def _perform(session: Session, action: Action) -> Iterator[str]:
 def _replay_handout(report: Report) -> Iterator[str]:
     """A handout's goals fail only when they run. In the course's own tasks, such an error is a bug to be traced."""
     try:
+        yield UNVERIFIED_GOALS
         yield from _replay_task(report)
+        yield UNVERIFIED_GOALS
     except K8sCourseError:
         raise
     except MALFORMED as error:
