@@ -31,6 +31,8 @@ from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, AnswerPart, Goal, Ta
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.kubelet.queries import AssumedPart
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.scenario.comparisons import is_same_value
+from k8scourse.scenario.findings import FieldValue
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.scenario.model import LocatedValue, Scenario, show_path
 from k8scourse.scenario.outcome import Failure
@@ -140,9 +142,25 @@ class GoalRunner:
         part = self.assumption_behind(goal, end, None if result.verdict == "passed" else self.failures.get(goal.id))
         if part is None:
             return result
+        if failure := self._refusal_of(part):
+            self.failures[goal.id] = failure
+            return failed_goal(self.instance, goal, failure, self.final_state)
         self.undecided[goal.id] = part
         self.assumed_points += result.earned
         return GoalResult(goal.id, "pending", goal.points, goal.feedback)
+
+    def _refusal_of(self, part: AssumedPart) -> Failure | None:
+        """Return how an unknown image contradicts a goal of graded work. Nothing that rests on it can then count."""
+        if part.kind != "image" or not self.task.policy.has_notebook:
+            return None
+        # A handout lacks the hidden goals, and its Check must agree with the grader.
+        stated = [goal for goal in self.instance.goals if not goal.do and goal.id not in self.instance.hidden_goals]
+        for expectation in (one for goal in stated for one in goal.expect if "field" in one.value):
+            for failure in run_steps(self.task, self.instance, self.final_state, do=(), expect=[expectation]):
+                found = failure.found
+                if isinstance(found, FieldValue) and is_same_value(found.path, found.value, part.name):
+                    return failure
+        return None
 
     def is_judged_by_goals(self, violation: Violation) -> bool:
         """Return whether the goals answer for what a general rule has found, so that it costs no penalty."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -73,3 +74,14 @@ def test_a_missing_program_makes_a_script_pending_but_not_a_log_whose_author_saw
     problem = grade(task, "\n".join(lines)).problem
     assert (problem and problem.kind) == ("not simulated" if is_pending else None)
     assert grade(task, format_log([Action("line", line) for line in lines])).problem is None
+
+
+@pytest.mark.parametrize(("named", "verdicts"), [("web", ["failed", "failed"]), ("other", ["pending", "failed"])])
+def test_an_unknown_image_is_wrong_where_a_goal_names_the_right_one(
+    task: Task, named: str, verdicts: list[str]
+) -> None:
+    image = {"kind": "Deployment", "name": named, "path": "spec.template.spec.containers[0].image", "equals": "nginx"}
+    goals = [*task.raw["goals"], {"id": "image", "goal": "It runs `nginx`.", "expect": [{"field": image}]}]
+    result = grade(replace(task, raw={**task.raw, "goals": goals}), f"{CREATE}acme/ngnix:1")
+    assert [goal.verdict for goal in result.goals] == verdicts
+    assert bool(result.problem) == ("pending" in verdicts)
