@@ -138,7 +138,10 @@ def _add_demo(folder: Path) -> int:
     options = argparse.ArgumentParser()
     grade.add_run_options(options)
     job = GradingJob.of(course, course.assignments[demo.ASSIGNMENT])
-    grade.run(options.parse_args(["--jobs", "1"]), job, io.StringIO())
+    args = options.parse_args(["--jobs", "1"])
+    grade.run(args, job, io.StringIO())
+    demo.grade_essays(folder)
+    grade.run(args, job, io.StringIO())
     print(f"Created {folder} with a graded class. To see it, run `k8scourse course review -C {folder}`.")
     return 0
 

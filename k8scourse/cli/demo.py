@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import closing
 from datetime import date, timedelta
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -11,10 +12,11 @@ from k8scourse.course.learner.archive import hand_in, open_assignment
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.tasks.handout import parse_handout
 from k8scourse.course.tasks.variants import substitute_variables
-from k8scourse.grading.classroom.course import COURSE_FILE, load_course
+from k8scourse.grading.classroom.course import COURSE_FILE, OVERRIDES_FILE, load_course
 from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.gradebook import history
+from k8scourse.grading.gradebook.book import Gradebook
 
 ASSIGNMENT = "homework"
 
@@ -35,6 +37,8 @@ assignments:
           limit: {{points: 1, description: Names a failure that affects every replica.}}
 """
 _SCALE = "kubectl scale deployment $(app)-$(release) --replicas=$(replicas)"
+_PATCH = "kubectl patch deployment $(app)-$(release) -p 'spec: {replicas: $(replicas)}'"
+_NOT_APPLIED = f"echo '{_SCALE}' > scale.sh"
 _BARE_PODS = "for n in $(seq 2 $(replicas)); do kubectl run extra-$n --image=nginx:1.27; done"
 
 
@@ -43,18 +47,31 @@ class _Member(NamedTuple):
     name: str
     command: str = ""
     essay: str = ""
+    scores: tuple[int, int] | None = None
+    """The instructor's points for each criterion of the essay, unless it is still to be graded."""
     days_late: int = 0
     extension: str = ""
 
 
 _CLASS = (
-    _Member("ada", "Ada Okafor", _SCALE, "One replica serves while the other's node is down. A bad image breaks both."),
-    _Member("ben", "Ben Lindqvist", _BARE_PODS, "If a Pod crashes, another one is still there."),
-    _Member("chloe", "Chloe Marchetti", _SCALE, "It makes the application twice as fast.", days_late=2),
-    _Member("dev", "Dev Raman", "kubectl scale replicaset --all --replicas=$(replicas)"),
-    _Member("emi", "Emi Takeda", extension="4w"),
-    _Member("femi", "Femi Brandt", extension="excused"),
-    _Member("gus", "Gus Navarro"),
+    _Member(
+        "ada",
+        "Ada Okafor",
+        _SCALE,
+        "One replica serves while the other's node is down. A bad image breaks both.",
+        (2, 1),
+    ),
+    _Member("ben", "Ben Lindqvist", _BARE_PODS, "If a Pod crashes, another one is still there.", (2, 0)),
+    _Member(
+        "chloe", "Chloe Marchetti", _SCALE, "It covers a crashed Pod, but not a bug in the code.", (2, 1), days_late=2
+    ),
+    _Member("dev", "Dev Raman", _PATCH, "A node can be drained. A wrong ConfigMap still reaches every Pod.", (2, 1)),
+    _Member("emi", "Emi Takeda", _SCALE, "It makes the application faster, unless the database is down.", (0, 1)),
+    _Member("femi", "Femi Brandt", _PATCH, "One Pod may fail. If both are on one node, they fail together.", (2, 1)),
+    _Member("gus", "Gus Navarro", _SCALE, "Visitors do not notice a restart. They do notice a broken release."),
+    _Member("hana", "Hana Petrova", _NOT_APPLIED, "The Service sends requests to the Pod that is left.", (2, 0)),
+    _Member("ivo", "Ivo Mensah", extension="4w"),
+    _Member("jo", "Jo Castellano", extension="excused"),
 )
 
 
@@ -72,6 +89,19 @@ def add_class(folder: Path) -> None:
             values = variant_for(assignment.exercises[0], member.id, course.secret).values
             typed = member._replace(command=substitute_variables(member.command, values))
             _submit(typed, handout, assignment.submissions / member.id, due)
+
+
+def grade_essays(folder: Path) -> None:
+    """Enter the points of the written answers that the instructor has already read. Grade the class first."""
+    course = load_course(folder, ASSIGNMENT)
+    [question] = course.assignments[ASSIGNMENT].questions
+    author = history.Author("demonstration", "read the answer")
+    with closing(Gradebook(course.gradebook, folder / OVERRIDES_FILE)) as gradebook:
+        for member in _CLASS:
+            if member.scores is not None:
+                scores = zip(question.rubric, member.scores, strict=True)
+                earned, comment = question.score([f"{criterion.name}={points}" for criterion, points in scores])
+                gradebook.override(member.id, question.id, author, earned=earned, comment=comment)
 
 
 def _submit(member: _Member, handout: bytes, target: Path, due: date) -> None:

@@ -312,11 +312,12 @@ def test_an_exercise_that_fails_validation_is_not_handed_out() -> None:
 
 
 @pytest.mark.slow
-def test_the_demonstration_class_has_a_grade_in_each_state() -> None:
+def test_the_demo_has_mostly_final_grades_and_two_reasons_for_a_pending_one() -> None:
     assert main(["course", "init", "demo", "--demo"]) == 0
     rows = list(csv.DictReader(Path("demo/grades/homework/final-grades.csv").read_text().splitlines()))
-    assert {row["state"] for row in rows} == {"not due", "excused", "missing", "pending", "final"}
-    assert [row[OWN] for row in rows[:4]] == ["10", "6", "8", "0"]
+    assert [row["state"] for row in rows] == [*["final"] * 6, "pending", "pending", "not due", "excused"]
+    assert [row[OWN] for row in rows[:8]] == ["10", "6", "8", "10", "10", "10", "10", ""]
+    assert len(Path("demo/grades/homework/attention.txt").read_text().splitlines()) == 2
 
 
 def test_an_exercise_can_be_copied_after_it_is_named() -> None:

@@ -475,7 +475,8 @@ def _doubted(grade: Grade, status: Status, doubt: str) -> Grade:
     """Make a grade pending if it loses points, and otherwise only note the doubt."""
     if grade.earned in (None, grade.points):
         return replace(grade, remark="; ".join(filter(None, [grade.remark, doubt])))
-    reason = f"{grade.notebook} earns {grade.earned} of {grade.points} points, but {doubt}"
+    upload = re.sub(r"(.*\.zip)/.*\.jsonl", r"\1", grade.notebook)  # A hand-in has one log for each task.
+    reason = f"{upload} earns {grade.earned} of {grade.points} points, but {doubt}"
     return replace(grade, earned=None, status=status, reason=reason)
 
 

@@ -51,7 +51,7 @@ def print_class(
     """Print the tables of a class to *out* (by default standard output)."""
     stream = out or sys.stdout
     console = Console(file=stream, width=None if stream.isatty() else _WIDTH, highlight=False)
-    learners = Table(title="Final grades", title_justify="left")
+    learners = Table(title="Grades", title_justify="left")
     learners.add_column("Learner", overflow="fold")
     for name in ("Points", "Pending"):
         learners.add_column(name, justify="right")
@@ -96,9 +96,19 @@ def _learner_row(final: FinalGrades, people: People) -> list[Text]:
     shown = f"{person.name} ({person.id})" if person.name else person.id
     return [
         _plain(shown),
-        _plain(final.state if final.earned is None else f"{format_number(final.earned)} of {final.points}"),
+        _plain(_total_text(final)),
         _plain(str(sum(mark.state == "pending" for mark in final.marks) or "")),
     ]
+
+
+def _total_text(final: FinalGrades) -> str:
+    if final.earned is not None:
+        return f"{format_number(final.earned)} of {final.points}"
+    if final.state != "pending":
+        return final.state
+    earned = sum(mark.earned or 0 for mark in final.counting)
+    waiting = f"{sum(mark.points for mark in final.counting if mark.state == 'pending')} to grade"
+    return f"{format_number(earned)} + {waiting}" if earned else waiting
 
 
 def _exercise_table(statistics: Sequence[ExerciseStatistics]) -> Table:
