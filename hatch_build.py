@@ -38,14 +38,14 @@ class CourseBuildHook(BuildHookInterface[Any]):
         if self._bundle().is_enabled():
             build_data["shared_data"][str(self._bundle().jupyter_data_dir(Path(self.root)))] = "share/jupyter"
         if self._needs_descriptions():
-            texts = _load(self.root, "field_descriptions")
+            texts = _load(self.root, "tools/build/field_descriptions.py")
             texts.write_descriptions(texts.installed_definitions(), Path(self.root, DESCRIPTIONS))
         if version != "editable":
-            files = _load(self.root, "course_files").course_files(Path(self.root))
+            files = _load(self.root, "k8scourse/publishing/data_files.py").data_files(Path(self.root))
             build_data["force_include"].update({str(path): name for name, path in files.items()})
 
     def _bundle(self) -> ModuleType:
-        return _load(self.root, "bundle")
+        return _load(self.root, "tools/build/bundle.py")
 
     def _needs_bundle(self) -> bool:
         bundle = self._bundle()
@@ -55,9 +55,9 @@ class CourseBuildHook(BuildHookInterface[Any]):
         return not Path(self.root, DESCRIPTIONS).is_file()
 
 
-def _load(root: str, name: str) -> ModuleType:
-    """Load a module from tools/build by path, because it is not importable in an isolated build."""
-    spec = importlib.util.spec_from_file_location(f"k8scourse_{name}", Path(root, "tools", "build", f"{name}.py"))
+def _load(root: str, path: str) -> ModuleType:
+    """Load a module by its path, because it is not importable in an isolated build."""
+    spec = importlib.util.spec_from_file_location(f"k8scourse_{Path(path).stem}", Path(root, path))
     assert spec is not None and spec.loader is not None  # noqa: S101 - a file path always has a loader
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)

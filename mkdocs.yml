@@ -38,6 +38,7 @@ nav:
   - Widget gallery: widgets.md
 - Instructors:
   - Teaching a class: for-instructors.md
+  - Your own course: your-own-course.md
   - Teaching notes: teaching-notes.md
   - LMS integration: learning-systems.md
   - Hosting: hosting.md

@@ -22,10 +22,12 @@ import tempfile
 from pathlib import Path
 from typing import NamedTuple
 
-from tools.build import bundle
-
 ROOT = Path(__file__).resolve().parent
-LOCK = "constraints.txt"
+WHEEL = next(ROOT.glob("package/k8scourse-*.whl"), None)
+"""A folder from `k8scourse course build` has the built package, where a clone has its sources."""
+PROJECT = "package/pyproject.toml" if WHEEL else "pyproject.toml"
+LOCK = "package/constraints.txt" if WHEEL else "constraints.txt"
+EXTRAS = ["notebook"] if WHEEL else ["notebook", "grading"]
 MARKER = ".k8scourse-venv"
 """Marks an environment as ours. It gets a fingerprint only after the environment has been seen to work."""
 
@@ -129,10 +131,13 @@ def has_all_files(venv: Path) -> bool:
 
 def fingerprint(venv: Path, extras: list[str]) -> str:
     """Return a hash of what should be installed, and of which packages are."""
-    files = [(ROOT / name).read_bytes() for name in ("pyproject.toml", "hatch_build.py", LOCK)]
-    packages = [path.name for path in installed(venv, "*.dist-info")]
-    script = bundle.is_enabled() and (bundle.is_up_to_date(), bundle.source_hash())
-    return hashlib.sha256(ascii([ROOT, extras, files, packages, script]).encode()).hexdigest()
+    files = b"".join((ROOT / name).read_bytes() for name in (PROJECT, LOCK, WHEEL or "hatch_build.py"))
+    facts = [ROOT, extras, [path.name for path in installed(venv, "*.dist-info")]]
+    if not WHEEL:
+        from tools.build import bundle
+
+        facts.append(bundle.is_enabled() and (bundle.is_up_to_date(), bundle.source_hash()))
+    return hashlib.sha256(files + ascii(facts).encode()).hexdigest()
 
 
 def remove(venv: Path) -> None:
@@ -166,7 +171,7 @@ def requirements(extras: list[str]) -> list[str]:
     """Return the packages that pyproject.toml requires with these extras."""
     import tomllib  # An older Python must get as far as check_python.
 
-    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
+    project = tomllib.loads((ROOT / PROJECT).read_text("utf-8"))["project"]
     packages = set(project["dependencies"])
     for extra in extras:
         if extra not in project["optional-dependencies"]:
@@ -196,7 +201,11 @@ def install_packages(venv: Path, packages: list[str]) -> list[str | Path]:
 
 
 def install_course(venv: Path, installer: list[str | Path], *, keep_build_tools: bool) -> None:
-    """Build the JavaScript, and install this folder in editable mode."""
+    """Install the wheel, or else build the JavaScript and install this folder in editable mode."""
+    if WHEEL:
+        if not succeeds(*installer, "--no-deps", "--force-reinstall", WHEEL.relative_to(ROOT)):
+            raise SetupError(f"{WHEEL} could not be installed. {RETRY}")
+        return
     command = [*installer, "--no-deps", "--build-constraint", LOCK, "--editable", "."]
     if keep_build_tools:
         is_built = succeeds(*command)
@@ -259,7 +268,7 @@ def main(arguments: list[str] | None = None) -> int:
         if options.remove:
             remove(venv)
             return 0
-        install(venv, (options.install or "notebook,grading").split(","))
+        install(venv, options.install.split(",") if options.install else EXTRAS)
     except OSError as error:
         print(f"{error}\nk8scourse: The environment could not be written. {RETRY}", file=sys.stderr)
         return 1

@@ -18,11 +18,13 @@ from rich.progress import track
 from k8scourse.cli import autograder, grade, review
 from k8scourse.cli.grade import GradingJob, UsageError
 from k8scourse.cli.subparsers import SubParsers, add_verb
+from k8scourse.course.content import FILES_FOLDER, content_dir, using_course
 from k8scourse.course.exam.model import Exam
-from k8scourse.course.loader import exercise_ids, find_task, load_all, load_solution, task_ids
+from k8scourse.course.loader import exercise_ids, find_task, is_built_in, load_all, load_solution, task_ids
 from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.earlier_versions import earlier_versions
 from k8scourse.grading.classroom.assigned import asks_the_same, read_task_lists
+from k8scourse.grading.classroom.config_file import read_config_file
 from k8scourse.grading.classroom.course import (
     COURSE_FILE,
     EXERCISES_FOLDER,
@@ -31,11 +33,12 @@ from k8scourse.grading.classroom.course import (
     OVERRIDES_FILE,
     Assignment,
     Course,
+    course_schema,
     load_course,
 )
 from k8scourse.grading.classroom.csv_tables import read_table
 from k8scourse.grading.classroom.roster import variant_for
-from k8scourse.grading.classroom.scaffold import PLANS, copy_exercise, create_course
+from k8scourse.grading.classroom.scaffold import PLANS, add_chapter, copy_exercise, create_course
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.history import current_author
 from k8scourse.grading.reports import course_total
@@ -79,7 +82,15 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     copy = add("copy", _copy, "copy a built-in exercise into the course, to adapt it")
     copy.add_argument("source", metavar="EXERCISE", help="see `k8scourse task list`")
     copy.add_argument("target", metavar="FOLDER/SLUG", help="the name of the copy")
-    check = add("check", _check, "validate the configuration and your own exercises")
+    chapter = add("add", _add, "add a chapter of your own, with an example of a lesson, a task and an experiment")
+    chapter.add_argument("chapter", metavar="NAME", help="the chapter's folder, such as labs")
+    preview = add("preview", _preview, "open the course as a learner gets it; a reload shows your edits")
+    preview.epilog = "Any further options, such as --no-browser or --port=9000, are passed to Jupyter. Put them last."
+    preview.set_defaults(passed_on=())
+    build = add("build", _build, "write the folder that learners get to public/")
+    build.add_argument("--out", type=Path, metavar="DIR", help="another folder to write")
+    build.add_argument("--site", action="store_true", help="also write a static site to site/")
+    check = add("check", _check, "validate the configuration and your own lessons, tasks and experiments")
     check.add_argument("--variants", type=int, metavar="N", help="number of variants to validate")
     add("assign", _assign, "write the file for your learners to handouts/ASSIGNMENT")
     grade.add_run_options(add("grade", _grade, "grade the submissions and write the results to grades/ASSIGNMENT"))
@@ -94,7 +105,9 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
 def main(args: argparse.Namespace) -> int:
     """Run the command. Return 0 on success, 1 if a check fails, or 2 for invalid input."""
     try:
-        return args.action(args)
+        has_course = "course" in args and (args.course / COURSE_FILE).is_file()
+        with using_course(args.course if has_course else None):
+            return args.action(args)
     except grade.FATAL_ERRORS as error:
         print(error, file=sys.stderr)
         return 2
@@ -162,14 +175,45 @@ def _copy(args: argparse.Namespace) -> int:
     return 0
 
 
+def _add(args: argparse.Namespace) -> int:
+    _require_course(args)  # It is not loaded, because it may already list the chapter.
+    if not NAME.fullmatch(args.chapter) or not args.chapter[0].isalpha():
+        raise UsageError(f'"{args.chapter}" is not a valid name; {NAME_RULE}, and begin with a letter')
+    if args.chapter in (FILES_FOLDER, "figures") or (content_dir("exercises") / args.chapter).exists():
+        raise UsageError(f'the built-in course uses the name "{args.chapter}"; choose another')
+    print("Created these examples, for you to edit:", *add_chapter(args.course, args.chapter), sep="\n  ")
+    print(f"List the chapter in {COURSE_FILE}, as in `chapters: [concepts, {args.chapter}]`.")
+    print("Then run `k8scourse course preview`.")
+    return 0
+
+
+def _preview(args: argparse.Namespace) -> int:
+    from k8scourse.cli import publishing
+
+    _require_course(args)
+    return publishing.preview(args.course, list(args.passed_on))
+
+
+def _build(args: argparse.Namespace) -> int:
+    from k8scourse.cli import publishing
+
+    return publishing.build(_load(args), args)
+
+
 def _check(args: argparse.Namespace) -> int:
-    from k8scourse.cli import task
+    from k8scourse.cli import publishing, task
 
     course = _load(args)
+    material = publishing.material_of(course)
     counts = pluralize(len(course.learners or ()), "learner"), pluralize(len(course.assignments), "assignment")
     print(f"{COURSE_FILE} is valid: {', '.join(counts)}")
-    exercises = load_all([one.folder for one in course.own_exercises.values()], with_solutions=True)
-    return task.validate(exercises, args.variants or task.VARIANTS, sys.stdout)
+    paths = [Path(one.file.name) for one in (*material.experiments.values(), *material.tasks.values())]
+    tasks = load_all([*paths, *(one.folder for one in course.own_exercises.values())], with_solutions=True)
+    lessons_run = publishing.check_lessons(course, material)
+    status = task.validate(tasks, args.variants or task.VARIANTS, sys.stdout)
+    if not lessons_run:
+        print("A lesson failed; see FAIL above.")
+    return status if lessons_run else 1
 
 
 def _assign(args: argparse.Namespace) -> int:
@@ -184,9 +228,11 @@ def _assign(args: argparse.Namespace) -> int:
     files = hand_out(course, assignment)
     for name in sorted(earlier.keys() - {*assignment.graded_ids, *assignment.dropped}):
         print(f"{name} is no longer part of the assignment. Whoever has worked on it is pending until you `drop` it.")
-    if any(one.source_id not in course.own_exercises for one in assignment.exercises):
+    if any(map(is_built_in, assignment.exercises)):
         print(PRACTICE_NOTICE)
     for one in assignment.exercises:
+        if not is_built_in(one) and not one.policy.has_notebook:
+            print(f"{one.id} is a practice task. Learners get it with its solution from `k8scourse course build`.")
         if one.id != one.source_id:
             print(f"{one.source_id} was assigned before. Here it is {one.id}, with its own values, log and grade.")
         records = {seed: entry for seed, entry in one.assigned.items() if entry.version not in earlier_versions(one)}
@@ -285,6 +331,8 @@ def _total(args: argparse.Namespace) -> int:
 def _slides(args: argparse.Namespace) -> int:
     from k8scourse.grading.classroom.slides import presentation  # Other commands need no syntax highlighting.
 
+    if (args.course / COURSE_FILE).is_file():
+        read_config_file(args.course / COURSE_FILE, course_schema())
     folder = args.course / "slides"
     with OutputFolder(folder, "k8scourse course slides").rebuild() as staging:
         for chapter in course_outline().chapters:

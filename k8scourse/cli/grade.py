@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import TextIO
 
 from k8scourse.course.loader import TaskNotFoundError
+from k8scourse.course.outline import OutlineError
 from k8scourse.course.tasks.assignment_file import AssignmentError
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.audit import GradeAudit
@@ -74,6 +75,7 @@ FATAL_ERRORS = (
     *(
         AssignmentError,
         UsageError,
+        OutlineError,
         TaskNotFoundError,
         InvalidRosterError,
         InvalidScenarioFileError,

@@ -6,6 +6,7 @@ import argparse
 from pathlib import Path
 
 from k8scourse.cli.subparsers import SubParsers
+from k8scourse.course.learner.course_source import published_course, record_course
 from k8scourse.course.learner.lab import FIRST_PAGE, FOLDER, open_in_hub, open_lab, sync_work_folder
 
 
@@ -35,6 +36,8 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
 
 def main(args: argparse.Namespace) -> int:
     """Open the course in JupyterLab and return its exit code."""
+    if course := published_course(Path()):
+        record_course(args.folder.expanduser(), course)
     if args.copy_only:
         print(*sync_work_folder(args.folder), f"The course begins at {args.folder / FIRST_PAGE}", sep="\n")
         return 0

@@ -9,7 +9,9 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.cli.subparsers import SubParsers
-from k8scourse.course.learner.progress import Progress
+from k8scourse.course.content import using_course
+from k8scourse.course.learner.course_source import course_of
+from k8scourse.course.learner.progress import Progress, working_folder
 from k8scourse.course.loader import find_task
 from k8scourse.course.outline import Chapter, course_outline
 from k8scourse.course.tasks.model import Task
@@ -82,6 +84,8 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
 def main(args: argparse.Namespace) -> int:
     """Print the progress in the working folder."""
     entries = Progress(args.folder).read()
-    for line in format_progress([chapter_progress(chapter, entries) for chapter in course_outline().chapters]):
+    with using_course(course_of(args.folder or working_folder())):
+        chapters = [chapter_progress(chapter, entries) for chapter in course_outline().chapters]
+    for line in format_progress(chapters):
         print(line)
     return 0

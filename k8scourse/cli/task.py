@@ -3,23 +3,37 @@
 from __future__ import annotations
 
 import argparse
+import json
+import subprocess
 import sys
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
-from typing import TextIO
+from tempfile import TemporaryDirectory
+from typing import Any, TextIO
 
 from k8scourse.cli import drafting
 from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.course.authoring.exam_validation import private_exam_errors
+from k8scourse.course.authoring.experiment_validation import play_every_setting
 from k8scourse.course.authoring.validation import VARIANTS, ValidationReport, validate_task, variants_of
 from k8scourse.course.checking.fault_verifier import fault_errors
 from k8scourse.course.content import content_dir
 from k8scourse.course.exam.model import Exam
 from k8scourse.course.exam.private import PrivateExam
 from k8scourse.course.learner.exercise_notebook import is_exercise_notebook, notebook_name, notebook_text
-from k8scourse.course.loader import EXERCISE_FILE, LESSON_FOLDER, TaskNotFoundError, load_all, load_solution
+from k8scourse.course.loader import (
+    EXERCISE_FILE,
+    EXPERIMENTS_FOLDER,
+    LESSON_FOLDER,
+    TaskNotFoundError,
+    find_task,
+    is_built_in,
+    load_all,
+    load_solution,
+    load_task,
+)
 from k8scourse.course.tasks.model import Task
-from k8scourse.host.output import OutputConflictError, check_replaceable
+from k8scourse.host.output import OutputConflictError, OutputFolder, check_replaceable
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from k8scourse.scenario.grammar import MissingJsonschemaError
@@ -54,8 +68,10 @@ def _add_subcommands(parser: argparse.ArgumentParser) -> None:
     build = add_verb(verbs, "build", "write the learner's notebook of each exercise")
     build.add_argument("--check", action="store_true", help="only report outdated notebooks")
     listing = add_verb(verbs, "list", "list the tasks with their points and versions")
-    for verb in (check, build, listing):
-        notebooks = ", or notebooks to run" if verb is check else ""
+    test = add_verb(verbs, "test", "let nbval check that each solution earns full points, and an empty answer does not")
+    test.add_argument("--write", type=Path, metavar="DIR", help="only write the notebooks, for `pytest --nbval DIR`")
+    for verb in (check, test, build, listing):
+        notebooks = ", or notebooks to run" if verb in (check, test) else ""
         verb.add_argument(
             "paths", nargs="*", type=Path, metavar="PATH", help=f"task files or folders (default: all){notebooks}"
         )
@@ -69,7 +85,9 @@ def main(args: argparse.Namespace, *, out: TextIO | None = None) -> int:
             return drafting.VERBS[args.verb](args, stream)
         if args.verb == "check" and any(path.suffix == ".ipynb" for path in args.paths):
             return _check_notebooks(args.paths, stream)
-        files = task_files(args.paths)
+        if args.verb == "test":
+            return _test(args.paths, args.write)
+        files = task_files(args.paths, with_experiments=args.verb == "check")
         if args.verb == "build":
             return _build(load_all([file for file in files if file.name == EXERCISE_FILE]), args.check, stream)
         if args.verb == "list":
@@ -80,12 +98,13 @@ def main(args: argparse.Namespace, *, out: TextIO | None = None) -> int:
         return 2
 
 
-def task_files(paths: Sequence[Path]) -> list[Path]:
+def task_files(paths: Sequence[Path], *, with_experiments: bool = False) -> list[Path]:
     """Return the files of the tasks at or below *paths*, by default the built-in ones. Raises TaskNotFoundError."""
     files: list[Path] = []
+    folders = (LESSON_FOLDER, EXPERIMENTS_FOLDER) if with_experiments else (LESSON_FOLDER,)
     for path in paths or [content_dir("exercises")]:
         candidates = [path] if path.is_file() else sorted(path.rglob("*.yaml"))
-        inside = [one for one in candidates if one.name == EXERCISE_FILE or one.absolute().parent.name == LESSON_FOLDER]
+        inside = [one for one in candidates if one.name == EXERCISE_FILE or one.absolute().parent.name in folders]
         if not inside:
             raise TaskNotFoundError(
                 f"{path} does not contain {EXERCISE_FILE} or {LESSON_FOLDER}/SLUG.yaml; "
@@ -93,6 +112,41 @@ def task_files(paths: Sequence[Path]) -> list[Path]:
             )
         files += inside
     return list(dict.fromkeys(files))
+
+
+def _test(paths: Sequence[Path], folder: Path | None) -> int:
+    """Write notebooks that assert full points to *folder*, or else run them under nbval."""
+    notebooks = dict(_test_notebooks(paths))
+    with TemporaryDirectory() as temporary:
+        with OutputFolder(folder or Path(temporary), "k8scourse task test").rebuild() as staging:
+            for name, notebook in notebooks.items():
+                (staging / f"{name}.ipynb").write_text(json.dumps(notebook), "utf-8")
+        if folder:
+            return 0
+        command = [sys.executable, "-m", "pytest", "--nbval", "--nbval-current-env", "--no-header"]
+        return 1 if subprocess.call(command, cwd=temporary) else 0
+
+
+def _test_notebooks(paths: Sequence[Path]) -> Iterator[tuple[str, dict[str, Any]]]:
+    """Yield a notebook for the answer in each exercise's notebook, and one for the solutions of each chapter."""
+    from k8scourse.course.authoring.solved_notebooks import answers_notebook, solutions_notebook
+
+    answered = [path for path in paths if path.suffix == ".ipynb"]
+    for number, path in enumerate(answered, 1):
+        if not is_exercise_notebook(path.read_bytes()):
+            raise TaskNotFoundError(f"{path} is not an exercise's notebook; `k8scourse course check` runs lessons")
+        notebook = json.loads(path.read_bytes())
+        is_beside = path.with_name(EXERCISE_FILE).is_file()
+        task = load_all([path.parent])[0] if is_beside else find_task(notebook["metadata"]["k8scourse"]["exercise"])
+        yield f"answer-{number}-{path.stem}", answers_notebook(notebook, task)
+    if paths and len(answered) == len(paths):
+        return
+    files = task_files([path for path in paths if path not in answered])
+    chapters: dict[str, list[Task]] = {}
+    for task in load_all(files) if paths else map(load_task, files):
+        chapters.setdefault(task.id.partition("/")[0], []).append(task)
+    for chapter, tasks in chapters.items():
+        yield chapter, solutions_notebook(tasks)
 
 
 def _check_notebooks(paths: Sequence[Path], out: TextIO) -> int:
@@ -126,13 +180,16 @@ def validate(tasks: Sequence[Task], variants: int, out: TextIO, *, is_quick: boo
 
 
 def _validate(task: Task, variants: int, is_quick: bool) -> ValidationReport:
+    if task.type == "experiment":
+        errors, answers = play_every_setting(task)
+        return ValidationReport(task.id, 1, errors=errors, notes=answers)
     if isinstance(task, Exam):
         errors = list(private_exam_errors(task)) if isinstance(task, PrivateExam) and not is_quick else []
         chosen = [] if errors else variants_of(task, variants)
         errors += dict.fromkeys(error for variant in chosen for error in fault_errors(task, variant))
         return ValidationReport(task.id, variants, errors=errors)
     solution = load_solution(task)
-    is_own = not task.folder.resolve().is_relative_to(content_dir("exercises").resolve())
+    is_own = not is_built_in(task)
     return validate_task(task, solution, variants=variants, mutated=0 if is_quick else None, is_own=is_own)
 
 

@@ -9,7 +9,9 @@ from pathlib import Path
 
 from k8scourse.cli.report_replay import limited_replay
 from k8scourse.cli.subparsers import SubParsers, add_verb
+from k8scourse.course.content import using_course
 from k8scourse.course.learner.archive import ArchiveError, hand_in, open_assignment, pack_work, restore_work
+from k8scourse.course.learner.course_source import course_of
 from k8scourse.course.learner.lab import sync_work_folder
 from k8scourse.course.learner.problem_report.file_format import MAX_REPORT_BYTES
 from k8scourse.course.learner.progress import working_folder
@@ -64,7 +66,8 @@ def main(args: argparse.Namespace) -> int:
         sync_work_folder(folder)
         print(f"Created the working folder {folder}.")
     try:
-        args.action(args, folder)
+        with using_course(course_of(folder)):
+            args.action(args, folder)
     except (ArchiveError, AssignmentError) as error:
         return _fail(f"{args.file}: {error}" if "file" in args else str(error))
     return 0

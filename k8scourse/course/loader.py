@@ -11,7 +11,7 @@ from functools import lru_cache
 from pathlib import Path as FilePath
 from typing import Any, NamedTuple
 
-from k8scourse.course.content import content_dir
+from k8scourse.course.content import OwnCourse, content_dir, content_file, own_course, own_dir
 from k8scourse.course.exam.model import Exam
 from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam, create_private_exam, fault_violations
 from k8scourse.course.on_call import pool
@@ -42,7 +42,6 @@ _START_KEYS = ("stage", "about", "changes", "prepare", "url", "cluster", "addons
 _TOPICS_REMOVED = (
     "is no longer supported, because incidents have replaced the built-in exam; delete this exercise, and write "
     "`incidents: {count: 3, chapters: 1-6}` in its assignment. If it was handed out, grade it with release 0.3.0"
-    " (commit 3058f0b9)"
     " (commit 3058f0b9)"
 )
 
@@ -108,22 +107,52 @@ def select_exercises(names: Sequence[str] | None, known: Sequence[str]) -> list[
     return [item for item in known if item in found or not names]
 
 
-@lru_cache(maxsize=256)
 def find_task(name: str, root: FilePath | None = None) -> Task:
-    """Load the task with ID *name* without validating it. Raises TaskNotFoundError or InvalidScenarioFileError."""
+    """Load the task with ID *name*. Raises TaskNotFoundError or InvalidScenarioFileError.
+
+    It is in the folder *root*, or by default either in the teacher's course or built in. Only a file that
+    the teacher can still edit is validated.
+    """
+    own = None if root else own_dir("exercises")
+    own_ids = [*task_ids(own), *exercise_ids(own)] if own else []
+    if name in own_ids:
+        return _find_task(name, own, own_course())
+    try:
+        return _find_task(name, root)
+    except TaskNotFoundError:
+        if not own_ids or name in replaced_tasks():
+            raise
+    raise TaskNotFoundError(f'there is no task "{name}"; {suggest(name, [*own_ids, *task_ids(), *exercise_ids()])}')
+
+
+def is_built_in(task: Task) -> bool:
+    """Return whether every installation has a task."""
+    return task.policy.is_from_pool or task.folder.resolve().is_relative_to(content_dir("exercises").resolve())
+
+
+def task_path(name: str, root: FilePath) -> FilePath:
+    """Return what `load_task` needs for an ID under *root*: the file of a lesson's task, or an exercise's folder."""
+    chapter, _, slug = name.partition("/")
+    file = root / chapter / LESSON_FOLDER / f"{slug}.yaml"
+    return file if file.is_file() else root / name
+
+
+@lru_cache(maxsize=256)
+def _find_task(name: str, root: FilePath | None, own: OwnCourse | None = None) -> Task:
+    strict = own is not None and not own.is_published
     if (incident := find_incident(name, reference_shop)) is not None:
         return incident
     top = root or content_dir("exercises")
     chapter, _, slug = name.partition("/")
     if name in task_ids(root, chapter):
-        return load_task(top / chapter / LESSON_FOLDER / f"{slug}.yaml")
+        return load_task(top / chapter / LESSON_FOLDER / f"{slug}.yaml", strict=strict)
     known = exercise_ids(root)
     if name not in known:
         if name in replaced_tasks(root):
             raise TaskNotFoundError(f'an update of the course has replaced the task "{name}"; choose another one')
         known += task_ids(root)
         raise TaskNotFoundError(f'there is no task "{name}"; {suggest(name, known)}')
-    return load_task(top / name)
+    return load_task(top / name, strict=strict)
 
 
 def experiment_ids(root: FilePath | None = None) -> list[str]:
@@ -132,13 +161,19 @@ def experiment_ids(root: FilePath | None = None) -> list[str]:
     return sorted(f"{path.parents[1].name}/{path.stem}" for path in paths)
 
 
-@lru_cache(maxsize=16)
 def find_experiment(name: str) -> Task:
-    """Load the bundled experiment with ID *name*. Raises TaskNotFoundError or InvalidScenarioFileError."""
-    if name not in experiment_ids():
-        raise TaskNotFoundError(f'there is no experiment "{name}"; {suggest(name, experiment_ids())}')
+    """Load the teacher's or the built-in experiment *name*. Raises TaskNotFoundError or InvalidScenarioFileError."""
+    return _find_experiment(name, own_course())
+
+
+@lru_cache(maxsize=16)
+def _find_experiment(name: str, own: OwnCourse | None) -> Task:
+    known = [*experiment_ids(), *(experiment_ids(own_dir("exercises")) if own else ())]
+    if name not in known:
+        raise TaskNotFoundError(f'there is no experiment "{name}"; {suggest(name, known)}')
     chapter, _, slug = name.partition("/")
-    return load_task(content_dir("exercises") / chapter / EXPERIMENTS_FOLDER / f"{slug}.yaml")
+    path = content_file("exercises", f"{chapter}/{EXPERIMENTS_FOLDER}/{slug}.yaml")
+    return load_task(path, strict=own is not None and not own.is_published)
 
 
 def load_task(path: FilePath, *, strict: bool = False) -> Task:
@@ -216,7 +251,8 @@ def find_lesson_start(name: str, root: FilePath | None = None) -> LessonStart | 
     Raises InvalidScenarioFileError.
     """
     chapter, _, slug = name.partition("/")
-    path = (root or content_dir("exercises")) / chapter / STARTS_FOLDER / f"{slug}.yaml"
+    relative = f"{chapter}/{STARTS_FOLDER}/{slug}.yaml"
+    path = root / relative if root else content_file("exercises", relative)
     if not path.is_file():
         return None
     document = _read(path)[1]
@@ -249,7 +285,7 @@ def load_all(paths: Sequence[FilePath], *, with_solutions: bool = False) -> list
     for path in paths:
         try:
             task = load_task(path, strict=True)
-            if with_solutions and not isinstance(task, Exam):
+            if with_solutions and not isinstance(task, Exam) and task.type != "experiment":
                 load_solution(task)
             tasks.append(task)
         except InvalidScenarioFileError as error:

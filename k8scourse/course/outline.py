@@ -7,6 +7,8 @@ and one notebook for each lesson, in the order of their names. The notebook meta
     lesson    on a lesson: minutes, core, part, needs
 
 A notebook's title is its first heading, and its tasks are its `%task CHAPTER/SLUG` cells.
+
+A teacher's course.yaml chooses and orders the chapters. Their own need neither metadata nor an overview.
 """
 
 from __future__ import annotations
@@ -15,17 +17,20 @@ import json
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.content import FILES_FOLDER, ContentNotFoundError, content_dir
+from k8scourse.course.content import FILES_FOLDER, ContentNotFoundError, OwnCourse, content_dir, own_course
 from k8scourse.course.glossary import definitions
 from k8scourse.course.loader import find_task, replaced_tasks
 from k8scourse.course.on_call.incident import is_incident_id
+from k8scourse.course.on_call.pool import topics
+from k8scourse.course.syllabus import Syllabus, course_syllabus
 from k8scourse.errors import K8sCourseError
 
 START_PAGE = "00-start.ipynb"
+OVERVIEW_PAGE = "00-overview.ipynb"
 ESSENTIALS = "Essentials"
 """The part of the first chapter after which a learner may choose any topic."""
 
@@ -70,8 +75,13 @@ class Page:
     @property
     def name(self) -> str:
         """Its ID, as in its `%lesson` line: concepts/services. That stays the same if the files are renumbered."""
-        slug = re.sub(r"^(.*/)?\d+-|\.ipynb$", "", self.file)
+        slug = re.sub(r"^(.*/)?(\d+-)?|\.ipynb$", "", self.file)
         return f"{self.chapter}/{slug}" if self.chapter else slug
+
+    @property
+    def is_overview(self) -> bool:
+        """Whether it introduces its chapter, and is not a lesson."""
+        return self.file.endswith(f"/{OVERVIEW_PAGE}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +89,7 @@ class Chapter:
     """A chapter with its notebooks and exercises."""
 
     number: int
+    """Its place in the built-in course, whatever order a teacher chooses, or 0 for a teacher's chapter."""
     title: str
     about: str
     exercises: str
@@ -95,6 +106,11 @@ class Chapter:
         return self.pages[0].file
 
     @property
+    def lessons(self) -> list[Page]:
+        """Its pages without the overview."""
+        return [page for page in self.pages if not page.is_overview]
+
+    @property
     def task_ids(self) -> tuple[str, ...]:
         """The tasks of the lessons, followed by the exercises."""
         return (*(task for page in self.pages for task in page.tasks), *self.exercise_ids)
@@ -106,10 +122,26 @@ class Outline:
 
     start: Page | None
     chapters: tuple[Chapter, ...]
+    """What the course teaches, in order."""
+    all_chapters: tuple[Chapter, ...]
+    """Also the chapters and lessons that a teacher has left out. Links and assignments can still lead to them."""
     reference: tuple[Page, ...]
     """The notebooks that belong to no chapter, such as the glossary."""
     glossary: Mapping[str, str] = field(default_factory=dict)
     """The definition of each term, as it is written inside a sentence."""
+    title: str = ""
+    """The name of a teacher's course."""
+
+    @property
+    def pages(self) -> list[Page]:
+        """The start page, and the pages of the chapters."""
+        pages = [page for chapter in self.chapters for page in chapter.pages]
+        return [self.start, *pages] if self.start else pages
+
+    @property
+    def incident_chapters(self) -> list[int]:
+        """The numbers of the chapters that have faults for incidents. A course without any uses the first."""
+        return sorted(chapter.number for chapter in self.chapters if chapter.number in topics()) or [1]
 
     @property
     def essentials(self) -> list[Page]:
@@ -129,23 +161,37 @@ class Outline:
 
     def lesson_before(self, exercise: str) -> Page | None:
         """Return the lesson after which an exercise can be solved: the first that offers it, if any does."""
-        lessons = (page for chapter in self.chapters for page in chapter.pages[1:])
+        lessons = (page for chapter in self.all_chapters for page in chapter.lessons)
         return next((page for page in lessons if exercise in (*page.exercises, *page.tasks)), None)
 
 
-@cache
 def course_outline() -> Outline:
-    """Return the outline of the built-in course. Raises ContentNotFoundError."""
+    """Return the outline of the course that is in use. Raises ContentNotFoundError, and what `read_outline` raises."""
+    syllabus = course_syllabus()
+    if syllabus is None:
+        return _built_in_outline()
+    return _own_outline(own_course()) if syllabus.chapters else replace(_built_in_outline(), title=syllabus.title)
+
+
+@cache
+def _built_in_outline() -> Outline:
     return read_outline(content_dir("notebooks"), content_dir("exercises"))
+
+
+@lru_cache(maxsize=2)
+def _own_outline(_use: OwnCourse | None) -> Outline:
+    return read_outline(content_dir("notebooks"), content_dir("exercises"), course_syllabus())
 
 
 def lesson_notes(names: Sequence[str]) -> list[str]:
     """Return a sentence that refers to each of the named lessons. Without the notebooks, there are none."""
     try:
-        chapters = course_outline().chapters if names else ()
+        chapters = course_outline().all_chapters if names else ()
     except ContentNotFoundError:
         return []
     pages = [(chapter, page) for chapter in chapters for page in chapter.pages if page.name in names]
+    if own_course():  # Its chapters have other numbers.
+        return [f'See the lesson "{page.title}" in the chapter "{chapter.title}".' for chapter, page in pages]
     return [f'See the lesson "{page.title}" in chapter {chapter.number}.' for chapter, page in pages]
 
 
@@ -155,30 +201,38 @@ def course_notebooks(notebooks: Path) -> list[Path]:
     return sorted([*notebooks.glob("*.ipynb"), *nested])
 
 
-def read_outline(notebooks: Path, exercises: Path) -> Outline:
+def read_outline(notebooks: Path, exercises: Path, syllabus: Syllabus | None = None) -> Outline:
     """Read the outline of a course.
 
     Args:
         notebooks: The folder with the start page and the chapters.
         exercises: The folder with one subfolder of exercises for each chapter.
+        syllabus: A teacher's choice from these chapters and from their own.
 
     Returns:
-        The outline, with the chapters sorted by number.
+        The outline, with the chapters in the order of the syllabus, or else of their numbers.
 
     Raises:
         OutlineError: If a notebook or its `k8scourse` metadata is invalid.
+        InvalidScenarioFileError: If the syllabus names a chapter or a lesson that does not exist.
     """
     groups: dict[str, list[tuple[Page, Mapping[str, Any]]]] = {}
-    for path in course_notebooks(notebooks):
-        file = path.relative_to(notebooks).as_posix()
-        groups.setdefault(file.partition("/")[0], []).append(_read_page(path, file))
+    for file, path in notebook_files(notebooks, syllabus).items():
+        page, metadata = _read_page(path, file)
+        if syllabus:  # An exercise that needs an assignment counts there, and not in the lesson that opens it.
+            page = replace(page, tasks=_without(page.tasks, syllabus.unpublished))
+        groups.setdefault(file.partition("/")[0], []).append((page, metadata))
     start = None
     chapters: list[Chapter] = []
     reference: list[Page] = []
     for name, group in groups.items():
         pages = tuple(page for page, _ in group)
         metadata = group[0][1]
-        if "chapter" in metadata:
+        if syllabus and (notebooks / name / OVERVIEW_PAGE).is_file():  # The teacher may have replaced this page.
+            metadata = _read_page(notebooks / name / OVERVIEW_PAGE, name)[1]
+        if not (notebooks / name).exists():
+            chapters.append(_own_chapter(name, pages))
+        elif "chapter" in metadata:
             chapters.append(_chapter(metadata["chapter"], pages, exercises))
         elif name == START_PAGE:
             start = pages[0]
@@ -187,15 +241,89 @@ def read_outline(notebooks: Path, exercises: Path) -> Outline:
     chapters.sort(key=lambda chapter: chapter.number)
     glossary = notebooks / "glossary.ipynb"
     entries = _text(json.loads(glossary.read_text(encoding="utf-8")), "markdown") if glossary.is_file() else ""
-    return Outline(start, tuple(chapters), tuple(reference), definitions(entries))
+    listed = _listed_chapters(chapters, syllabus) if syllabus and syllabus.chapters else chapters
+    title = syllabus.title if syllabus else ""
+    return Outline(start, tuple(listed), tuple(chapters), tuple(reference), definitions(entries), title)
+
+
+def notebook_files(notebooks: Path, syllabus: Syllabus | None) -> dict[str, Path]:
+    """Return the notebooks in reading order, by relative path. A teacher's replaces a built-in one of the same path.
+
+    A teacher's folder that is neither listed nor that of a built-in chapter is a draft, and is not read.
+    """
+    files = {path.relative_to(notebooks).as_posix(): path for path in course_notebooks(notebooks)}
+    if syllabus and syllabus.chapters:
+        names = [chapter.name for chapter in syllabus.chapters]
+        for path in course_notebooks(syllabus.folder / "notebooks"):
+            file = path.relative_to(syllabus.folder / "notebooks").as_posix()
+            top = file.partition("/")[0]
+            if (_chapter_name(top) in names or (notebooks / top).exists()) and not path.name.startswith("."):
+                files[file] = path
+    return {file: files[file] for file in sorted(files, key=_reading_order)}
+
+
+def _reading_order(file: str) -> list[str]:
+    """Sort lab-2 before lab-10."""
+    return re.sub(r"\d+", lambda number: number[0].zfill(9), file).split("/")
+
+
+def _chapter_name(folder: str) -> str:
+    return re.sub(r"^\d+-", "", folder)
+
+
+def _own_chapter(folder: str, pages: tuple[Page, ...]) -> Chapter:
+    name = _chapter_name(folder)
+    title = pages[0].title if pages[0].is_overview else name.replace("-", " ").capitalize()
+    minutes = sum(page.minutes for page in pages)
+    return Chapter(0, title, "", name, minutes, tuple(replace(page, chapter=name) for page in pages), ())
+
+
+def _listed_chapters(chapters: Sequence[Chapter], syllabus: Syllabus) -> list[Chapter]:
+    listed: dict[str, Chapter] = {}
+    for index, entry in enumerate(syllabus.chapters):
+        key = ("chapters", index)
+        named = [chapter for chapter in chapters if chapter.exercises == entry.name]
+        if not named:
+            own = [_chapter_name(path.parent.name) for path in syllabus.folder.glob("notebooks/[!.]*/*.ipynb")]
+            known = ", ".join(dict.fromkeys([*(chapter.exercises for chapter in chapters), *sorted(own)]))
+            remedy = f"choose from {known}, or create it with `k8scourse course add {entry.name}`"
+            raise syllabus.error(key, f'there is no chapter "{entry.name}"; {remedy}')
+        if len(named) > 1:
+            folders = " and ".join(f"notebooks/{chapter.file.partition('/')[0]}" for chapter in named)
+            raise syllabus.error(key, f'"{entry.name}" is the name of both {folders}; rename your folder')
+        if entry.name in listed:
+            raise syllabus.error(key, f'"{entry.name}" is listed twice; remove one entry')
+        chapter = _with_lessons(named[0], syllabus, index) if entry.lessons else named[0]
+        title = entry.title or chapter.title
+        listed[entry.name] = replace(chapter, title=title, about=entry.about or chapter.about)
+    return list(listed.values())
+
+
+def _without(names: Sequence[str], excluded: Sequence[str]) -> tuple[str, ...]:
+    return tuple(name for name in names if name not in excluded)
+
+
+def _with_lessons(chapter: Chapter, syllabus: Syllabus, index: int) -> Chapter:
+    """Return a chapter with its overview and only the lessons of an entry, all of which are then on the core path."""
+    lessons = {page.name.partition("/")[2]: page for page in chapter.lessons}
+    pages = [page for page in chapter.pages if page.is_overview]
+    for position, slug in enumerate(syllabus.chapters[index].lessons):
+        if slug not in lessons:
+            text = f'{chapter.exercises} has no lesson "{slug}"; choose from {", ".join(lessons)}'
+            raise syllabus.error(("chapters", index, "lessons", position), text)
+        pages.append(lessons[slug])
+    offered = {name for page in pages if not page.is_overview for name in page.exercises}
+    return replace(
+        chapter,
+        pages=tuple(replace(page, core=True) for page in pages),
+        minutes=sum(page.minutes for page in pages),
+        exercise_ids=tuple(name for name in chapter.exercise_ids if name in offered),
+    )
 
 
 def _read_page(path: Path, file: str) -> tuple[Page, Mapping[str, Any]]:
     """Return the page for a notebook, and its `k8scourse` metadata."""
-    try:
-        notebook = json.loads(path.read_text(encoding="utf-8"))
-    except ValueError as error:
-        raise OutlineError(f"{file} is not a notebook: {error}") from None
+    notebook = _read_notebook(path)
     metadata = notebook.get("metadata", {}).get("k8scourse", {})
     lesson = metadata.get("lesson", {})
     if unknown := sorted(lesson.keys() - {"minutes", "core", "part", "needs"}):
@@ -214,6 +342,18 @@ def _read_page(path: Path, file: str) -> tuple[Page, Mapping[str, Any]]:
     if experiment := _EXPERIMENT.search(_text(notebook, "code")):
         lesson["experiment"] = experiment[1]
     return Page(file, heading[1].strip() if heading else path.stem, tasks, exercises=exercises, **lesson), metadata
+
+
+def _read_notebook(path: Path) -> dict[str, Any]:
+    remedy = "restore an earlier version, or create it again in JupyterLab"
+    try:
+        notebook = json.loads(path.read_bytes())
+        _text(notebook, "code")
+    except json.JSONDecodeError as error:
+        raise OutlineError(f"{path}:{error.lineno}: is not a notebook ({error.msg}); {remedy}") from None
+    except (ValueError, LookupError, TypeError, AttributeError):
+        raise OutlineError(f"{path}:1: is not a notebook; {remedy}") from None
+    return notebook
 
 
 def _text(notebook: Mapping[str, Any], cell_type: str) -> str:
@@ -244,7 +384,7 @@ def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, A
 
     Args:
         outline: The outline.
-        exercises: The folder in which its tasks are defined. Defaults to that of the built-in course.
+        exercises: The folder in which its tasks are defined. Defaults to those of the course that is in use.
 
     Raises:
         TaskNotFoundError: If a task or an exercise does not exist.
@@ -253,6 +393,7 @@ def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, A
     def page_data(page: Page) -> dict[str, Any]:
         tasks = [{"id": task, "title": find_task(task, exercises).title} for task in page.tasks]
         facts = {"minutes": page.minutes, "core": page.core, "part": page.part, "experiment": page.experiment}
+        facts["is_overview"] = page.is_overview
         facts["ends_essentials"] = outline.ends_essentials(page)
         return {"path": f"notebooks/{page.file}", "title": page.title, **facts, "tasks": tasks}
 
@@ -274,9 +415,17 @@ def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, A
         }
         for chapter in outline.chapters
     ]
+    files = {page.file for page in outline.pages}
+    exercise_ids = [name for chapter in outline.chapters for name in chapter.exercise_ids]
+    hidden = []
+    for chapter in outline.all_chapters:
+        hidden += [{**page_data(page), "chapter": chapter.number} for page in chapter.pages if page.file not in files]
+        hidden += [{**exercise_data(name), "tasks": []} for name in _without(chapter.exercise_ids, exercise_ids)]
     return {
         "start": page_data(outline.start) if outline.start else None,
         "chapters": chapters,
+        "title": outline.title,
+        "hidden": hidden,
         "reference": [page_data(page) for page in outline.reference],
         "glossary": dict(outline.glossary),
         "replaced": replaced_tasks(exercises),

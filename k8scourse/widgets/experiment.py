@@ -26,7 +26,7 @@ class ExperimentWidget(CourseWidget):
     def __init__(self, experiment: Experiment) -> None:
         self.experiment = experiment
         raw = experiment.task.raw
-        self._panel_names = [goal.get("panel", raw["panels"][0]) for goal in raw["goals"]]
+        self._panel_names = [goal.get("panel", raw.get("panels", ["Cluster"])[0]) for goal in raw["goals"]]
         self._pictures = {name: self._picture(name) for name in dict.fromkeys(self._panel_names)}
         self._controls = ControlWidgets(experiment.controls, experiment.text)
         start: PlainText = {"text": experiment.text}

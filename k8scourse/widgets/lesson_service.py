@@ -12,7 +12,7 @@ from k8scourse.api import Cluster
 from k8scourse.course.learner.cell_history import Cell, CellHistory
 from k8scourse.course.learner.cluster_magics import ClusterMagics
 from k8scourse.course.learner.lesson_folder import LessonFolder
-from k8scourse.course.learner.magics import CourseMagics
+from k8scourse.course.learner.magics import CourseMagics, NotAssignedError
 from k8scourse.course.learner.ordered_requests import OrderedRequests
 from k8scourse.course.learner.task_card import TaskCard
 from k8scourse.messages.common import Empty, ErrorStatus
@@ -208,7 +208,10 @@ class LessonService:
     def _card(self, request: CardRequest) -> Displayed:
         """Render the card of a `task`, or else the review."""
         if target := request.get("task"):
-            card = TaskCard(target, *self._course.task(self._course.select(target)), has_text=True)
+            try:
+                card = TaskCard(target, *self._course.task(self._course.select(target)), has_text=True)
+            except NotAssignedError as error:
+                return {"data": error.card()}
         else:
             card = self._ipython.run_line_magic("review", "")
         return {"data": self._ipython.display_formatter.format(card)[0]}

@@ -12,7 +12,7 @@ import comm
 from IPython.core.magic import Magics, line_magic, magics_class, no_var_expand
 from IPython.display import display
 
-from k8scourse.course.learner.magics import CourseMagics, register_course_magics
+from k8scourse.course.learner.magics import CourseMagics, NotAssignedError, register_course_magics
 from k8scourse.course.learner.task_card import TaskCard
 from k8scourse.widgets.lesson_service import COMM_TARGET, LessonService
 
@@ -34,7 +34,10 @@ class WorkbenchMagics(Magics):
     @line_magic
     def task(self, line: str) -> None:
         """%task chapter/slug [VARIANT]: show a lesson's task, or a practice exam such as on-call/exam-1."""
-        self._show(self._course.select(line), has_text=True, target=" ".join(line.split()))
+        try:
+            self._show(self._course.select(line), has_text=True, target=" ".join(line.split()))
+        except NotAssignedError as error:
+            display(error.card(), raw=True)
 
     @line_magic
     def exercise(self, line: str) -> None:

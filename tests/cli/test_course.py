@@ -13,9 +13,10 @@ import pytest
 from k8scourse.cli import grade
 from k8scourse.cli.autograder import grade_submission
 from k8scourse.cli.main import main
+from k8scourse.course import loader
 from k8scourse.course.authoring.notebook_runner import read_notebook, run_notebook
 from k8scourse.course.exam.model import Exam
-from k8scourse.course.loader import find_task, load_solution
+from k8scourse.course.loader import load_solution
 from k8scourse.course.tasks.handout import variant_id
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.handouts import hand_out
@@ -236,7 +237,7 @@ def test_the_autograder_runs_hidden_goals_and_hides_their_results(course, monkey
     fill_in(handed_out("ada", home / "submission") / f"{OWN}.ipynb", solution("ada"))
     (home / "submission_metadata.json").write_text(json.dumps({"users": [{"email": "ada@example.org"}]}))
     monkeypatch.setattr("k8scourse.course.loader.content_dir", lambda name: home / "source" / "lib" / name)
-    find_task.cache_clear()  # Another test may have loaded this ID from its own autograder.
+    loader._find_task.cache_clear()  # Another test may have loaded this ID from its own autograder.
     results = grade_submission(home)
     assert results["score"] == 10
     assert {test["visibility"] for test in results["tests"]} == {"after_published"}
@@ -291,7 +292,7 @@ def test_the_autograder_uses_the_penalty_of_the_course(course, monkeypatch) -> N
     break_a_rule(home / "submission")
     (home / "submission_metadata.json").write_text(json.dumps({"users": [{"email": "ada@example.org"}]}))
     monkeypatch.setattr("k8scourse.course.loader.content_dir", lambda name: home / "source" / "lib" / name)
-    find_task.cache_clear()  # Another test may have loaded this ID from its own autograder.
+    loader._find_task.cache_clear()  # Another test may have loaded this ID from its own autograder.
     assert grade_submission(home)["score"] == 7
 
 

@@ -1,7 +1,7 @@
 """Validates every task in one variant, and every exercise with two variants and some mutants.
 
 CI takes a sample and the changed tasks. `make nightly` takes all, and also uses five variants and all mutants.
-`make test` runs each solution; see tools/lessons/exercise_notebooks.py.
+`make test` runs each solution with `k8scourse task test`.
 """
 
 from __future__ import annotations

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from jupyterlite_pyodide_kernel.constants import PYODIDE_PYTHON_VERSION, PYODIDE_VERSION
 
-from tools.build import site_packages
+from k8scourse.publishing import site_packages
 
 LITE = Path(__file__).resolve().parents[2] / "lite"
 MANIFEST = json.loads((LITE / "package.json").read_text(encoding="utf-8"))

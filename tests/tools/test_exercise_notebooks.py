@@ -9,7 +9,7 @@ import nbformat
 
 from k8scourse.course.authoring.notebook_runner import run_notebook
 from k8scourse.host.output import MANIFEST
-from tools.lessons.exercise_notebooks import main, solutions_notebook
+from tools.lessons.exercise_notebooks import main
 
 NAME = "garbage-collection/rename-a-deployment"
 
@@ -26,10 +26,3 @@ def test_both_notebooks_hold_the_verdicts_that_a_run_returns(tmp_path: Path) -> 
         result = run_notebook(notebook).results[NAME]
         assert last["outputs"][0]["data"] == {"text/plain": str(result), "text/html": result._repr_html_()}
         assert result.complete == complete
-
-
-def test_the_notebook_of_solved_tasks_fails_for_an_answer_that_misses_a_goal() -> None:
-    notebook = solutions_notebook(["concepts/pod-that-returns"])
-    assert run_notebook(notebook).passed
-    notebook["cells"][1]["source"] = notebook["cells"][1]["source"].replace("delete deployment", "get deployment")
-    assert "AssertionError" in run_notebook(notebook).errors[0]

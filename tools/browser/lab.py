@@ -152,6 +152,14 @@ def running_checkout(folder: Path, python: Path) -> Iterator[Lab]:
         yield lab
 
 
+@contextmanager
+def running_preview(course: Path) -> Iterator[Lab]:
+    """Run `k8scourse course preview` in a teacher's course folder."""
+    command = [sys.executable, "-m", "k8scourse", "course", "preview"]
+    with _serving(course, command, _environment(course), cwd=course) as lab:
+        yield lab
+
+
 def _binder_command(binder: str) -> list[str]:
     start_page = "--LabApp.default_url=/lab/tree/notebooks/00-start.ipynb"
     return [f"{binder}/environment/bin/jupyter-lab", "--allow-root", start_page]

@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # Builds in FOLDER what Binder builds from the last commit: repo2docker's locked environment, then the files in binder/.
 #
-#     tools/checks/replay_binder.sh FOLDER
+#     tools/checks/replay_binder.sh FOLDER [REPOSITORY]
 #
 # It needs Linux on x86-64, Git and micromamba, but no Docker engine. The result is FOLDER/environment and FOLDER/home.
 # As on Binder, a commit is built once, and each use starts with the home folder as the build left it.
 set -euo pipefail
 repo2docker=jupyter-repo2docker==2026.4.0
-repository=$(cd "$(dirname "$0")/../.." && pwd)
+script=$(realpath "$0")
+repository=$(cd "${2:-$(dirname "$0")/../..}" && pwd)
 commit=$(git -C "$repository" rev-parse HEAD)
 command -v micromamba >/dev/null || { echo "k8scourse: install micromamba to replay Binder's build" >&2; exit 1; }
 
@@ -41,7 +42,7 @@ in_image() (
 
 # Like a layer of Binder's image, the dependencies are kept until the files that define them change.
 install_dependencies() {
-	layer=layer-$(cat "$repository/tools/checks/replay_binder.sh" home/binder/{runtime,requirements}.txt | git hash-object --stdin)
+	layer=layer-$(cat "$script" home/binder/{runtime,requirements}.txt | git hash-object --stdin)
 	if [ -d "$layer" ]; then
 		cp -al "$layer" environment
 		return

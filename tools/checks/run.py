@@ -148,7 +148,7 @@ def _js_tests(folder: Path) -> Check:
 
 def _preparation(folder: Path) -> list[Check]:
     """Return the checks that provide the browser's packages and the notebooks of solutions."""
-    write_solutions = (_PYTHON, "-m", "tools.lessons.exercise_notebooks", str(folder / "solutions"), "--solutions")
+    write_solutions = (_PYTHON, "-m", "k8scourse", "task", "test", "--write", str(folder / "solutions"))
     return [_lint(), Check("solution-notebooks", write_solutions)]
 
 

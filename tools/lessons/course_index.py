@@ -7,24 +7,20 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 from k8scourse.analysis.reasons.words import enumeration
-from k8scourse.course.loader import TaskNotFoundError, find_experiment, find_lesson_start, find_task
+from k8scourse.course.loader import TaskNotFoundError, find_lesson_start, find_task
 from k8scourse.course.outline import START_PAGE, Chapter, Outline, Page, read_outline
+from k8scourse.publishing import pages
 from tools.lessons.execute_notebooks import LessonError, read_notebook, serialize_notebook
 from tools.lessons.lesson_time import estimated_minutes
 
-PROJECT_PART = "Project"
 TEACHING_NOTES = "docs/teaching-notes.md"
 EXERCISE_LIST = "exercises/README.md"
 
-_NAVIGATION = re.compile(r"^---\n\nPrevious: .*", re.M)
-_LESSON_TABLE = r"## .*\n\n\| Lesson \| Minutes \|.*(?:\n\|.*)*"
-_LESSON_TABLES = re.compile(rf"^{_LESSON_TABLE}(?:\n\n{_LESSON_TABLE})*", re.M)
 _CHAPTER_TABLE = re.compile(r"^\| Chapter \| Topics \|.*(?:\n\|.*)*", re.M)
 _EXERCISE_TABLE = re.compile(r"^\| Chapter \| Exercise \|.*(?:\n\|.*)*", re.M)
 _TOPICS = re.compile(r'<table class="k8s-topics">.*?</table>', re.S)
@@ -53,11 +49,11 @@ def _with_estimates(root: Path, outline: Outline) -> Outline:
     """Return the outline with the minutes that follow from the lessons' present content."""
     chapters = []
     for chapter in outline.chapters:
-        pages = [chapter.pages[0]]
+        estimated = [chapter.pages[0]]
         for page in chapter.pages[1:]:
             cells = read_notebook(root / "notebooks" / page.file)["cells"]
-            pages.append(replace(page, minutes=estimated_minutes(cells, root / "exercises")))
-        chapters.append(replace(chapter, pages=tuple(pages), minutes=sum(page.minutes for page in pages)))
+            estimated.append(replace(page, minutes=estimated_minutes(cells, root / "exercises")))
+        chapters.append(replace(chapter, pages=tuple(estimated), minutes=sum(page.minutes for page in estimated)))
     return replace(outline, chapters=tuple(chapters))
 
 
@@ -66,7 +62,7 @@ def _teaching_notes(root: Path, outline: Outline) -> str:
     for chapter in outline.chapters:
         lessons = chapter.pages[1:]
         numbers = [f"**{_number(page)}**" if page.core else _number(page) for page in lessons]
-        table = _table(("Lesson", *numbers), [("Minutes", *(page.minutes for page in lessons))])
+        table = pages.markdown_table(("Lesson", *numbers), [("Minutes", *(page.minutes for page in lessons))])
         text = re.sub(rf"(?m)^(## {chapter.number}\. .*\n\n)(?:(?:\|.*\n)+\n)?", rf"\1{table}\n\n", text)
     return text
 
@@ -87,12 +83,12 @@ def _exercise_list(root: Path, outline: Outline) -> str:
                 after = f"{_number(lesson)}. [{lesson.title}](../notebooks/{lesson.file})"
                 after += "" if lesson.core else " (optional)"
             rows.append((f"{chapter.number}. {chapter.title}", link, after, exercise.minutes))
-    table = _table(("Chapter", "Exercise", "After lesson", "Minutes"), rows)
+    table = pages.markdown_table(("Chapter", "Exercise", "After lesson", "Minutes"), rows)
     return _EXERCISE_TABLE.sub(lambda _: table, (root / EXERCISE_LIST).read_text(encoding="utf-8"))
 
 
 def _readme(root: Path, outline: Outline) -> str:
-    table = _topics(outline.chapters, "notebooks/", columns=3)
+    table = pages.topics_table(outline.chapters, "notebooks/", columns=3)
     text = _TOPICS.sub(lambda _: table, (root / "README.md").read_text(encoding="utf-8"))
     hours = round(sum(chapter.minutes for chapter in outline.chapters) / 60)
     return _ALL_HOURS.sub(f"all lessons about {hours} hours", _CORE_HOURS.sub(_core_hours(outline), text))
@@ -108,47 +104,31 @@ def _start_page(root: Path, outline: Outline) -> str:
     for chapter in outline.chapters:
         core_minutes = sum(page.minutes for page in chapter.pages if page.core)
         rows.append(
-            (f"{chapter.number}. [{chapter.title}]({chapter.file})", _about(chapter), core_minutes, chapter.minutes)
+            (
+                f"{chapter.number}. [{chapter.title}]({chapter.file})",
+                pages.about(chapter),
+                core_minutes,
+                chapter.minutes,
+            )
         )
-    table = _table(("Chapter", "Topics", "Core minutes", "All minutes"), rows)
+    table = pages.markdown_table(("Chapter", "Topics", "Core minutes", "All minutes"), rows)
     notebook = read_notebook(root / "notebooks" / START_PAGE)
-    if not _replace(notebook, _CHAPTER_TABLE, table):
+    if not pages.replace_text(notebook, _CHAPTER_TABLE, table):
         raise LessonError(f"notebooks/{START_PAGE} has no table of chapters. Add the line `| Chapter | Topics |`.")
     topics = [chapter for chapter in outline.chapters if chapter.pages[0].experiment]
-    _replace(notebook, _TOPICS, _topics(topics, "", columns=2))
+    pages.replace_text(notebook, _TOPICS, pages.topics_table(topics, "", columns=2))
     minutes = sum(page.minutes for page in outline.essentials)
-    _replace(notebook, _ESSENTIAL_MINUTES, f"**essentials** take about {minutes} minutes")
-    _replace(notebook, _CORE_HOURS, _core_hours(outline))
+    pages.replace_text(notebook, _ESSENTIAL_MINUTES, f"**essentials** take about {minutes} minutes")
+    pages.replace_text(notebook, _CORE_HOURS, _core_hours(outline))
     return serialize_notebook(notebook, START_PAGE)
-
-
-def _about(chapter: Chapter) -> str:
-    return chapter.about[:1].upper() + chapter.about[1:]
-
-
-def _topics(chapters: Sequence[Chapter], folder: str, columns: int) -> str:
-    """Return a table of links to the chapters in *folder*, with the picture and the question of each experiment."""
-    cells = []
-    for chapter in chapters:
-        picture = ""
-        text = _about(chapter)
-        if name := chapter.pages[0].experiment:
-            source = f"{folder}figures/topics/{chapter.exercises}.png"
-            picture = f'<img src="{source}" alt="Experiment" width="240" loading="lazy"><br>'
-            text = find_experiment(name).title
-        width = f' width="{100 // columns}%"' if len(cells) < columns else ""  # Otherwise the longest text decides.
-        cells.append(f'<td{width}><a href="{folder}{chapter.file}">{picture}<b>{chapter.title}</b><br>{text}</a></td>')
-    starts = range(0, len(cells), columns)
-    rows = [f'<tr valign="top">{"".join(cells[first : first + columns])}</tr>' for first in starts]
-    return "\n".join(['<table class="k8s-topics">', *rows, "</table>"])
 
 
 def _prerequisites(outline: Outline, chapter: Chapter) -> str:
     overview = chapter.pages[0]
-    essentials = _link(overview, replace(outline.chapters[0].pages[1], title="essentials"))
+    essentials = pages.link(overview, replace(outline.chapters[0].pages[1], title="essentials"))
     text = "**What you need:** if you know Pods, Deployments and Services, start here."
     text += f" Otherwise, begin with the {essentials}."
-    if links := [_link(overview, page) for page in outline.lessons_needed(chapter)]:
+    if links := [pages.link(overview, page) for page in outline.lessons_needed(chapter)]:
         text += f" Beyond those, this chapter uses {enumeration(links)}."
     return text
 
@@ -156,15 +136,15 @@ def _prerequisites(outline: Outline, chapter: Chapter) -> str:
 def _chapter_page(root: Path, outline: Outline, chapter: Chapter, page: Page) -> str:
     notebook = read_notebook(root / "notebooks" / page.file)
     if page.file == chapter.file and len(chapter.pages) > 1:
-        _replace(notebook, _PREREQUISITES, _prerequisites(outline, chapter))
-        tables = _lesson_tables(chapter)
-        if not _replace(notebook, _LESSON_TABLES, tables):
+        pages.replace_text(notebook, _PREREQUISITES, _prerequisites(outline, chapter))
+        tables = pages.lesson_tables(chapter)
+        if not pages.replace_text(notebook, pages.LESSON_TABLES, tables):
             _append(notebook, "lessons", tables)
     if page.file != chapter.file:
         notebook["metadata"].setdefault("k8scourse", {}).setdefault("lesson", {})["minutes"] = page.minutes
     _update_exercise_links(notebook, page, root / "exercises")
     _put_stage_note(notebook, root / "exercises")
-    _put_navigation_last(notebook, _navigation(outline, chapter, page))
+    _put_navigation_last(notebook, pages.navigation(outline, chapter, page))
     return serialize_notebook(notebook, page.file)
 
 
@@ -186,42 +166,12 @@ def _put_stage_note(notebook: Any, exercises: Path) -> None:
             return
 
 
-def _lesson_tables(chapter: Chapter) -> str:
-    overview, *lessons = chapter.pages
-    parts: dict[str, list[Sequence[object]]] = {}
-    heading = "Lessons"
-    for lesson in lessons:
-        path = "Core" if lesson.core else "Optional"
-        if lesson.part == PROJECT_PART:
-            path = f"{path} project"  # A single milestone needs no table of its own.
-        elif lesson.part:
-            heading = lesson.part
-        parts.setdefault(heading, []).append((_link(overview, lesson), lesson.minutes, path))
-    tables = [f"## {part}\n\n{_table(('Lesson', 'Minutes', 'Path'), rows)}" for part, rows in parts.items()]
-    return "\n\n".join(tables)
-
-
-def _navigation(outline: Outline, chapter: Chapter, page: Page) -> str:
-    pages: list[Page] = []
-    for other in outline.chapters:
-        pages += other.pages
-    position = pages.index(page)
-    # Learners choose the order of the chapters, so an overview leads back to their list.
-    previous = Page(START_PAGE, "Start page", ()) if page.file == chapter.file else pages[position - 1]
-    text = f"---\n\nPrevious: {_link(page, previous)}"
-    if position + 1 < len(pages):
-        text += f" · **Next: {_link(page, pages[position + 1])}**"
-    if outline.ends_essentials(page):
-        text += f" · These were the essentials, so you can also [choose a topic](../{START_PAGE}#Choose-a-topic)."
-    return text
-
-
 def _put_navigation_last(notebook: Any, navigation: str) -> None:
     """Write the navigation, and move it below any cells that were added after it."""
     cell_id = "navigation"
-    for cell in _markdown_cells(notebook):
-        if _NAVIGATION.search(cell["source"]):
-            cell["source"] = _NAVIGATION.sub("", cell["source"]).strip()
+    for cell in pages.markdown_cells(notebook):
+        if pages.NAVIGATION.search(cell["source"]):
+            cell["source"] = pages.NAVIGATION.sub("", cell["source"]).strip()
             if not cell["source"]:
                 cell_id = cell["id"]
                 notebook["cells"].remove(cell)
@@ -237,32 +187,9 @@ def _update_exercise_links(notebook: Any, page: Page, exercises: Path) -> None:
             raise LessonError(f"notebooks/{page.file} links to {name}, which does not exist. Fix the link.") from None
         return f"- [{exercise.title}]({target}) ({exercise.minutes} minutes)"
 
-    for cell in _markdown_cells(notebook):
+    for cell in pages.markdown_cells(notebook):
         cell["source"] = _EXERCISE_LINK.sub(list_item, cell["source"])
-
-
-def _markdown_cells(notebook: Any) -> list[Any]:
-    return [cell for cell in notebook["cells"] if cell["cell_type"] == "markdown"]
-
-
-def _replace(notebook: Any, pattern: re.Pattern[str], text: str) -> bool:
-    """Replace the first match of *pattern*, and return whether there was one."""
-    for cell in _markdown_cells(notebook):
-        if match := pattern.search(cell["source"]):
-            cell["source"] = cell["source"].replace(match[0], text, 1)
-            return True
-    return False
 
 
 def _append(notebook: Any, cell_id: str, text: str) -> None:
     notebook["cells"].append({"cell_type": "markdown", "id": cell_id, "metadata": {}, "source": text})
-
-
-def _link(source: Page, target: Page) -> str:
-    return f"[{target.title}]({posixpath.relpath(target.file, posixpath.dirname(source.file) or '.')})"
-
-
-def _table(headings: Sequence[str], rows: Sequence[Sequence[object]]) -> str:
-    lines = [f"| {' | '.join(map(str, row))} |" for row in (headings, *rows)]
-    lines.insert(1, "|---" * len(headings) + "|")
-    return "\n".join(lines)

@@ -1,7 +1,6 @@
 """Write starter and solved notebooks for each exercise, with expected outputs for nbval.
 
     python -m tools.lessons.exercise_notebooks FOLDER [EXERCISE...]            chapter/slug; without names: all
-    python -m tools.lessons.exercise_notebooks FOLDER --solutions [NAME...]    only the solutions of tasks and exercises
     python -m pytest --nbval --nbval-current-env FOLDER
 
 The notebooks are generated from the exercise definitions and are not committed.
@@ -11,17 +10,14 @@ from __future__ import annotations
 
 import argparse
 import json
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import groupby
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from nbformat.v4 import new_code_cell, new_notebook
-
 from k8scourse.course.authoring.notebook_runner import with_answers
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
-from k8scourse.course.tasks.answer_cells import answer_source, as_answers, starting_answers
+from k8scourse.course.loader import exercise_ids, find_task, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers, starting_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.host.output import OutputConflictError, OutputFolder
@@ -61,34 +57,12 @@ def with_expected_outputs(exercise: Task, notebook: Mapping[str, Any]) -> dict[s
     return {**notebook, "cells": cells}
 
 
-_ASSERTION = """\
-result = get_ipython().last_execution_result.result
-assert result.complete and not result.notes, result"""
-"""It avoids `_`, which IPython stops updating once anything else in the process has set `builtins._`."""
-
-
-def solutions_notebook(names: Iterable[str]) -> dict[str, Any]:
-    """Return a notebook that submits the solution of each task or exercise, and fails unless it earns full points."""
-    sources = ["%reload_ext k8scourse"]
-    for task in map(find_task, names):
-        solution = as_answers(task, load_solution(task).solution, task.variant(SELF_STUDY))
-        # An assertion, because computing the expected output would check each solution a second time.
-        sources += [*(answer_source(task, part, text) for part, text in solution.items()), _ASSERTION]
-    return new_notebook(cells=[new_code_cell(text, metadata={"tags": ["nbval-ignore-output"]}) for text in sources])
-
-
 def main(words: Sequence[str] | None = None) -> None:
     parser = argparse.ArgumentParser(description="Write exercise notebooks with their expected outputs.")
     parser.add_argument("folder", type=Path)
     parser.add_argument("exercises", nargs="*", metavar="EXERCISE", help="chapter/slug (all)")
-    parser.add_argument("--solutions", action="store_true", help="write one notebook of solutions for each chapter")
     arguments = parser.parse_args(words)
-    if arguments.solutions:
-        names = sorted(arguments.exercises or [*task_ids(), *exercise_ids()])
-        chapters = groupby(names, key=lambda name: name.partition("/")[0])
-        files = ((f"{chapter}.ipynb", solutions_notebook(group)) for chapter, group in chapters)
-    else:
-        files = (file for name in arguments.exercises or exercise_ids() for file in notebooks(find_task(name)))
+    files = (file for name in arguments.exercises or exercise_ids() for file in notebooks(find_task(name)))
     try:
         with OutputFolder(arguments.folder, "exercise_notebooks.py").rebuild() as staging:
             for file, notebook in files:

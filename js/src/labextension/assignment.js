@@ -51,10 +51,12 @@ export class Assignment {
   #located(item) {
     const key = `${item.id} ${item.variant}`.trim();
     const { steps, outline } = this.#course;
+    const { chapters = [], hidden = [] } = outline ?? {};
+    const listed = chapters.find(({ number, topic }) => String(number || topic) === item.id)?.pages[0];
     /** @type {Record<string, string | undefined>} */
     const paths = {
-      chapter: outline?.chapters.find(({ number }) => String(number) === item.id)?.pages[0].path,
-      task: steps.find(({ tasks }) => tasks.some(({ id }) => id === item.id))?.path,
+      chapter: (listed ?? hidden.find(({ chapter }) => String(chapter) === item.id))?.path,
+      task: [...steps, ...hidden].find(({ tasks }) => tasks.some(({ id }) => id === item.id))?.path,
       question: PathExt.join(this.folder, `${PathExt.basename(item.id)}.md`),
     };
     const path = item.kind in paths ? (paths[item.kind] ?? "") : PathExt.join(this.folder, `${item.id}.ipynb`);

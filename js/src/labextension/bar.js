@@ -68,10 +68,11 @@ export class CourseBar extends Widget {
     }
     const step = this.#course.stepAt(lesson?.path);
     const chapter = this.#course.chapterOf(step);
-    const chapterTitle = chapter && step !== chapter.pages[0] && element("span", {}, `${chapter.title} › `);
+    const parent = step && chapter && !this.#course.isOverview(step) ? chapter.title : this.#course.outline?.title;
+    const parentTitle = parent && parent !== lesson?.title && element("span", {}, `${parent} › `);
     const score = this.#course.score(this.#course.path);
     redraw(this.#place, [
-      element("span", { className: "k8s-bar-title" }, chapterTitle, element("b", {}, lesson?.title)),
+      element("span", { className: "k8s-bar-title" }, parentTitle, element("b", {}, lesson?.title)),
       step && chapter && !this.#course.isOnPath(step) && element("span", { className: "k8s-bar-position" }, "Optional"),
       step && element("span", { className: "k8s-bar-position" }, progressBar(score), progressText(score)),
       this.#backButton() ?? (!chapter && this.#continueButton()),

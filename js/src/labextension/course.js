@@ -79,7 +79,8 @@ export class Course {
       return [...chapter.pages, ...chapter.exercises];
     });
     this.steps = outline.start ? [outline.start, ...lessons] : lessons;
-    for (const step of [...this.steps, ...outline.reference]) step.path = PathExt.join(root, step.path);
+    const pages = [...this.steps, ...outline.reference, ...(outline.hidden ?? [])];
+    for (const page of pages) page.path = PathExt.join(root, page.path);
     if (root !== this.root) this.progress = {};
     this.root = root;
     this.outline = outline;
@@ -235,7 +236,7 @@ export class Course {
    */
   isOverview(step) {
     const pages = this.chapterOf(step)?.pages ?? [];
-    return pages.length > 1 && step === pages[0];
+    return pages.length > 1 && step.is_overview === true;
   }
 
   /**
@@ -253,11 +254,12 @@ export class Course {
   }
 
   /**
-   * Returns the step or the reference page at `path`.
+   * Returns the step, the reference page or the hidden page at `path`.
    * @param {string | undefined} path
    */
   pageAt(path) {
-    return this.stepAt(path) ?? this.outline?.reference.find((page) => page.path === path);
+    const { reference = [], hidden = [] } = this.outline ?? {};
+    return this.stepAt(path) ?? [...reference, ...hidden].find((page) => page.path === path);
   }
 
   /**

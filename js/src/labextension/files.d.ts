@@ -14,6 +14,7 @@ export interface Step {
   core?: boolean;
   part?: string;
   experiment?: string;
+  is_overview?: boolean;
   ends_essentials?: boolean;
   /** Only the items of an assignment have one. */
   kind?: string;
@@ -34,6 +35,10 @@ export interface Outline {
   start: Step | null;
   chapters: Chapter[];
   reference: Step[];
+  /** The name of a teacher's course. */
+  title?: string;
+  /** What a teacher has left out. Only links and assignments lead there. */
+  hidden?: (Step & { chapter?: number })[];
   glossary?: Record<string, string>;
   replaced?: Record<string, string>;
   versions?: Record<string, string>;

@@ -102,7 +102,7 @@ export class CoursePanel extends Widget {
       review && element("ul", {}, this.#page({ ...review, note: due > 0 && `${due} due` })),
       this.#diagnosedTopics(),
       sandbox && element("ul", {}, this.#page(sandbox)),
-      outline.chapters.map((chapter) => this.#chapter(chapter)),
+      outline.chapters.map((chapter, index) => this.#chapter(chapter, index + 1)),
       reference.length > 0 && this.#folded("reference", "Reference", element("ul", {}, reference)),
     );
 
@@ -116,8 +116,9 @@ export class CoursePanel extends Widget {
    */
   #sectionsAt(step) {
     const chapter = this.#course.chapterOf(step) ?? this.#course.outline?.chapters[0];
-    const keys = [`chapter ${chapter?.number}`, this.#mainAssignment?.folder];
-    if (step && !this.#course.isOnPath(step)) keys.push(`more ${chapter?.number}`);
+    const number = chapter && Number(this.#course.outline?.chapters.indexOf(chapter)) + 1;
+    const keys = [`chapter ${number}`, this.#mainAssignment?.folder];
+    if (step && !this.#course.isOnPath(step)) keys.push(`more ${number}`);
     if (this.#course.isReference(this.#navigator.currentPath)) keys.push("reference");
     return keys;
   }
@@ -138,6 +139,7 @@ export class CoursePanel extends Widget {
     return element(
       "div",
       { className: "k8s-course-header" },
+      this.#course.outline?.title && element("b", {}, this.#course.outline.title),
       element(
         "div",
         { className: "k8s-course-paths", role: "radiogroup", "aria-label": "Your path" },
@@ -232,9 +234,10 @@ export class CoursePanel extends Widget {
   /**
    * Lists the chapter's steps that are on the learner's path, and folds the others away.
    * @param {Chapter} chapter
+   * @param {number} number Its place in this course.
    */
-  #chapter(chapter) {
-    const { number, pages, exercises, needs } = chapter;
+  #chapter(chapter, number) {
+    const { pages, exercises, needs } = chapter;
     const onPath = this.#course.pathThrough(chapter);
     const others = [...pages, ...exercises].filter((step) => !onPath.includes(step));
     const { solved, total } = this.#course.score(onPath);
@@ -252,7 +255,7 @@ export class CoursePanel extends Widget {
       element(
         "p",
         {},
-        `${chapter.about.charAt(0).toUpperCase()}${chapter.about.slice(1)}.`,
+        chapter.about && `${chapter.about.charAt(0).toUpperCase()}${chapter.about.slice(1).replace(/\.$/, "")}.`,
         needs?.length > 0 && ` Beyond the essentials, it uses: ${needs.join("; ")}.`,
       ),
       this.#steps(chapter, onPath),
@@ -276,9 +279,8 @@ export class CoursePanel extends Widget {
       if (heading && !isMilestone && !headings.has(heading)) rows.push(element("li", {}, element("h2", {}, heading)));
       headings.add(heading);
       if (isExercise) rows.push(element("li", {}, this.#row(step, step.title, step.tasks)));
-      else if (step.experiment) rows.push(this.#page(step, "Experiment and overview"));
-      else if (step === chapter.pages[0])
-        rows.push(this.#page(step, chapter.pages.length > 1 ? "Overview" : "Lessons"));
+      else if (this.#course.isOverview(step))
+        rows.push(this.#page(step, step.experiment ? "Experiment and overview" : "Overview"));
       else rows.push(this.#page(step));
     }
     return element("ul", {}, rows);

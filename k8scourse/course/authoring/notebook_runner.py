@@ -39,6 +39,8 @@ class NotebookRun:
     """The latest result for each exercise, keyed by name."""
     errors: list[str] = field(default_factory=list)
     """A message for each cell that failed or whose answer could not be submitted."""
+    failed_commands: list[str] = field(default_factory=list)
+    """A message for each command of a `%%shell` cell that failed, which a lesson may intend."""
 
     @property
     def passed(self) -> bool:
@@ -74,7 +76,10 @@ def run_notebook(notebook: Mapping[str, Any]) -> NotebookRun:
         register_course_magics(shell, Path(folder))
         for number, cell in enumerate(notebook["cells"], start=1):
             if cell.get("cell_type") == "code":
-                _run_cell(shell, f"cell {number}", "".join(cell.get("source", "")), found)
+                may_fail = "raises-exception" in cell.get("metadata", {}).get("tags", ())
+                _run_cell(
+                    shell, f"cell {number}", "".join(cell.get("source", "")), NotebookRun() if may_fail else found
+                )
     return found
 
 
@@ -87,6 +92,12 @@ def _run_cell(shell: InteractiveShell, location: str, source: str, found: Notebo
         found.errors.append(f"{location} failed: {type(error).__name__}: {error}")
     elif isinstance(outcome.result, TaskResult):
         found.results[outcome.result.task] = outcome.result
+    elif source.startswith("%%shell"):
+        magics: Any = shell.magics_manager
+        for command, result in magics.registry["ClusterMagics"].last_transcript.entries:
+            if not result.ok:
+                printed = result.stderr.strip().partition("\n")[0] or f"exit code {result.exit_code}"
+                found.failed_commands.append(f"{location}: `{command.splitlines()[0]}` fails: {printed}")
 
 
 def with_answers(task: Task, variant: Variant, answers: Mapping[str, str]) -> dict[str, Any]:

@@ -55,15 +55,26 @@ class ItemStatus(NamedTuple):
 
 def find_assignment(folder: Path, name: str) -> LearnerAssignment:
     """Return an opened assignment by its name or by that of its folder. Raises AssignmentError or OSError."""
-    opened = {}
-    for path in sorted(folder.glob(f"{FOLDER}/*/{MANIFEST}")):
-        if assignment := read_manifest(path.read_bytes()):
-            opened[path.parent.name] = assignment
+    opened = _opened_assignments(folder)
     matches = [assignment for key, assignment in opened.items() if name in (key, assignment.name)]
     if len(matches) != 1:
         remedy = f"name one of {', '.join(opened)}" if opened else "open its file first"
         raise AssignmentError(f'there is {"more than one" if matches else "no"} assignment "{name}"; {remedy}')
     return matches[0]
+
+
+def _opened_assignments(folder: Path) -> dict[str, LearnerAssignment]:
+    opened = {}
+    for path in sorted(folder.glob(f"{FOLDER}/*/{MANIFEST}")):
+        if assignment := read_manifest(path.read_bytes()):
+            opened[path.parent.name] = assignment
+    return opened
+
+
+def assigned_exercise(folder: Path, name: str) -> Item | None:
+    """Return the exercise with the ID *name* from the assignments that are opened in a working folder."""
+    items = (item for assignment in _opened_assignments(folder).values() for item in assignment.items)
+    return next((item for item in items if item.kind == "exercise" and item.id == name), None)
 
 
 def attempt_key(item: Item) -> str:

@@ -27,6 +27,7 @@ class ClusterMagics(Magics):
 
     def __init__(self, ipython: Any) -> None:
         super().__init__(ipython)
+        self.last_transcript = Transcript(())
         self._ipython = ipython
         self.panels: list[str] = []
         """The titles of the pictures that the lesson names."""
@@ -102,8 +103,9 @@ class ClusterMagics(Magics):
             raise UsageError("%%shell takes no arguments: write the commands on the following lines")
         cluster = self.require_cluster()
         with _protecting_edits(cluster.workspace):
+            self.last_transcript = Transcript(cluster.terminal().transcript(cell))
             # IPython would hide a return value if the cell ended with a semicolon.
-            display(Transcript(cluster.terminal().transcript(cell)))
+            display(self.last_transcript)
 
     @no_var_expand
     @line_magic

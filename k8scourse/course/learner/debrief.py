@@ -45,7 +45,7 @@ class FaultDebrief(NamedTuple):
 def debriefs_of(incident: Incident, seed: str) -> list[FaultDebrief]:
     """Return the debrief of each fault of a variant."""
     variant = incident.variant(seed)
-    pages = {page.name: page for chapter in course_outline().chapters for page in chapter.pages}
+    pages = {page.name: page for chapter in course_outline().all_chapters for page in chapter.pages}
     debriefs = []
     for fault, reasons in zip(incident.shop_faults(variant), recorded_chains(incident, variant), strict=True):
         page = pages[fault.lesson]

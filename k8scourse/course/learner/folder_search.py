@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from itertools import chain, count
 from pathlib import Path
 
+from k8scourse.course.learner.course_source import published_course
+from k8scourse.course.learner.lab import FOLDER
 from k8scourse.course.learner.work_folder import HASH_RECORD_FILE
 
 NEW_FOLDER = "kubernetes-course"
@@ -22,7 +24,8 @@ def choose_working_folder(root: Path, shown: Path, last_used: Path | None = None
         last_used: The working folder that this browser remembers.
 
     Returns:
-        An existing working folder, or else an unused name in *shown*.
+        An existing working folder, the one in a teacher's folder that nbgitpuller has fetched, or else an
+        unused name in *shown*.
     """
     around = [folder for folder in (shown, *shown.parents) if folder.is_relative_to(root)]
     remembered = [last_used] if last_used else []
@@ -30,6 +33,8 @@ def choose_working_folder(root: Path, shown: Path, last_used: Path | None = None
     for folder in chain(around, inside, remembered, _below(root)):
         if os.access(folder / "notebooks" / HASH_RECORD_FILE, os.W_OK):
             return folder
+        if published_course(folder) and os.access(folder, os.W_OK):
+            return folder / FOLDER
     parent = shown if os.access(shown, os.W_OK) else root
     names = chain([NEW_FOLDER], (f"{NEW_FOLDER}-{number}" for number in count(2)))
     return next(parent / name for name in names if not os.path.lexists(parent / name))

@@ -8,15 +8,18 @@ import json
 import os
 import secrets
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
+from typing import Any
 from urllib.parse import quote
 
 from k8scourse import __version__
-from k8scourse.course.content import content_dir
+from k8scourse.course.content import content_dir, content_file, own_course, own_dir, using_course
+from k8scourse.course.learner.course_source import course_of
 from k8scourse.course.learner.jupyter_profile import separate_profile
 from k8scourse.course.learner.work_folder import OUTLINE_FILE, copy_course, fingerprint
-from k8scourse.course.outline import START_PAGE, course_notebooks, outline_data, read_outline
+from k8scourse.course.outline import START_PAGE, notebook_files, outline_data, read_outline
+from k8scourse.course.syllabus import course_syllabus
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
 from k8scourse.host.installation import install_hint
@@ -45,7 +48,9 @@ _TOKEN_ENV_VAR = "JUPYTER_TOKEN"
 """The environment variable for JupyterLab's token. For a token of its own, JupyterLab would print more addresses."""
 
 
-def open_lab(folder: Path = Path(FOLDER), options: Sequence[str] = ()) -> int:
+def open_lab(
+    folder: Path = Path(FOLDER), options: Sequence[str] = (), extend: Callable[[Any], None] | None = None
+) -> int:
     """Copy the course into *folder*, and run JupyterLab there until it is stopped. Return 1 if it is missing.
 
     *options*, such as --no-browser, are passed to JupyterLab. Raises ContentNotFoundError or OSError, and SystemExit
@@ -65,7 +70,7 @@ def open_lab(folder: Path = Path(FOLDER), options: Sequence[str] = ()) -> int:
         # JupyterLab reads the environment while it is imported.
         from k8scourse.course.learner.local_server import serve
 
-        serve(options)
+        serve(options, extend)
     return 0
 
 
@@ -103,20 +108,27 @@ def _hub_root(options: Sequence[str]) -> str | None:
 
 def sync_work_folder(folder: Path) -> list[str]:
     """Update the course files in *folder* and return a message for each one that was repaired or left as it is."""
+    with using_course(course_of(folder)):
+        return _sync(folder)
+
+
+def _sync(folder: Path) -> list[str]:
+    exercises = content_dir("exercises")
+    # This comes first, because the lessons of a course that cannot be read must not be removed.
+    pages = read_outline(content_dir("notebooks"), exercises, course_syllabus())
+    outline = outline_data(pages, None if own_course() else exercises)
     lines: list[str] = []
     for part, pattern in COPY_PATTERNS.items():
-        source = content_dir(part)
-        result = copy_course(source, folder / part, pattern)
+        result = copy_course(content_dir(part), folder / part, pattern, own_dir(part))
         for name, damaged in result.repaired:
             lines.append(f"{folder / part / name} was damaged and has been restored; the damaged file is now {damaged}")
         for name in result.withdrawn:
             lines.append(f"{folder / part / name} has your changes, so it stays; the course has moved or removed it")
         for name in result.kept:
+            latest = content_file(part, name)
             lines.append(
-                f"{folder / part / name} was not updated because you changed it; the latest version is {source / name}"
+                f"{folder / part / name} was not updated because you changed it; the latest version is {latest}"
             )
-    exercises = content_dir("exercises")
-    outline = outline_data(read_outline(content_dir("notebooks"), exercises), exercises)
     # A problem report needs these even if no kernel responds.
     outline["version"] = __version__
     outline["build"] = build_id()
@@ -129,15 +141,11 @@ def sync_work_folder(folder: Path) -> list[str]:
 
 def original_notebooks() -> dict[str, Path]:
     """Return the course's lessons and exercise notebooks, by their paths in a working folder."""
-    originals = {
-        "notebooks": course_notebooks(content_dir("notebooks")),
-        "exercises": sorted(content_dir("exercises").glob("*/*/*.ipynb")),
-    }
-    return {
-        f"{part}/{path.relative_to(content_dir(part)).as_posix()}": path
-        for part, paths in originals.items()
-        for path in paths
-    }
+    lessons = notebook_files(content_dir("notebooks"), course_syllabus())
+    originals = {f"notebooks/{file}": path for file, path in lessons.items()}
+    for path in sorted(content_dir("exercises").glob("*/*/*.ipynb")):
+        originals["/".join(["exercises", *path.parts[-3:]])] = path
+    return originals
 
 
 def lab_command(folder: Path, options: Sequence[str] = ()) -> list[str]:

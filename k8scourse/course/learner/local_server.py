@@ -11,7 +11,7 @@ import secrets
 import socket
 import threading
 import webbrowser
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -23,9 +23,11 @@ from tornado.ioloop import IOLoop
 from tornado.web import RequestHandler
 
 
-def serve(options: Sequence[str]) -> None:
+def serve(options: Sequence[str], extend: Callable[[Any], None] | None = None) -> None:
     """Run JupyterLab in this process, so that whatever ends the process also ends the server."""
     server: Any = LabApp.initialize_server(argv=list(options))
+    if extend:
+        extend(server)
     token = server.identity_provider.token
     first_page = url_concat(server.default_url, {"token": token} if token else {})
     origin = server.connection_url.removesuffix(server.base_url)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -9,7 +10,9 @@ from typing import TYPE_CHECKING, Any
 from IPython.core.error import UsageError
 from IPython.core.magic import Magics, cell_magic, line_magic, magics_class, no_var_expand
 
+from k8scourse.course.content import own_course, use_course
 from k8scourse.course.learner.cluster_magics import register_cluster_magics
+from k8scourse.course.learner.course_source import course_around
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.scenario.diagnostics import one_of
 from k8scourse.session.action_log import ActionLog, has_work
@@ -18,9 +21,22 @@ if TYPE_CHECKING:
     from k8scourse.course.checking.result import TaskResult
     from k8scourse.course.learner.attempt import Attempt
     from k8scourse.course.learner.review import Review
-    from k8scourse.course.tasks.handout import Handout
     from k8scourse.course.tasks.model import Task
     from k8scourse.course.tasks.variants import Variant
+
+
+NOT_ASSIGNED = (
+    "This exercise is part of an assignment. When you have its file from your instructor, select Open assignment in "
+    "the Course menu, and come back to this lesson."
+)
+
+
+class NotAssignedError(UsageError):
+    """A lesson opens a graded exercise whose assignment the learner has not opened."""
+
+    def card(self) -> dict[str, str]:
+        """Return what the lesson shows in place of the task, by MIME type."""
+        return {"text/plain": str(self), "text/html": f"<blockquote><p>{self}</p></blockquote>"}
 
 
 @magics_class
@@ -32,7 +48,7 @@ class CourseMagics(Magics):
         self._folder = folder
         self._seeds: dict[str, str] = {}
         self._answers: dict[str, dict[str, str]] = {}
-        self._handouts: dict[str, Handout] = {}
+        self._handouts: dict[str, Task] = {}
         self._attempts: dict[tuple[str, str], Attempt] = {}
 
     def select(self, line: str) -> str:
@@ -40,9 +56,28 @@ class CourseMagics(Magics):
         words = line.split()
         if not 1 <= len(words) <= 2:
             raise UsageError("name a task as chapter/slug, optionally followed by a variant")
+        if own_course():
+            self._select_assigned(words[0])
         if words[0] not in self._handouts:
             self._seeds[words[0]] = words[1] if len(words) == 2 else SELF_STUDY
         return words[0]
+
+    def _select_assigned(self, name: str) -> None:
+        """If a lesson opens a graded exercise, take it from the learner's assignment. Raises NotAssignedError."""
+        from k8scourse.course.learner.assignments import assigned_exercise
+        from k8scourse.course.learner.progress import working_folder
+        from k8scourse.course.syllabus import course_syllabus
+
+        syllabus = course_syllabus()
+        if syllabus and name in syllabus.unpublished:
+            if item := assigned_exercise(self._folder or working_folder(), name):
+                self.select_handout(item.content)
+            elif name not in self._handouts:
+                raise NotAssignedError(NOT_ASSIGNED)
+
+    def add_task(self, task: Task) -> None:
+        """Let cells name a task that is in no course."""
+        self._handouts[task.id] = task
 
     def select_handout(self, text: str) -> str:
         """Select the exercise that an instructor's notebook contains as JSON, and return its ID."""
@@ -158,4 +193,7 @@ def register_course_magics(shell: Any, folder: Path | None = None) -> CourseMagi
     register_cluster_magics(shell)
     if CourseMagics.__name__ not in shell.magics_manager.registry:
         shell.register_magics(CourseMagics(shell, folder))
+        # A static site has its course in the package.
+        if folder is None and sys.platform != "emscripten" and (course := course_around(Path.cwd())):
+            use_course(course)
     return shell.magics_manager.registry[CourseMagics.__name__]

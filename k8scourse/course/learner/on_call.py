@@ -63,9 +63,11 @@ class LostDrawError(K8sCourseError):
 def finished_chapters(entries: Mapping[str, Entry]) -> list[int]:
     """Return the chapters of the core path whose last milestone is solved, or else all other core tasks."""
     finished = []
-    for chapter in course_outline().chapters:
-        if (topic := topics().get(chapter.number)) is None:
+    taught = course_outline().incident_chapters
+    for chapter in course_outline().all_chapters:
+        if chapter.number not in taught:
             continue
+        topic = topics()[chapter.number]
         tasks = [task for page in chapter.pages if page.core for task in page.tasks if not task.startswith("project/")]
         solved = {task for task in (topic.milestone, *tasks) if entries.get(task, {}).get("solved")}
         if topic.milestone in solved or solved.union(shared("added_tasks")).issuperset(tasks):
@@ -82,7 +84,7 @@ def draw(task: Incident, progress: Progress, today: date | None = None) -> tuple
     entries = progress.read()
     finished = finished_chapters(entries)
     if task.policy.is_timed:
-        chapters = finished or list(topics())
+        chapters = finished or course_outline().incident_chapters
         own_files = {}
     else:
         chapters = sorted({*finished, task.shop.chapter})

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
 from typing import NamedTuple
 
-from k8scourse.course.content import content_dir
+from k8scourse.course.content import content_file
 from k8scourse.course.outline import Page, course_outline
 
 _PREDICTION = re.compile(r"\*\*Predict:\*\* (.*?)\n\n((?:<details[^>]*><summary>[A-Z]\. .*?</details>\s*)+)", re.S)
@@ -45,14 +45,14 @@ def prediction_key(question: str, options: Iterable[str]) -> str:
 
 @cache
 def course_predictions() -> Mapping[str, Prediction]:
-    """Return the predictions of the built-in course by key."""
-    pages = (page for chapter in course_outline().chapters for page in chapter.pages)
+    """Return the predictions of the course by key."""
+    pages = (page for chapter in course_outline().all_chapters for page in chapter.pages)
     found = (prediction for page in pages for prediction in _read_predictions(page))
     return {prediction_key(one.question, (option.text for option in one.options)): one for one in found}
 
 
 def _read_predictions(page: Page) -> Iterator[Prediction]:
-    cells = json.loads((content_dir("notebooks") / page.file).read_text("utf-8"))["cells"]
+    cells = json.loads(content_file("notebooks", page.file).read_text("utf-8"))["cells"]
     sources = ["".join(cell["source"]) for cell in cells]
     shown = [index for index, source in enumerate(sources) if source.startswith(("%%shell", "%%manifest"))]
     for index, source in enumerate(sources):

@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from pathlib import Path, PurePosixPath
 from tempfile import TemporaryDirectory
 
-from k8scourse.course.content import content_dir
+from k8scourse.course.content import content_dir, own_dir
 from k8scourse.course.learner.archive import (
     PROGRESS_PATH,
     UNSAVED_FOLDER,
@@ -72,7 +72,7 @@ def _folder_with(stored: Mapping[str, str] | None) -> Iterator[Path]:
         return
     with TemporaryDirectory() as folder:
         for part, pattern in COPY_PATTERNS.items():
-            copy_course(content_dir(part), Path(folder, part), pattern)
+            copy_course(content_dir(part), Path(folder, part), pattern, own_dir(part))
         for name, encoded in stored.items():
             Path(folder, name).parent.mkdir(parents=True, exist_ok=True)
             Path(folder, name).write_bytes(base64.b64decode(encoded))

@@ -50,8 +50,8 @@ class CopyResult:
     """Files that were damaged and have been written again, each with the name under which the damaged one is kept."""
 
 
-def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult:
-    """Copy the files that match *pattern* from *source* to *target*.
+def copy_course(source: Path, target: Path, pattern: str = "**/*", own: Path | None = None) -> CopyResult:
+    """Copy the files that match *pattern* from *source* to *target*, with a teacher's *own* laid over them.
 
     Missing files are added, unmodified files are updated or removed with their original, and modified files are kept.
     Damaged files are renamed and written again. Notebook outputs are cleared, and running a notebook does not count as
@@ -62,8 +62,9 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult
     updated: list[str] = []
     kept: list[str] = []
     repaired: list[tuple[str, str]] = []
-    for path in _course_files(source, pattern):
-        name = path.relative_to(source).as_posix()
+    originals = dict(_course_files(source, pattern))
+    originals.update(_course_files(own, pattern) if own else ())
+    for name, path in originals.items():
         copy, content = target / name, content_without_outputs(path)
         version = f"{_hash(content)} {fingerprint(content)}"
         if copy.is_symlink():  # Writing through the learner's symlink would modify another file.
@@ -89,7 +90,7 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult
     withdrawn: list[str] = []
     for copy in sorted(target.glob(pattern)):
         name = copy.relative_to(target).as_posix()
-        if name not in record or not copy.is_file() or (source / name).exists():
+        if name not in record or not copy.is_file() or name in originals:
             continue
         if _matches(copy.read_bytes(), record.pop(name).split()):
             copy.unlink()
@@ -103,11 +104,11 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult
     return CopyResult(tuple(added), tuple(updated), tuple(kept), tuple(withdrawn), tuple(repaired))
 
 
-def _course_files(source: Path, pattern: str) -> Iterator[Path]:
+def _course_files(source: Path, pattern: str) -> Iterator[tuple[str, Path]]:
     for path in sorted(source.glob(pattern)):
         is_generated = not _GENERATED_FOLDERS.isdisjoint(path.relative_to(source).parts)
         if path.is_file() and not is_generated and not path.is_relative_to(source / FILES_FOLDER):
-            yield path
+            yield path.relative_to(source).as_posix(), path
 
 
 def _is_damaged(present: bytes, original: bytes, recorded: list[str]) -> bool:

@@ -3,6 +3,7 @@
     on-call/chapter-3                   the incident at the end of a chapter
     on-call/incident-7                  one from the page On call
     on-call/chapters-1-6-incident-2-3   the second of three in an assignment
+    on-call/topics-1-5-6-incident-2-3   the same, with nothing from the chapters in between
     on-call/exam-1                      a practice exam, with several faults and a timer
 
 Only an assignment's faults follow from the ID and a seed. `learner/on_call.py` draws the others.
@@ -44,7 +45,11 @@ _PARTS = [{"name": "repair", "type": "shell"}, {"name": "cause", "type": "choice
 _EXAM_POINTS = 5
 _PERSONAL_ID = re.compile(rf"{FOLDER}/(?:chapter-(?P<chapter>[1-9]|10)|incident-[1-9][0-9]{{0,5}})")
 _EXAM_ID = re.compile(rf"{FOLDER}/exam-[0-9]{{1,9}}")
-_ASSIGNED_ID = re.compile(rf"{FOLDER}/chapters-([1-9]|10)-([1-9]|10)-incident-([1-9][0-9]?)-([1-9][0-9]?)")
+_CHAPTER = "(?:[1-9]|10)"
+_ASSIGNED_ID = re.compile(
+    rf"{FOLDER}/(?:chapters-(?P<first>{_CHAPTER})-(?P<last>{_CHAPTER})|topics(?P<listed>(?:-{_CHAPTER}){{1,10}}))"
+    r"-incident-(?P<number>[1-9][0-9]?)-(?P<count>[1-9][0-9]?)"
+)
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
@@ -139,9 +144,11 @@ def create_incident(
 def find_incident(name: str, reference_shop: Callable[[int], Shop]) -> Incident | None:
     """Return the incident with an ID, or None. One that is drawn for each learner has no fault yet."""
     if match := _ASSIGNED_ID.fullmatch(name):
-        first, last, number, count = map(int, match.groups())
-        shop = reference_shop(last)
-        pool = faults_for(shop.names, range(1, last + 1))
+        number, count = int(match["number"]), int(match["count"])
+        first = int(match["first"] or 1)
+        chapters = range(1, int(match["last"]) + 1) if match["last"] else [*map(int, match["listed"][1:].split("-"))]
+        shop = reference_shop(max(chapters))
+        pool = faults_for(shop.names, chapters)
         faults = [fault for fault in pool.values() if fault.topic.chapter >= first]
         current = [fault for fault in faults if not fault.is_retired]
         # Each of a learner's incidents has its own share of the faults, so no two of them are the same.
@@ -158,6 +165,12 @@ def find_incident(name: str, reference_shop: Callable[[int], Shop]) -> Incident 
 def assigned_ids(count: int, first: int, last: int) -> list[str]:
     """Return the IDs of an assignment's incidents, whose faults are from the chapters *first* to *last*."""
     return [f"{FOLDER}/chapters-{first}-{last}-incident-{number}-{count}" for number in range(1, count + 1)]
+
+
+def assigned_ids_for_topics(count: int, chapters: Sequence[int]) -> list[str]:
+    """Return the IDs of an assignment's incidents, whose faults and questions are from these *chapters* only."""
+    listed = "-".join(map(str, sorted(set(chapters))))
+    return [f"{FOLDER}/topics-{listed}-incident-{number}-{count}" for number in range(1, count + 1)]
 
 
 def is_incident_id(name: str) -> bool:

@@ -10,6 +10,7 @@ from importlib import resources
 from pathlib import Path
 from typing import Any
 
+from k8scourse.course.content import COURSE_FILE, using_course
 from k8scourse.course.exam.model import Exam
 from k8scourse.course.loader import (
     TaskNotFoundError,
@@ -18,8 +19,10 @@ from k8scourse.course.loader import (
     load_all,
     select_exercises,
     task_ids,
+    task_path,
 )
-from k8scourse.course.on_call.incident import assigned_ids
+from k8scourse.course.on_call.incident import assigned_ids, assigned_ids_for_topics
+from k8scourse.course.on_call.pool import topics
 from k8scourse.course.outline import Chapter, Page, course_outline
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.assigned import has_record, read_deadlines, read_task_lists, with_record
@@ -36,7 +39,6 @@ from k8scourse.grading.classroom.written import Criterion, WrittenQuestion
 from k8scourse.scenario.diagnostics import suggest
 from k8scourse.scenario.model import Path as KeyPath
 
-COURSE_FILE = "course.yaml"
 OVERRIDES_FILE = "overrides.yaml"
 EXERCISES_FOLDER = "exercises"
 SUBMISSIONS_FOLDER = "submissions"
@@ -56,6 +58,8 @@ class Assignment:
     submissions: Path
     chapters: tuple[Chapter | Path, ...] = ()
     """The reading: built-in chapters and the instructor's own Markdown files."""
+    incident_topics: tuple[str, ...] = ()
+    """The chapters from which its incidents' faults come."""
     questions: tuple[WrittenQuestion, ...] = ()
     policy: GradingPolicy = field(default_factory=GradingPolicy)
     dropped: frozenset[str] = frozenset()
@@ -109,19 +113,19 @@ class Course:
 
         Reading a chapter does not include an optional lesson that has tasks, unless one of these is assigned.
         """
-        reading: set[Page] = set()
+        reading: set[str] = set()
         tasks: set[str] = set()
         for earlier in self.assignments.values():
             tasks.update(earlier.graded_ids)
             for chapter in earlier.chapters:
                 if isinstance(chapter, Chapter):
-                    reading.update(page for page in chapter.pages if page.core or not page.tasks)
+                    reading.update(page.file for page in chapter.pages if page.core or not page.tasks)
             if earlier.name == assignment.name:
                 break
         missing = {}
         for exercise in assignment.exercises:
             lesson = course_outline().lesson_before(exercise.source_id)
-            if lesson is not None and lesson not in reading and tasks.isdisjoint(lesson.tasks):
+            if lesson is not None and lesson.file not in reading and tasks.isdisjoint(lesson.tasks):
                 missing[exercise.id] = lesson
         return missing
 
@@ -159,13 +163,19 @@ def load_course(folder: Path, assigning: str = "") -> Course:
         OSError: If a file cannot be read.
     """
     file = read_config_file(folder / COURSE_FILE, course_schema())
+    with using_course(folder):
+        return _load_course(file, assigning)
+
+
+def _load_course(file: ConfigFile, assigning: str) -> Course:
+    folder = file.path.parent
     roster = _optional_file(file, "roster", "roster.csv")
     secret = _optional_file(file, "secret_file", "secret.txt") if roster else None
     learners = read_roster(roster) if roster else None
     own = _load_own_exercises(file)
     assignments: dict[str, Assignment] = {}
     recorded = read_task_lists(folder)
-    for name in file.value["assignments"]:
+    for name in file.value.get("assignments", ()):
         taken = {one: other for other, assignment in assignments.items() for one in assignment.graded_ids}
         for other, sources in recorded.items():
             # An assignment that is no longer in course.yaml still has its logs and its grades.
@@ -229,6 +239,8 @@ def _existing_file(file: ConfigFile, key: KeyPath, name: str) -> Path:
 def _load_own_exercises(file: ConfigFile) -> dict[str, Task]:
     root = file.path.parent / EXERCISES_FOLDER
     names, built_in = exercise_ids(root), [*exercise_ids(), *task_ids()]
+    for name in sorted(set(task_ids(root)).intersection([*names, *built_in])):
+        raise file.error((), f"{task_path(name, root)} has the ID of another task; rename the file")
     for name in names:
         if name in built_in:
             raise file.error((), f"{root / name} has the name of a built-in exercise; rename the folder")
@@ -247,7 +259,7 @@ def _selection(
     if not any(value.get(kind) for kind in ("exercises", "tasks", "incidents", "written")):
         raise file.error(key, "has nothing to grade; add `exercises`, `tasks`, `incidents` or `written`")
     for index, one in enumerate(value.get("exercises", ())):
-        if one not in own and (one == PROJECT or one in task_ids(chapter=one.partition("/")[0])):
+        if one not in own and (one == PROJECT or one in _lesson_task_ids(file)):
             raise file.error((*key, "exercises", index), f"{one} is done in a lesson; list it under `tasks`")
     sources = {one: one for one in _selected_lesson_tasks(file, name, taken, recorded)}
     issued_as = {source: one for one, source in recorded.items()}
@@ -258,6 +270,13 @@ def _selection(
     return sources | {f"{name}/{slug}": f"{name}/{slug}" for slug in value.get("written", {})}
 
 
+def _lesson_task_ids(file: ConfigFile) -> list[str]:
+    """Return the built-in tasks, and those of the teacher's that learners get with a lesson."""
+    own = task_ids(file.path.parent / EXERCISES_FOLDER)
+    opened = {task for page in course_outline().pages for task in page.tasks} if own else set()
+    return [*task_ids(), *(name for name in own if name in opened)]
+
+
 def _selected_lesson_tasks(
     file: ConfigFile, name: str, taken: Mapping[str, str], recorded: Mapping[str, str]
 ) -> list[str]:
@@ -265,7 +284,7 @@ def _selected_lesson_tasks(
     key = ("assignments", name, "tasks")
     assignments = file.value["assignments"]
     listed = assignments[name].get("tasks", ())
-    tasks = _select(file, key, listed, task_ids(), select_tasks)
+    tasks = _select(file, key, listed, _lesson_task_ids(file), select_tasks)
     # A chapter leaves out the tasks that another assignment names, unless they were handed out here.
     named = {one for other in assignments.values() for one in other.get("tasks", ())}
     named -= {*listed, *recorded}
@@ -283,14 +302,34 @@ def _incident_ids(file: ConfigFile, key: KeyPath, settings: Mapping[str, Any] | 
     """Return the IDs of the tasks that an assignment's `incidents` stands for."""
     if settings is None:
         return []
-    first, _, last = str(settings["chapters"]).partition("-")
-    ids = assigned_ids(settings["count"], int(first), int(last or first))
+    chapters = _incident_chapters(file, key, settings)
+    if isinstance(chapters, range):
+        ids = assigned_ids(settings["count"], chapters.start, chapters.stop - 1)
+    else:
+        ids = assigned_ids_for_topics(settings["count"], chapters)
     try:
         find_task(ids[-1])
     except TaskNotFoundError:
         text = "asks for more incidents than these chapters have faults; lower `count`, or write `chapters: 1-10`"
         raise file.error((*key, "incidents"), text) from None
     return ids
+
+
+def _incident_chapters(file: ConfigFile, key: KeyPath, settings: Mapping[str, Any] | None) -> Sequence[int]:
+    """Return the numbers of the built-in chapters that `incidents` names, by default those of the course."""
+    if settings is None:
+        return []
+    if "chapters" not in settings:
+        return course_outline().incident_chapters
+    if not isinstance(settings["chapters"], list):
+        first, _, last = str(settings["chapters"]).partition("-")
+        return range(int(first), int(last or first) + 1)
+    numbers = {topic.name: number for number, topic in topics().items()}
+    for index, name in enumerate(settings["chapters"]):
+        if name not in numbers:
+            text = f'"{name}" is not a chapter with incidents; choose from {", ".join(numbers)}'
+            raise file.error((*key, "incidents", "chapters", index), text)
+    return [numbers[name] for name in settings["chapters"]]
 
 
 def _issued_task(file: ConfigFile, assignment: str, graded_id: str, source: str, own: Mapping[str, Task]) -> Task:
@@ -332,6 +371,9 @@ def _parse_assignment(
             _chapter(file, (*key, "chapters", index), text) for index, text in enumerate(value.get("chapters", ()))
         ),
         exercises=tuple(exercises),
+        incident_topics=tuple(
+            topics()[number].name for number in _incident_chapters(file, key, value.get("incidents"))
+        ),
         questions=tuple(question for question in questions if question.id in issued and question.id not in dropped),
         dropped=frozenset(dropped),
         unissued=_without(selected, {*issued, *dropped}),
@@ -393,12 +435,11 @@ def _select(
 
 def _chapter(file: ConfigFile, key: KeyPath, name: str) -> Chapter | Path:
     if name.endswith(".ipynb"):
-        raise file.error(
-            key, "an assignment file carries no code; use a Markdown file, or post the notebook separately"
-        )
+        raise file.error(key, "an assignment file carries no code; use a Markdown file, or list the notebook's chapter")
     if name.endswith(".md"):
         return _existing_file(file, key, name)
-    built_in = {chapter.exercises: chapter for chapter in course_outline().chapters}
-    if name not in built_in:
-        raise file.error(key, f'"{name}" is neither a built-in chapter nor an .md file; {suggest(name, built_in)}')
-    return built_in[name]
+    outline = course_outline()
+    chapters = {chapter.exercises: chapter for chapter in (*outline.all_chapters, *outline.chapters)}
+    if name not in chapters:
+        raise file.error(key, f'"{name}" is neither a chapter nor an .md file; {suggest(name, chapters)}')
+    return chapters[name]

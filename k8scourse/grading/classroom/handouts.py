@@ -134,7 +134,7 @@ def _now() -> str:
 
 def _reading(chapter: Chapter | Path) -> Item:
     if isinstance(chapter, Chapter):
-        return Item("chapter", str(chapter.number), chapter.title)
+        return Item("chapter", str(chapter.number or chapter.exercises), chapter.title)
     slug = re.sub("[^a-z0-9]+", "-", f"reading-{file_name(chapter.stem).lower()}")[:63]
     return Item("page", slug, chapter.stem, content=chapter.read_text("utf-8-sig", "replace"))
 

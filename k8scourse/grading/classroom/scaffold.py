@@ -14,7 +14,7 @@ from k8scourse.course.loader import EXERCISE_FILE
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.schema import task_schema
 from k8scourse.grading.classroom.course import COURSE_FILE, course_schema
-from k8scourse.host.output import OutputConflictError
+from k8scourse.host.output import OutputConflictError, check_replaceable
 from k8scourse.scenario import grammar
 
 PLANS = ("day", "week", "term")
@@ -29,6 +29,12 @@ submissions/
 grades/
 autograders/
 slides/
+# These are generated.
+public/
+site/
+notebooks/files/
+my-work/
+.ipynb_checkpoints/
 """
 
 
@@ -69,6 +75,27 @@ def copy_exercise(task: Task, folder: Path) -> None:
     if not task.policy.has_notebook:  # The copy is not part of a lesson.
         text = re.sub(r"(?m)^type: .*", "type: exercise", text)
     (folder / EXERCISE_FILE).write_text(modeline + text, "utf-8")
+
+
+def add_chapter(folder: Path, name: str) -> list[Path]:
+    """Add a chapter with an example of a lesson, a task and an experiment, and return its files.
+
+    Raises:
+        OutputConflictError: If the course already has such a chapter.
+    """
+    _require_empty(folder / "notebooks" / name)
+    example = Path(__file__).with_name("chapter")
+    texts = {}
+    for path in [*sorted(example.glob("notebooks/*.ipynb")), *sorted(example.glob("exercises/*/*.yaml"))]:
+        part, *rest = path.relative_to(example).parts
+        target = folder.joinpath(part, name, *rest)
+        check_replaceable(target, lambda _: False)
+        title = name.replace("-", " ").capitalize()
+        texts[target] = path.read_text("utf-8").replace("CHAPTER", name).replace("TITLE", title)
+    for path, text in texts.items():
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(text.encode())
+    return list(texts)
 
 
 def _require_empty(folder: Path) -> None:

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 import html
 import json
+import posixpath
 import re
 from base64 import b64encode
 from collections.abc import Mapping
 from importlib import resources
-from pathlib import Path
 from typing import Any
 
 from markdown_it import MarkdownIt
@@ -20,8 +20,8 @@ from pygments import highlight
 from pygments.formatters.html import HtmlFormatter
 from pygments.lexers import get_lexer_by_name
 
-from k8scourse.course.content import ContentNotFoundError, content_dir
-from k8scourse.course.outline import Chapter, Page
+from k8scourse.course.content import ContentNotFoundError, content_file
+from k8scourse.course.outline import Chapter, Page, course_outline
 from k8scourse.views.drawing.markup import Child, Html, element, join_html
 
 _LONG_LISTING = 21
@@ -29,7 +29,7 @@ _LONG_LISTING = 21
 
 _MARKDOWN = MarkdownIt("commonmark").enable("table")
 _OPTION = re.compile(r"<summary>([A-Z]\. .*?)</summary>\s*> \*\*(Correct|Incorrect)\.\*\*(.*?)</details>", re.S)
-_FIGURE = re.compile(r"!\[(.*?)\]\((\S+\.svg)\)", re.S)
+_FIGURE = re.compile(r"!\[(.*?)\]\(([^\s:]+\.svg)\)", re.S)
 _COURSE_LINK = re.compile(r"(?<!!)\[([^\]]*)\]\((?!https?:)[^)]*\)")
 
 
@@ -41,11 +41,11 @@ def presentation(chapter: Chapter) -> str:
     """
     links = []
     slides = []
-    for number, page in enumerate(chapter.pages[1:], 1):
+    for number, page in enumerate(chapter.lessons, 1):
         if own := _lesson_slides(page):
             links.append(element("li", element("a", page.title, href=f"#/lesson-{number}"), value=str(number)))
             slides += [element("section", own[0], id=f"lesson-{number}"), *(element("section", one) for one in own[1:])]
-    title = f"{chapter.number}. {chapter.title}"
+    title = f"{course_outline().chapters.index(chapter) + 1}. {chapter.title}"
     slides.insert(0, element("section", element("h1", title), element("ol", links, class_="lessons")))
     head = (
         element("meta", charset="utf-8"),
@@ -68,7 +68,7 @@ def _bundled(name: str) -> Html:
 
 def _lesson_slides(page: Page) -> list[list[Child]]:
     """Return the content of each slide. The speaker notes have the text that leads to it."""
-    path = content_dir("notebooks") / page.file
+    path = content_file("notebooks", page.file)
     cells = json.loads(path.read_text("utf-8"))["cells"]
     sources = [_COURSE_LINK.sub(r"\1", "".join(cell["source"])) for cell in cells]
     slides: list[list[Child]] = []
@@ -77,7 +77,7 @@ def _lesson_slides(page: Page) -> list[list[Child]]:
         text, _, prediction = source.partition("**Predict:**")
         notes = element("aside", _markdown(_FIGURE.sub("", text)), class_="notes")
         for description, file in _FIGURE.findall(text):
-            slides.append([element("h2", page.title), _figure(path.parent / file, description), notes])
+            slides.append([element("h2", page.title), _figure(page, file, description), notes])
         if prediction and not has_prediction:
             has_prediction = True
             magic, _, manifest = sources[index - 1].partition("\n")
@@ -93,7 +93,8 @@ def _markdown(text: str) -> Html:
     return Html(_MARKDOWN.render(text))
 
 
-def _figure(path: Path, description: str) -> Html:
+def _figure(page: Page, link: str, description: str) -> Html:
+    path = content_file("notebooks", posixpath.normpath(posixpath.join(posixpath.dirname(page.file), link)))
     source = f"data:image/svg+xml;base64,{b64encode(path.read_bytes()).decode()}"
     return Html(f'<img src="{source}" alt="{html.escape(description)}">')
 

@@ -16,6 +16,7 @@ from typing import Any
 from distributed import Client, KilledWorker, LocalCluster
 from distributed.gc import disable_gc_diagnosis
 
+from k8scourse.course.loader import task_path
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.execution.workers import (
@@ -101,11 +102,13 @@ def _remote_request(request: WorkerRequest) -> dict[str, Any]:
         return {**request, "memory": ""}
     return {
         **request,
-        "files": _read_exercise(Path(request["root"], request["exercise"]), request["digest"]),
+        "files": _read_exercise(Path(request["root"]), request["exercise"], request["digest"]),
         "memory": "",
     }
 
 
 @lru_cache(maxsize=256)
-def _read_exercise(folder: Path, _digest: str) -> tuple[tuple[str, str], ...]:
-    return tuple((path.name, path.read_text("utf-8")) for path in sorted(folder.glob("*.y*ml")))
+def _read_exercise(root: Path, name: str, _digest: str) -> tuple[tuple[str, str], ...]:
+    task = task_path(name, root)
+    paths = [task] if task.is_file() else sorted(task.glob("*.y*ml"))
+    return tuple((path.relative_to(root).as_posix(), path.read_text("utf-8")) for path in paths)

@@ -182,10 +182,14 @@ class SubmissionReader:
     def incomplete_downloads(self, item: GradedItem) -> list[UnreadFile]:
         """Return the working folders that have no trace of *item* although the learner may have done it.
 
-        A download omits the built-in tasks that were never started, but it includes every file of a handout.
+        A download omits the course's tasks that were never started, but it includes every file of a handout.
         """
         has_answers = any(self.attempts.values()) or any(self.written.values())
-        if has_answers and isinstance(item, Task) and item.folder.is_relative_to(content_dir("exercises")):
+        if (
+            has_answers
+            and isinstance(item, Task)
+            and (not item.policy.has_notebook or item.folder.is_relative_to(content_dir("exercises")))
+        ):
             return []
         reason = "lacks this part of the handout" if has_answers else "has no work on this assignment"
         return [UnreadFile(name, reason, reason, "harmless") for name in self._downloads]

@@ -18,7 +18,7 @@ from tempfile import TemporaryDirectory
 from k8scourse.course.authoring.misconceptions import misconceptions_of
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.starting_state import BrokenTaskError
-from k8scourse.course.loader import find_task, load_task
+from k8scourse.course.loader import find_task, load_task, task_path
 from k8scourse.course.tasks.assignment_file import read_manifest
 from k8scourse.course.tasks.earlier_versions import at_version, earlier_versions
 from k8scourse.course.tasks.model import Task
@@ -125,18 +125,18 @@ def _open_cache(path: str) -> SqliteResultCache:
 
 
 @cache
-def _unpack(name: str, files: tuple[tuple[str, str], ...]) -> TemporaryDirectory[str]:
+def _unpack(files: tuple[tuple[str, str], ...]) -> TemporaryDirectory[str]:
     """Write the files of an exercise that was sent to a remote worker. They are removed when the worker exits."""
     root = TemporaryDirectory(prefix="k8scourse-")
     atexit.register(root.cleanup)
-    Path(root.name, name).mkdir(parents=True)
     for file, text in files:
-        Path(root.name, name, file).write_text(text, "utf-8")
+        Path(root.name, file).parent.mkdir(parents=True, exist_ok=True)
+        Path(root.name, file).write_text(text, "utf-8")
     return root
 
 
 def _requested_task(request: WorkerRequest) -> Task:
-    root = _unpack(request["exercise"], request["files"]).name if "files" in request else request["root"]
+    root = _unpack(request["files"]).name if "files" in request else request["root"]
     task = _load_task(
         request["exercise"], root, request["version"], request["digest"], request["penalty"], request["id"]
     )
@@ -158,7 +158,7 @@ def _as_received(task: Task, seed: str, received_json: str, variant_digest: str)
 @lru_cache(maxsize=256)
 def _load_task(name: str, root: str, version: str, digest: str, penalty: float | None, graded_id: str) -> Task:
     """Load and cache the task being graded, so that later file changes have no effect."""
-    task = (load_task(Path(root, name)) if root else find_task(name)).with_penalty(penalty)
+    task = (load_task(task_path(name, Path(root))) if root else find_task(name)).with_penalty(penalty)
     if version in earlier_versions(task):
         task = at_version(task, version)
     if task.grading_digest != digest:

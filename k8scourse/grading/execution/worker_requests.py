@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from k8scourse.course.loader import is_built_in
 from k8scourse.course.tasks.model import Task
 
 WorkerRequest = Mapping[str, Any]
@@ -46,8 +47,9 @@ def make_apply_request(task: Task, seed: str, answers: Mapping[str, str]) -> Wor
 
 
 def _name(task: Task, seed: str) -> dict[str, Any]:
-    """Identify a variant. Lesson tasks and incidents have no root, because every installation includes them."""
-    root = str(task.folder.parent.parent) if task.policy.has_notebook and not task.policy.is_from_pool else ""
+    """Identify a variant. Built-in lesson tasks and incidents have no root, because every installation has them."""
+    is_installed = task.policy.is_from_pool or (not task.policy.has_notebook and is_built_in(task))
+    root = "" if is_installed else str(task.folder.parent.parent)
     variant = task.variant(seed)
     return {
         "exercise": task.source_id,

@@ -31,7 +31,7 @@ def test_a_key_depends_on_the_words_but_not_on_markup_or_the_order_of_the_option
 def test_a_prediction_comes_with_two_earlier_cells_and_the_one_that_follows_it_directly(tmp_path, monkeypatch):
     sources = ["%%shell\none", "%%manifest a.yaml\ntwo", "%%shell\nthree", QUESTION, "Text", QUESTION, "%%shell\nfour"]
     (tmp_path / "lesson.ipynb").write_text(json.dumps({"cells": [{"source": [source]} for source in sources]}))
-    monkeypatch.setattr(predictions, "content_dir", lambda _: tmp_path)
+    monkeypatch.setattr(predictions, "content_file", lambda _, name: tmp_path / name)
     first, second = predictions._read_predictions(SimpleNamespace(file="lesson.ipynb"))
     assert first.question == "is the Pod ready?"
     assert first.options == (("`a < b`", False, "It is not."), ("No", True, "It waits."))

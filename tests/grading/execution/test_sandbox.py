@@ -14,6 +14,7 @@ from unittest import mock
 from zoneinfo import ZoneInfo
 
 import pytest
+from tools.build.course_files import course_files
 
 from k8scourse.course.loader import EXERCISE_FILE, exercise_ids, find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
@@ -24,7 +25,6 @@ from k8scourse.grading.execution.dask_pool import LOCAL, DaskPool
 from k8scourse.grading.execution.sandbox import run_sandboxed
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_check_request
 from k8scourse.grading.execution.workers import Worker
-from tools.build.course_files import course_files
 
 ROOT = Path(__file__).resolve().parents[3]
 PACKAGE = ROOT / "k8scourse"

@@ -21,7 +21,7 @@ const OUTLINE = {
       topic: "pods",
       about: "run containers",
       pages: [
-        page("pods", [], { experiment: true }),
+        page("pods", [], { experiment: true, is_overview: true }),
         page("01-run", ["pods/create", "pods/delete"], { part: "Basics", minutes: 10 }),
         page("02-extra", ["pods/debug"], { core: false }),
         page("03-labels", ["pods/label"], { part: "Basics", ends_essentials: true }),
@@ -34,7 +34,7 @@ const OUTLINE = {
       topic: "net",
       about: "connect Pods",
       needs: ["Labels", "Probes"],
-      pages: [page("network"), page("01-theory"), page("02-expose", ["net/expose"], { part: "Project" })],
+      pages: [page("network", [], { is_overview: true }), page("01-theory"), page("02-expose", ["net/expose"], { part: "Project" })],
       exercises: [],
     },
   ],

@@ -145,7 +145,7 @@ def _replay_experiment(report: Report) -> Iterator[str]:
 
 def _lesson_session(name: str) -> Session:
     # The name becomes part of a path.
-    if not any(page.name == name for chapter in course_outline().chapters for page in chapter.pages):
+    if not any(page.name == name for chapter in course_outline().all_chapters for page in chapter.pages):
         raise ReportError(f'the course has no lesson "{name}"; read the log in the file instead')
     start = lesson_start(name, {})
     workspace = MemoryWorkspace({**start.stage.source, **start.stage.files})

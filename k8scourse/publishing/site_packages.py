@@ -22,6 +22,8 @@ from packaging.markers import default_environment
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
+from k8scourse.publishing.package_files import TIMESTAMP, WHEEL_METADATA
+
 Files = dict[str, bytes]
 """File contents by path relative to site-packages."""
 
@@ -51,8 +53,6 @@ NOT_PRECOMPILED = ("prompt-toolkit", "pygments", "wcwidth")
 """Packages that are not precompiled because most of their modules are never imported."""
 _COMPILED = (".so", ".pyd", ".dylib", ".pyc")
 _INSTALLER_METADATA = ("RECORD", "INSTALLER", "REQUESTED", "direct_url.json")
-_DATE = (2020, 1, 1, 0, 0, 0)
-"""A fixed timestamp for wheel entries, which makes builds reproducible."""
 _COMPRESS = """
 const params = { [zlib.constants.ZSTD_c_compressionLevel]: 16 };
 process.stdin.pipe(zlib.createZstdCompress({ params })).pipe(process.stdout);
@@ -104,14 +104,8 @@ def wheel_from_files(name: str, version: str, paths: Mapping[str, Path]) -> Whee
     about = f"{name.replace('-', '_')}-{version}.dist-info"
     files = {to: path.read_bytes() for to, path in paths.items()}
     files[f"{about}/METADATA"] = f"Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n".encode()
-    files[f"{about}/WHEEL"] = b"Wheel-Version: 1.0\nGenerator: k8scourse\nRoot-Is-Purelib: true\nTag: py3-none-any\n"
+    files[f"{about}/WHEEL"] = WHEEL_METADATA
     return Wheel(name, version, files)
-
-
-def package_files(folder: Path, root: Path | None = None) -> dict[str, Path]:
-    """Return the files in *folder* by path relative to *root*, which defaults to its parent."""
-    paths = sorted(path for path in folder.rglob("*") if path.is_file() and "__pycache__" not in path.parts)
-    return {path.relative_to(root or folder.parent).as_posix(): path for path in paths}
 
 
 def read_wheel(path: Path) -> Wheel:
@@ -241,4 +235,4 @@ def write_archive(wheels: Iterable[Wheel], target: Path) -> None:
 def _zip(files: Files, target: Path | io.BytesIO, method: int = zipfile.ZIP_DEFLATED) -> None:
     with zipfile.ZipFile(target, "w") as archive:
         for path, data in sorted(files.items()):
-            archive.writestr(zipfile.ZipInfo(path, _DATE), data, method)
+            archive.writestr(zipfile.ZipInfo(path, TIMESTAMP), data, method)

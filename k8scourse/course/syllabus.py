@@ -1,0 +1,64 @@
+"""The part of course.yaml that says what a course is: its title, and its chapters in order."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from functools import lru_cache
+from pathlib import Path
+
+from k8scourse.course.content import COURSE_FILE, OwnCourse, own_course
+from k8scourse.kube.machinery.yaml import Document, read_documents
+from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDiagnostic
+from k8scourse.scenario.model import Path as KeyPath
+from k8scourse.scenario.model import show_path
+
+
+@dataclass(frozen=True, slots=True)
+class ListedChapter:
+    """An entry of `chapters`. What it leaves empty comes from the chapter's notebooks."""
+
+    name: str
+    title: str = ""
+    about: str = ""
+    lessons: list[str] = field(default_factory=list)
+
+
+@dataclass(frozen=True, slots=True)
+class Syllabus:
+    """A course.yaml, either the teacher's or the excerpt that learners get. `load_course` validates the teacher's."""
+
+    folder: Path
+    document: Document
+
+    @property
+    def title(self) -> str:
+        return self.document.value["title"]
+
+    @property
+    def chapters(self) -> list[ListedChapter]:
+        """The chapters in order, or none for the whole built-in course."""
+        entries = self.document.value.get("chapters", ())
+        return [ListedChapter(entry) if isinstance(entry, str) else ListedChapter(**entry) for entry in entries]
+
+    @property
+    def unpublished(self) -> list[str]:
+        """In the learners' excerpt, the exercises that lessons open, but that only an assignment file delivers."""
+        return self.document.value.get("unpublished", [])
+
+    def error(self, key: KeyPath, text: str) -> InvalidScenarioFileError:
+        """Return an error that points to *key*."""
+        line = self.document.positions.nearest(key).line
+        diagnostic = ScenarioDiagnostic(str(self.folder / COURSE_FILE), line, "", show_path(key), text)
+        return InvalidScenarioFileError([diagnostic])
+
+
+def course_syllabus() -> Syllabus | None:
+    """Return the syllabus of the teacher's course that is in use. Raises ManifestError or OSError."""
+    own = own_course()
+    return _read(own) if own else None
+
+
+@lru_cache(maxsize=2)
+def _read(own: OwnCourse) -> Syllabus:
+    path = own.folder / COURSE_FILE
+    return Syllabus(own.folder, read_documents(path.read_text("utf-8-sig"), str(path))[0])

@@ -1,0 +1,24 @@
+"""The files beside the package that a wheel has inside it. Standard library only: package builds load this by path."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+CONTENT = ("notebooks", "exercises")
+TEMPLATES = ("start.py", "pyproject.toml", "constraints.txt", "binder", "lite", "docs/images/logo.svg")
+"""What a learners' folder and a static site are made from."""
+
+_GENERATED = {".ipynb_checkpoints", "my-work", "__pycache__", "node_modules"}
+
+
+def data_files(root: Path, names: tuple[str, ...] = (*CONTENT, *TEMPLATES)) -> dict[str, Path]:
+    """Return the named files in *root*, and those in the named folders, by their paths in a wheel."""
+    paths = [root / name for name in names if (root / name).is_file()]
+    for name in names:
+        for folder, subfolders, files in os.walk(root / name):
+            # A lesson that runs in the source tree keeps its files in the top folder.
+            skipped = {*_GENERATED, "files"} if Path(folder) == root / name else _GENERATED
+            subfolders[:] = [subfolder for subfolder in subfolders if subfolder not in skipped]
+            paths += [Path(folder, file) for file in files]
+    return {f"k8scourse/course/data/{path.relative_to(root).as_posix()}": path for path in sorted(paths)}

@@ -1,0 +1,138 @@
+"""Writes the parts of notebooks that follow from the outline: the start page, tables, and Previous and Next."""
+
+from __future__ import annotations
+
+import json
+import posixpath
+import re
+from collections.abc import Iterator, Sequence
+from html import escape
+from typing import Any
+from urllib.parse import quote
+
+from k8scourse.course.content import content_dir
+from k8scourse.course.loader import find_experiment
+from k8scourse.course.outline import START_PAGE, Chapter, Outline, Page
+
+PROJECT_PART = "Project"
+NAVIGATION = re.compile(r"^---\n\nPrevious: .*", re.M)
+_LESSON_TABLE = r"## .*\n\n\| Lesson \| Minutes \|.*(?:\n\|.*)*"
+LESSON_TABLES = re.compile(rf"^{_LESSON_TABLE}(?:\n\n{_LESSON_TABLE})*", re.M)
+
+
+def generated_pages(outline: Outline) -> Iterator[tuple[str, dict[str, Any]]]:
+    """Yield each built-in notebook that must be different in a teacher's course, with its file."""
+    yield START_PAGE, _start_page(outline)
+    for chapter in outline.chapters:
+        for page in chapter.pages:
+            if not (content_dir("notebooks") / page.file).is_file():
+                continue
+            notebook = _built_in(page.file)
+            before = [cell["source"] for cell in notebook["cells"]]
+            replace_text(notebook, NAVIGATION, navigation(outline, chapter, page))
+            if page.is_overview:
+                replace_text(notebook, LESSON_TABLES, lesson_tables(chapter))
+            if before != [cell["source"] for cell in notebook["cells"]]:
+                yield page.file, notebook
+
+
+def _built_in(file: str) -> dict[str, Any]:
+    notebook = json.loads((content_dir("notebooks") / file).read_bytes())
+    for cell in notebook["cells"]:
+        cell["source"] = "".join(cell["source"])
+    return notebook
+
+
+def _start_page(outline: Outline) -> dict[str, Any]:
+    """Return the built-in start page with the course's title and chapters. Its first task suits any course."""
+    notebook = _built_in(START_PAGE)
+    start = Page(START_PAGE, outline.title, ())
+    first = outline.chapters[0]
+    following = link(start, next((page for page in first.lessons if page.core), first.pages[0]))
+    replace_text(notebook, re.compile(r"^# .*"), f"# {outline.title}")
+    cells = {cell["id"]: cell for cell in notebook["cells"]}
+    how_tasks_work = cells["how-it-works"]["source"].partition("\n\n")[0]
+    cells["how-it-works"]["source"] = f"{how_tasks_work}\n\n**Next: {following}**"
+    cells["topics"]["source"] = (
+        "## Choose a topic\n\n"
+        "The **Course** menu at the top lists all lessons, and its **Continue** opens your next step.\n\n"
+        + topics_table(outline.chapters, "", columns=2)
+    )
+    notebook["cells"].remove(cells["chapters"])
+    return notebook
+
+
+def about(chapter: Chapter) -> str:
+    return chapter.about[:1].upper() + chapter.about[1:]
+
+
+def topics_table(chapters: Sequence[Chapter], folder: str, columns: int) -> str:
+    """Return a table of links to the chapters in *folder*, with the picture and the question of each experiment."""
+    cells = []
+    for chapter in chapters:
+        picture = ""
+        text = about(chapter)
+        if name := chapter.pages[0].experiment:
+            text = find_experiment(name).title
+        figure = f"figures/topics/{chapter.exercises}.png"
+        if (content_dir("notebooks") / figure).is_file():
+            picture = f'<img src="{folder}{figure}" alt="Experiment" width="240" loading="lazy"><br>'
+        label = f"{picture}<b>{escape(chapter.title, quote=False)}</b><br>{escape(text, quote=False)}"
+        width = f' width="{100 // columns}%"' if len(cells) < columns else ""  # Otherwise the longest text decides.
+        cells.append(f'<td{width}><a href="{folder}{quote(chapter.file)}">{label}</a></td>')
+    starts = range(0, len(cells), columns)
+    rows = [f'<tr valign="top">{"".join(cells[first : first + columns])}</tr>' for first in starts]
+    return "\n".join(['<table class="k8s-topics">', *rows, "</table>"])
+
+
+def lesson_tables(chapter: Chapter) -> str:
+    overview, *lessons = chapter.pages
+    parts: dict[str, list[Sequence[object]]] = {}
+    heading = "Lessons"
+    for lesson in lessons:
+        path = "Core" if lesson.core else "Optional"
+        if lesson.part == PROJECT_PART:
+            path = f"{path} project"  # A single milestone needs no table of its own.
+        elif lesson.part:
+            heading = lesson.part
+        parts.setdefault(heading, []).append((link(overview, lesson), lesson.minutes or "", path))
+    tables = [f"## {part}\n\n{markdown_table(('Lesson', 'Minutes', 'Path'), rows)}" for part, rows in parts.items()]
+    return "\n\n".join(tables)
+
+
+def navigation(outline: Outline, chapter: Chapter, page: Page) -> str:
+    pages: list[Page] = []
+    for other in outline.chapters:
+        pages += other.pages
+    position = pages.index(page)
+    # Learners choose the order of the chapters, so an overview leads back to their list.
+    previous = Page(START_PAGE, "Start page", ()) if page.file == chapter.file else pages[position - 1]
+    text = f"---\n\nPrevious: {link(page, previous)}"
+    if position + 1 < len(pages):
+        text += f" · **Next: {link(page, pages[position + 1])}**"
+    if outline.ends_essentials(page):
+        text += f" · These were the essentials, so you can also [choose a topic](../{START_PAGE}#Choose-a-topic)."
+    return text
+
+
+def markdown_cells(notebook: Any) -> list[Any]:
+    return [cell for cell in notebook["cells"] if cell["cell_type"] == "markdown"]
+
+
+def replace_text(notebook: Any, pattern: re.Pattern[str], text: str) -> bool:
+    """Replace the first match of *pattern*, and return whether there was one."""
+    for cell in markdown_cells(notebook):
+        if match := pattern.search(cell["source"]):
+            cell["source"] = cell["source"].replace(match[0], text, 1)
+            return True
+    return False
+
+
+def link(source: Page, target: Page) -> str:
+    return f"[{target.title}]({quote(posixpath.relpath(target.file, posixpath.dirname(source.file) or '.'))})"
+
+
+def markdown_table(headings: Sequence[str], rows: Sequence[Sequence[object]]) -> str:
+    lines = [f"| {' | '.join(map(str, row))} |" for row in (headings, *rows)]
+    lines.insert(1, "|---" * len(headings) + "|")
+    return "\n".join(lines)

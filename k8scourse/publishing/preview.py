@@ -1,0 +1,59 @@
+"""Shows a teacher their course as a learner gets it, and publishes their edits whenever the page is reloaded."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote
+
+from k8scourse.course.content import PUBLISHED_FOLDER
+from k8scourse.course.learner.lab import FIRST_PAGE, FOLDER, open_lab, sync_work_folder
+from k8scourse.host.output import OutputFolder
+from k8scourse.publishing.material import Material
+
+PREVIEW_FOLDER = "preview"
+
+
+class Preview:
+    """A learners' folder inside the course folder, without a package of its own.
+
+    Args:
+        course: The course folder.
+        collect: Reads the material anew, or raises an error for the teacher.
+    """
+
+    def __init__(self, course: Path, collect: Callable[[], Material]) -> None:
+        self._course = course.resolve()
+        self._collect = collect
+        self._files: dict[str, bytes] = {}
+        self.work = self._course / PREVIEW_FOLDER / FOLDER
+
+    def refresh(self) -> bool:
+        """Publish the teacher's edits to the preview's working folder, and return whether there were any."""
+        material = self._collect()
+        if material.files == self._files:
+            return False
+        with OutputFolder(self.work.parent, "k8scourse course preview").rebuild() as staging:
+            material.write(staging / PUBLISHED_FOLDER)
+            (staging / ".gitignore").write_bytes(b"*\n")
+        for note in sync_work_folder(self.work):
+            print(note, flush=True)
+        self._files = material.files
+        return True
+
+    def open(self, options: list[str]) -> int:
+        """Run JupyterLab on the whole course folder, so that the teacher can edit in another tab."""
+        self.refresh()
+        pages = f"lab/tree/{PREVIEW_FOLDER}/{FOLDER}"
+        place = [f"--ServerApp.root_dir={self._course}", f"--LabApp.default_url=/{pages}/{FIRST_PAGE}"]
+        return open_lab(self.work, [*options, *place], self._extend)
+
+    def _extend(self, server: Any) -> None:
+        from k8scourse.publishing.preview_server import refresh_on_reload  # Jupyter must first get its environment.
+
+        refresh_on_reload(server, f"{PREVIEW_FOLDER}/{FOLDER}/", self.refresh)
+        sources = "/tree/notebooks" if (self._course / "notebooks").is_dir() else ""
+        token = quote(server.identity_provider.token)
+        print(f"Edit your files in any editor, or at {server.connection_url}lab/workspaces/edit{sources}?token={token}")
+        print("To see a saved edit, reload the course's page.")
