@@ -156,7 +156,7 @@ def running_checkout(folder: Path, python: Path) -> Iterator[Lab]:
 def running_preview(course: Path) -> Iterator[Lab]:
     """Run `k8scourse course preview` in a teacher's course folder."""
     command = [sys.executable, "-m", "k8scourse", "course", "preview"]
-    with _serving(course, command, _environment(course), cwd=course) as lab:
+    with serving(course, command, _environment(course), cwd=course) as lab:
         yield lab
 
 

@@ -34,7 +34,11 @@ const OUTLINE = {
       topic: "net",
       about: "connect Pods",
       needs: ["Labels", "Probes"],
-      pages: [page("network", [], { is_overview: true }), page("01-theory"), page("02-expose", ["net/expose"], { part: "Project" })],
+      pages: [
+        page("network", [], { is_overview: true }),
+        page("01-theory"),
+        page("02-expose", ["net/expose"], { part: "Project" }),
+      ],
       exercises: [],
     },
   ],
