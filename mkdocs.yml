@@ -39,6 +39,7 @@ nav:
 - Instructors:
   - Teaching a class: for-instructors.md
   - Your own course: your-own-course.md
+  - Grading reference: grading-reference.md
   - Teaching notes: teaching-notes.md
   - LMS integration: learning-systems.md
   - Hosting: hosting.md

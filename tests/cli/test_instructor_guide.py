@@ -13,10 +13,11 @@ import yaml
 from k8scourse.cli import grade, review
 from k8scourse.cli.main import main
 from k8scourse.course.learner.archive import hand_in
+from tests.support.documents import ROOT, fences
 from tests.support.grading.downloads import Course, open_attempt, opened
 from tests.support.grading.in_process import HereWorkers
 
-GUIDE = Path(__file__).parents[2] / "docs/for-instructors.md"
+GUIDE = "".join((ROOT / f"docs/{name}.md").read_text("utf-8") for name in ("for-instructors", "grading-reference"))
 
 
 def submit_homework() -> None:
@@ -61,7 +62,7 @@ def test_every_command_of_the_guide_succeeds(tmp_path: Path, monkeypatch: pytest
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(grade, "WorkerPool", HereWorkers)
     monkeypatch.setattr(review, "_wait_for_interrupt", close_at_once)
-    for language, block in re.findall(r"^```(\w+)\n(.*?)^```$", GUIDE.read_text("utf-8"), re.MULTILINE | re.DOTALL):
+    for language, block in re.findall(r"^```(\w+)\n(.*?)^```$", GUIDE, re.MULTILINE | re.DOTALL):
         if language == "yaml" and "written:" in block:
             add_written_question(block)
         for line in block.splitlines() if language == "sh" else ():
@@ -86,3 +87,13 @@ def test_a_name_that_the_output_cannot_encode_does_not_end_a_command(tmp_path: P
     command = [sys.executable, "-m", "k8scourse", "course", "grade", "homework", "--jobs", "1"]
     done = subprocess.run(command, env={**os.environ, "PYTHONIOENCODING": "ascii"}, capture_output=True, check=True)
     assert b"\\u674e" in done.stdout
+
+
+@pytest.mark.slow
+def test_the_homework_in_the_guide_has_its_real_output(tmp_path: Path, monkeypatch, capsys) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(grade, "WorkerPool", HereWorkers)
+    command, *shown = fences(GUIDE, "console")[0].splitlines()
+    run("course init demo --demo")
+    run(command.removeprefix("$ k8scourse ") + " --jobs 1")
+    assert set(shown) - set(capsys.readouterr().out.splitlines()) == {"..."}

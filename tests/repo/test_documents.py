@@ -16,6 +16,8 @@ from tests.support.documents import ROOT, fences
 
 GUIDES = (
     "for-instructors",
+    "grading-reference",
+    "your-own-course",
     "private-exams",
     "learning-systems",
     "for-learners",
@@ -70,10 +72,10 @@ def test_the_example_scenario_passes() -> None:
 
 @pytest.mark.usefixtures("empty_folder")
 def test_the_example_settings_load_in_a_new_course() -> None:
-    settings, written, incidents = fences(guide("for-instructors"), "yaml")
+    settings, written, incidents = fences(guide("grading-reference"), "yaml")
     assert main(["course", "init", "course"]) == 0
     Path("course/course.yaml").write_text(settings, encoding="utf-8")
-    used = set(re.findall(r"k8scourse course (?:assign|grade) (\w+)", guide("for-instructors")))
+    used = set(re.findall(r"k8scourse course (?:assign|grade) (\w+)", guide("grading-reference")))
     assert set(load_course(Path("course")).assignments) == used
     Path("course/course.yaml").write_text(written, encoding="utf-8")
     assert load_course(Path("course")).assignments["homework"].questions
