@@ -27,6 +27,7 @@ def test_a_teacher_takes_their_course_and_sees_edits_after_a_reload(page: Page, 
         expect(experiment.root).to_have_attribute("data-state", "solved")
         learner.look("own-experiment")
         learner.notebook.get_by_role("button", name="Next: An address").click()
+        expect(page.locator(".k8s-experiment")).to_have_count(0)
         expect(learner.notebook).to_contain_text("Open assignment")
         learner.notebook.locator("button[data-k8s-task]").dispatch_event("click")
         learner.expect_cluster("Give the API an address")

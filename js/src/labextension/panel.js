@@ -258,18 +258,16 @@ export class CoursePanel extends Widget {
         chapter.about && `${chapter.about.charAt(0).toUpperCase()}${chapter.about.slice(1).replace(/\.$/, "")}.`,
         needs?.length > 0 && ` Beyond the essentials, it uses: ${needs.join("; ")}.`,
       ),
-      this.#steps(chapter, onPath),
-      others.length > 0 &&
-        this.#folded(`more ${number}`, "Optional lessons and exercises", this.#steps(chapter, others)),
+      this.#steps(onPath),
+      others.length > 0 && this.#folded(`more ${number}`, "Optional lessons and exercises", this.#steps(others)),
     );
   }
 
   /**
    * Lists steps of a chapter, with each heading once. The parts of a chapter may alternate with its project.
-   * @param {Chapter} chapter
    * @param {Step[]} steps
    */
-  #steps(chapter, steps) {
+  #steps(steps) {
     const headings = new Set();
     const rows = [];
     for (const step of steps) {
