@@ -28,5 +28,5 @@ export function goalToWatch(outcomes, previous) {
  */
 export function timed(steps) {
   const duration = Math.min(MAX_STEP_MS, TEST_MS / (steps.length - 1));
-  return steps.map((step) => ({ ...step, duration }));
+  return steps.map((step) => /** @satisfies {StoryStep} */ ({ ...step, duration }));
 }
