@@ -18,6 +18,8 @@ from k8scourse.scenario.comparisons import is_same_value
 ACCESS_KINDS = ("NetworkPolicy", *RBAC_KINDS)
 """These have an effect only together, which the expectations `connections` and `permissions` compare."""
 
+_UNREFERENCED_KINDS = ("Ingress", "HTTPRoute", "HorizontalPodAutoscaler", "ScaledObject", "PodDisruptionBudget")
+"""Nothing refers to these by name, so a new one can do the same."""
 _ROLLOUT_FIELDS = ("strategy", "updateStrategy", "minReadySeconds", "progressDeadlineSeconds", "revisionHistoryLimit")
 _ASSIGNED_FIELDS = ("spec.claimRef", "spec.finalizers")
 _AUTOSCALERS = ("horizontalpodautoscalers.autoscaling", "scaledobjects.keda.sh")
@@ -68,10 +70,13 @@ def differences(reference: Design, other: Design, manifests: Sequence[Object]) -
     for obj in objects:
         if obj["kind"] == CLAIM and obj["metadata"]["name"] in mounted_claims:
             continue  # It is compared where it is mounted, under any name.
-        if counterpart := other.find(obj):
-            found += _changed(obj, effects_of(reference, obj), effects_of(other, _named_like(obj, counterpart)))
-        else:
-            found.append(Difference(obj, Subject(Aspect.OBJECT), True, None))
+        successors = other.additions(obj) if obj["kind"] in _UNREFERENCED_KINDS else ()
+        expected = effects_of(reference, obj)
+        comparisons = [
+            list(_changed(obj, expected, effects_of(other, _named_like(obj, candidate))))
+            for candidate in filter(None, (other.find(obj), *successors))
+        ]
+        found += min(comparisons, key=len, default=[Difference(obj, Subject(Aspect.OBJECT), True, None)])
     return found
 
 
@@ -86,6 +91,8 @@ def _changed(obj: Object, expected: Effects, found: Effects) -> Iterator[Differe
 
 def _is_same(difference: Difference) -> bool:
     _, subject, expected, found = difference
+    if subject.aspect is Aspect.CAPACITY:
+        return is_same_value("capacity", found, expected)
     if subject.aspect in (Aspect.RESOURCE, Aspect.SETTING):
         return is_same_value(subject.name, found, expected)
     return expected == found

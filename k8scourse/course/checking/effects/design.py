@@ -53,6 +53,13 @@ class Design:
         obj = self.informers.get(*self._address(manifest))
         return None if is_gone(obj) else obj
 
+    def additions(self, manifest: Object) -> list[Object]:
+        """Return the objects of a manifest's kind and namespace that the starting cluster did not have."""
+        resource, _, namespace = self._address(manifest)
+        given = {obj["metadata"]["name"] for obj in self.start.view.informers.list(resource, namespace)}
+        objects = self.informers.list(resource, namespace)
+        return [obj for obj in objects if obj["metadata"]["name"] not in given and not is_gone(obj)]
+
     @cached_property
     def marked(self) -> Informers:
         """The objects with a mark in place of each value of a ConfigMap or Secret.

@@ -41,8 +41,13 @@ def mount_effects(design: Design, workload: Object, target: Target) -> Effects:
         path = _absolute(mount["mountPath"])
         folder = (mount.get("subPath") or mount.get("subPathExpr", "")).strip("/")
         effects[Subject(Aspect.VOLUME, path, container["name"])] = source._replace(key=folder)
-        if source != EMPTY_DIR or mount.get("readOnly"):
-            settings = {**settings, "readOnly": bool(mount.get("readOnly") or settings.get("readOnly"))}
+        settings = dict(settings)
+        if settings.pop("readOnly", False) or mount.get("readOnly"):
+            effects[Subject(Aspect.PROTECTION, f"mounting `{path}` read-only", container["name"])] = True
+        elif source != EMPTY_DIR:
+            settings["writable"] = True
+        if size := get_path(settings.pop("resources", None), "requests.storage"):
+            effects[Subject(Aspect.CAPACITY, path, container["name"])] = size
         for subject, value in field_effects(Aspect.SETTING, settings, container["name"]).items():
             effects[subject._replace(name=f"{path}: {subject.name}")] = value
     return effects

@@ -31,10 +31,19 @@ CONTAINER_LISTS = ("initContainers", "containers")
 
 _OTHER_TAINTS = [{"key": "any other key", "effect": effect} for effect in ("NoSchedule", "NoExecute")]
 _PROBE_TYPES = ("httpGet", "grpc", "exec", "tcpSocket")
-_CONSTRAINTS = ("affinity.podAffinity", "affinity.podAntiAffinity", "topologySpreadConstraints", "priorityClassName")
+_CONSTRAINTS = ("affinity.podAffinity", "affinity.podAntiAffinity", "topologySpreadConstraints")
 _EXPLAINED_POD_FIELDS = (
     *(*CONTAINER_LISTS, "ephemeralContainers", "volumes", "securityContext", "enableServiceLinks"),
-    *("nodeSelector", "nodeName", "affinity", "tolerations", "priority", "preemptionPolicy", *_CONSTRAINTS),
+    *(
+        "nodeSelector",
+        "nodeName",
+        "affinity",
+        "tolerations",
+        "priority",
+        "priorityClassName",
+        "preemptionPolicy",
+        *_CONSTRAINTS,
+    ),
     *("serviceAccount", "serviceAccountName", "automountServiceAccountToken", "imagePullSecrets"),
 )
 _EXPLAINED_CONTAINER_FIELDS = (
@@ -58,6 +67,7 @@ def pod_effects(design: Design, workload: Object) -> Effects:
     """Return where the Pods of a workload can run, and what each of their containers gets."""
     pod = next_pod(workload)
     effects = _placement(design, pod) | _access(design, pod)
+    effects |= {Subject(Aspect.LABEL, key): value for key, value in pod["metadata"]["labels"].items()}
     for place in CONTAINER_LISTS:
         for container in pod["spec"].get(place, ()):
             target = pod, container, PodRuntime("", "", 0), ContainerRuntime()
@@ -90,6 +100,9 @@ def _placement(design: Design, pod: Object) -> Effects:
     if len(set(scores.values())) > 1:
         preferred = frozenset(name for name, score in scores.items() if score == max(scores.values()))
         effects[Subject(Aspect.SCHEDULING, "preferred nodes")] = preferred
+    if name := spec.get("priorityClassName"):
+        priority_class = design.informers.get("priorityclasses.scheduling.k8s.io", name) or {}
+        effects[Subject(Aspect.PRIORITY)] = priority_class.get("value", 0)
     for path in _CONSTRAINTS:
         if constraint := get_path(spec, path):
             effects[Subject(Aspect.SCHEDULING, path)] = constraint
@@ -168,7 +181,11 @@ def _container_settings(pod: Object, container: Object) -> Effects:
         "a read-only root filesystem": security.pop("readOnlyRootFilesystem", False),
         "`runAsNonRoot`": security.pop("runAsNonRoot", False),
         "refusing privilege escalation": not security.pop("allowPrivilegeEscalation", True),
+        "being unprivileged": not security.pop("privileged", False),
+        "a seccomp profile": security.pop("seccompProfile", {}).get("type", "Unconfined") != "Unconfined",
     }
+    capabilities = security["capabilities"] = dict(security.get("capabilities", {}))
+    protections |= {f"dropping the capability `{dropped}`": True for dropped in capabilities.pop("drop", ())}
     effects |= {Subject(Aspect.PROTECTION, text, name): True for text, is_on in protections.items() if is_on}
     settings = {**without(container, _EXPLAINED_CONTAINER_FIELDS), "securityContext": security}
     return effects | field_effects(Aspect.SETTING, settings, name)

@@ -50,6 +50,8 @@ def ingress_effects(design: Design, ingress: Object) -> Effects:
     effects: Effects = {}
     for backend in filter(None, [*(rule.backend for rule in rules_of(ingress)), default_backend([ingress])]):
         effects.setdefault(Subject(Aspect.ROUTE, backend.rule), _destination(design, backend))
+    if default_backend([ingress]) or not all(rule.host for rule in rules_of(ingress)):
+        effects[Subject(Aspect.ANY_HOST)] = True
     # The annotations of an Ingress configure its controller.
     annotations = get_path(as_manifest(ingress), "metadata.annotations") or {}
     settings = {"annotations": without(annotations, [INGRESS_CLASS_ANNOTATION]), "tls": ingress["spec"].get("tls")}

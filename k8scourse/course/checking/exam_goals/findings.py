@@ -24,6 +24,7 @@ from k8scourse.course.exam.private import PrivateExam
 from k8scourse.course.tasks.model import Goal
 from k8scourse.course.tasks.restrictions import Restrictions
 from k8scourse.course.tasks.variants import Variant
+from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.machinery.fieldpath import all_fields
 from k8scourse.kube.machinery.objects import Object
 
@@ -31,12 +32,12 @@ _ASPECTS_BY_RULE = {
     "containers": (Aspect.IMAGE,),
     "command": (Aspect.COMMAND,),
     "environment": (Aspect.VARIABLE, Aspect.VARIABLE_SOURCE),
-    "volumes": (Aspect.FILE, Aspect.FILE_SOURCE, Aspect.VOLUME),
+    "volumes": (Aspect.FILE, Aspect.FILE_SOURCE, Aspect.VOLUME, Aspect.CAPACITY),
     "probes": (Aspect.PROBE, Aspect.PROBE_TIME),
     "resources": (Aspect.RESOURCE,),
     "security": (Aspect.PROTECTION, Aspect.ACCOUNT),
-    "placement": (Aspect.TAINTS, Aspect.NODES, Aspect.SCHEDULING),
-    "settings": (Aspect.SETTING, Aspect.DATA),
+    "placement": (Aspect.TAINTS, Aspect.NODES, Aspect.SCHEDULING, Aspect.PRIORITY),
+    "settings": (Aspect.SETTING, Aspect.DATA, Aspect.LABEL),
 }
 """What is not compared if a goal's `rules` lift a general rule."""
 _GENERAL_RULES = (
@@ -97,6 +98,15 @@ class GoalComparison:
             if difference.subject.aspect in aspects and self._rules.lifts(rule, difference.obj["metadata"]["name"]):
                 return Verdict.HARMLESS
         return self._judge.verdict(difference)
+
+    def replaced_containers(self) -> Iterator[Object]:
+        """Yield the learner's containers of each workload in which an image or a command is wrong."""
+        for difference in self.differences:
+            if (
+                difference.subject.aspect in (Aspect.IMAGE, Aspect.COMMAND)
+                and self.verdict(difference) is Verdict.WRONG
+            ):
+                yield from all_containers({"spec": pod_spec(self._answer.find(difference.obj))})
 
     def is_repaired(self, faulty: Sequence[Object]) -> bool:
         """Return whether a fault has effects, and the answer has the healthy value of each."""

@@ -12,10 +12,14 @@ from dataclasses import dataclass
 from enum import IntEnum
 from typing import Any, NamedTuple
 
+from k8scourse.analysis.access import subjects
 from k8scourse.course.checking.effects.comparison import effects_of
 from k8scourse.course.checking.effects.design import Design
 from k8scourse.course.checking.effects.model import EMPTY_DIR, LITERAL, Aspect, Difference, Source, Subject
+from k8scourse.kube.apiserver.authorization.covering import missing_permissions
 from k8scourse.kube.images.behavior import repository
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.quantity import parse_quantity
 from k8scourse.kube.shell.paths import is_within
 
 Place = tuple[str, Subject]
@@ -23,10 +27,14 @@ Place = tuple[str, Subject]
 _SOURCES = {Aspect.VARIABLE: Aspect.VARIABLE_SOURCE, Aspect.FILE: Aspect.FILE_SOURCE}
 _TEXTS = (Aspect.FILE, Aspect.DATA, Aspect.COMMAND, Aspect.VARIABLE)
 _PLAIN_VALUES = (Aspect.VARIABLE, Aspect.FILE, Aspect.DATA, Aspect.RESOURCE, Aspect.SETTING, Aspect.IMAGE)
-_MUST_STAY = (Aspect.IMAGE, Aspect.VARIABLE, Aspect.PROBE, Aspect.RESOURCE, Aspect.PROTECTION, Aspect.SCHEDULING)
+_NAMED_VALUES = (Aspect.ACCOUNT, Aspect.IMAGE, Aspect.RESOURCE, Aspect.CAPACITY, Aspect.SETTING)
+_MUST_STAY = (
+    *(Aspect.IMAGE, Aspect.VARIABLE, Aspect.PROBE, Aspect.RESOURCE),
+    *(Aspect.PROTECTION, Aspect.SCHEDULING, Aspect.PRIORITY),
+)
 _MAY_BE_ADDED = (
     *(Aspect.VARIABLE, Aspect.FILE, Aspect.DATA, Aspect.RESOURCE, Aspect.PROTECTION),
-    *(Aspect.PROBE, Aspect.PROBE_TIME, Aspect.DETAIL),
+    *(Aspect.PROBE, Aspect.PROBE_TIME, Aspect.DETAIL, Aspect.LABEL),
 )
 _PROBE_MARGIN_SECONDS = 60
 _USELESS_PROBE_SECONDS = 900
@@ -73,7 +81,7 @@ class Judge:
     def verdict(self, difference: Difference) -> Verdict:
         """Return the verdict on one of the differences."""
         if difference.subject.aspect in (Aspect.TAINTS, Aspect.NODES):
-            return _placement_verdict(difference)
+            return self._placement(difference)
         if self._contradicts_requirement(difference):
             return Verdict.WRONG
         if difference.expected is None:
@@ -88,10 +96,22 @@ class Judge:
         was_deleted = (difference.place[0], Subject(Aspect.OBJECT)) in self.unknowable
         return min(verdict, Verdict.DOUBTFUL) if was_deleted else verdict
 
+    def _placement(self, difference: Difference) -> Verdict:
+        if difference.found - difference.expected:
+            return Verdict.WRONG
+        if difference.subject.aspect is Aspect.TAINTS:
+            return Verdict.HARMLESS  # If a missing toleration is needed, the nodes differ too.
+        lacks_toleration = any(
+            other.place == (difference.place[0], Subject(Aspect.TAINTS)) for other in self.differences
+        )
+        return Verdict.DOUBTFUL if difference.found and not lacks_toleration else Verdict.WRONG
+
     def _contradicts_requirement(self, difference: Difference) -> bool:
         _, subject, expected, found = difference
         if expected is None or self._is_mounted_elsewhere(difference):
             return False
+        if subject.aspect is Aspect.DETAIL and found is None:
+            return False  # A probe of another type has other details, and is judged by its type.
         if difference.place in self.stated:
             # A stated value can be one word in a text, whose other words are judged like any change.
             stated = words(expected) & self.stated_words
@@ -99,14 +119,15 @@ class Judge:
         if isinstance(expected, Source):
             return not self.named.isdisjoint({expected.name, expected.key} - {subject.name, *(found or ())})
         # A text may name the same host in another way, and the goal's tests have shown that it works.
-        is_comparable = subject.aspect in (Aspect.ACCOUNT, Aspect.IMAGE, Aspect.RESOURCE, Aspect.SETTING)
-        return is_comparable and str(expected) in self.named
+        return subject.aspect in _NAMED_VALUES and str(expected) in self.named
 
     def _added(self, difference: Difference) -> Verdict:
         obj, subject, _, found = difference
         expected = effects_of(self.reference, obj)
         known = [value for other, value in expected.items() if other.container == subject.container]
         match subject.aspect:
+            case Aspect.IMAGE | Aspect.ANY_HOST:
+                return Verdict.WRONG
             case Aspect.VARIABLE_SOURCE:
                 is_harmless = found.kind != "Secret" or found in known
             case Aspect.FILE_SOURCE | Aspect.PORT:
@@ -123,7 +144,7 @@ class Judge:
         aspect = difference.subject.aspect
         if aspect in (Aspect.FILE_SOURCE, Aspect.VOLUME):
             return Verdict.DOUBTFUL if self._is_mounted_elsewhere(difference) else Verdict.WRONG
-        if aspect in (Aspect.FILE, Aspect.VARIABLE_SOURCE, Aspect.PROBE_TIME, Aspect.DETAIL):
+        if aspect in (Aspect.FILE, Aspect.VARIABLE_SOURCE, Aspect.PROBE_TIME, Aspect.DETAIL, Aspect.LABEL):
             return Verdict.HARMLESS  # Any loss has a difference of its own.
         return Verdict.WRONG if aspect in _MUST_STAY else Verdict.DOUBTFUL
 
@@ -148,6 +169,8 @@ class Judge:
             return Verdict.HARMLESS  # Every other type tests more than an open port.
         if subject.aspect is Aspect.PROBE_TIME and found <= 2 * expected + _PROBE_MARGIN_SECONDS:
             return Verdict.HARMLESS
+        if subject.aspect is Aspect.CAPACITY and parse_quantity(found) > parse_quantity(expected):
+            return Verdict.HARMLESS
         return Verdict.WRONG if self._is_replaced(difference) else Verdict.DOUBTFUL
 
     def _is_replaced(self, difference: Difference) -> bool:
@@ -164,15 +187,25 @@ class Judge:
                 source = difference.place[0], subject._replace(aspect=_SOURCES[subject.aspect])
                 return any(other.place == source and other.expected != LITERAL for other in self.differences)
             case Aspect.VARIABLE_SOURCE | Aspect.FILE_SOURCE:
-                return expected.kind == "Secret" and found.kind != "Secret"
+                return found == LITERAL or (expected.kind == "Secret" and found.kind != "Secret")
             case Aspect.VOLUME:
                 return expected != EMPTY_DIR and found[:2] != expected[:2]
             case Aspect.PROBE_TIME:
                 return found >= _USELESS_PROBE_SECONDS
             case Aspect.ACCOUNT:
-                return found == "default"
+                return found == "default" or self._lacks_permissions(difference)
             case _:
-                return subject.aspect is Aspect.BACKENDS
+                return subject.aspect in (Aspect.BACKENDS, Aspect.PRIORITY)
+
+    def _lacks_permissions(self, difference: Difference) -> bool:
+        """Return whether a workload's ServiceAccount can do less than the one that it should use."""
+        policy = self.answer.cluster.view.policy
+
+        def rules_of(name: str) -> list[Object]:
+            account = subjects.Subject(subjects.SERVICE_ACCOUNT, name, difference.obj["metadata"]["namespace"])
+            return [rule for grant in policy.grants(account.user) for rule in grant.rules]
+
+        return bool(missing_permissions(rules_of(difference.found), rules_of(difference.expected)))
 
     def _addresses(self) -> set[str]:
         """Return the IP addresses that the cluster has assigned, on which no repair can rely."""
@@ -189,15 +222,7 @@ class Judge:
         if subject.aspect is Aspect.COMMAND:
             lost = words(expected) - words(found)
             return lost.isdisjoint(words(faulty)) and len(words(found) - words(expected)) <= len(lost)
-        return subject.aspect in (*_PLAIN_VALUES, Aspect.PROBE_TIME)
-
-
-def _placement_verdict(difference: Difference) -> Verdict:
-    if difference.found - difference.expected:
-        return Verdict.WRONG
-    if difference.subject.aspect is Aspect.TAINTS:
-        return Verdict.HARMLESS  # If a missing toleration is needed, the nodes differ too.
-    return Verdict.DOUBTFUL if difference.found else Verdict.WRONG
+        return subject.aspect in (*_PLAIN_VALUES, Aspect.PROBE_TIME, Aspect.CAPACITY)
 
 
 def words(value: object) -> set[str]:

@@ -12,7 +12,6 @@ from typing import NamedTuple
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.effects.comparison import ACCESS_KINDS
-from k8scourse.course.checking.effects.model import Aspect
 from k8scourse.course.checking.exam_goals.findings import GoalComparison
 from k8scourse.course.checking.exam_goals.judgment import Finding, Verdict
 from k8scourse.course.checking.goal_runner import GoalRunner
@@ -25,10 +24,10 @@ from k8scourse.course.exam.private import PrivateExam
 from k8scourse.course.tasks.lasting import replace_pods_command
 from k8scourse.course.tasks.model import Goal, with_paths
 from k8scourse.course.tasks.variants import Variant
-from k8scourse.kube.images.reference import short_name
 from k8scourse.kube.kubelet.queries import AssumedPart
 from k8scourse.kube.machinery.fieldpath import all_fields, format_path
-from k8scourse.kube.machinery.objects import controller_of
+from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.kube.networking.ingress_routing import default_backend, rules_of
 from k8scourse.scenario.outcome import Failure
 
 _WAITS = ("75s", RECOVERY_TIME)
@@ -60,10 +59,12 @@ class ExamRunner(GoalRunner):
         if not violation.objects:
             return False
         kind = violation.objects[0]["kind"]
-        healthy = [object_id(obj) for obj in self.exam.healthy_objects(self._variant) if obj["kind"] == kind]
+        healthy = [obj for obj in self.exam.healthy_objects(self._variant) if obj["kind"] == kind]
         if violation.verb == "created":
             return kind in ACCESS_KINDS and bool(healthy)
-        return kind in _COMPARED_KINDS and violation.subject in healthy
+        if kind == "Ingress" and _published(violation.objects[:1]) <= _published(healthy):
+            return True
+        return kind in _COMPARED_KINDS and violation.subject in map(object_id, healthy)
 
     def assumption_behind(self, goal: Goal, end: Cluster, failure: Failure | None) -> AssumedPart | None:
         part = super().assumption_behind(goal, end, failure)
@@ -71,13 +72,8 @@ class ExamRunner(GoalRunner):
         return None if part is None or self._replaces_application(part) else part
 
     def _replaces_application(self, part: AssumedPart) -> bool:
-        name = short_name(part.name).removesuffix(":latest") if part.kind == "image" else part.name
-        for comparison in map(self._compare, self.instance.goals):
-            for difference in comparison.differences:
-                is_about_it = difference.subject.aspect in (Aspect.IMAGE, Aspect.COMMAND)
-                if is_about_it and name in (difference.found or "") and comparison.verdict(difference) is Verdict.WRONG:
-                    return True
-        return False
+        containers = [one for goal in self.instance.goals for one in self._compare(goal).replaced_containers()]
+        return any(part.name in json.dumps(container) for container in containers)
 
     def _check_cluster(self, goal: Goal) -> GoalResult:
         tested = super()._check_cluster(goal)
@@ -213,6 +209,12 @@ class ExamRunner(GoalRunner):
             stand_in = format_path(paths[value]).encode().hex()
             facts = {pattern.sub(f"_{stand_in}", text) for text in facts}
         return f"{goal.id}-{hashlib.sha256(json.dumps(sorted(facts)).encode()).hexdigest()[:12]}"
+
+
+def _published(ingresses: Sequence[Object]) -> set[str]:
+    """Return the names of the Services that Ingresses lead to."""
+    backends = [rule.backend for ingress in ingresses for rule in rules_of(ingress)]
+    return {backend.service for backend in (*backends, default_backend(ingresses)) if backend}
 
 
 def _plain(value: object) -> object:

@@ -7,6 +7,7 @@
     further probe: "nginx 'livenessProbe: {httpGet: {port: 80}}, readinessProbe: {tcpSocket: {port: 80}}'"
     full image name: "nginx 'livenessProbe: {httpGet: {port: 80}}, image: docker.io/library/nginx:1.27'"
     renamed container: "kubectl get deploy portal -o yaml | sed 's/port: 81/port: 80/; s/name: nginx/name: web/' | kubectl replace --force -f -"
+    hardened: "nginx 'livenessProbe: {httpGet: {port: 80}}, securityContext: {seccompProfile: {type: RuntimeDefault}}'"
   pending:
     TCP probe: "nginx 'livenessProbe: {httpGet: null, tcpSocket: {port: 80}}'"
     other tag: "nginx 'livenessProbe: {httpGet: {port: 80}}, image: nginx:1.28'"
@@ -19,6 +20,7 @@
     no limit: "nginx 'livenessProbe: {httpGet: {port: 80}}, resources: null'"
     other limit than stated: "nginx 'livenessProbe: {httpGet: {port: 80}}, resources: {limits: {memory: 1Gi}}'"
     privileged: "nginx 'livenessProbe: {httpGet: {port: 80}}, securityContext: {privileged: true}'"
+    sidecar on the wrong port: "pods deploy/portal 'containers: [{name: side, image: busybox, command: [httpd, -f, -p81]}]'"
     unknown image: "nginx 'image: someone/server:1'"
 - goal: portal
   fault: {operator: reference, object: Deployment/portal, set: {"spec.template.spec.volumes[0].configMap.name": page}}
@@ -46,7 +48,15 @@
     port name in the Ingress: |
       kubectl set selector service portal app=portal
       kubectl get ingress portal -o yaml | sed 's/number: 80/name: web/' | kubectl replace -f -
+    Ingress with another name: |
+      kubectl set selector service portal app=portal; kubectl delete ingress portal
+      kubectl create ingress new --rule='clinic.example/*=portal:80'
+  pending:
+    relabeled Deployment: "kubectl get deploy portal -o yaml | sed 's/app: portal/app: front/' | kubectl replace --force -f -"
   failed:
+    Ingress for any host: |
+      kubectl set selector service portal app=portal; kubectl delete ingress portal
+      kubectl create ingress portal --default-backend=portal:80
     relabeled Pod: kubectl label pods -l app=portal app=front --overwrite
     NodePort: kubectl delete service portal; kubectl expose deploy portal --port=80 --type=NodePort
 - goal: portal
@@ -102,6 +112,7 @@
     for an hour: "pods deploy/auditor 'tolerations: [{key: dedicated, value: vault, effect: NoExecute, tolerationSeconds: 3600}]'"
     any node: "pods deploy/auditor 'nodeSelector: null'"
     nodeName: "pods deploy/auditor 'tolerations: [{key: dedicated, value: vault}], nodeName: n2'"
+    account without permissions: "pods deploy/auditor 'tolerations: [{key: dedicated, value: vault}], serviceAccountName: guest'"
     default account: "pods deploy/auditor 'tolerations: [{key: dedicated, value: vault}], serviceAccountName: default'"
 - goal: audit
   fault: {operator: permission, object: RoleBinding/auditor, set: {"subjects[0].name": guest}}
