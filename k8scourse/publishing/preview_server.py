@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from jupyterlab_server.handlers import LabHandler
-from tornado.web import authenticated
+from tornado.web import authenticated, url
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.views.drawing.markup import element
@@ -30,8 +30,9 @@ def refresh_on_reload(server: Any, folder: str, refresh: Callable[[], bool]) -> 
                     await self.session_manager.delete_session(session["id"])
             super().get(mode, workspace, tree)
 
-    address = rf"(?P<mode>lab|doc)(?P<workspace>/workspaces/[\w-]+)?(?P<tree>/tree/{re.escape(folder)}.*)"
-    server.web_app.add_handlers(".*", [(re.escape(server.base_url) + address, PageHandler, {"name": "lab"})])
+    address = rf"(?P<mode>lab|doc)(?P<workspace>/workspaces/auto-\w+)?(?P<tree>/tree/{re.escape(folder)}.*)?"
+    rule = url(re.escape(server.base_url) + address, PageHandler, {"name": "lab"})
+    server.web_app.default_router.rules.insert(0, rule)  # `add_handlers` would put it behind JupyterLab's own.
 
 
 def _error_page(error: str) -> str:

@@ -17,8 +17,10 @@ def test_a_teacher_takes_their_course_and_sees_edits_after_a_reload(page: Page, 
     course = create_own_course(tmp_path)
     with running_preview(course) as lab:
         learner = Learner(page, lab, "Cloud Systems 301")
+        learner.expect_terminal("$")
         chapters = learner.show_panel().locator(".k8s-course-chapter > summary")
         expect(chapters).to_have_text(["1Core concepts", "2Labs", "3RBAC"])
+        chapters.nth(0).click()
         chapters.nth(1).click()
         learner.look("own-menu")
         learner.panel.get_by_role("button", name="Experiment and overview").last.click()

@@ -3,7 +3,9 @@
 title: Can visitors find the server?
 type: experiment
 task: Two web servers have the label `app=web`, and listen on port 80. This **Service** should send visitors to them.
-cluster: {nodes: 2}
+cluster:
+  nodes: 2
+  visitors: {url: "http://web"}   # drawn in the picture
 setup:
   - kubectl: create deployment web --image=nginx:1.27 --replicas=2
   - run: 30s
