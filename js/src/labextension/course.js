@@ -1,5 +1,6 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { Signal } from "@lumino/signaling";
+import { Queue } from "../queue.js";
 import { Assignment } from "./assignment.js";
 import { Glossary } from "./glossary.js";
 import { recall, remember } from "./memory.js";
@@ -42,6 +43,8 @@ export class Course {
   savesTasks = true;
   #takesEverything = false;
   #contents;
+  /** The server would mix the bytes of two saves that overlap. */
+  #saves = new Queue();
 
   /** @param {import("@jupyterlab/services").Contents.IManager} contents */
   constructor(contents) {
@@ -190,7 +193,8 @@ export class Course {
   set takesEverything(value) {
     this.#takesEverything = value;
     const content = JSON.stringify({ path: value ? "complete" : "core" });
-    this.#contents.save(PathExt.join(this.root, PREFERENCES), { ...TEXT_FILE, content }).catch(console.warn);
+    const path = PathExt.join(this.root, PREFERENCES);
+    this.#saves.add(() => this.#contents.save(path, { ...TEXT_FILE, content })).catch(console.warn);
     this.changed.emit(undefined);
   }
 
