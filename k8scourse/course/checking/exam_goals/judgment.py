@@ -18,7 +18,6 @@ from k8scourse.course.checking.effects.design import Design
 from k8scourse.course.checking.effects.model import EMPTY_DIR, LITERAL, Aspect, Difference, Source, Subject
 from k8scourse.kube.apiserver.authorization.covering import missing_permissions
 from k8scourse.kube.images.behavior import repository
-from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import parse_quantity
 from k8scourse.kube.shell.paths import is_within
 
@@ -201,7 +200,7 @@ class Judge:
         """Return whether a workload's ServiceAccount can do less than the one that it should use."""
         policy = self.answer.cluster.view.policy
 
-        def rules_of(name: str) -> list[Object]:
+        def rules_of(name: str) -> list[Mapping[str, Any]]:
             account = subjects.Subject(subjects.SERVICE_ACCOUNT, name, difference.obj["metadata"]["namespace"])
             return [rule for grant in policy.grants(account.user) for rule in grant.rules]
 
