@@ -55,6 +55,7 @@ from k8scourse.course.learner.own_files import (
     is_plain_data,
     reason_to_omit,
 )
+from k8scourse.course.learner.progress import FOLDER as ATTEMPTS_FOLDER
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.project_files import FILES_SUFFIX
 from k8scourse.course.learner.restored_notebooks import as_text, has_same_code, with_inert_notes
@@ -80,7 +81,6 @@ from k8scourse.course.tasks.assignment_file import (
 )
 from k8scourse.course.tasks.receipt import Claim, write_receipt
 from k8scourse.errors import K8sCourseError
-from k8scourse.grading.submissions.work_folders import ATTEMPTS_FOLDER
 from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.host.filenames import is_portable
 from k8scourse.session.action_log import continues, current_actions, merge_logs
