@@ -80,7 +80,7 @@ def test_transfers_outlive_their_lessons_without_a_second_python(page: Page, add
     with page.expect_download() as download:
         choose(page, "Download my work")
         leave_during_transfer(page)
-        confirm(page, "The lesson was not reset", "Close")
+        confirm(page, "reset it again", "Close")
     with zipfile.ZipFile(download.value.path()) as archive:
         assert {name: archive.read(OWN_FOLDER + name).decode() for name in own_files} == own_files
         assert any(b"configmap elsewhere" in archive.read(name) for name in archive.namelist())

@@ -58,8 +58,8 @@ export class Lesson {
   #editTimer;
   /** What waits for a kernel. @type {((protocol: import("./protocol.js").Protocol) => void)[]} */
   #waiting = [];
-  /** Whether the kernel has yet to answer the requests with which the lesson opens. */
-  #isOpening = false;
+  /** What a connected kernel has yet to start. @type {"python" | "workbenches" | undefined} */
+  #starting;
 
   /**
    * @param {NotebookPanel} panel
@@ -303,7 +303,8 @@ export class Lesson {
   /** Whether a kernel is on its way, however slowly, or is still opening the lesson. */
   get isStarting() {
     const isSlow = this.#interruption === "slow";
-    if (this.protocol) return this.#isOpening && !isSlow;
+    // The static site's spare kernel can be connected before its Python has loaded.
+    if (this.protocol) return isSlow ? this.#starting === "python" && isStaticSite() : Boolean(this.#starting);
     if (!this.#startTimer) return false;
     // A server's kernel can outlive the page, and be stuck in a cell from before the reload.
     const status = this.panel.sessionContext.session?.kernel?.status ?? "starting";
@@ -349,16 +350,22 @@ export class Lesson {
     this.#presenter.showCards(protocol);
     void this.#presenter.experiment.connect(protocol);
     if (task) for (const dock of [task, cluster]) void dock?.connect(protocol);
-    void this.#followOpening(protocol);
+    void this.#followOpening(protocol, opened);
     for (const resolve of this.#waiting.splice(0)) resolve(protocol);
     this.#host.showDocks();
   }
 
-  /** @param {Protocol} protocol */
-  async #followOpening(protocol) {
-    this.#isOpening = true;
-    await protocol.ask("follow").catch(() => {}); // It is answered after all earlier requests.
-    if (this.protocol === protocol) this.#isOpening = false;
+  /**
+   * @param {Protocol} protocol
+   * @param {Promise<unknown>} firstResponse
+   */
+  async #followOpening(protocol, firstResponse) {
+    this.#starting = "python";
+    const lastResponse = protocol.ask("follow").catch(() => {}); // It is answered after all earlier requests.
+    await firstResponse.catch(() => {});
+    if (this.protocol === protocol) this.#starting = "workbenches";
+    await lastResponse;
+    if (this.protocol === protocol) this.#starting = undefined;
   }
 
   /**

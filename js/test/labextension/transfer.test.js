@@ -293,6 +293,22 @@ describe("the static site's files", () => {
     );
   });
 
+  for (const [kind, extra] of [
+    ["open", 0],
+    ["workbench", 1],
+  ]) {
+    test(`a very slow response to "${kind}" makes a download start ${extra ? "a" : "no"} second Python`, async () => {
+      useStaticSite();
+      const { transfer, contents, responses, open, extraKernels } = await startTransfer();
+      contents.defaultDrive = driveOf({});
+      responses[kind] = () => new Promise((resolve) => setTimeout(resolve, 2 * SLOW_MS, { data: {} }));
+      await open("01-run");
+      void transfer.download();
+      for (const time of [SLOW_MS, POLL_MS, SLOW_MS, POLL_MS]) await elapse(time);
+      assert.deepEqual([downloads.length, extraKernels()], [1, extra]);
+    });
+  }
+
   test("restoring does not overwrite a file that has changed in the meantime", async () => {
     useStaticSite();
     const { app, transfer, contents, responses } = await startTransfer();
