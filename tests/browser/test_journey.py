@@ -367,7 +367,7 @@ def test_a_careless_learner_gets_through_the_real_start_page_and_first_lesson(pa
 
         learner.bar.get_by_role("button", name="Full JupyterLab").click()
         page.get_by_role("menuitem", name="Edit").click()
-        page.get_by_text("Protect this lesson").click()
+        page.locator(".lm-Menu").get_by_text("Protect this lesson").click()
         learner.notebook.get_by_role("heading", level=1).dblclick(position={"x": 5, "y": 5})
         expect(learner.notebook.locator(".jp-MarkdownCell .cm-content:visible")).to_have_count(1)
     peak_mb = max(memory) / 1e6

@@ -101,9 +101,7 @@ export class Lesson {
     this.#protect();
     preventLateFocus(panel.content);
     suppressCrashDialog(panel);
-    // The column is narrow, and a setting would also change the user's other notebooks.
-    const { editorConfig } = panel.content;
-    panel.content.editorConfig = { ...editorConfig, code: { ...editorConfig.code, lineWrap: true } };
+    applySettings(panel.content);
     this.docks = new Docks(this.#page, course, {
       ...host,
       connect: (dock, isCurrent) => this.#connect(dock, isCurrent),
@@ -495,4 +493,15 @@ export class Lesson {
   save() {
     return this.#saver.save();
   }
+}
+
+/**
+ * Gives one notebook the settings that a lesson needs. JupyterLab's own would also change the user's other notebooks.
+ * @param {NotebookPanel["content"]} notebook
+ */
+function applySettings(notebook) {
+  const { editorConfig, notebookConfig } = notebook;
+  notebook.editorConfig = { ...editorConfig, code: { ...editorConfig.code, lineWrap: true } };
+  // This mode, the default of older versions, takes cells off the page, and with them the goals in a task's card.
+  if (notebookConfig.windowingMode === "full") notebook.notebookConfig = { ...notebookConfig, windowingMode: "none" };
 }

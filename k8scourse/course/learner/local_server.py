@@ -16,7 +16,6 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from jupyter_server.auth.decorator import allow_unauthenticated
 from jupyterlab.labapp import LabApp
 from tornado.httputil import url_concat
 from tornado.ioloop import IOLoop
@@ -57,7 +56,6 @@ class _SignIn(RequestHandler):
         self._unused = unused
         self._otherwise = otherwise
 
-    @allow_unauthenticated
     def get(self) -> None:
         connection: Any = self.request.connection
         is_allowed = self._unused and not _is_from_another_user(connection.stream.socket)

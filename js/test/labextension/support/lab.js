@@ -103,6 +103,7 @@ export function newPanel(cells, { path = pathOf("01-run"), metadata = {}, respon
     model,
     widgets,
     editorConfig: {},
+    notebookConfig: {},
     outerNode: content.node,
     activeCellIndex: 0,
     deselectAll() {},
