@@ -1,6 +1,6 @@
 """What the JupyterLab extension asks a kernel. js/src/labextension/protocol.js is the other side."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import NotRequired, TypedDict
 
 from k8scourse.messages.common import Empty, ErrorStatus
@@ -71,7 +71,7 @@ class CardRequest(TypedDict):
 class Displayed(TypedDict):
     """An output, by MIME type."""
 
-    data: dict[str, object]
+    data: Mapping[str, object]
 
 
 class TargetRequest(TypedDict):
