@@ -97,7 +97,7 @@ def problems_of(picture: LivePicture, page: Page, pane: FloatRect) -> list[str]:
         steps.append({"delay": "", **frame, "number": number, "traffic": traffic})
     test = {"number": 1, "steps": steps, "stays": True}
     return page.evaluate(
-        FIND_PROBLEMS, [json.dumps({"story": [], "test": test, "present": present, "preview": {}}), pane]
+        FIND_PROBLEMS, [json.dumps({"story": [], "test": test, "present": present, "preview": None}), pane]
     )
 
 
@@ -107,7 +107,7 @@ def test_a_task_fits_at_the_start_after_a_failed_check_and_when_it_is_solved(nam
     attempt = view.workbench.attempt
     tabs = view.workbench.panels
     view.wait_until_current()
-    first, *others = tabs.describe()["titles"]
+    first, *others = tabs.describe(attempt.cluster)["titles"]
     for moment in ("start", "failed", "solved"):
         if moment == "solved":
             attempt.apply_solution()

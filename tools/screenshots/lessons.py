@@ -86,7 +86,7 @@ def update(path: Path, shell: Any, page: Page) -> None:
     picture = play(shell, cells[:index])
     caption = re.split(r"(?<=\.) ", cells[index]["source"][2:].partition("](")[0])[0]
     present = {**picture.present, "invitation": escape(caption)}
-    page.evaluate(_DRAW, {"story": [], "test": {}, "present": present, "preview": {}})
+    page.evaluate(_DRAW, {"story": [], "test": None, "present": present, "preview": None})
     page_path = path.relative_to(ROOT / "notebooks")
     name = f"{page_path.parts[0][:2]}-{path.stem.partition('-')[2]}.png"
     store_image(STILLS / name, page.locator(".k8s-live").screenshot())
