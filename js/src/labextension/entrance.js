@@ -10,6 +10,8 @@ import { recall, remember } from "./memory.js";
 /** @import {Navigator} from "./navigator.js" */
 
 const OPEN_COURSE = "k8scourse:open-course";
+/** What a link names instead of a page. A hub's redirects would drop a parameter without a value. */
+const CONTINUE = "continue";
 const LAST_COPY = "last copy of the course";
 /** For this long, a link trusts that the working folder is up to date, which saves the start of a kernel. */
 const FRESH_MS = 60 * 60 * 1000;
@@ -39,7 +41,7 @@ export class Entrance {
     app.commands.addCommand(OPEN_COURSE, {
       label: "Kubernetes course",
       caption: "Open the course. The first time, this copies its lessons into a new folder.",
-      execute: ({ cwd }) => this.#open(String(cwd ?? ""), ""),
+      execute: ({ cwd }) => this.#open(String(cwd ?? ""), CONTINUE),
     });
   }
 
@@ -54,7 +56,7 @@ export class Entrance {
     });
   }
 
-  /** @param {string} page A path in the working folder, or "" for the learner's next step. */
+  /** @param {string} page A path in the working folder, or `CONTINUE` for the learner's next step. */
   async followLink(page) {
     const last = recall(LAST_COPY);
     const isFresh = last && Date.now() - last.time < FRESH_MS && (await this.#course.load(last.root));
@@ -104,7 +106,8 @@ export class Entrance {
   async #show(page) {
     const course = this.#course;
     const linked = course.pageAt(PathExt.join(course.root, page));
-    if (page && !linked) Notification.info("The course has no page with this link's address.", { autoClose: 15000 });
+    if (page !== CONTINUE && !linked)
+      Notification.info("The course has no page with this link's address.", { autoClose: 15000 });
     const step = linked ?? course.nextStep(undefined) ?? course.steps[0];
     await this.#navigator.moveOn(step.path);
   }
