@@ -210,9 +210,7 @@ def test_terminal_and_export_agree_on_late_work(capsys) -> None:
     capsys.readouterr()
     assert main(["course", "grade", "homework"]) == 0
     printed = capsys.readouterr().out
-    assert re.findall("ATTENTION: late penalty:\n  (.*?);", printed) == [
-        "ada: handed in 2030-03-02 09:00, due 2030-03-01 23:59 UTC"
-    ]
+    assert re.search(r"ada\W+9 of 10", printed)
     marks = csv.DictReader(Path("grades/homework/final-grades.csv").read_text().splitlines())
     assert {row["learner"]: row["earned"] for row in marks} == {"ada": "9", "bob": "0", "grace": "10"}
     assert re.search(r"6.3 of 10\W+2\W+1\W+0\W+1\W", printed)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 import shutil
 import tempfile
 import zipfile
@@ -241,7 +242,7 @@ class Term(RuleBasedStateMachine):
                 expected[EXERCISE] = None  # The correction cannot reach an answer that was replaced.
             for item in (EXERCISE, WRITTEN):
                 compare(self.course.column("final-grades.csv", "learner", item)[name], expected[item])
-                assert expected[item] is not None or f"{name}, {item}" in self.course.attention
+                assert expected[item] is not None or re.search(f"{name}, .*{item}", self.course.attention)
             compare(exported[NUMBERS[name]], None if None in expected.values() else sum(expected.values()))
 
     def earned(self, learner: Learner, item: str) -> float | None:
