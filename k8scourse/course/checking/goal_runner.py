@@ -12,6 +12,7 @@ from typing import NamedTuple, TypeVar
 
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import AnswerBackend, Moment
+from k8scourse.course.checking.effects.facts import Fact, is_same_fact
 from k8scourse.course.checking.failure_reasons import failed_goal, wrong_choice
 from k8scourse.course.checking.objects import as_manifest
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
@@ -32,6 +33,7 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.kube.kubelet.queries import AssumedPart
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.comparisons import is_same_value
+from k8scourse.scenario.failure_reasons import FailureReason
 from k8scourse.scenario.findings import FieldValue
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.scenario.model import LocatedValue, Scenario, show_path
@@ -150,15 +152,14 @@ class GoalRunner:
         return GoalResult(goal.id, "pending", goal.points, goal.feedback)
 
     def _refusal_of(self, part: AssumedPart) -> Failure | None:
-        """Return how an unknown image contradicts a goal of graded work. Nothing that rests on it can then count."""
-        if part.kind != "image" or not self.task.policy.has_notebook:
+        """Return how an unknown part contradicts a goal of graded work. Nothing that rests on it can then count."""
+        if not self.task.policy.has_notebook:
             return None
         # A handout lacks the hidden goals, and its Check must agree with the grader.
         stated = [goal for goal in self.instance.goals if not goal.do and goal.id not in self.instance.hidden_goals]
-        for expectation in (one for goal in stated for one in goal.expect if "field" in one.value):
+        for expectation in (one for goal in stated for one in goal.expect if one.value.keys() & {"field", "effects"}):
             for failure in run_steps(self.task, self.instance, self.final_state, do=(), expect=[expectation]):
-                found = failure.found
-                if isinstance(found, FieldValue) and is_same_value(found.path, found.value, part.name):
+                if _is_about(failure.found, part):
                     return failure
         return None
 
@@ -386,6 +387,17 @@ class GoalRunner:
                 self._submit(backend, self._part(action))
                 start = index + 1
         return run_steps(self.task, self.instance, backend, do=actions[start:], expect=expect)
+
+
+def _is_about(found: object, part: AssumedPart) -> bool:
+    """Return whether the value that an expectation has refused is an assumed image, or runs an assumed program."""
+    if isinstance(found, FieldValue):
+        return part.kind == "image" and is_same_value(found.path, found.value, part.name)
+    if not isinstance(found, FailureReason) or found.code != "effect_differs":
+        return False
+    if found.facts["aspect"] == "command":
+        return part.kind == "program" and part.name in found.facts["found"]
+    return found.facts["aspect"] == part.kind and is_same_fact(Fact("image"), found.facts["found"], part.name)
 
 
 def _fork(backend: AnswerBackend, phase: PollingPhase | None, goal: Goal) -> AnswerBackend:

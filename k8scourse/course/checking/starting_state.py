@@ -20,6 +20,7 @@ from k8scourse.course.checking.keywords import (  # noqa: F401 (Importing them r
     access_bounds,
     behavior_steps,
     bounds,
+    effect_steps,
     load_steps,
     readiness_history,
     shop_steps,

@@ -18,7 +18,7 @@ from k8scourse.course.checking.result import AnswerProblem
 from k8scourse.course.checking.task_session import Checkpoint
 from k8scourse.course.tasks.model import Task
 from k8scourse.kube.images.behavior import repository
-from k8scourse.kube.images.reference import short_name
+from k8scourse.kube.images.reference import ImageReferenceError, parse_image, short_name
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.queries import AssumedPart
 from k8scourse.kube.kubelet.runtime import all_containers
@@ -29,7 +29,7 @@ _WORD = re.compile(r"[\w./:@-]*\w")
 _ABOUT_SETTINGS = frozenset(
     (
         *("accepted", "rejected", "warning", "no_warning", "exists", "route", "schedule", "lint", "no_lint"),
-        *("can_i", "can_request", "permissions", "rules", "scheduled", "unschedulable", "not_in_layers"),
+        *("can_i", "can_request", "permissions", "rules", "scheduled", "unschedulable", "not_in_layers", "effects"),
     )
 )
 """The expectations whose result is the same whatever a container does."""
@@ -83,10 +83,14 @@ class OwnAssumptions:
         return not any(pod in selected_pods(cluster, service) for service in services)
 
     def _is_own(self, part: AssumedPart) -> bool:
-        # A name may be written without its default tag, or apart from its tag, as in a kustomization.
-        if part.name in self._given or part.name.removesuffix(":latest") in self._given:
+        if part.name in self._given or (part.kind != "program" and _reference(part.name) in self._given_images):
             return False
+        # A name may be written apart from its tag, as in a kustomization.
         return part.kind == "base image" or not self._written.isdisjoint((part.name, repository(part.name)))
+
+    @cached_property
+    def _given_images(self) -> frozenset[str]:
+        return frozenset(map(_reference, self._given))
 
     @cached_property
     def _written(self) -> frozenset[str]:
@@ -111,6 +115,14 @@ def undecided_problem(part: AssumedPart) -> AnswerProblem:
     example = by_name[closest[0]] if closest else _SIMULATED[part.kind][0]
     remedy = f"use the task's {part.kind}, or another one that is simulated, such as `{example}`"
     return AnswerProblem("not simulated", text, remedy=remedy)
+
+
+def _reference(image: str) -> str:
+    """Return the full name of an image, or the text itself if it cannot be one."""
+    try:
+        return str(parse_image(image))
+    except ImageReferenceError:
+        return image
 
 
 def _last_part(image: str) -> str:

@@ -95,7 +95,7 @@ def _placement(design: Design, pod: Object) -> Effects:
         if is_selected and not find_untolerated_taint(own_taints, tolerations) and not _is_evicted(node, pod):
             scores[name] = preferred_score(preferred_terms(pod), node)
     tolerated = [taint for taint in taints if matching_tolerations([taint], tolerations)]
-    effects[Subject(Aspect.TAINTS)] = frozenset(map(_taint_text, tolerated))
+    effects[Subject(Aspect.TAINTS)] = frozenset(map(taint_text, tolerated))
     effects[Subject(Aspect.NODES)] = frozenset(scores)
     if len(set(scores.values())) > 1:
         preferred = frozenset(name for name, score in scores.items() if score == max(scores.values()))
@@ -116,7 +116,8 @@ def _is_evicted(node: Object, pod: Object) -> bool:
     return bool(evicting) and min_toleration_seconds(matching or ()) is not None
 
 
-def _taint_text(taint: Object) -> str:
+def taint_text(taint: Object) -> str:
+    """Return a taint in the notation of `kubectl taint`."""
     value = f"={taint['value']}" if taint.get("value") else ""
     return f"{taint['key']}{value}:{taint['effect']}"
 

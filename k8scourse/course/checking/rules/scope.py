@@ -12,6 +12,7 @@ from k8scourse.course.checking.rules.evidence import Evidence, Violation
 from k8scourse.course.checking.rules.writes import OPENING, Edit
 from k8scourse.course.tasks.restrictions import ETCD_KEY
 from k8scourse.course.wording.fields import field_name, plain
+from k8scourse.kube.images.reference import short_name
 from k8scourse.kube.machinery.fieldpath import Path, all_fields, format_path, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 
@@ -132,7 +133,7 @@ def references(obj: Object) -> Iterator[tuple[str, str, Path]]:
         text = format_path(path)
         for what, pattern in _REFERENCES.items():
             if re.fullmatch(pattern, text):
-                yield what, value, path
+                yield what, short_name(value).removesuffix(":latest") if what == "image" else value, path
 
 
 # Harmless extras

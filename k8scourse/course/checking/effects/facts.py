@@ -1,0 +1,241 @@
+"""The effects of an object as plain data, which a goal can state without a reference design.
+
+Their names are part of the task format (see `effects` in docs/tasks.md). Unlike a comparison of two working designs, a
+goal can also ask for what makes no difference in the present cluster, such as a toleration for a future node.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import shlex
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from itertools import product
+from posixpath import normpath
+from typing import Any, NamedTuple
+
+from k8scourse.course.checking.effects.comparison import effects_of
+from k8scourse.course.checking.effects.design import Design
+from k8scourse.course.checking.effects.model import CLAIM, LITERAL, Aspect, Source
+from k8scourse.course.checking.effects.notation import command_words, constraints, selector_text
+from k8scourse.course.checking.effects.pods import CONTAINER_LISTS, taint_text
+from k8scourse.course.checking.objects import as_manifest, is_gone, pod_spec
+from k8scourse.kube.component_helpers.tolerations import matching_tolerations
+from k8scourse.kube.images.reference import short_name
+from k8scourse.kube.kubelet.runtime import all_containers
+from k8scourse.kube.kubelet.sources import CONFIG_MAPS, SECRETS, files_of
+from k8scourse.kube.machinery.cron import CronError, parse_schedule
+from k8scourse.kube.machinery.duration import DAY
+from k8scourse.kube.machinery.fieldpath import all_fields, get_path, set_path
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.scenario.comparisons import is_same_value
+
+_UNSTATED = (Aspect.NODES, Aspect.SCHEDULING, Aspect.PRIORITY, Aspect.PROBE_TIME, Aspect.ANY_HOST)
+"""Other facts say the same, and do not depend on the cluster."""
+_LIST_ITEM = re.compile(r"\[\d+\]$")
+_UNORDERED = {"HorizontalPodAutoscaler": "spec.metrics", "LimitRange": "spec.limits"}
+_COMPARED_RUNS = 1500
+_MIN_SECRET_LENGTH = 5
+"""A shorter text could occur elsewhere by chance."""
+_SCHEDULE = "spec.schedule"
+
+
+class Fact(NamedTuple):
+    """What a value is about, such as ("variable", "MODE", "web")."""
+
+    aspect: str
+    name: str = ""
+    container: str = ""
+
+
+Facts = dict[Fact, Any]
+
+
+def facts_of(design: Design, obj: Object, taints: Sequence[str] = ()) -> Facts:
+    """Return what a stored object does, as JSON values.
+
+    Args:
+        design: The other objects.
+        obj: The object.
+        taints: Taints to try its tolerations on, besides those of the nodes.
+
+    Returns:
+        The value of each fact that the object has.
+    """
+    facts = _plain_effects(design, _normalized(obj))
+    metadata = as_manifest(obj)["metadata"]
+    for field, aspect in (("labels", "label" if obj["kind"] == "Pod" else "own_label"), ("annotations", "annotation")):
+        facts |= {Fact(aspect, key): value for key, value in (metadata.get(field) or {}).items()}
+    if spec := pod_spec(obj):
+        facts.update(_pod_facts(spec))
+        tolerated = [text for text in taints if matching_tolerations([_taint(text)], spec.get("tolerations", ()))]
+        facts[Fact("taints")] = sorted({*facts[Fact("taints")], *tolerated})
+    facts.update(_facts_of_kind(design, obj))
+    return {fact: value for fact, value in facts.items() if value not in (None, [])}
+
+
+def is_same_fact(fact: Fact, found: Any, expected: Any) -> bool:
+    """Return whether two values of a fact have the same effect. None is a missing fact."""
+    if found == expected or found is None or expected is None:
+        return found == expected
+    if fact.aspect == "image":
+        return found == short_name(str(expected)).removesuffix(":latest")
+    if fact.aspect == "command" or (fact.aspect == "setting" and fact.name.endswith(".command")):
+        return command_words(str(found)) == command_words(str(expected))
+    if fact.aspect in ("data", "file") and str(expected).startswith("{"):
+        with suppress(ValueError, RecursionError):
+            return json.loads(found) == json.loads(str(expected))
+    if fact == Fact("setting", _SCHEDULE):
+        with suppress(CronError):
+            return all(one == other for one, other in zip(_runs(str(found)), _runs(str(expected)), strict=True))
+    if fact.aspect in ("resource", "setting", "capacity"):
+        return is_same_value(f"{fact.aspect} {fact.name}", found, expected)
+    return str(found) == str(expected)  # A variable of a task may be a number.
+
+
+def _runs(text: str) -> Iterator[int]:
+    """Yield the first runs of a schedule, and then the first run on each of many days."""
+    schedule = parse_schedule(text)
+    moment = 0
+    for _ in range(_COMPARED_RUNS):
+        moment = (schedule.next(moment) or 0) % (_COMPARED_RUNS * DAY)
+        yield moment
+    for day in range(_COMPARED_RUNS):
+        yield schedule.next(day * DAY) or 0
+
+
+def _normalized(obj: Object) -> Object:
+    """Remove the differences in notation that would give a setting another name."""
+    kind = obj["kind"]
+    if kind in _UNORDERED and (entries := get_path(obj, _UNORDERED[kind])):
+        return set_path(obj, _UNORDERED[kind], sorted(entries, key=lambda entry: json.dumps(entry, sort_keys=True)))
+    if kind == "ResourceQuota":
+        hard = get_path(obj, "spec.hard") or {}
+        aliases = {"cpu": "requests.cpu", "memory": "requests.memory"}
+        return set_path(obj, "spec.hard", {aliases.get(key, key.removeprefix("count/")): hard[key] for key in hard})
+    if kind == "Node":
+        return set_path(obj, "spec.taints", list(map(taint_text, get_path(obj, "spec.taints") or ())))
+    if kind in ("Role", "ClusterRole"):
+        return {**obj, "rules": list(set(permissions_in(obj.get("rules") or ())))}
+    if kind == "Ingress":
+        for path, entry in list(all_fields(obj["spec"], ("spec",))):
+            if path[-2] == "paths" and entry["pathType"] != "Exact":
+                prefix = entry.get("path", "").rstrip("/") or "/"
+                obj = set_path(obj, path, {**entry, "pathType": "Prefix", "path": prefix})
+    return obj
+
+
+def permissions_in(rules: Sequence[Object]) -> Iterator[str]:
+    """Yield each verb of some RBAC rules with each of its resources, such as "get deployments.apps/web"."""
+    for rule in rules:
+        for verb, target in product(rule["verbs"], rule_targets(rule)):
+            yield f"{verb} {target}"
+
+
+def rule_targets(rule: Object) -> Iterator[str]:
+    """Yield the resources and URLs of an RBAC rule."""
+    yield from rule.get("nonResourceURLs", ())
+    for group, resource in product(rule.get("apiGroups", ()), rule.get("resources", ())):
+        for name in rule.get("resourceNames") or [""]:
+            yield f"{resource}.{group}".rstrip(".") + f"/{name}".rstrip("/")
+
+
+def _plain_effects(design: Design, obj: Object) -> Facts:
+    facts: Facts = {}
+    lists: dict[Fact, list[Any]] = {}
+    for (aspect, name, container), value in effects_of(design, obj).items():
+        fact = Fact("setting" if aspect is Aspect.DETAIL else aspect.name.lower(), name, container)
+        if fact.aspect == "setting" and _LIST_ITEM.search(name):
+            lists.setdefault(fact._replace(name=_LIST_ITEM.sub("", name)), []).append(value)
+        elif aspect not in _UNSTATED:
+            facts[fact] = _plain(value)
+    for fact, items in lists.items():
+        facts[fact] = shlex.join(map(str, items)) if fact.name.endswith(".command") else sorted(items, key=str)
+    return facts
+
+
+def _plain(value: Any) -> Any:
+    if isinstance(value, Source):
+        return "Pod" if value == LITERAL else "/".join(filter(None, value))
+    if isinstance(value, frozenset):
+        return sorted(value)
+    return str(value) if isinstance(value, str) else value
+
+
+def _taint(text: str) -> Object:
+    pair, _, effect = text.rpartition(":")
+    key, _, value = pair.partition("=")
+    return {"key": key, "value": value, "effect": effect}
+
+
+def _pod_facts(spec: Object) -> Iterator[tuple[Fact, Any]]:
+    for name, terms in constraints(spec):
+        yield Fact("scheduling", name), terms
+    for toleration in spec.get("tolerations", ()):
+        yield Fact("setting", f"{toleration.get('key', '')}: tolerationSeconds"), toleration.get("tolerationSeconds")
+    for field in ("nodeName", "priorityClassName"):
+        yield Fact("setting", field), spec.get(field)
+    yield Fact("setting", "imagePullSecrets"), sorted(one.get("name", "") for one in spec.get("imagePullSecrets", ()))
+    yield Fact("containers"), len(list(all_containers({"spec": spec})))
+    for place in CONTAINER_LISTS:
+        for container in spec.get(place, ()):
+            name = container["name"]
+            yield Fact("listed_in", container=name), place
+            host_ports = [port["hostPort"] for port in container.get("ports", ()) if "hostPort" in port]
+            yield Fact("setting", "hostPort", name), sorted(host_ports)
+            yield from _mount_facts(spec, container)
+            for entry in container.get("env", ()):
+                source = entry.get("valueFrom")
+                if field := get_path(source, "fieldRef.fieldPath") or get_path(source, "resourceFieldRef.resource"):
+                    yield Fact("variable_source", entry["name"], name), f"Pod/{field}"
+                    yield Fact("variable", entry["name"], name), None  # Each Pod has its own.
+
+
+def _mount_facts(spec: Object, container: Object) -> Iterator[tuple[Fact, Any]]:
+    name = container["name"]
+    volumes = {volume["name"]: volume for volume in spec.get("volumes", ())}
+    others = [other for other in all_containers({"spec": spec}) if other is not container]
+    other_mounts = [mount for other in others for mount in other.get("volumeMounts", ())]
+    for mount in container.get("volumeMounts", ()):
+        path = normpath(f"/{mount['mountPath'].lstrip('/')}")
+        volume = volumes.get(mount["name"], {})
+        folder = mount.get("subPath", "")
+        if "emptyDir" in volume:
+            shared = {normpath(other["mountPath"]) for other in other_mounts if other["name"] == mount["name"]}
+            yield Fact("shared_with", path, name), sorted(shared)
+        elif claim := get_path(volume, "persistentVolumeClaim.claimName"):
+            yield Fact("volume", path, name), normpath(f"{CLAIM}/{claim}/{folder}")
+        elif directory := get_path(volume, "hostPath.path"):
+            yield Fact("volume", path, name), normpath(f"hostPath/{directory}/{folder}")
+        for source in volume.values():
+            if mode := get_path(source, "items[0].mode") or get_path(source, "defaultMode"):
+                yield Fact("setting", f"{path}: mode", name), f"{mode:04o}"
+
+
+def _facts_of_kind(design: Design, obj: Object) -> Iterator[tuple[Fact, Any]]:
+    if obj["kind"] == "Service":
+        yield Fact("selector"), selector_text({"matchLabels": obj["spec"].get("selector")}) or None
+        for port in obj["spec"].get("ports", ()):
+            name = f"{port['port']}/{port['protocol']}"
+            yield Fact("target_port", name), port.get("targetPort")
+            yield Fact("setting", f"{name}: nodePort"), port.get("nodePort")
+    if obj["kind"] == CLAIM:
+        yield Fact("setting", "volumeName"), obj["spec"].get("volumeName")
+    if obj["kind"] in ("ConfigMap", "Secret"):
+        for field in ("type", "immutable"):
+            yield Fact("setting", field), obj.get(field) or None
+    if obj["kind"] == "Secret":
+        exposed = {text.strip() for text in _plain_texts(design, obj["metadata"]["namespace"])}
+        for key, text in files_of(SECRETS, obj).items():
+            if len(text) >= _MIN_SECRET_LENGTH:
+                yield Fact("only_in_secret", key), text.strip() not in exposed
+
+
+def _plain_texts(design: Design, namespace: str) -> Iterator[str]:
+    for config_map in design.informers.list(CONFIG_MAPS, namespace):
+        yield from (config_map.get("data") or {}).values()
+    for pod in design.informers.list("pods", namespace):
+        if not is_gone(pod):
+            for container in all_containers(pod):
+                yield from (entry["value"] for entry in container.get("env", ()) if "value" in entry)

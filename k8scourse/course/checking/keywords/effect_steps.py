@@ -1,0 +1,55 @@
+"""The expectation `effects`: what an object does, however it is written (see docs/tasks.md)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from k8scourse.course.checking.answer_cluster import answer_backend
+from k8scourse.course.checking.effects.design import Design
+from k8scourse.course.checking.effects.facts import Fact, Facts, facts_of, is_same_fact
+from k8scourse.course.checking.objects import containers_of, is_gone
+from k8scourse.course.wording.effects import describe_fact
+from k8scourse.course.wording.objects import title
+from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import failure_reason
+from k8scourse.scenario.findings import ObjectMissing
+from k8scourse.scenario.keywords import UnmetExpectation, expectation
+
+
+@expectation("effects")
+def effects(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
+    """Check the stated effects of an object, and of one of its containers."""
+    obj = context.find(argument)
+    if obj is None or is_gone(obj):
+        return UnmetExpectation(ObjectMissing(argument["kind"], argument["name"]))
+    facts = facts_of(Design(answer_backend(context).cluster), obj, argument["has"].get("taints") or ())
+    names = [fact.container for fact in facts if fact.aspect == "image"]
+    if "container" not in argument:
+        names = [container["name"] for container in containers_of(obj)[:1]]
+    elif argument["container"] in names:
+        names = [argument["container"]]
+    # A container's name has no effect, so any other container can take the place of a missing one.
+    unmet = min((list(_unmet(argument, facts, name)) for name in names or [""]), key=len)
+    if not unmet:
+        return None
+    fact, found = unmet[0]
+    clause = describe_fact(fact.aspect, fact.name, found)
+    reason = failure_reason("effect_differs", title=title(argument), clause=clause, aspect=fact.aspect, found=found)
+    return UnmetExpectation(reason)
+
+
+def _unmet(argument: Mapping[str, Any], facts: Facts, container: str) -> Iterator[tuple[Fact, Any]]:
+    """Yield each fact that is not as stated, with its value."""
+    found = {fact: value for fact, value in facts.items() if not fact.container}
+    found |= {fact._replace(container=""): value for fact, value in facts.items() if fact.container == container}
+    expected: Facts = {}
+    for aspect, stated in argument["has"].items():
+        values = stated if isinstance(stated, Mapping) else {"": stated}
+        expected |= {Fact(aspect, name): value for name, value in values.items()}
+    for fact in found:
+        if fact.aspect in argument.get("no_other", ()):
+            expected.setdefault(fact, None)
+    for fact, value in expected.items():
+        if not is_same_fact(fact, found.get(fact), value):
+            yield fact, found.get(fact)
