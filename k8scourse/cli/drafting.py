@@ -13,7 +13,7 @@ from rich.progress import track
 
 from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.course.authoring import fault_search
-from k8scourse.course.authoring.draft import DraftError, draft_task
+from k8scourse.course.authoring.draft import DraftError, draft_task, with_named_files
 from k8scourse.course.authoring.exam_validation import application_errors, stated_value_errors
 from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam
 from k8scourse.course.loader import EXERCISE_FILE, load_task, read_manifest
@@ -48,16 +48,20 @@ def _draft(args: argparse.Namespace, out: TextIO) -> int:
         read_manifest(args.solution)
     try:
         solution = args.solution.read_text("utf-8")
-        text = draft_task(args.folder.name, start, solution, is_script=is_script, addons=args.addon)
+        if is_script:
+            solution = with_named_files(solution, args.solution.parent)
+        draft = draft_task(args.folder.name, start, solution, is_script=is_script, addons=args.addon)
     except (DraftError, OSError, UnicodeDecodeError) as error:
         print(f"{args.solution}: {error}", file=sys.stderr)
         return 2
     args.folder.mkdir(parents=True, exist_ok=True)
     with atomic_write(path) as file:
-        file.write(text)
+        file.write(draft.text)
     task = load_task(args.folder)
     print(f"Wrote {path}, with these goals:", file=out)
     print(*(f"  - {goal.text}" for goal in task.instance(task.variant("1")).goals), sep="\n", file=out)
+    if draft.untested:
+        print("Not tested:", *(f"  - {sentence}" for sentence in draft.untested), sep="\n", file=out)
     print(f"Replace each TODO, reword the goals, and run `k8scourse task check {args.folder}`.", file=out)
     return 0
 

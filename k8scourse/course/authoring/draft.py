@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
+import os
+import posixpath
 import re
+import shlex
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import yaml
 
 from k8scourse.course.authoring.goal_proposals import GoalProposal, propose_goals
+from k8scourse.course.authoring.own_images import declare_images
 from k8scourse.course.checking.answer_log import parse_answer
 from k8scourse.course.checking.checker import Replay, check_answer
 from k8scourse.course.checking.goal_runner import Effort
-from k8scourse.course.checking.objects import manifest_objects, object_id
-from k8scourse.course.checking.result import TaskResult
+from k8scourse.course.checking.objects import RBAC_KINDS, is_gone, manifest_objects, object_id, stored_objects
+from k8scourse.course.checking.result import AnswerProblem, TaskResult
 from k8scourse.course.checking.starting_state import BrokenTaskError
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.tasks.model import Task
@@ -30,6 +34,9 @@ _MAX_FLOW_LENGTH = 150
 _MAX_ROUNDS = 10
 """Feedback lists only a few broken rules at a time, so collecting all exemptions can take several rounds."""
 
+_BOUNDED_KINDS = {"connections": ("NetworkPolicy",), "permissions": RBAC_KINDS}
+"""These goals limit what all objects of these kinds allow together, so their names and their number are free."""
+
 _SOLUTION_HELP = """\
 # Optional: other correct answers, and wrong ones that must lose points. Each can be an edit of the solution.
 # alternatives:
@@ -43,9 +50,16 @@ class DraftError(K8sCourseError):
     """Raised if no exercise can be drafted. The message says what to change."""
 
 
+class Draft(NamedTuple):
+    """The text of an exercise.yaml, and a sentence for each thing that its goals do not test."""
+
+    text: str
+    untested: Sequence[str]
+
+
 def draft_task(
     slug: str, start: Sequence[Object], solution: str, *, is_script: bool, addons: Sequence[str] = ()
-) -> str:
+) -> Draft:
     """Draft an exercise whose goals are the changes that a solution makes.
 
     Args:
@@ -56,7 +70,7 @@ def draft_task(
         addons: The addons that the objects need.
 
     Returns:
-        The text of exercise.yaml.
+        The exercise. Its first comment repeats what is untested.
 
     Raises:
         DraftError: If the starting objects or the solution fail, or if the solution changes nothing.
@@ -69,6 +83,7 @@ def draft_task(
         "type": "exercise",
         "minutes": 10,
         "task": "TODO: Describe the situation in a sentence or two.",
+        "cluster": {"nodes": 2},
         **({"addons": list(addons)} if addons else {}),
         **({"given": given, "setup": [{"run": _WAIT}]} if given else {}),
         "parts": [{"type": "shell" if is_script else "manifest"}],
@@ -79,12 +94,42 @@ def draft_task(
         "goals": [],
     }
     try:
-        raw["goals"] = _as_goals(_proposals(raw, solution))
-        _keep_fitting_goals(raw, solution)
+        untested = _add_images(raw, solution)
+        untested += _add_goals(raw, solution)
+        untested += _keep_fitting_goals(raw, solution)
         _add_exemptions(raw, solution)
     except BrokenTaskError as error:
         raise DraftError(f"the starting objects cannot be created: {str(error).split(': ', 2)[-1]}") from error
-    return escape_variables(_dump({**raw, "solution": solution.rstrip() + "\n"})) + _SOLUTION_HELP
+    comment = "".join(f"# Not tested: {' '.join(sentence.split())}\n" for sentence in untested)
+    content = escape_variables(_dump({**raw, "solution": solution.rstrip() + "\n"}))
+    return Draft(comment + content + _SOLUTION_HELP, untested)
+
+
+def with_named_files(script: str, folder: Path) -> str:
+    """Make a script independent of its folder.
+
+    Args:
+        script: A solution, which may have commands such as `kubectl apply -f web.yaml`.
+        folder: The folder in which it runs. Nothing outside it is read.
+
+    Returns:
+        The script, after commands that write the files which it names. Learners do not get them.
+    """
+    commands = []
+    words = re.findall(r"[\w./-]+", re.sub(r"(?m)^\s*#.*", "", script))
+    for name in dict.fromkeys(map(posixpath.normpath, words)):
+        path = folder / name
+        # Unlike Path.is_file, this accepts a word that is too long for a file name.
+        if not os.path.isfile(path) or not path.resolve().is_relative_to(folder.resolve()):  # noqa: PTH113
+            continue
+        if parent := posixpath.dirname(name):
+            commands.append(f"mkdir -p {parent}\n")
+        text = path.read_text("utf-8")
+        if text.endswith("\n") and "EOF" not in text.splitlines():
+            commands.append(f"cat > {name} <<'EOF'\n{text}EOF\n")
+        else:
+            commands.append(f"printf %s {shlex.quote(text)} > {name}\n")
+    return "".join(commands) + script
 
 
 def _task(raw: Mapping[str, Any]) -> Task:
@@ -97,21 +142,46 @@ def _grade(raw: Mapping[str, Any], answer: str) -> TaskResult:
     return check_answer(task, task.variant(SELF_STUDY), {"": answer})
 
 
-def _proposals(raw: Mapping[str, Any], solution: str) -> list[GoalProposal]:
+def _replay(raw: Mapping[str, Any], solution: str) -> tuple[TaskSession, list[AnswerProblem]]:
     task = _task(raw)
     variant = task.variant(SELF_STUDY)
     parsed = parse_answer(task, task.instance(variant), {"": solution})
     replay = Replay(task, variant, parsed.entries, Effort())
-    if problems := [*parsed.notes, *replay.failures]:
+    return replay.session, [*parsed.notes, *replay.failures]
+
+
+def _add_images(raw: dict[str, Any], solution: str) -> list[str]:
+    """Declare the unknown images. Until then, the solution's requests to them may fail."""
+    images, untested = declare_images(_replay(raw, solution)[0].cluster)
+    if images:
+        raw["cluster"]["images"] = images
+    return untested
+
+
+def _add_goals(raw: dict[str, Any], solution: str) -> list[str]:
+    session, problems = _replay(raw, solution)
+    if problems:
         raise DraftError(f"the solution fails; correct it, or add the --addon that it needs:\n{problems[0].text}")
-    start = TaskSession(task, variant).cluster.view.store
-    changes = []
-    for edit in replay.session.checkpoints()[-1].evidence.edits:
-        record = start.get(edit.key)
-        changes.append((record and record.value, edit.current))
-    # A Pod that a controller replaces has no name that a goal could use.
-    changes = [one for one in changes if not any(obj and "ownerReferences" in obj["metadata"] for obj in one)]
-    return list(propose_goals(changes, replay.session.cluster))
+    edits = session.checkpoints()[-1].evidence.edits
+    before = TaskSession(session.task, session.variant).cluster
+    after = session.cluster.fork()
+    after.run(_WAIT)
+    created = [edit.current for edit in edits if edit.is_created and edit.current and not is_gone(edit.current)]
+    if not stored_objects(after).keys() >= set(map(object_id, created)):
+        # A Job that deletes itself is created again for the goals, and checked at once.
+        raw["parts"][0]["subject"] = "objects"
+        raw["wait"] = "0s"
+        after = session.cluster
+    edited = [object_id(obj) for edit in edits if (obj := edit.current or edit.original or edit.written)]
+    goals, untested = propose_goals(edited, before, after, solution)
+    raw["goals"] = _as_goals(goals)
+    for goal in goals:
+        raw["rules"]["allow"] += [{"kind": kind} for kind in _BOUNDED_KINDS.get(goal.name, ())]
+    # The learner may make their own ConfigMap or Secret immutable.
+    names = {obj["metadata"]["name"] for obj in created if obj["kind"] in ("ConfigMap", "Secret")}
+    names -= {obj["metadata"]["name"] for obj in stored_objects(before).values()}
+    raw["rules"]["allow"] += [{"rule": "settings", "name": name} for name in sorted(names)]
+    return untested
 
 
 def _as_goals(goals: Sequence[GoalProposal]) -> list[dict[str, Any]]:
@@ -124,8 +194,8 @@ def _as_goals(goals: Sequence[GoalProposal]) -> list[dict[str, Any]]:
     return entries
 
 
-def _keep_fitting_goals(raw: dict[str, Any], solution: str) -> None:
-    """Drop the goals that the solution does not meet, and let those that hold from the start wait for another one."""
+def _keep_fitting_goals(raw: dict[str, Any], solution: str) -> list[str]:
+    """Drop and report the goals that the solution does not meet. Those that hold from the start wait for another."""
     goals = raw["goals"]
     solved = _grade(raw, solution) if goals else None
     if solved is not None and solved.problem is not None:
@@ -141,6 +211,9 @@ def _keep_fitting_goals(raw: dict[str, Any], solution: str) -> None:
             text = f"{goal['goal']} This counts once the first goal is met."
             later.append({**goal, "goal": text, "after": [required[0]["id"]]})
     raw["goals"] = [*required, *later]
+    wait = raw["wait"]
+    unmet = [goal["goal"] for goal in goals if goal["id"] not in met]
+    return [f'"{text}" Your solution does not achieve this within {wait}.' for text in unmet]
 
 
 def _add_exemptions(raw: Mapping[str, Any], solution: str) -> None:

@@ -1,41 +1,36 @@
-"""Proposes goals from the difference between a cluster before and after a solution."""
+"""Proposes goals from what the objects of a cluster do before and after a solution."""
 
 from __future__ import annotations
 
-import json
-import re
-from base64 import b64decode
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import groupby
 from typing import Any, NamedTuple
 
 from k8scourse.analysis.access.subjects import is_default
 from k8scourse.api import Cluster
-from k8scourse.course.authoring.settings_in_use import Use, printed_by, requesting, url_of, uses_of
-from k8scourse.course.checking.behavior import pauses
-from k8scourse.course.checking.objects import RBAC_KINDS, WORKLOADS, object_id, pod_spec_path, stored_objects
-from k8scourse.course.exam.requirements import grants, policy_spec, readiness
-from k8scourse.course.wording.fields import plain
+from k8scourse.course.authoring.access_texts import describe_grants, describe_policies
+from k8scourse.course.authoring.intended_facts import Intent
+from k8scourse.course.checking.effects.comparison import ACCESS_KINDS
+from k8scourse.course.checking.effects.design import Design
+from k8scourse.course.checking.effects.facts import Fact, Facts
+from k8scourse.course.checking.objects import PROBES, RBAC_KINDS, WORKLOADS, is_gone, pod_spec, selects, stored_objects
+from k8scourse.course.exam.requirements import grants, policy_spec
+from k8scourse.course.wording.effects import describe_fact
 from k8scourse.course.wording.objects import title
-from k8scourse.kube.machinery.cron import parse_schedule
-from k8scourse.kube.machinery.duration import DAY, format_duration
-from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, format_path, get_path, remove_path, set_path
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.objects import Object, controller_of
 
-_GENERATED = re.compile(
-    r"status|metadata\.(?!labels$|annotations$|labels\W|annotations\W).*|.*\b(kubectl|deployment|pv|volume)\.(beta\.)?kubernetes\.io/.*"
-    r"|spec\.(clusterIPs|ipFamil\w+|nodeName|volumeName)|.*\.(nodePort|serviceAccount)"
-)
-"""Fields that the cluster or kubectl sets."""
-_FREE = re.compile(
-    r"apiVersion|kind|metadata\.labels|spec\.selector|.*[tT]emplate\.metadata|.*ontainers\[\d+\]\.(name|ports)"
-)
-"""Fields of a new object that a learner may choose, as long as the result works."""
-_MAX_QUOTED_LENGTH = 80
-_WHOLE_LISTS = ("command", "args", "accessModes")
-
-Settings = Sequence[tuple[Path, dict[str, Any]]]
-"""The fields that a solution sets, each with the comparison of a `field` expectation."""
+_TOPICS = {
+    "image": ("image", "command", "containers", "listed_in"),
+    "variables": ("variable_source", "variable"),
+    "volumes": ("file_source", "volume", "shared_with", "capacity"),
+    "resources": ("resource",),
+    "security": ("protection", "account"),
+    "scheduling": ("scheduling", "taints"),
+}
+"""The aspects of a workload that share a goal. Any other object gets one goal."""
+_WORKING_TIME = "20m"
+_EXHAUSTIVE = ("port", "route")
+"""One more of these would expose more than the solution does."""
 
 
 class GoalProposal(NamedTuple):
@@ -47,39 +42,50 @@ class GoalProposal(NamedTuple):
     do: Sequence[Mapping[str, Any]] = ()
 
 
-def propose_goals(changes: Sequence[tuple[Object | None, Object | None]], after: Cluster) -> Iterator[GoalProposal]:
-    """Yield goals for objects, given as (old, new). Some may not hold after all.
+def propose_goals(
+    edited: Sequence[str], before: Cluster, after: Cluster, solution: str
+) -> tuple[list[GoalProposal], list[str]]:
+    """Propose goals for what a solution has brought about. Some may not hold after all.
 
-    A goal tests behavior, such as a response, a variable or a file. It compares a field only if no such test covers it.
+    Args:
+        edited: The IDs of the objects that the solution has written or deleted.
+        before: The starting state.
+        after: The state in which the goals are checked.
+        solution: Its text.
+
+    Returns:
+        The goals, and a sentence for everything that they leave untested.
     """
-    after = after.fork()
-    after.run("2m")  # Goals describe the state after a rollout, not during it.
-    tested = list(_use_goals(changes, after))
-    for _, goals in tested:
-        yield from goals
-    for old, new in changes:
-        if new is None and old is not None:
-            yield GoalProposal(f"{_name(old)}-deleted", f"{_title(old)} no longer exists.", [{"absent": _address(old)}])
-        elif new is not None and new["kind"] not in (*RBAC_KINDS, "NetworkPolicy"):
-            yield from _object_goals(old, new, after, [use for use, _ in tested])
-    kinds = {obj["kind"] for change in changes for obj in change if obj}
-    if "NetworkPolicy" in kinds:
-        specs = [policy_spec(policy) for policy in after.list("networkpolicies", namespace=None)]
-        text = "TODO: Say which connections are allowed. All others are blocked."
-        yield GoalProposal("connections", text, [{"connections": {"required": specs, "permitted": specs}}])
-    if kinds & set(RBAC_KINDS):
-        objects = [obj for obj in stored_objects(after).values() if not is_default(obj)]
-        granted = list(grants(objects))
-        text = "TODO: Say who has which permissions. Nobody gains any others."
-        yield GoalProposal("permissions", text, [{"permissions": {"required": granted, "permitted": granted}}])
-
-
-def _name(obj: Object) -> str:
-    return f"{obj['kind']}-{obj['metadata']['name']}".lower()
-
-
-def _title(obj: Object) -> str:
-    return f"The {title(_address(obj))}"
+    old = stored_objects(before)
+    new = {key: obj for key, obj in stored_objects(after).items() if not is_gone(obj)}
+    later = after.fork()
+    later.run(_WORKING_TIME)
+    designs = Design(before), Design(after)
+    dependents = [key for key, obj in new.items() if key in old and (pod_spec(obj) or obj["kind"] == "Service")]
+    goals: list[GoalProposal] = []
+    untested: list[str] = []
+    access_kinds = set()
+    for key in dict.fromkeys((*edited, *dependents)):
+        obj = new.get(key) or old.get(key)
+        # A Pod that a controller replaces has no name that a goal could use.
+        if obj is None or (controller_of(obj) and obj["kind"] != "Job"):
+            continue
+        if obj["kind"] in ACCESS_KINDS and not _is_unbound_role(obj, after):
+            access_kinds.add(obj["kind"])
+        elif key not in new:
+            goals.append(_goal(obj, "deleted", "no longer exists", {"absent": _address(obj)}))
+        elif obj["kind"] == "PodDisruptionBudget" and get_path(obj, "status.expectedPods"):
+            goals.append(_budget_goal(obj))
+        else:
+            intent = Intent(obj, old.get(key), *designs, solution)
+            if intent.facts or key in edited:
+                goals += [*_effect_goals(intent), *_restart_goals(intent)]
+                untested += _gaps(intent)
+                if _is_unsteady(obj, later):
+                    untested.append(f"Whether the {title(_address(obj))} is ready, because it ends or restarts.")
+                else:
+                    goals += _state_goals(obj)
+    return [*goals, *_access_goals(access_kinds, before, after)], untested
 
 
 def _address(obj: Object) -> dict[str, str]:
@@ -88,234 +94,134 @@ def _address(obj: Object) -> dict[str, str]:
     return {"kind": obj["kind"], "name": obj["metadata"]["name"], **place}
 
 
-def _use_goals(
-    changes: Sequence[tuple[Object | None, Object | None]], after: Cluster
-) -> Iterator[tuple[Use, list[GoalProposal]]]:
-    """Yield each key of a ConfigMap or a Secret that the solution brings to a container, with its goals."""
-    before = {object_id(new): old or {} for old, new in changes if new}
-    namespaces = {new["metadata"].get("namespace") for _, new in changes if new}
-    for workload in stored_objects(after).values():
-        metadata = workload["metadata"]
-        if workload["kind"] not in (*WORKLOADS, "Pod") or "ownerReferences" in metadata:
-            continue
-        for use in uses_of(workload, after) if metadata["namespace"] in namespaces else ():
-            old_values = [value for _, value in all_fields(before.get(object_id(workload), workload))]
-            is_new_use = any(entry not in old_values for entry in use.entries)
-            old_data = before.get(object_id(use.source), use.source).get("data", {})
-            is_new_value = old_data.get(use.key) != use.source["data"][use.key]
-            if (is_new_use or is_new_value) and (goals := _observing_goals(workload, use, after, is_new_use)):
-                # A Pod cannot be restarted with a changed source, so its reference is still compared.
-                yield (use if workload["kind"] in WORKLOADS else use._replace(entries=())), goals
+def _name(obj: Object, *topics: str) -> str:
+    return "-".join(filter(None, (obj["kind"], obj["metadata"]["name"], *topics))).lower()
 
 
-def _observing_goals(workload: Object, use: Use, after: Cluster, is_new_use: bool) -> list[GoalProposal]:
-    """Return the goals that a value arrives, and that it follows its source however the manifest refers to that."""
-    what = f"the variable `{use.variable}`" if use.variable else f"the file `{use.file}`"
-    places = [(f"{what} in the {title(_address(workload))}", use.reading(workload))]
-    for service in after.list("services", namespace=workload["metadata"]["namespace"]):
-        if service["spec"].get("selector") and service["spec"].get("ports") and use.file:
-            places.insert(0, (f"the page at `{url_of(service)}`", requesting(service)))
-    for place, steps in places:
-        if printed_by(steps, after) != use.value:
-            continue
-        name = f"{_name(workload)}-{use.variable or use.key}".lower()
-        is_short = len(use.value) <= _MAX_QUOTED_LENGTH and use.value.isprintable()
-        value = f"`{use.value}`" if is_short else f"TODO: Say what the key `{use.key}` must contain"
-        subject = place[0].upper() + place[1:]
-        goals = [GoalProposal(name, f"{subject} has the text {value}.", [{"output": {"stdout": use.value}}], steps)]
-        if is_new_use and workload["kind"] in WORKLOADS:
-            text = f"{subject} comes from the key `{use.key}` of the {title(_address(use.source))}."
-            expect = [{"output": {"stdout": "changed"}}]
-            goals.append(GoalProposal(f"{name}-source", text, expect, [*use.changing(workload), *steps]))
-        return goals
-    return []
+def _goal(obj: Object, topic: str, predicate: str, *expect: Mapping[str, Any]) -> GoalProposal:
+    return GoalProposal(_name(obj, topic), f"The {title(_address(obj))} {predicate}.", expect)
 
 
-def _is_tested(obj: Object, path: Path, rule: Mapping[str, Any], uses: Sequence[Use]) -> bool:
-    """Return whether the goals of the *uses* make it unnecessary to compare a setting."""
-    for use in uses:
-        if object_id(use.source) == object_id(obj) and path == ("data", use.key):
-            return True
-        if any(rule.get("includes") == _without_free_keys(path, entry) for entry in use.entries):
-            return True
+def _effect_goals(intent: Intent) -> Iterator[GoalProposal]:
+    obj = intent.obj
+    if intent.old is None and not intent.facts:
+        yield _goal(obj, "", "exists", {"exists": _address(obj)})
+    has_several_containers = intent.all_facts.get(Fact("containers"), 0) > 1
+    groups: dict[str, dict[str, Facts]] = {}
+    for fact, value in intent.facts.items():
+        by_container = groups.setdefault(_topic(fact) if pod_spec(obj) else "", {})
+        by_container.setdefault(fact.container if has_several_containers else "", {})[fact] = value
+    for topic in sorted(groups, key=lambda topic: topic != "image"):
+        parts = [_stated(obj, container, facts) for container, facts in groups[topic].items()]
+        yield GoalProposal(_name(obj, topic), " ".join(text for text, _ in parts), [expect for _, expect in parts])
+
+
+def _topic(fact: Fact) -> str:
+    if fact.aspect not in ("setting", "probe"):
+        return next((topic for topic, aspects in _TOPICS.items() if fact.aspect in aspects), "settings")
+    field = fact.name.partition(".")[0]
+    if field in PROBES:
+        return field.removesuffix("Probe")
+    if field.startswith("/"):
+        return "volumes"
+    return "security" if field == "securityContext" else "settings"
+
+
+def _stated(obj: Object, container: str, facts: Facts) -> tuple[str, Mapping[str, Any]]:
+    """Return some facts as a sentence, and as an expectation."""
+    has: dict[str, Any] = {}
+    clauses = []
+    for (aspect, name, _), value in facts.items():
+        has[aspect] = {**has.get(aspect, {}), name: value} if name else value
+        clauses.append(describe_fact(aspect, name, value))
+    argument = {**_address(obj), **({"container": container} if container else {}), "has": has}
+    if exhaustive := [aspect for aspect in _EXHAUSTIVE if aspect in has]:
+        argument["no_other"] = exhaustive
+        clauses += [f"there is no other {aspect}" for aspect in exhaustive]
+    if len(clauses) > 1:
+        clauses[-1] = f"and {clauses[-1]}"
+    place = f"the container `{container}` of " if container else ""
+    return f"In {place}the {title(_address(obj))}, {', '.join(clauses)}.", {"effects": argument}
+
+
+def _restart_goals(intent: Intent) -> Iterator[GoalProposal]:
+    """Yield a goal if a variable has changed only at its source, which running containers do not notice."""
+    obj = intent.obj
+    for fact, value in intent.facts.items():
+        source = fact._replace(aspect="variable_source")
+        is_indirect = intent.old_facts.get(source) == intent.all_facts.get(source) != "Pod"
+        if fact.aspect == "variable" and is_indirect and obj["kind"] in (*WORKLOADS, "Pod"):
+            target = f"-n {obj['metadata']['namespace']} {obj['kind'].lower()}/{obj['metadata']['name']}"
+            goal = _goal(obj, "restarted", f"already runs with the new `{fact.name}`", {"output": {"stdout": value}})
+            yield goal._replace(do=[{"kubectl": f"exec {target} -c {fact.container} -- printenv {fact.name}"}])
+            return
+
+
+def _is_unsteady(obj: Object, later: Cluster) -> bool:
+    """Return whether a workload's readiness would depend on the moment at which a learner checks it."""
+    if obj["kind"] not in (*WORKLOADS, "Pod") or get_path(obj, "status.phase") == "Succeeded":
+        return False
+    for pod in later.view.informers.list("pods", obj["metadata"]["namespace"]):
+        if pod["metadata"]["uid"] == obj["metadata"]["uid"] or selects(obj, "spec.selector", pod):
+            statuses = get_path(pod, "status.containerStatuses") or ()
+            if any(status["restartCount"] or "terminated" in status["state"] for status in statuses):
+                return True
     return False
 
 
-def _object_goals(old: Object | None, new: Object, after: Cluster, uses: Sequence[Use]) -> Iterator[GoalProposal]:
-    settings = []
-    for path, rule in _differences(old or {}, new, ()):
-        if _is_chosen(path, old, new, after) and not _is_tested(new, path, rule, uses):
-            settings.append((path, _without_defaults(path, rule, new, after)))
-    behaviors = list(_behavior_goals(new, settings, after))
-    for _, covered in behaviors:
-        settings = [setting for setting in settings if setting not in covered]
-    yield from (goal for goal, _ in behaviors)
-    is_used = any(object_id(use.source) == object_id(new) for use in uses)
-    if old is None and not (settings or behaviors or is_used):
-        yield GoalProposal(_name(new), f"{_title(new)} exists.", [{"exists": _address(new)}])
-    for topic, group in groupby(settings, lambda setting: _topic(new, setting[0])):
-        own = list(group)
-        words = ", and ".join(_describe(path[len(topic) - 1 :], rule, new) for path, rule in own)
-        expect = [{"field": {**_address(new), "path": format_path(path), **rule}} for path, rule in own]
-        yield GoalProposal(f"{_name(new)}-{topic[-1]}".lower(), f"In the {title(_address(new))}, {words}.", expect)
-    if new["kind"] in WORKLOADS:
-        expect = [{"all_ready": _address(new)}]
-        yield GoalProposal(f"{_name(new)}-ready", f"{_title(new)} has all its Pods ready.", expect)
-    elif expect := list(readiness([new])):
-        yield GoalProposal(f"{_name(new)}-ready", f"{_title(new)} is ready.", expect)
+def _state_goals(obj: Object) -> Iterator[GoalProposal]:
+    address = _address(obj)
+    kind = obj["kind"]
+    if kind in WORKLOADS:
+        yield _goal(obj, "ready", "has all its Pods ready", {"all_ready": address})
+    elif kind == "Job":
+        yield _goal(obj, "complete", "completes", {"condition": {**address, "type": "Complete"}})
+    elif kind == "Pod" and get_path(obj, "status.phase") == "Succeeded":
+        yield _goal(obj, "complete", "completes", {"field": {**address, "path": "status.phase", "equals": "Succeeded"}})
+    elif kind == "Pod":
+        yield _goal(obj, "ready", "is ready", {"condition": {**address, "type": "Ready"}})
+    elif kind in ("PersistentVolumeClaim", "PersistentVolume"):
+        yield _goal(obj, "bound", "is bound", {"field": {**address, "path": "status.phase", "equals": "Bound"}})
 
 
-def _behavior_goals(obj: Object, settings: Settings, after: Cluster) -> Iterator[tuple[GoalProposal, Settings]]:
-    """Yield goals that test the effect of settings, each with the settings that then need no comparison."""
-    if obj["kind"] == "Service" and obj["spec"].get("ports") and printed_by(requesting(obj), after) is not None:
-        text = f"{_title(obj)} responds at `{url_of(obj)}`."
-        goal = GoalProposal(f"{_name(obj)}-responds", text, [{"output": {"exit": 0}}], requesting(obj))
-        yield goal, _matching(settings, r"spec\.ports") if len(obj["spec"]["ports"]) == 1 else []
-    if obj["kind"] == "PodDisruptionBudget":
-        status = after.get(obj["kind"], obj["metadata"]["name"], namespace=obj["metadata"]["namespace"])["status"]
-        text = f"{_title(obj)} keeps {status['desiredHealthy']} of {status['expectedPods']} Pods available."
-        keys = ("desiredHealthy", "expectedPods")
-        expect = [{"field": {**_address(obj), "path": f"status.{key}", "equals": status[key]}} for key in keys]
-        yield GoalProposal(f"{_name(obj)}-protects", text, expect), _matching(settings, r"spec\.m(in|ax)\w+")
-    if obj["kind"] == "Ingress" and (routes := _routes(obj)):
-        text = " ".join(f"`{route['url']}` leads to the Service `{route['service']}`." for route in routes)
-        goal = GoalProposal(f"{_name(obj)}-routes", text, [{"route": route} for route in routes])
-        if after.list("ingressclasses"):
-            yield goal, _matching(settings, r"spec\.(rules|ingressClassName)")
-    for probe in ("readiness", "liveness", "startup"):
-        # Any handler is as good as the solution's. Timings that it has chosen are still compared.
-        if handler := _matching(settings, rf".*\.containers\[0\]\.{probe}Probe\.(exec|httpGet|tcpSocket|grpc)\b.*"):
-            text = f"{_title(obj)} has a {probe} probe that succeeds, but would fail if its program were stuck."
-            keeps_running = any(readiness([obj]))
-            expect = [{"probe": {**_address(obj), "type": probe, "succeeds": keeps_running}}]
-            yield GoalProposal(f"{_name(obj)}-{probe}", text, expect), handler
-    if schedule := _matching(settings, r"spec\.schedule"):
-        times = pauses(parse_schedule(obj["spec"]["schedule"]), after.now, obj["spec"].get("timeZone"))
-        # The time of day may matter for a schedule that runs less often.
-        if times and times[0] == times[1] < DAY:
-            period = format_duration(times[0])
-            expect = [{"schedule": {**_address(obj), "at_least_every": period, "at_most_every": period}}]
-            yield GoalProposal(f"{_name(obj)}-schedule", f"{_title(obj)} runs every {period}.", expect), schedule
-    for path, rule in _matching(settings, r".*\.containers\[0\]\.env"):
-        entry = rule.get("includes", {})
-        if "value" in entry and (goal := _variable_goal(obj, entry["name"], after)):
-            yield goal, [(path, rule)]
+def _budget_goal(obj: Object) -> GoalProposal:
+    status = obj["status"]
+    keys = ("desiredHealthy", "expectedPods")
+    expect = [{"field": {**_address(obj), "path": f"status.{key}", "equals": status[key]}} for key in keys]
+    return _goal(obj, "protects", f"keeps {status[keys[0]]} of {status[keys[1]]} Pods available", *expect)
 
 
-def _matching(settings: Settings, pattern: str) -> Settings:
-    return [(path, rule) for path, rule in settings if re.fullmatch(pattern, format_path(path))]
+def _gaps(intent: Intent) -> Iterator[str]:
+    name = title(_address(intent.obj))
+    fields = [path.removeprefix("spec.template.spec.") for path in intent.untested_fields()]
+    if fields:
+        yield f"In the {name}: {', '.join(fields)}."
+    if Fact("selector") in intent.facts:
+        yield f"Whether the {name} reaches a Pod, because it selects none in your solution."
+    if intent.obj["kind"] == "Secret" and intent.old is None and all(fact.aspect != "data" for fact in intent.facts):
+        yield f"The values of the {name}, because each learner generates their own."
 
 
-def _routes(ingress: Object) -> list[dict[str, str]]:
-    routes = []
-    for rule in ingress["spec"].get("rules", ()):
-        host = rule.get("host", "example.com").replace("*", "www")
-        for entry in rule.get("http", {}).get("paths", ()):
-            if service := get_path(entry, "backend.service.name"):
-                routes.append({"url": f"http://{host}{entry.get('path', '/')}", "service": service})
-    return routes
+def _is_unbound_role(obj: Object, cluster: Cluster) -> bool:
+    references = [(one["roleRef"]["kind"], one["roleRef"]["name"]) for one in cluster.view.policy.bindings]
+    return obj["kind"].endswith("Role") and (obj["kind"], obj["metadata"]["name"]) not in references
 
 
-def _variable_goal(obj: Object, variable: str, after: Cluster) -> GoalProposal | None:
-    """Return the goal that a running container has a variable, or None if its image cannot show that."""
-    metadata = obj["metadata"]
-    command = f"exec -n {metadata['namespace']} {obj['kind'].lower()}/{metadata['name']} -- printenv {variable}"
-    output = after.kubectl(command)
-    if output.exit_code:
-        return None
-    text = f"{_title(obj)} runs with the environment variable `{variable}={output.stdout.strip()}`."
-    expect = [{"output": {"stdout": output.stdout}}]
-    return GoalProposal(f"{_name(obj)}-{variable}".lower(), text, expect, [{"kubectl": command}])
+def _access_goals(kinds: set[str], before: Cluster, after: Cluster) -> Iterator[GoalProposal]:
+    if "NetworkPolicy" in kinds:
+        specs = [policy_spec(policy) for policy in after.list("networkpolicies", namespace=None)]
+        expect = {"connections": {"required": specs, "permitted": specs}}
+        yield GoalProposal("connections", describe_policies(specs), [expect])
+    if kinds & set(RBAC_KINDS):
+        granted = _grants(after)
+        subjects = {grant["subject"] for grant in granted}
+        # A subject that `permitted` does not name may keep what it had.
+        revoked = sorted({grant["subject"] for grant in _grants(before)} - subjects)
+        permitted = [*granted, *({"subject": subject, "rules": []} for subject in revoked)]
+        expect = {"permissions": {"required": granted, "permitted": permitted}}
+        yield GoalProposal("permissions", describe_grants(granted), [expect])
 
 
-def _differences(old: Any, new: Any, path: Path) -> Iterator[tuple[Path, dict[str, Any]]]:
-    """Yield each path that differs, with the comparison of a `field` expectation."""
-    if old == new or _GENERATED.fullmatch(format_path(path)) or "kube-api-access" in str(get_path(new, "name")):
-        return
-    if new is MISSING:
-        yield path, {"absent": True}
-    elif isinstance(new, Mapping):
-        old = old if isinstance(old, Mapping) else {}
-        for key in {**new, **old}:
-            yield from _differences(old.get(key, MISSING), new.get(key, MISSING), (*path, key))
-    elif not isinstance(new, list) or path[-1] in _WHOLE_LISTS:
-        yield path, {"equals": new}
-    elif path[-1] in ("containers", "initContainers"):
-        for index, container in enumerate(new):
-            yield from _differences(get_path(old, (index,)), container, (*path, index))
-    else:
-        yield from _list_differences(old or (), new, path)
-
-
-def _list_differences(old: Sequence[Any], new: Sequence[Any], path: Path) -> Iterator[tuple[Path, dict[str, Any]]]:
-    """Yield a comparison for each added entry, or for each removed one if none was added."""
-    added = [entry for entry in new if entry not in old and "kube-api-access" not in str(entry)]
-    for entry in added:
-        yield path, {"includes": _without_free_keys(path, entry)}
-    if not added:
-        for entry in old:
-            if entry not in new and "kube-api-access" not in str(entry):
-                yield path, {"excludes": entry}
-
-
-def _without_free_keys(path: Path, entry: Any) -> Any:
-    free = {"volumes": ("name",), "volumeMounts": ("name",), "ports": ("name", "targetPort", "nodePort", "protocol")}
-    if not isinstance(entry, Mapping):
-        return entry
-    return {key: value for key, value in entry.items() if key not in free.get(str(path[-1]), ())}
-
-
-def _is_chosen(path: Path, old: Object | None, new: Object, cluster: Cluster) -> bool:
-    """Return whether a field is the solution's choice, and not a default or a name that the learner may choose."""
-    if path == ("spec", "clusterIP"):
-        return get_path(new, path) == "None"
-    is_free = any(_FREE.fullmatch(format_path(path[:length])) for length in range(1, len(path) + 1))
-    if is_free and (old is None or path[:2] == ("spec", "selector")):
-        return False
-    return get_path(old, path) is not MISSING or not _is_default(path, new, cluster)
-
-
-def _without_defaults(path: Path, rule: dict[str, Any], obj: Object, cluster: Cluster) -> dict[str, Any]:
-    """Return a comparison whose list entry lacks the fields that the API server has filled in."""
-    entry = rule.get("includes")
-    if not isinstance(entry, Mapping):
-        return rule
-    index = [_without_free_keys(path, one) for one in get_path(obj, path)].index(entry)
-    for inner, value in list(all_fields(entry)):
-        if not isinstance(value, Mapping | list) and _is_default((*path, index, *inner), obj, cluster):
-            entry = remove_path(entry, inner)
-    return {"includes": entry}
-
-
-def _is_default(path: Path, new: Object, cluster: Cluster) -> bool:
-    trial = set_path(remove_path(new, path), "metadata.name", "trial")
-    for generated, _ in list(all_fields(trial)):
-        if generated != ("metadata", "name") and generated != ("metadata", "namespace"):
-            is_generated = _GENERATED.fullmatch(format_path(generated)) or generated == ("spec", "clusterIP")
-            trial = remove_path(trial, generated) if is_generated else trial
-    output = cluster.kubectl("create --dry-run=server -o json -f -", stdin=json.dumps(trial))
-    return output.ok and get_path(json.loads(output.stdout), path) == get_path(new, path)
-
-
-def _topic(obj: Object, path: Path) -> Path:
-    """Return the start of *path* that names one goal, such as a container's `resources`."""
-    spec = pod_spec_path(obj) or ("spec",)
-    if path[: len(spec)] == spec and len(path) > len(spec):
-        is_in_container = path[len(spec)] in ("containers", "initContainers")
-        return path[: len(spec) + (3 if is_in_container else 1)]
-    return path[:2] if path[0] in ("spec", "metadata") else path[:1]
-
-
-def _describe(path: Path, rule: Mapping[str, Any], obj: Object) -> str:
-    ((comparison, value),) = rule.items()
-    if obj["kind"] == "Secret" and path[0] == "data" and comparison == "equals":
-        return f"the key `{path[-1]}` has the value `{b64decode(value).decode(errors='replace')}`"
-    verbs = {"equals": "is", "includes": "has an entry with", "excludes": "has no entry with", "absent": "is not set"}
-    return f"`{format_path(path)}` {verbs[comparison]}" + ("" if comparison == "absent" else f" {_words(value)}")
-
-
-def _words(value: Any) -> str:
-    if not isinstance(value, Mapping):
-        return plain(value)
-    leaves = ((path, item) for path, item in all_fields(value) if not item or not isinstance(item, Mapping | list))
-    return ", ".join(f"{'.'.join(map(str, path))} {plain(item)}" for path, item in leaves)
+def _grants(cluster: Cluster) -> list[Mapping[str, Any]]:
+    objects = [obj for obj in stored_objects(cluster).values() if obj["kind"] in RBAC_KINDS and not is_default(obj)]
+    return list(grants([obj for obj in objects if "roleRef" not in obj or cluster.view.policy.role_of(obj)]))

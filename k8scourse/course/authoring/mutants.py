@@ -31,6 +31,13 @@ class Mutant(NamedTuple):
     change: str
     text: str
     is_reordering: bool = False
+    owner: str = ""
+    """The name of the changed object, if the solution has several of its kind."""
+
+    @property
+    def title(self) -> str:
+        """The change, told apart from the same change to another object."""
+        return f"{self.change} (in {self.owner})" if self.owner else self.change
 
 
 def mutants_of(task: Task, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
@@ -52,10 +59,14 @@ def _manifest_mutants(text: str) -> Iterator[Mutant]:
     values = [document.value for document in read_documents(text)]
     for index, value in enumerate(values):
         mark = f"{value.get('kind', index)}: " if len(values) > 1 else ""
+        is_ambiguous = sum(other.get("kind") == value.get("kind") for other in values) > 1
+        owner = str(value.get("metadata", {}).get("name", "")) if is_ambiguous else ""
         for change, changed in _object_mutants(value):
-            yield Mutant(mark + change, manifest_text([*values[:index], changed, *values[index + 1 :]]))
+            yield Mutant(mark + change, manifest_text([*values[:index], changed, *values[index + 1 :]]), owner=owner)
         if len(values) > 1:
-            yield Mutant(f"drop {value.get('kind', index)}", manifest_text([*values[:index], *values[index + 1 :]]))
+            yield Mutant(
+                f"drop {value.get('kind', index)}", manifest_text([*values[:index], *values[index + 1 :]]), owner=owner
+            )
 
 
 def _object_mutants(obj: Mapping[str, Any]) -> Iterator[tuple[str, Any]]:

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from k8scourse.api import Cluster
+from k8scourse.course.authoring.breakage import breakages, final_cluster
 from k8scourse.course.authoring.detours import detour_errors
 from k8scourse.course.authoring.harmful_mutants import harmful_mutants
 from k8scourse.course.authoring.help_validation import (
@@ -112,7 +115,8 @@ def validate_task(
 ) -> ValidationReport:
     """Validate an exercise on several variants, and report all errors of the first variant that has any.
 
-    An instructor's own exercise (*is_own*) needs no alternatives and wrong answers, and surviving mutants are notes.
+    An instructor's own exercise (*is_own*) needs no alternatives and wrong answers, and surviving mutants are notes
+    unless they break the application.
 
     *mutated* is the number of variants (None for all) that also get the slow checks: mutation testing, and evaluation
     in every polling phase. *every*=3 tests every third mutant.
@@ -131,6 +135,7 @@ class _Validator:
         self.mutated = mutated
         self.every = every
         self.report = ValidationReport(task.id)
+        self.solved: dict[str, Cluster] = {}
         self.unused = dict.fromkeys(solution.equivalent)
 
     def run(self) -> ValidationReport:
@@ -168,7 +173,9 @@ class _Validator:
 
     def _finish_report(self) -> ValidationReport:
         report = self.report
-        listed = "".join(f"\n    {survivor}" for survivor in dict.fromkeys(report.survivors))
+        listed = ""
+        for survivor, count in Counter(report.survivors).items():
+            listed += f"\n    {survivor}" + (f" ({count} times)" if count > 1 else "")
         # A lesson's task checks only what it teaches, so its surviving mutants are for the author to judge.
         is_lenient = self.is_own or not self.task.policy.has_notebook
         # Divide by all mutants so that a sampled run never fails when a full run would pass.
@@ -231,7 +238,7 @@ class _Validator:
             # Most commands of a solution are independent, and an instructor need not list each pair.
             is_listed = self._find_equivalent(mutant.change, variant) is not None
             if is_listed or not (self.is_own and mutant.is_reordering):
-                self._check_mutant(variant, mutant.change, answers)
+                self._check_mutant(variant, mutant, answers)
 
     def _check_starter(self, variant: Variant) -> None:
         starter = check_answer(self.task, variant, self.task.instance(variant).starter)
@@ -336,9 +343,9 @@ class _Validator:
                 name = f"{part.name}: {mutant.change}" if part.name else mutant.change
                 yield mutant._replace(change=name), {**answers, part.name: mutant.text}
 
-    def _check_mutant(self, variant: Variant, change: str, answers: Mapping[str, str]) -> None:
+    def _check_mutant(self, variant: Variant, mutant: Mutant, answers: Mapping[str, str]) -> None:
         self.report.mutants += 1
-        listed = self._find_equivalent(change, variant)
+        listed = self._find_equivalent(mutant.change, variant) or self._find_equivalent(mutant.title, variant)
         # One phase is enough for a mutant that is known to be equivalent.
         phases = PHASES if listed is None else PHASES[:1]
         result = check_answer(self.task, variant, answers, phases=phases, stops_at_failure=True)
@@ -346,10 +353,18 @@ class _Validator:
         if not result.complete or (listed is None and _has_failed_command(result)):
             return
         if listed is None:
-            self.report.survivors.append(change)
+            self.report.survivors.append(mutant.title)
+            if self.is_own and (harm := self._breakage(variant, answers)):
+                self._add_error(f'the mutant "{mutant.title}" earns full points. {harm}; {_WEAKER_REMEDY}')
             return
         self.report.equivalent += 1
         self.unused.pop(listed, None)
+
+    def _breakage(self, variant: Variant, answers: Mapping[str, str]) -> str:
+        if variant.seed not in self.solved:
+            solution = as_answers(self.task, self.solution.solution, variant)
+            self.solved[variant.seed] = final_cluster(self.task, variant, solution)
+        return next(breakages(self.solved[variant.seed], final_cluster(self.task, variant, answers)), "")
 
     def _find_equivalent(self, change: str, variant: Variant) -> str | None:
         for item in self.solution.equivalent:

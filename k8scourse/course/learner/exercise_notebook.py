@@ -98,7 +98,9 @@ def _cells(task: Task, variant: Variant, magic: str) -> Iterator[dict[str, Any]]
 def _introduction(task: Task, instance: TaskInstance) -> str:
     objectives = "\n".join(f"- {objective}" for objective in task.objectives)
     facts = f"{task.type.capitalize()} · {task.points} points · about {task.minutes} minutes"
-    parts = [f"# {task.title}", facts, instance.text.strip(), f"**What you practice:**\n\n{objectives}"]
+    parts = [f"# {task.title}", facts, instance.text.strip()]
+    if objectives:
+        parts.append(f"**What you practice:**\n\n{objectives}")
     # The workbench shows the goals and the questions. This copy is for reading without it.
     goals = [] if task.policy.is_timed else [goal for goal in instance.goals if goal.text and not goal.question]
     listed = ["\n".join(f"- {goal.text}" for goal in goals)] if goals else []

@@ -273,7 +273,7 @@ class Task:
 
     @property
     def objectives(self) -> tuple[str, ...]:
-        return tuple(self.raw.get("objectives", [self.title]))
+        return tuple(self.raw.get("objectives", ()))
 
     @cached_property
     def project(self) -> Project | None:

@@ -137,8 +137,8 @@ def test_a_mistake_fails_only_the_drafted_goals_that_it_makes_untrue(kind: str) 
         goals = grade(task, solution.replace(old, new)).goals
         return {goal.id.rpartition("-")[2] for goal in goals if goal.verdict != "passed"}
 
-    assert unmet("replicas: 3", "replicas: 2") == {"replicas"}
-    assert unmet("replicas: 3", "replicas: 0") == {"replicas", "readiness", "liveness", "ready"}
+    assert unmet("replicas: 3", "replicas: 2") == {"settings"}
+    assert unmet("replicas: 3", "replicas: 0") == {"settings", "ready"}
     assert unmet("httpGet: {port: 80", "httpGet: {port: 81") == {"readiness", "ready"}
     assert "liveness" in unmet("tcpSocket: {port: 80", "tcpSocket: {port: 81")
 
@@ -164,14 +164,47 @@ def test_drafted_goals_read_the_page_and_validation_notices_if_none_does() -> No
     ).complete
     assert not grade(task, PAGE.replace("Open", "Closed")).complete
     edit("task: .*\n", TASK)
-    edit(r"stdout: \w+", "exit: 0")
+    edit(r"(file_source|data): \{[^{}]*(: Open|ConfigMap/page/index.html)\}", "data: {unused: null}")
     task = load_task(FOLDER)
     errors = " ".join(validate_task(task, load_solution(task), variants=1, every=1000, is_own=True).errors)
     assert "other content" in errors and "a decoy" in errors
 
 
 def test_a_drafted_goal_omits_defaults() -> None:
-    Path("solution.yaml").write_text(MANIFEST.replace("emptyDir: {}", "downwardAPI: {}"))
+    Path("solution.yaml").write_text(PAGE)
     assert run(DRAFT.replace(".sh", ".yaml")) == 0
-    text = (FOLDER / "exercise.yaml").read_text().partition("goals:")[2]
-    assert "downwardAPI" in text and "defaultMode" not in text
+    assert grade(load_task(FOLDER), PAGE.replace("{name: page}}", "{name: page, defaultMode: 292}}")).complete
+
+
+def test_a_draft_names_what_it_does_not_test(capsys: pytest.CaptureFixture[str]) -> None:
+    Path("solution.sh").write_text(
+        "kubectl run api --image=school/notes:1 --port=81 --image-pull-policy=Always\nkubectl run stuck --image=ngnix"
+    )
+    assert run(DRAFT) == 0
+    untested = capsys.readouterr().out.partition("Not tested")[2]
+    assert all(name in untested for name in ("school/notes", "imagePullPolicy", "`stuck` is ready"))
+    assert load_task(FOLDER).raw["cluster"]["images"] == {"school/notes": {"listens": [81]}}
+
+
+def test_a_script_can_use_the_files_beside_it() -> None:
+    Path("keys").mkdir()
+    Path("keys/password").write_text("it's")
+    Path("page.yaml").write_text(PAGE.rpartition("---\n")[2])
+    Path("solution.sh").write_text(
+        "kubectl apply -f page.yaml\nkubectl create secret generic db --from-file=./keys/password"
+    )
+    assert run(DRAFT) == 0
+    answer = "kubectl create configmap page --from-literal=index.html=Open\n"
+    answer += 'kubectl create secret generic db --from-literal="password=it\'s"'
+    assert grade(load_task(FOLDER), answer).complete
+
+
+def test_validation_fails_if_a_mutant_that_breaks_a_service_survives() -> None:
+    Path("solution.sh").write_text(SCRIPT.splitlines()[1])
+    assert run(DRAFT) == 0
+    edit("task: .*\n", TASK)
+    edit(r"port: \{8080/TCP: \[80\]\}", "port: {}")
+    edit(r"(no_other:\s+(\[|- ))port", r"\1route")
+    task = load_task(FOLDER)
+    errors = validate_task(task, load_solution(task), variants=1, is_own=True).errors
+    assert errors and all("--target-port" in error for error in errors)

@@ -1,0 +1,224 @@
+"""Tells the effects that a solution intends from its defaults, and from the choices that are the learner's."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from functools import cached_property
+from typing import Any
+
+from k8scourse.course.checking.effects.design import Design
+from k8scourse.course.checking.effects.facts import Fact, Facts, facts_of, is_same_fact
+from k8scourse.course.checking.effects.pods import taint_text
+from k8scourse.course.checking.objects import PROBES, as_manifest, pod_spec
+from k8scourse.errors import K8sCourseError
+from k8scourse.kube.component_helpers.tolerations import tolerates
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, format_path, get_path, remove_path, set_path
+from k8scourse.kube.machinery.objects import Object
+
+_APPLIED = ("metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration")
+_ASSIGNED = re.compile(
+    r"spec\.(clusterIPs?|ipFamil\w+|nodeName|volumeName|claimRef|finalizers|priority|preemptionPolicy)\b.*"
+    r"|.*\.(nodePort|healthCheckNodePort|serviceAccount)|.*(job-name|controller-uid|metadata\.name'|generation').*"
+    r"|.*\b(kubectl|deployment|pv|volume)\.(beta\.)?kubernetes\.io/.*|.*kubernetes\.io/(limit-ranger|service-account\.uid).*"
+)
+"""Fields that the cluster or kubectl sets, unless the manifest does."""
+_BOILERPLATE = re.compile(r".*\.(dnsPolicy|restartPolicy|schedulerName|terminationMessage\w+|scheme|sessionAffinity)")
+"""Generated manifests spell out the defaults of these."""
+_IDENTITY = re.compile(r"apiVersion|kind|status\b.*|metadata\.(?!labels|annotations).*|(binaryD|d)ata\b.*")
+_NAME = r".*(ontainers|volumes|volumeMounts|ports)\[\d+\]\.name"
+_WIRING = re.compile(rf"{_NAME}|spec\.selector\b.*")
+"""Names that only connect the parts of a design."""
+_PLACE = re.compile(rf"{_NAME}|.*\.(mountPath|claimName)|spec\.ports\[\d+\]\.(port|protocol)")
+"""Changing one of these also moves the defaults beside it."""
+_ONLY_IF_CHOSEN = ("setting", "protection", "capacity")
+_DEFINING = re.compile(r"spec\.(type|minReplicas)|\w+Probe\.(path|port)|.*: writable")
+"""Settings that are tested even if they have their default value."""
+_GENERATED_SECRETS = ("kubernetes.io/tls", "kubernetes.io/service-account-token")
+_NODE_TAINTS = "node.kubernetes.io/"
+_SELECTING = ("networkpolicies.networking.k8s.io", "poddisruptionbudgets.policy")
+
+
+class Intent:
+    """What a solution makes one object do.
+
+    Args:
+        obj: The object after the solution.
+        old: The object in the starting state, if it existed.
+        before: The starting state.
+        after: The state after the solution.
+        solution: Its text, which tells a chosen node port from an assigned one.
+    """
+
+    def __init__(self, obj: Object, old: Object | None, before: Design, after: Design, solution: str) -> None:
+        self.obj = obj
+        self.old = old
+        self._after = after
+        self._solution = solution
+        self._taints = list(_named_taints(obj, after.informers.list("nodes")))
+        self.all_facts = facts_of(after, obj, self._taints)
+        self.old_facts = facts_of(before, old, self._taints) if old else {}
+
+    @cached_property
+    def facts(self) -> Facts:
+        """The facts that goals should state. One that the solution removes is None."""
+        changed = {}
+        for fact in self.all_facts | self.old_facts:
+            value = self.all_facts.get(fact)
+            if not is_same_fact(fact, value, self.old_facts.get(fact)) and self._is_intended(fact, value):
+                changed[fact] = value
+        if not changed:
+            return {}
+        # The rules let a learner rewrite a changed object, so its goal has to say what must still work.
+        rewritten = {_group(fact) for fact in changed if fact in self.old_facts}
+        kept = {}
+        for fact, value in self.all_facts.items():
+            is_at_risk = fact.aspect in ("backends", "port", "route", "data") or _group(fact) in rewritten
+            if is_at_risk and self._is_intended(fact, value):
+                kept[fact] = value
+        return kept | changed
+
+    def untested_fields(self) -> list[str]:
+        """Return the fields that the solution sets, and on which none of the `facts` depends."""
+        paths = [format_path(path) for path, facts in self._influence.items() if facts.isdisjoint(self.facts)]
+        return [path for path in paths if not _WIRING.fullmatch(path)]
+
+    def _is_intended(self, fact: Fact, value: Any) -> bool:
+        is_chosen = any(fact in facts for facts in self._influence.values())
+        if fact.container and Fact("image", container=fact.container) not in self.all_facts:
+            return False  # The container was renamed or removed.
+        match fact.aspect:
+            case "setting":
+                return self._is_intended_setting(fact, value, is_chosen)
+            case "label":
+                return (fact in self.old_facts or is_chosen) and self._is_intended_label(fact.name, value)
+            case "own_label" | "annotation":
+                is_topic = self.old is not None or fact.aspect == "annotation" or self.obj["kind"] == "Namespace"
+                # The annotations of an Ingress are among its settings.
+                return is_topic and self.obj["kind"] != "Ingress" and (is_chosen or self._is_removed(fact))
+            case "protection" | "capacity":
+                return is_chosen or value is None
+            case "resource":
+                # A request that the solution leaves to its limit may be lower.
+                side = fact.name.partition(".")[0].partition("[")[0]
+                return fact in self.old_facts or any(
+                    side in path and fact in of for path, of in self._influence.items()
+                )
+            case "selector" | "target_port":
+                return Fact("backends") not in self.all_facts
+            case "containers" | "listed_in":
+                return self.all_facts[Fact("containers")] > 1 or fact in self.old_facts
+            case "account":
+                return value != "default" or self.old is not None
+            case "variable_source":
+                return value != "Pod"
+            case "variable":
+                return value is not None
+            case "file":
+                return False  # The goal about its source has the text.
+            case "data":
+                return self.obj.get("type") not in _GENERATED_SECRETS
+            case "only_in_secret":
+                return bool(value)
+        return True
+
+    def _is_removed(self, fact: Fact) -> bool:
+        return fact not in self.all_facts and not _ASSIGNED.fullmatch(fact.name)
+
+    def _is_intended_setting(self, fact: Fact, value: Any, is_chosen: bool) -> bool:
+        if fact.name == "spec.headless":
+            return value or self.old is not None
+        if fact.name.endswith(("nodeName", "nodePort", "volumeName")):
+            return is_chosen
+        if fact == Fact("setting", "restartPolicy") and get_path(self.obj, "status.phase") == "Running":
+            return self.old is not None  # `kubectl run --restart=Never` is a habit.
+        if value is None and (fact.name.startswith("/") or fact.name.partition(".")[0] in PROBES):
+            return False  # It has gone with its mount or its probe.
+        if fact.name == "spec.replicas" and value is None:
+            return False  # An autoscaler has taken over.
+        return is_chosen or fact in self.old_facts or bool(_DEFINING.fullmatch(fact.name))
+
+    def _is_intended_label(self, key: str, value: str) -> bool:
+        """Return whether a Pod's label does more than connect it to its controller and its Services."""
+        informers = self._after.informers
+        selecting = [obj["spec"] for resource in _SELECTING for obj in informers.list(resource)]
+        for pod in informers.list("pods"):
+            selecting += [pod["spec"].get("affinity"), pod["spec"].get("topologySpreadConstraints")]
+        if any(key in (path[-1], content) for path, content in all_fields(selecting)):
+            return True
+        if value == self.obj["metadata"]["name"] and key == "run":
+            return False  # `kubectl run` has added it.
+        if self.old:
+            # Beside another change, a template's label usually only marks the new version.
+            return self.obj["kind"] == "Pod" or pod_spec(self.old) == pod_spec(self.obj)
+        selectors = [service["spec"].get("selector") for service in informers.list("services")]
+        selectors.append(get_path(self.obj, "spec.selector.matchLabels"))
+        is_wiring = any(selector and selector.get(key) == value for selector in selectors)
+        return not is_wiring and value != self.obj["metadata"]["name"]
+
+    @cached_property
+    def _influence(self) -> dict[Path, set[Fact]]:
+        """The facts that depend on each field that the solution has chosen, found by changing the field."""
+        influence = {}
+        for path, value in self._chosen_fields():
+            influence[path] = set()
+            for other in _other_values(value):
+                with suppress(K8sCourseError, ValueError, KeyError):  # The changed object has not been validated.
+                    facts = facts_of(self._after, set_path(self.obj, path, other), self._taints)
+                    influence[path] |= {fact for fact, known in self.all_facts.items() if facts.get(fact) != known}
+            if _PLACE.fullmatch(format_path(path)):
+                influence[path] = {fact for fact in influence[path] if fact.aspect not in _ONLY_IF_CHOSEN}
+        return influence
+
+    def _chosen_fields(self) -> Iterator[tuple[Path, Any]]:
+        written = json.loads(get_path(self.obj, _APPLIED) or "{}")
+        for path, value in all_fields(remove_path(self.obj, "metadata.managedFields")):
+            text = format_path(path)
+            if isinstance(value, dict | list) or value in (None, get_path(self.old, path)) or _IDENTITY.fullmatch(text):
+                continue
+            is_written = get_path(written, path) is not MISSING and not _BOILERPLATE.fullmatch(text)
+            is_typed = path[-1] == "nodePort" and str(value) in self._solution
+            is_assigned = _ASSIGNED.fullmatch(text) or self._is_admitted(path)
+            if is_written or is_typed or not (is_assigned or self._is_default(path, value)):
+                yield path, value
+
+    def _is_admitted(self, path: Path) -> bool:
+        """Return whether a field belongs to the token or to a toleration that admission adds to every Pod."""
+        for length in range(len(path)):
+            entry = get_path(self.obj, path[:length])
+            if str(get_path(entry, "name") or get_path(entry, "key")).startswith(("kube-api-access", _NODE_TAINTS)):
+                return True
+        return False
+
+    def _is_default(self, path: Path, value: Any) -> bool:
+        with suppress(K8sCourseError):
+            completed = self._after.cluster.control.with_defaults(remove_path(as_manifest(self.obj), path))
+            return get_path(completed, path) == value
+        return False
+
+
+def _group(fact: Fact) -> Fact:
+    """Return what the facts have in common that one general rule protects. A draft may have to lift that rule."""
+    if fact.aspect in ("variable", "variable_source", "resource", "volume", "file_source"):
+        return Fact(fact.aspect.removesuffix("_source"), container=fact.container)
+    if fact.aspect == "probe" or fact.name.endswith(("Probe.path", "Probe.port")):
+        return Fact("probe", container=fact.container)
+    return fact
+
+
+def _other_values(value: Any) -> list[Any]:
+    if isinstance(value, bool):
+        return [not value]
+    # All other path types have the same effect, and so do all other seccomp profiles.
+    return [f"1{value}", "Exact", "Unconfined"] if isinstance(value, str) else [value + 1]
+
+
+def _named_taints(obj: Object, nodes: Iterable[Object]) -> Iterator[str]:
+    """Yield a taint for each toleration that names one, because the nodes of a lab sheet may not be in the start."""
+    real = [taint for node in nodes for taint in get_path(node, "spec.taints") or ()]
+    for toleration in pod_spec(obj).get("tolerations", ()):
+        is_used = any(tolerates(toleration, taint) for taint in real)
+        if toleration.get("key") and not toleration["key"].startswith(_NODE_TAINTS) and not is_used:
+            yield taint_text({"effect": "NoSchedule", **toleration})
