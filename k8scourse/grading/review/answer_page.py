@@ -140,7 +140,7 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
     yield from (element("p", prose(text), class_="warning") for text in reasons if text)
     facts = [f"−{points:g}: {reason}" for reason, points in review.losses(answer.place).items()]
     facts += final.notes
-    if final.earned is None and (check := review.own_check(answer.place)):
+    if final.earned is None and (check := review.own_check(answer.place)) and set(check.goals) != {None}:
         hidden = ", without the hidden goals" if None in check.goals else ""
         facts.append(f"the hand-in says that Check showed {pluralize(check.earned, 'point')}{hidden}")
     due = review.settings.rules.deadline(answer.person, answer.record.standing.extension).due

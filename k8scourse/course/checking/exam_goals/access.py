@@ -31,7 +31,7 @@ from k8scourse.kube.networking.policies.verdict import Connection
 Entries = Sequence[Mapping[str, Any]]
 
 _EVERYTHING = ({"verbs": ["*"], "apiGroups": ["*"], "resources": ["*"]}, {"verbs": ["*"], "nonResourceURLs": ["*"]})
-_LEFT_OVER = "as it was with the fault"
+_LEFT_OVER = "through a rule that is left from the fault"
 
 
 def connection_findings(network: ClusterNetwork, permitted: Entries, faulty: Sequence[Object]) -> Iterator[Finding]:
@@ -52,6 +52,7 @@ def connection_findings(network: ClusterNetwork, permitted: Entries, faulty: Seq
     else:
         ends = [end for end in (own.source, own.destination) if end.name in ("", ANOTHER_POD)]
         uses_other_labels = ends and all(_has_labels_of_existing_pod(network, end) for end in ends)
+        text += ", which concerns only a Pod that does not exist now" if uses_other_labels else ""
         yield Finding(Verdict.DOUBTFUL if uses_other_labels else Verdict.WRONG, text, policies)
 
 

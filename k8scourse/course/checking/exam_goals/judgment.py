@@ -16,8 +16,11 @@ from k8scourse.analysis.access import subjects
 from k8scourse.course.checking.effects.comparison import effects_of
 from k8scourse.course.checking.effects.design import Design
 from k8scourse.course.checking.effects.model import EMPTY_DIR, LITERAL, Aspect, Difference, Source, Subject
+from k8scourse.course.checking.objects import pod_spec
 from k8scourse.kube.apiserver.authorization.covering import missing_permissions
 from k8scourse.kube.images.behavior import repository
+from k8scourse.kube.kubelet.runtime import all_containers
+from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.quantity import parse_quantity
 from k8scourse.kube.shell.paths import is_within
 
@@ -107,7 +110,7 @@ class Judge:
 
     def _contradicts_requirement(self, difference: Difference) -> bool:
         _, subject, expected, found = difference
-        if expected is None or self._is_mounted_elsewhere(difference):
+        if expected is None or self._is_mounted_elsewhere(difference) or _is_implied(difference):
             return False
         if subject.aspect is Aspect.DETAIL and found is None:
             return False  # A probe of another type has other details, and is judged by its type.
@@ -222,6 +225,15 @@ class Judge:
             lost = words(expected) - words(found)
             return lost.isdisjoint(words(faulty)) and len(words(found) - words(expected)) <= len(lost)
         return subject.aspect in (*_PLAIN_VALUES, Aspect.PROBE_TIME, Aspect.CAPACITY)
+
+
+def _is_implied(difference: Difference) -> bool:
+    """Return whether a resource only follows from another, as a request does from a limit. No goal has stated it."""
+    obj, subject, _, _ = difference
+    if subject.aspect is not Aspect.RESOURCE:
+        return False
+    containers = [one for one in all_containers({"spec": pod_spec(obj)}) if one["name"] == subject.container]
+    return all(get_path(container.get("resources"), subject.name) is None for container in containers)
 
 
 def words(value: object) -> set[str]:

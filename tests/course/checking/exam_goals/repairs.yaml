@@ -9,6 +9,7 @@
     renamed container: "kubectl get deploy portal -o yaml | sed 's/port: 81/port: 80/; s/name: nginx/name: web/' | kubectl replace --force -f -"
     hardened: "nginx 'livenessProbe: {httpGet: {port: 80}}, securityContext: {seccompProfile: {type: RuntimeDefault}}'"
   pending:
+    a request below the stated limit: "nginx 'livenessProbe: {httpGet: {port: 80}}, resources: {requests: {memory: 32Mi}}'"
     TCP probe: "nginx 'livenessProbe: {httpGet: null, tcpSocket: {port: 80}}'"
     other tag: "nginx 'livenessProbe: {httpGet: {port: 80}}, image: nginx:1.28'"
   failed:
