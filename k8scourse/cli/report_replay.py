@@ -5,7 +5,9 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator
 from contextlib import closing
+from pathlib import Path
 
+from k8scourse.course.content import COURSE_FILE, use_course
 from k8scourse.course.learner.problem_report.file_format import ReportError, parse_report
 from k8scourse.course.learner.problem_report.replay import replay
 from k8scourse.errors import K8sCourseError
@@ -47,11 +49,15 @@ class _Replayer:
 
     def __init__(self, content: bytes) -> None:
         self._content = content
+        # A report on a teacher's own lesson is replayed in their course folder.
+        self._course = Path.cwd() if Path(COURSE_FILE).is_file() else None
         self._texts: Iterator[str] | None = None
 
     def __call__(self, _request: WorkerRequest) -> Reply:
         start = time.process_time()
-        self._texts = self._texts or filter(None, replay(parse_report(self._content)))
+        if self._texts is None:
+            use_course(self._course)
+            self._texts = filter(None, replay(parse_report(self._content)))
         try:
             text = next(self._texts, None)
         except K8sCourseError as error:
