@@ -233,7 +233,7 @@ def _is_implied(difference: Difference) -> bool:
     if subject.aspect is not Aspect.RESOURCE:
         return False
     containers = [one for one in all_containers({"spec": pod_spec(obj)}) if one["name"] == subject.container]
-    return all(get_path(container.get("resources"), subject.name) is None for container in containers)
+    return not any(get_path(container.get("resources"), subject.name) for container in containers)
 
 
 def words(value: object) -> set[str]:
