@@ -15,7 +15,16 @@ from k8scourse.course.checking.effects.pods import taint_text
 from k8scourse.course.checking.objects import PROBES, as_manifest, pod_spec
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.component_helpers.tolerations import tolerates
-from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, format_path, get_path, remove_path, set_path
+from k8scourse.kube.machinery.fieldpath import (
+    MISSING,
+    Path,
+    all_fields,
+    format_path,
+    get_path,
+    parse_path,
+    remove_path,
+    set_path,
+)
 from k8scourse.kube.machinery.objects import Object
 
 _APPLIED = ("metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration")
@@ -95,17 +104,16 @@ class Intent:
             case "label":
                 return (fact in self.old_facts or is_chosen) and self._is_intended_label(fact.name, value)
             case "own_label" | "annotation":
-                is_topic = self.old is not None or fact.aspect == "annotation" or self.obj["kind"] == "Namespace"
-                # The annotations of an Ingress are among its settings.
-                return is_topic and self.obj["kind"] != "Ingress" and (is_chosen or self._is_removed(fact))
+                return self._is_intended_metadata(fact, is_chosen)
             case "protection" | "capacity":
                 return is_chosen or value is None
             case "resource":
-                # A request that the solution leaves to its limit may be lower.
-                side = fact.name.partition(".")[0].partition("[")[0]
-                return fact in self.old_facts or any(
-                    side in path and fact in of for path, of in self._influence.items()
-                )
+                return fact in self.old_facts or self._is_written_resource(fact)
+        return self._is_informative(fact, value)
+
+    def _is_informative(self, fact: Fact, value: Any) -> bool:
+        """Return whether a fact is neither obvious, nor said by another one, nor different for each learner."""
+        match fact.aspect:
             case "selector" | "target_port":
                 return Fact("backends") not in self.all_facts
             case "containers" | "listed_in":
@@ -124,8 +132,17 @@ class Intent:
                 return bool(value)
         return True
 
-    def _is_removed(self, fact: Fact) -> bool:
-        return fact not in self.all_facts and not _ASSIGNED.fullmatch(fact.name)
+    def _is_written_resource(self, fact: Fact) -> bool:
+        """Return False for a request that the solution leaves to its limit. An answer may request less."""
+        field = parse_path(fact.name)[0]
+        return any(field in path and fact in facts for path, facts in self._influence.items())
+
+    def _is_intended_metadata(self, fact: Fact, is_chosen: bool) -> bool:
+        if self.obj["kind"] == "Ingress":
+            return False  # Its annotations are among its settings.
+        is_topic = self.old is not None or fact.aspect == "annotation" or self.obj["kind"] == "Namespace"
+        is_removed = fact not in self.all_facts and not _ASSIGNED.fullmatch(fact.name)
+        return is_topic and (is_chosen or is_removed)
 
     def _is_intended_setting(self, fact: Fact, value: Any, is_chosen: bool) -> bool:
         if fact.name == "spec.headless":
