@@ -64,7 +64,7 @@ disk_parameter: "the disk of the claim `{claim}` was created with `{parameter}: 
 disk_lacks_parameter: the disk of the claim `{claim}` was created with no `{parameter}`
 probe_missing: the {title} has no {probe} probe
 probe_fails: the {probe} probe of the {title} succeeds in none of its Pods
-effect_differs: in the {title}, {clause}
+effect_differs: in the {title}, {effect}
 pods_not_ready: the {title} lacks ready Pods
 probe_blind: the {probe} probe of the {title} succeeds even if its program is stuck
 schedule_invalid: "the schedule is invalid: {error}"

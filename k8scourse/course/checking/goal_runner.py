@@ -12,7 +12,7 @@ from typing import NamedTuple, TypeVar
 
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import AnswerBackend, Moment
-from k8scourse.course.checking.effects.facts import Fact, is_same_fact
+from k8scourse.course.checking.effects.facts import is_same_fact
 from k8scourse.course.checking.failure_reasons import failed_goal, wrong_choice
 from k8scourse.course.checking.objects import as_manifest
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
@@ -395,9 +395,10 @@ def _is_about(found: object, part: AssumedPart) -> bool:
         return part.kind == "image" and is_same_value(found.path, found.value, part.name)
     if not isinstance(found, FailureReason) or found.code != "effect_differs":
         return False
-    if found.facts["aspect"] == "command":
-        return part.kind == "program" and part.name in found.facts["found"]
-    return found.facts["aspect"] == part.kind and is_same_fact(Fact("image"), found.facts["found"], part.name)
+    effect = found.facts["effect"]
+    if effect.fact.aspect == "command":
+        return part.kind == "program" and part.name in effect.value
+    return effect.fact.aspect == part.kind and is_same_fact(effect.fact, effect.value, part.name)
 
 
 def _fork(backend: AnswerBackend, phase: PollingPhase | None, goal: Goal) -> AnswerBackend:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from typing import Any
 
 from k8scourse.course.checking.answer_cluster import answer_backend
@@ -15,6 +16,17 @@ from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import ObjectMissing
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
+
+
+@dataclass(frozen=True)
+class FoundEffect:
+    """A fact that is not as a goal states, with the value that it has."""
+
+    fact: Fact
+    value: Any
+
+    def __str__(self) -> str:
+        return describe_fact(self.fact.aspect, self.fact.name, self.value)
 
 
 @expectation("effects")
@@ -33,10 +45,7 @@ def effects(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpec
     unmet = min((list(_unmet(argument, facts, name)) for name in names or [""]), key=len)
     if not unmet:
         return None
-    fact, found = unmet[0]
-    clause = describe_fact(fact.aspect, fact.name, found)
-    reason = failure_reason("effect_differs", title=title(argument), clause=clause, aspect=fact.aspect, found=found)
-    return UnmetExpectation(reason)
+    return UnmetExpectation(failure_reason("effect_differs", title=title(argument), effect=FoundEffect(*unmet[0])))
 
 
 def _unmet(argument: Mapping[str, Any], facts: Facts, container: str) -> Iterator[tuple[Fact, Any]]:
