@@ -3,7 +3,7 @@
 # The Makefile sets RUN, the Python with the tests' packages, and PYTHON, which creates environments.
 set -u
 cd "$(dirname "$0")/../.."
-PARTS=(long browser pages fuzz firefox newest-jupyterlab binder transfer docs)
+PARTS=(long browser pages fuzz firefox webkit wine hub oldest-jupyterlab newest-jupyterlab binder transfer docs)
 
 pytest() {
 	"$RUN" -m pytest "$@"
@@ -39,6 +39,25 @@ run_part() {
 		"$PYTHON" start.py --venv build/learner --remove
 		"${LEARNER_PYTHON:-$PYTHON}" start.py --venv build/learner --install notebook,grading
 		K8SCOURSE_LEARNER_VENV="$PWD/build/learner" pytest tests/browser/test_firefox.py
+		;;
+	webkit)
+		K8SCOURSE_WEBKIT=1 xvfb-run --auto-servernum --server-args="-screen 0 1440x900x24" "$RUN" -m pytest tests/browser/test_webkit.py
+		;;
+	wine)
+		"$RUN" -m tools.browser.wine build/wine
+		K8SCOURSE_WINE="$PWD/build/wine" pytest tests/browser/test_wine.py
+		;;
+	hub)
+		"$RUN" -m tools.browser.hub build/hub
+		K8SCOURSE_HUB_VENV="$PWD/build/hub" pytest tests/browser/test_hub.py
+		"$RUN" -m uv pip install --quiet --python build/hub jupyter-collaboration
+		K8SCOURSE_HUB_VENV="$PWD/build/hub" pytest tests/browser/test_hub.py
+		;;
+	oldest-jupyterlab)
+		oldest=$(sed -n 's/.*"jupyterlab>=\([0-9.]*\),.*/\1/p' pyproject.toml)
+		"$PYTHON" start.py --venv build/oldest --install test
+		"$RUN" -m uv pip install --quiet --python build/oldest "jupyterlab==$oldest"
+		build/oldest/bin/python -m pytest -m "not long" tests/browser/test_{journey,window,guest}.py
 		;;
 	newest-jupyterlab)
 		"$PYTHON" start.py --venv build/newest --install test
