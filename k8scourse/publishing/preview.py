@@ -32,7 +32,7 @@ class Preview:
     def refresh(self) -> bool:
         """Publish the teacher's edits to the preview's working folder, and return whether there were any."""
         material = self._collect()
-        if material.files == self._files:
+        if material.files == self._files and self.work.is_dir():
             return False
         with OutputFolder(self.work.parent, "k8scourse course preview").rebuild() as staging:
             material.write(staging / PUBLISHED_FOLDER)
