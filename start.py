@@ -160,6 +160,11 @@ def create(venv: Path) -> None:
     # If the environment is active, its Python is about to be removed.
     python = Path(getattr(sys, "_base_executable", sys.executable))
     python = python.resolve() if python.is_symlink() else python
+    if not succeeds(python, "-I", "-c", "import ctypes, ensurepip, sqlite3, ssl, zlib"):
+        raise SetupError(
+            "This Python lacks the standard module above. Run start.py with a complete Python: "
+            "on Debian or Ubuntu, /usr/bin/python3 after `sudo apt install python3-venv`."
+        )
     remove(venv)
     venv.mkdir(parents=True, exist_ok=True)
     write_marker(venv, {})
@@ -211,7 +216,7 @@ def install_course(venv: Path, installer: list[str | Path], *, keep_build_tools:
         is_built = succeeds(*command)
     else:
         with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as cache:
-            is_built = succeeds(*command, "--no-cache-dir", npm_config_cache=cache)
+            is_built = succeeds(*command, "--no-cache-dir", npm_config_cache=cache, NODE_COMPILE_CACHE=cache)
         shutil.rmtree(ROOT / "js/node_modules", ignore_errors=True)
     if not is_built:
         raise SetupError(f"The course could not be built. {RETRY}")

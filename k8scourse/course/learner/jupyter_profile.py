@@ -49,9 +49,14 @@ def _installed_files(environment: Mapping[str, str]) -> dict[str, str]:
 
 
 def _is_usable(folder: Path) -> bool:
+    from jupyter_core.paths import secure_write
+
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         paths = [folder, *folder.glob("jupyter_cookie_secret")]
-    except OSError:
+        # Jupyter refuses a folder that ignores permissions, such as a network drive.
+        with TemporaryDirectory(dir=folder) as trial, secure_write(str(Path(trial, "secret"))):
+            pass
+    except (OSError, RuntimeError):
         return False
     return all(os.access(path, os.R_OK | os.W_OK) for path in paths)

@@ -67,9 +67,11 @@ def open_lab(
         os.environ.update(environment)
         os.environ.update(lab_environment())
         os.environ[_TOKEN_ENV_VAR] = environment.get(_TOKEN_ENV_VAR) or secrets.token_hex(24)
-        # JupyterLab reads the environment while it is imported.
+        # JupyterLab reads the environment while it is imported, and rejects proxy addresses that pip and curl accept.
+        proxies = {name: os.environ.pop(name) for name in environment if name.lower().endswith("_proxy")}
         from k8scourse.course.learner.local_server import serve
 
+        os.environ.update(proxies)
         serve(options, extend)
     return 0
 

@@ -15,7 +15,6 @@ import pytest
 from jupyter_server.services.config import ConfigManager
 
 from k8scourse.course.content import content_dir
-from k8scourse.course.learner import lab
 from k8scourse.course.learner.lab import lab_command, lab_environment, sync_work_folder
 
 
@@ -71,6 +70,12 @@ def test_personal_settings_do_not_reach_the_course(tmp_path: Path, obstacle: str
         assert read_api(url, "contents/notebooks/00-start.ipynb")["type"] == "notebook"
         assert "ipykernel_launcher" in read_api(url, "kernelspecs/python3")["spec"]["argv"]
     assert len(list((tmp_path / ".jupyter").iterdir())) == 2
+
+
+@pytest.mark.slow
+def test_a_proxy_address_that_jupyterlab_rejects_does_not_stop_it(tmp_path: Path) -> None:
+    with started_lab(tmp_path, http_proxy="127.0.0.1:9", HTTPS_PROXY="socks://127.0.0.1:9") as (url, _):
+        assert read_api(url, "contents/notebooks/00-start.ipynb")["type"] == "notebook"
 
 
 def redirection(url: str, user: int | None = None) -> str:
@@ -136,7 +141,7 @@ def course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
         (folder / name).parent.mkdir(parents=True)
         (folder / name).write_text("{}", encoding="utf-8")
     (folder / "exercises" / "taints" / "gpu" / "exercise.yaml").write_text("secret", encoding="utf-8")
-    monkeypatch.setattr(lab, "content_dir", lambda name: folder / name)
+    monkeypatch.setattr("k8scourse.course.content.PACKAGE", folder / "k8scourse")
     return folder
 
 
