@@ -14,6 +14,7 @@ from k8scourse.course.content import own_course, use_course
 from k8scourse.course.learner.cluster_magics import register_cluster_magics
 from k8scourse.course.learner.course_source import course_around
 from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.errors import K8sCourseError
 from k8scourse.scenario.diagnostics import one_of
 from k8scourse.session.action_log import ActionLog, has_work
 
@@ -31,7 +32,7 @@ NOT_ASSIGNED = (
 )
 
 
-class NotAssignedError(UsageError):
+class NotAssignedError(K8sCourseError, UsageError):
     """A lesson opens a graded exercise whose assignment the learner has not opened."""
 
     def card(self) -> dict[str, str]:

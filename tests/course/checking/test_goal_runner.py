@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from k8scourse.course.checking.exam_goals.runner import partial_points
 from k8scourse.kube.machinery.duration import SECOND
 from tests.support.course.exercises import grade, make_exercise
 from tests.support.small_tasks import create, goal, small_attempt
@@ -39,13 +40,12 @@ def test_a_refused_order_fails_every_goal_that_begins_with_it(tmp_path: Path) ->
 
 
 @pytest.mark.parametrize(
-    ("points", "repaired", "earned"), [(9, "x", 0), (9, "b", 3), (7, "ac", 4), (2, "a", 1), (1, "a", 0), (9, "abc", 8)]
+    ("points", "repaired", "earned"), [(9, "", 0), (9, "b", 3), (7, "ac", 4), (2, "a", 1), (1, "a", 0), (9, "abc", 8)]
 )
 def test_a_failed_goal_earns_a_share_for_each_repaired_fault_but_never_everything(tmp_path, points, repaired, earned):
     repairs = [{"faults": [name], "expect": goal(name)["expect"]} for name in "abc"]
     attempt = small_attempt(tmp_path, goal("whole", points=points, repairs=repairs))
-    attempt.run(create(*repaired))
-    assert attempt.check().earned == earned
+    assert partial_points(attempt.instance.goals[0], set(repaired)) == earned
 
 
 def test_goals_that_begin_with_a_wait_share_neither_its_length_nor_their_later_steps(tmp_path):

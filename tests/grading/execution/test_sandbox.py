@@ -14,7 +14,6 @@ from unittest import mock
 from zoneinfo import ZoneInfo
 
 import pytest
-from tools.build.course_files import course_files
 
 from k8scourse.course.loader import EXERCISE_FILE, exercise_ids, find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
@@ -25,6 +24,7 @@ from k8scourse.grading.execution.dask_pool import LOCAL, DaskPool
 from k8scourse.grading.execution.sandbox import run_sandboxed
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_check_request
 from k8scourse.grading.execution.workers import Worker
+from k8scourse.publishing.data_files import data_files
 
 ROOT = Path(__file__).resolve().parents[3]
 PACKAGE = ROOT / "k8scourse"
@@ -62,7 +62,7 @@ def test_host_access_fails_only_inside_the_sandbox(name: str, secret: Path) -> N
 
 
 def test_solutions_are_unreadable_in_a_checkout_and_in_a_wheel() -> None:
-    installed, source = next(item for item in course_files(ROOT).items() if item[1].name == EXERCISE_FILE)
+    installed, source = next(item for item in data_files(ROOT).items() if item[1].name == EXERCISE_FILE)
     for path in (source, ROOT / installed, ROOT / installed.replace("/data/", "/DATA/")):
         with pytest.raises(PermissionError):
             run_sandboxed(path.read_bytes)

@@ -82,12 +82,12 @@ class ExamRunner(GoalRunner):
             return tested
         repaired, doubted, partial_doubts = self._repaired_faults(goal)
         result = failure or GoalResult(goal.id, "failed", goal.points, goal.feedback)
-        result = replace(result, partial_points=_share(goal, repaired), changes=self._changes(goal))
+        result = replace(result, partial_points=partial_points(goal, repaired), changes=self._changes(goal))
         if repaired:
             numbers = " and ".join(sorted(repaired))
             text = f"{len(repaired)} of {_fault_count(goal)} faults (number {numbers} in the list of faults)"
             result = replace(result, repaired=text)
-        if_accepted = goal.points if doubts else _share(goal, repaired | doubted)
+        if_accepted = goal.points if doubts else partial_points(goal, repaired | doubted)
         if if_accepted == result.earned:
             return result
         doubts = doubts or partial_doubts
@@ -225,7 +225,7 @@ def _fault_count(goal: Goal) -> int:
     return len({fault for repair in goal.repairs for fault in repair.faults})
 
 
-def _share(goal: Goal, repaired: set[str]) -> int:
+def partial_points(goal: Goal, repaired: set[str]) -> int:
     """Return the points of a goal that is not met: an equal share for each fault that is repaired."""
     if not repaired:
         return 0
