@@ -59,7 +59,7 @@ def with_indented_lists(text: str) -> str:
         return text
     # The scanner begins a block only where the indentation grows, so an item directly after a colon is not indented.
     for before, token in pairwise(tokens):
-        if isinstance(before, yaml.ValueToken) and isinstance(token, yaml.BlockEntryToken):
+        if isinstance(before, yaml.ValueToken) and isinstance(token, yaml.BlockEntryToken) and token.start_mark:
             for number in _lines_of_list(lines, token.start_mark.line, token.start_mark.column):
                 extra[number] += _STEP
     indented = "\n".join(" " * spaces + line if line else "" for spaces, line in zip(extra, lines, strict=True))

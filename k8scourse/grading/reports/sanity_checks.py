@@ -99,6 +99,18 @@ def _pending_warnings(record: LearnerGrades, marks: FinalGrades, logs: Identical
         yield _PENDING, f"{record.learner}, {task}: {reason}{also}"
 
 
+def _identity_warnings(record: LearnerGrades, pending: list[Grade]) -> Iterator[tuple[str, str]]:
+    """Yield the answers that were made with another ID or variant. A copied log already explains those."""
+    for grade in record.grades:
+        if grade.other_id:
+            yield (
+                "opened with another ID (no points were deducted; check who sent any file with that ID)",
+                f"{record.learner} used {grade.other_id}",
+            )
+        elif grade.own_variant is False and not (grade in pending and grade.status == "other variant"):
+            yield "created for another variant (another learner's notebook, or a different secret?)", grade.notebook
+
+
 def _learner_warnings(record: LearnerGrades, marks: FinalGrades, logs: IdenticalLogs) -> Iterator[tuple[str, str]]:
     """Yield what to check besides a learner's pending grades, without repeating the causes of those."""
     grades = {grade.exercise: grade for grade in record.grades}
@@ -118,15 +130,8 @@ def _learner_warnings(record: LearnerGrades, marks: FinalGrades, logs: Identical
     for rejected in record.rejected_files:
         if rejected.file and rejected.file not in named_files:
             yield "not graded", f"{rejected.file} {rejected.reason}"
-    has_copy = any(map(logs.others_with, record.grades))
-    for grade in record.grades:
-        if grade.other_id and not has_copy:
-            yield (
-                "opened with another ID (no points were deducted; check who sent any file with that ID)",
-                f"{record.learner} used {grade.other_id}",
-            )
-        elif grade.own_variant is False and not (has_copy or (grade in pending and grade.status == "other variant")):
-            yield "created for another variant (another learner's notebook, or a different secret?)", grade.notebook
+    if not any(map(logs.others_with, record.grades)):
+        yield from _identity_warnings(record, pending)
     for mark in marks.marks:
         if not mark.released:
             yield (
