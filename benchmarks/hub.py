@@ -66,7 +66,7 @@ def memory() -> list[Measurement]:
 
 def links() -> list[Measurement]:
     """Open the overviews in one tab. They differ in size, so three of them are timed again at the end."""
-    overviews = [chapter.file for chapter in course_outline().chapters]
+    overviews = [chapter.file for chapter in course_outline().chapters if chapter.pages[0].experiment]
     seconds = []
     sizes = []
     with (

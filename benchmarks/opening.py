@@ -95,7 +95,8 @@ def installed_baseline() -> Iterator[Path]:
     """Provide a copy of the baseline with its own environment."""
     with ExitStack() as stack:
         root = Path(os.environ.get("K8SCOURSE_BASELINE") or stack.enter_context(baseline_checkout()))
-        subprocess.run([sys.executable, "start.py", "--install", "grading,lite"], cwd=root, check=True)
+        # Without -S, the baseline could import the tools of this checkout.
+        subprocess.run([sys.executable, "-S", "start.py", "--install", "grading,lite"], cwd=root, check=True)
         yield root
 
 
