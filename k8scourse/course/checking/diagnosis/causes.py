@@ -100,6 +100,8 @@ def _rule_of_reason(root: Reason, mistake: Mistake | None) -> str:
 def _rule_of_goal(case: Case, mistake: Mistake | None) -> str:
     """Return the goal's `feedback`, unless the edit is in other fields than it is about."""
     fields = case.goal.feedback_fields
+    if fields is not None and mistake is None and case.objects:
+        return ""  # The learner has written something, and no trial has shown which part of it is wrong.
     edited = {name for change in _changes_of(mistake) for name in _edited_names(change)}
     return "" if fields is not None and edited and edited.isdisjoint(fields) else case.goal.feedback
 
