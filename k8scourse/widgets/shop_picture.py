@@ -16,6 +16,7 @@ from k8scourse.course.learner.present_goals import is_program_online
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.duration import SECOND
+from k8scourse.kube.shell.process_record import ShownField
 from k8scourse.messages.picture import Frame, RequestPath, StoryStep, Traffic
 from k8scourse.simulation.engine import gc_paused
 from k8scourse.views.drawing.markup import Html, element
@@ -47,14 +48,20 @@ class ShopPicture(LivePicture):
         return {**traffic, "entrances": [card.key for card in scene.services if card.key in reached]}
 
 
-class OutsidePicture(LivePicture):
-    """Shows only what people outside the cluster can see: the visitors' page and the orders."""
+class OutsidePicture(ShopPicture):
+    """Shows only what people outside the cluster can see, the visitors' page and the orders, until a task is solved."""
 
     _builder_type = OutsideSceneBuilder
 
+    def disclose(self, shown: frozenset[ShownField] | None) -> None:
+        super().disclose(shown)
+        builder_type = ShopSceneBuilder if shown is None else OutsideSceneBuilder
+        if type(self._builder) is not builder_type:
+            self._builder = builder_type(self._builder.fields)
+
     def _shown_traffic(self, scene: Scene, traffic: Traffic | None) -> Traffic | None:
-        if traffic is None:
-            return None
+        if traffic is None or not isinstance(self._builder, OutsideSceneBuilder):
+            return super()._shown_traffic(scene, traffic)
         requests: list[RequestPath] = [{**request, "path": [CLOSED_SHOP]} for request in traffic["requests"]]
         return {**traffic, "requests": requests, "entrances": [CLOSED_SHOP]}
 

@@ -11,7 +11,10 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
+from k8scourse.course import Attempt
 from k8scourse.course.content import content_dir
+from k8scourse.course.learner.progress import Progress
+from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.outline import course_outline
 from tools.browser.lab import TOKEN, Lab, axe_findings
 
@@ -406,7 +409,7 @@ def test_the_claim_of_a_volume_is_visible_with_and_without_the_editor(page: Page
     page.locator(f'button[data-k8s-task="{task}"]').dispatch_event("click")
     files = page.locator(".k8s-dock:visible").get_by_role("button", name="Files")
     editor = page.locator(".k8s-dock:visible .k8s-wb-code")
-    expect(files).to_be_visible()
+    expect(files).to_have_attribute("aria-expanded", "false")
     expect(editor).to_be_hidden()
     for step in ("without", "with"):
         run_command(page, f"kubectl get pv,pvc; echo {step}-$?", f"{step}-0")
@@ -415,5 +418,38 @@ def test_the_claim_of_a_volume_is_visible_with_and_without_the_editor(page: Page
         )
         if step == "without":
             files.click()
+            expect(files).to_have_attribute("aria-expanded", "true")
             editor.click()
     expect(page.get_by_role("button", name="Apply", exact=True)).to_be_in_viewport()
+
+
+@pytest.mark.long
+def test_continue_leads_through_the_incident_to_the_next_chapter(page: Page, course_lab: Lab, tmp_path: Path) -> None:
+    first, second, third = course_outline().chapters[:3]
+    [incident] = [name for lesson in second.pages for name in lesson.incidents]
+    earlier = {name: {"solved": True} for name in (*first.practice_ids, *second.practice_ids) if name != incident}
+    for folder in (course_lab.work, tmp_path):
+        Progress(folder).merge(earlier)
+    twin = Attempt.open(incident, tmp_path)  # Equal progress gives the same fault.
+    assert isinstance(twin.task, Incident)
+    [fault] = twin.task.shop_faults(twin.variant)
+
+    def select_continue() -> None:
+        page.get_by_role("button", name="Course", exact=True).click()
+        page.locator(".k8s-course").get_by_role("button", name="Continue").click()
+
+    open_page(page, course_lab, f"notebooks/{second.pages[1].file}")
+    expect(terminal(page)).to_contain_text("$")
+    select_continue()
+    expect(page.locator(".k8s-wb-report")).to_contain_text(twin.instance.reports[0]["text"])
+    run_command(page, fault.repair.strip(), "$")
+    closed_shop = page.locator('.k8s-dock [data-uid="shop"]')
+    for answer in (fault.place, fault.why):
+        expect(closed_shop).to_be_visible()
+        page.get_by_role("button", name=answer.replace("`", "")).click()
+    expect(page.get_by_role("region", name="Debrief")).to_be_visible()
+    expect(page.locator(".k8s-dock .k8s-lp-pod").first).to_be_visible()
+    page.get_by_role("button", name="Next", exact=True).click()
+    expect(page.locator(".k8s-ending:visible")).to_contain_text(f"Chapter complete: {second.title}")
+    select_continue()
+    expect(page.get_by_role("heading", level=1, name=third.pages[1].title)).to_be_visible()

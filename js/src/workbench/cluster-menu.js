@@ -75,7 +75,11 @@ export class ClusterMenu {
    * @param {string} label
    */
   addPaneButton(pane, label) {
-    this.dom.prepend(button(label, () => pane.classList.toggle("k8s-wb-folded")));
+    const toggle = button(label, () => pane.classList.toggle("k8s-wb-folded"));
+    const showState = () => toggle.setAttribute("aria-expanded", String(!pane.classList.contains("k8s-wb-folded")));
+    showState();
+    new MutationObserver(showState).observe(pane, { attributeFilter: ["class"] }); // A command can open the pane too.
+    this.dom.prepend(toggle);
   }
 
   /**

@@ -268,7 +268,6 @@ class Workbench {
     const isLesson = Boolean(dock && !task && !is_sandbox);
     this.editor.dom.classList.toggle("k8s-wb-folded", isLesson || Boolean(task?.reports || hides_editor));
     if (hides_editor) menu.addPaneButton(this.editor.dom, "Files");
-    this.panels.dom.classList.toggle("k8s-wb-brief", Boolean(task?.reports));
     menu.addPaneToggle(this.editor.dom, "editor");
     menu.addPaneToggle(this.panels.dom, "picture");
     if (dock?.dataset.k8sClosable) menu.add("Close the task", () => this.#emit("close"));
@@ -280,6 +279,8 @@ class Workbench {
     const before = this.#state;
     this.#state = state;
     this.menu.update(state);
+    // An incident's picture has little to show until it is solved.
+    this.panels.dom.classList.toggle("k8s-wb-brief", Boolean(state.task?.reports && !state.task.debrief));
     if (state.files) this.editor.update(state.files);
     if (state.manifest) this.#showManifest(state.manifest);
     if (state.screen) this.terminal.reset(state);
