@@ -1,3 +1,4 @@
+import { Notification } from "@jupyterlab/apputils";
 import { OutputArea, OutputAreaModel } from "@jupyterlab/outputarea";
 import { button, element } from "../dom.js";
 import { messageOf } from "../errors.js";
@@ -10,6 +11,7 @@ import { isStaticSite } from "./static-site.js";
 /** @import {ExperimentState} from "../messages.js" */
 
 const FIRST_VISIT = "Starting Python in your browser. The first visit downloads it, which can take a minute.";
+const UNKNOWN_SETTING = "The experiment does not have the setting in your link, so it starts with its usual one.";
 
 /** The static site's first page marks the same wins. They are no progress, so the work folder does not keep them. */
 const wins = browserStorage("experiments");
@@ -97,18 +99,31 @@ export class ExperimentHost {
     this.#output?.dispose();
     this.#node.replaceChildren(notice);
     try {
-      const name = arrival.setting ? `${this.#name} ${arrival.setting}` : this.#line;
-      arrival.setting = "";
-      // An old link can name a setting that no longer exists.
-      const { data } = await protocol
-        .ask("experiment", { name })
-        .catch(() => protocol.ask("experiment", { name: this.#line }));
+      const { data } = await this.#open(protocol);
       const model = new OutputAreaModel({ trusted: true });
       this.#output = new OutputArea({ model, rendermime: this.#page.panel.content.rendermime });
       this.#node.append(this.#output.node);
       model.add({ output_type: "display_data", data: /** @type {IMimeBundle} */ (data), metadata: {} });
     } catch (error) {
       if (!protocol.isClosed) notice.replaceChildren(`The experiment did not open. ${messageOf(error)}`);
+    }
+  }
+
+  /**
+   * Asks for the experiment, with the setting of the link that led here if it still exists.
+   * @param {import("./protocol.js").Protocol} protocol
+   */
+  async #open(protocol) {
+    const { setting } = arrival;
+    arrival.setting = "";
+    const withDefaults = () => protocol.ask("experiment", { name: this.#line });
+    if (!setting) return withDefaults();
+    try {
+      return await protocol.ask("experiment", { name: `${this.#name} ${setting}` });
+    } catch {
+      const response = await withDefaults();
+      Notification.info(UNKNOWN_SETTING, { autoClose: 15000 });
+      return response;
     }
   }
 }
