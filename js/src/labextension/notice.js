@@ -19,7 +19,7 @@ const NOTICES = {
   blocked: {
     text:
       "The browser has no connection to the simulator yet. If this lasts, an antivirus program or a proxy may be " +
-      "blocking WebSockets. Allow them, or start the course on another port, as in: python start.py --port=8970.",
+      "blocking WebSockets. Allow them. On your own computer, another port may help: python start.py --port=8970.",
     button: "Reconnect",
   },
   download: { text: "Python could not be downloaded. Check that you are online.", button: "Try again" },
