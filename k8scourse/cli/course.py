@@ -222,7 +222,7 @@ def _check(args: argparse.Namespace) -> int:
     paths = [Path(one.file.name) for one in (*material.experiments.values(), *material.tasks.values())]
     tasks = load_all([*paths, *(one.folder for one in course.own_exercises.values())], with_solutions=True)
     lessons_run = publishing.check_lessons(course, material)
-    status = task.validate(tasks, args.variants or task.VARIANTS, sys.stdout)
+    status = task.validate(tasks, args.variants or task.VARIANTS, sys.stdout) if tasks else 0
     if not lessons_run:
         print("A lesson failed; see FAIL above.")
     return status if lessons_run else 1

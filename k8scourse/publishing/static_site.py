@@ -165,6 +165,7 @@ def fetch_runtime(lite: Path) -> str:
     stamp = lite / "node_modules" / ".package-lock.json"
     if not stamp.is_file() or stamp.stat().st_mtime < (lite / "package-lock.json").stat().st_mtime:
         env = {**os.environ, "PATH": f"{Path(node).parent}{os.pathsep}{os.environ.get('PATH', '')}"}
+        env.setdefault("NODE_USE_SYSTEM_CA", "1")  # A company's proxy has its own certificate.
         run_step([*npm, "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"], lite, env)
     return node
 

@@ -130,8 +130,9 @@ class Gradebook:
         """Return the final grades that `write` would store, given the *decisions*. The database is left unchanged."""
         previews: list[FinalGrades] = []
         with write_transaction(self._engine, dry_run=True) as connection:
+            repairs = self.repair_decisions()
             for batch in _batches(graded):
-                _store_run(connection, batch, people, exercises, rules, decisions, self.repair_decisions(), review)
+                _store_run(connection, batch, people, exercises, rules, decisions, repairs, review)
                 marks = _group_final_grades(rows.select(connection, MARKS, [record.learner for record in batch]))
                 previews += (
                     FinalGrades(record.learner, tuple(marks[record.learner][grade.exercise] for grade in record.grades))
