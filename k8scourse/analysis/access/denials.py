@@ -67,21 +67,13 @@ def _near_miss(
         return reason(Code.SUBRESOURCE_NOT_COVERED)
     for grant in grants:
         if grant.namespace and is_allowed(grant.binding, namespace=grant.namespace):
-            # That binding may be right, and the mistake may be in the role of one that does reach the request.
-            facts = {"namespace": grant.namespace, "roles": _roles_bound_in(grants, info.namespace)}
-            return reason_for(grant.binding, Code.NAMESPACE_NOT_COVERED, **denial.facts, **facts)
+            return reason_for(grant.binding, Code.NAMESPACE_NOT_COVERED, **denial.facts, namespace=grant.namespace)
         if grant.role is None:
             role = grant.binding["roleRef"]
             searched = grant.namespace if role["kind"] == "Role" else ""
             facts = {"role_kind": role["kind"], "role": role["name"], "searched": searched}
             return reason_for(grant.binding, Code.ROLE_MISSING, **denial.facts, **facts)
     return None
-
-
-def _roles_bound_in(grants: list[Grant], namespace: str) -> list[str]:
-    """Return the names of the roles that apply in a namespace. A request without one has none."""
-    applying = [grant for grant in grants if namespace and grant.role and grant.namespace in ("", namespace)]
-    return sorted({grant.binding["roleRef"]["name"] for grant in applying})
 
 
 def _namesakes(policy: Policy, user: UserInfo, denial: Reason) -> Iterator[tuple[UserInfo, Grant, Reason]]:

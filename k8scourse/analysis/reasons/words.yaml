@@ -99,7 +99,7 @@ verb_not_covered:
   rule: Each request needs its own verb, and one command may send several requests.
 subresource_not_covered: {cause: "A rule for `{resource}` does not include its subresources."}
 namespace_not_covered:
-  cause: ["{subject} applies only inside the namespace {namespace}.", "In {scope}, no rule of the role {roles:alternatives} matches."]
+  cause: "{subject} applies only inside the namespace {namespace}."
   rule: Only a ClusterRoleBinding reaches other namespaces, and resources that are in none.
 role_missing:
   cause: ["{subject} refers to the {role_kind} **{role}**, and finds none of that name.", "It looks only in its own namespace, {searched}.", "No other rule allows this."]

@@ -160,13 +160,3 @@ def test_the_rule_for_a_field_is_not_shown_if_no_edit_has_been_found(tmp_path: P
     attempt = with_mistakes("rbac/wrong-namespace", tmp_path, {})
     attempt.run("kubectl delete clusterrole view")  # The role `edit` gets its rules for reading from this one.
     assert advice_for(attempt).rule != attempt.instance.goals[0].feedback
-
-
-def test_a_binding_elsewhere_is_not_blamed_alone_if_a_role_that_applies_lacks_the_rule(tmp_path: Path) -> None:
-    attempt = Attempt.open("rbac/wrong-namespace", tmp_path)
-    group = attempt.variant.values["group"]
-    attempt.run(f"kubectl delete clusterrolebinding {group}")
-    attempt.run(f"kubectl create rolebinding edit -n {attempt.variant.values['copy']} --clusterrole=edit --group={group}")
-    attempt.run("kubectl create clusterrole lister --verb=list --resource=pods,nodes")
-    attempt.run(f"kubectl create clusterrolebinding everywhere --clusterrole=lister --group={group}")
-    assert "lister" in advice_for(attempt).cause
