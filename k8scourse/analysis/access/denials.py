@@ -65,7 +65,7 @@ def _near_miss(
         return reason(Code.VERB_NOT_COVERED, verbs=verbs)
     if info.subresource and is_allowed(subresource="", verb="get"):
         return reason(Code.SUBRESOURCE_NOT_COVERED)
-    for grant in grants:
+    for grant in _suspects(grants, info.namespace):
         if grant.namespace and is_allowed(grant.binding, namespace=grant.namespace):
             return reason_for(grant.binding, Code.NAMESPACE_NOT_COVERED, **denial.facts, namespace=grant.namespace)
         if grant.role is None:
@@ -74,6 +74,13 @@ def _near_miss(
             facts = {"role_kind": role["kind"], "role": role["name"], "searched": searched}
             return reason_for(grant.binding, Code.ROLE_MISSING, **denial.facts, **facts)
     return None
+
+
+def _suspects(grants: list[Grant], namespace: str) -> list[Grant]:
+    """Return the grants whose binding may be blamed for a request, beginning with those that apply to it."""
+    applying = [grant for grant in grants if grant.namespace in ("", namespace)]
+    # If a binding does reach the namespace, its role may be the mistake, and a binding elsewhere may be right.
+    return applying if applying and namespace else [*applying, *grants]
 
 
 def _namesakes(policy: Policy, user: UserInfo, denial: Reason) -> Iterator[tuple[UserInfo, Grant, Reason]]:

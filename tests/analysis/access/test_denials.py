@@ -24,6 +24,11 @@ def cluster() -> Cluster:
     cluster.apply(RULES)
     cluster.kubectl("create rolebinding readers --role=reader --user=ann --group=bob --serviceaccount=default:robot")
     cluster.kubectl("create rolebinding typo --role=raeder --user=cyd")
+    cluster.kubectl("create namespace shop")
+    cluster.kubectl("create rolebinding both --role=reader --user=dan --user=fay")
+    cluster.kubectl("create role settings -n shop --verb=get --resource=configmaps")
+    cluster.kubectl("create rolebinding settings -n shop --role=settings --user=dan")
+    cluster.kubectl("create rolebinding readers -n shop --role=reader --user=fay")
     return cluster
 
 
@@ -41,7 +46,10 @@ def cluster() -> Cluster:
         ("bob", "list pods default", [Code.SUBJECT_KIND_DIFFERS, Code.VERB_NOT_COVERED]),
         ("bob", "get pods shop", [Code.NO_BINDING]),
         ("cyd", "get pods default", [Code.ROLE_MISSING]),
+        ("dan", "get pods shop", [Code.NO_RULE_MATCHES]),
+        ("dan", "get pods kube-system", [Code.NAMESPACE_NOT_COVERED]),
         ("eve", "get pods default", [Code.NO_BINDING]),
+        ("fay", "get pods shop", [Code.ROLE_MISSING]),
         ("system:serviceaccount:shop:robot", "get pods default", [Code.SUBJECT_ELSEWHERE]),
     ],
 )
