@@ -289,9 +289,24 @@ class Trials:
             if correction and len(group) > 1 and not _are_further_commands(group):
                 needed = yield from self._needed([], group, undoes=undoes)
                 correction = (yield from self.attempt(needed, undoes=undoes)) or correction
+            if correction and undoes and (yield from self._is_replay_enough(correction.candidates)):
+                return None
             if correction:
                 return (yield from self._with_or_without_undo(correction, undoes=undoes))
         return None
+
+    def _is_replay_enough(self, candidates: Sequence[CandidateEdit]) -> Steps[bool]:
+        """Return whether the replay for some edits meets the goal without them.
+
+        A replay writes an edited object in one request. If the mistake was the order of the learner's requests, any
+        edit of that object would therefore seem to help.
+        """
+        edits = _Edits(self._case, candidates)
+        kept = {key: self._case.stored[key] for key in edits.objects if key in self._case.stored}
+        if not kept or sum(map(edits.affect, self._case.answer.commands)) < 2:
+            return False
+        unchanged = tuple(Change(Target("object", key), (), obj, obj) for key, obj in kept.items())
+        return (yield from self.attempt([candidates[0]._replace(changes=unchanged)], undoes=True)) is not None
 
     def _with_or_without_undo(self, correction: Correction, *, undoes: bool) -> Steps[Correction]:
         """Return the same edits with Undo if they need it to do no harm, or without it if they do not need it."""

@@ -160,3 +160,13 @@ def test_the_rule_for_a_field_is_not_shown_if_no_edit_has_been_found(tmp_path: P
     attempt = with_mistakes("rbac/wrong-namespace", tmp_path, {})
     attempt.run("kubectl delete clusterrole view")  # The role `edit` gets its rules for reading from this one.
     assert advice_for(attempt).rule != attempt.instance.goals[0].feedback
+
+
+def test_a_misplaced_field_is_not_blamed_for_the_order_of_commands(tmp_path: Path) -> None:
+    attempt = Attempt.open("annotations/restart-with-a-change-cause", tmp_path)
+    values = attempt.variant.values
+    attempt.run(f"kubectl annotate deployment web kubernetes.io/change-cause={values['ticket']}")
+    attempt.run(f"kubectl annotate deployment web shop.example/owner={values['owner']}")
+    attempt.run("kubectl rollout restart deployment web")
+    advice = advice_for(attempt)
+    assert "owner" not in advice.cause + advice.quoted
