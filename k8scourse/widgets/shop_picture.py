@@ -58,6 +58,9 @@ class OutsidePicture(ShopPicture):
         builder_type = ShopSceneBuilder if shown is None else OutsideSceneBuilder
         if type(self._builder) is not builder_type:
             self._builder = builder_type(self._builder.fields)
+            # The page may be resting on a frame of the other kind.
+            self.story = self._new_story()
+            self.play([], self._marks, stays=False, is_on_new_cluster=False)
 
     def _shown_traffic(self, scene: Scene, traffic: Traffic | None) -> Traffic | None:
         if traffic is None or not isinstance(self._builder, OutsideSceneBuilder):
