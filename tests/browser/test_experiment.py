@@ -114,7 +114,7 @@ def test_the_file_plays_in_a_sandboxed_frame_on_a_phone_and_leads_to_the_noteboo
     expect(ExperimentPage(page).root.locator(".cm-content:visible")).to_contain_text("machines=4leader=$machines")
 
     page.goto(f"{link}&token={TOKEN}".replace("setting=", "setting=99"))
-    expect(page.get_by_text("does not have the setting in your link").first).to_be_visible()
+    expect(page.get_by_text("did not open with your link's setting").first).to_be_visible()
     expect(ExperimentPage(page).events).to_have_count(2)
 
 

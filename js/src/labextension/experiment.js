@@ -11,7 +11,7 @@ import { isStaticSite } from "./static-site.js";
 /** @import {ExperimentState} from "../messages.js" */
 
 const FIRST_VISIT = "Starting Python in your browser. The first visit downloads it, which can take a minute.";
-const UNKNOWN_SETTING = "The experiment does not have the setting in your link, so it starts with its usual one.";
+const UNKNOWN_SETTING = "The experiment did not open with your link's setting, so it starts with its usual one.";
 
 /** The static site's first page marks the same wins. They are no progress, so the work folder does not keep them. */
 const wins = browserStorage("experiments");
