@@ -71,3 +71,21 @@ def test_links_replace_each_other_and_leave_other_tabs_and_notebooks_running(cou
             expect_kernels(page, lab, {path, visit.MANIFEST_LESSON, "mine.ipynb"})
         other_tab.bring_to_front()
         visit.run_command(other_tab, "kubectl get namespace kept", "Active")
+
+
+@pytest.mark.long
+def test_leaving_while_a_kernel_starts_neither_keeps_it_nor_endangers_its_next_tab(course_lab: Lab, page: Page) -> None:
+    lab = course_lab
+    left, reopened, last = (f"notebooks/{chapter.file}" for chapter in course_outline().chapters[3:6])
+    with page.context.new_page() as other_tab:
+        for path in (left, reopened):
+            with other_tab.expect_websocket(lambda socket: "/api/kernels/" in socket.url):
+                other_tab.goto(f"{lab.url}/lab/tree/{path}?token={TOKEN}")
+            other_tab.wait_for_timeout(100)  # The server has the connection now, and waits for the kernel.
+        other_tab.reload()
+        expect(ExperimentPage(other_tab).verdicts.first).to_be_visible()
+        expect_kernels(page, lab, {reopened})
+        page.bring_to_front()
+        with page.expect_request(lambda sent: "Next lesson" in (sent.post_data or "")):
+            page.goto(f"{lab.url}/lab/tree/{last}?token={TOKEN}")
+        expect_kernels(page, lab, {reopened, last})

@@ -102,6 +102,7 @@ function connect(kernel) {
 
 /**
  * Asks how many pages are connected to a kernel. A session's own count is that of the moment when it was first listed.
+ * The result can be negative: Jupyter Server also subtracts a page that left while the kernel was still starting.
  * @param {import("@jupyterlab/services").Kernel.IManager} kernels
  * @param {string | undefined} id
  */

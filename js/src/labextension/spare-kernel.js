@@ -61,10 +61,9 @@ export class SpareKernel {
     if (isSpare(session)) await session.setName(PathExt.basename(session.path));
     await this.#sessions.refreshRunning();
     const running = [...this.#sessions.running()];
-    for (const other of running) {
-      if (isSpare(other) && other.path !== path && !(await connectionsOf(this.#kernels, other.kernel?.id))) {
-        await this.#sessions.shutdown(other.id);
-      }
+    for (const other of running.filter((one) => isSpare(one) && one.path !== path)) {
+      const connections = (await connectionsOf(this.#kernels, other.kernel?.id)) ?? 0;
+      if (connections <= 0) await this.#sessions.shutdown(other.id);
     }
     if (!path || running.some((other) => other.path === path)) return;
     const lesson = await this.#firstLine(path, "lesson");

@@ -22,8 +22,27 @@ export function stopKernelsLeftBehind(services, course, navigator) {
     const lesson = navigator.currentLesson;
     if (!lesson?.protocol || started.has(lesson)) return;
     started.add(lesson);
+    markOpen(lesson);
     stopUnusedKernels(services, mayStop).catch(console.warn);
   });
+}
+
+/** @param {string} path */
+const lockName = (path) => `k8scourse:open:${path}`;
+
+/**
+ * Tells this browser's other tabs that a lesson is open, because the server's count of connections can be too low.
+ * @param {import("./page.js").Page} lesson
+ */
+function markOpen({ path, panel }) {
+  const closed = new Promise((resolve) => panel.disposed.connect(resolve));
+  void navigator.locks?.request(lockName(path), { mode: "shared" }, () => closed);
+}
+
+/** @param {string} path */
+async function isMarkedOpen(path) {
+  const locks = await navigator.locks?.query();
+  return locks?.held?.some(({ name }) => name === lockName(path));
 }
 
 /**
@@ -34,12 +53,13 @@ export function stopKernelsLeftBehind(services, course, navigator) {
 async function stopUnusedKernels({ sessions, kernels }, mayStop) {
   /** @param {Session.IModel} session */
   const stopIfUnused = async (session) => {
-    if (!session.kernel || (await connectionsOf(kernels, session.kernel.id)) !== 0) return;
+    const before = await connectionsOf(kernels, session.kernel?.id);
+    if (!session.kernel || before === undefined || before > 0 || (await isMarkedOpen(session.path))) return;
     const kernel = kernels.connectTo({ model: session.kernel, handleComms: false });
     try {
       // A kernel that has work only in memory must stay. One that another tab has just started is connected by now.
       await protocolOf(kernel).ask("save");
-      if ((await connectionsOf(kernels, kernel.id)) !== 1 || !mayStop(session)) return;
+      if ((await connectionsOf(kernels, kernel.id)) !== before + 1 || !mayStop(session)) return;
     } finally {
       kernel.dispose();
     }
