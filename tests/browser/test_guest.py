@@ -77,12 +77,14 @@ def test_links_replace_each_other_and_leave_other_tabs_and_notebooks_running(cou
 def test_leaving_while_a_kernel_starts_neither_keeps_it_nor_endangers_its_next_tab(course_lab: Lab, page: Page) -> None:
     lab = course_lab
     left, reopened, last = (f"notebooks/{chapter.file}" for chapter in course_outline().chapters[3:6])
+    not_yet_renamed = {"path": left.replace("00-overview.ipynb", "0cbae08b"), "name": "00-overview.ipynb"}
+    page.request.post(f"{lab.url}/api/sessions?token={TOKEN}", data={**not_yet_renamed, "type": "notebook"})
     with page.context.new_page() as other_tab:
-        for path in (left, reopened):
-            with other_tab.expect_websocket(lambda socket: "/api/kernels/" in socket.url):
+        for path in (reopened, left):
+            with other_tab.expect_response(lambda response: "/api/sessions" in response.url and response.status == 201):
                 other_tab.goto(f"{lab.url}/lab/tree/{path}?token={TOKEN}")
-            other_tab.wait_for_timeout(100)  # The server has the connection now, and waits for the kernel.
-        other_tab.reload()
+            other_tab.wait_for_timeout(200)  # The server has the connection now, and waits for the kernel.
+        other_tab.goto(f"{lab.url}/lab/tree/{reopened}?token={TOKEN}")
         expect(ExperimentPage(other_tab).verdicts.first).to_be_visible()
         expect_kernels(page, lab, {reopened})
         page.bring_to_front()

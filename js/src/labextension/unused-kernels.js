@@ -1,3 +1,4 @@
+import { PathExt } from "@jupyterlab/coreutils";
 import { connectionsOf, protocolOf } from "./kernel.js";
 import { isSpare } from "./spare-kernel.js";
 
@@ -17,7 +18,7 @@ export function stopKernelsLeftBehind(services, course, navigator) {
       ({ path }) => session.path === path || (isSpare(session) && session.path === course.stepAfter(path)?.path),
     );
   /** @param {Session.IModel} session */
-  const mayStop = (session) => Boolean(course.pageAt(session.path)) && !isNeeded(session);
+  const mayStop = (session) => pathsOf(session).some((path) => course.pageAt(path)) && !isNeeded(session);
   navigator.rearranged.connect(() => {
     const lesson = navigator.currentLesson;
     if (!lesson?.protocol || started.has(lesson)) return;
@@ -27,12 +28,18 @@ export function stopKernelsLeftBehind(services, course, navigator) {
   });
 }
 
+/**
+ * JupyterLab starts a session under a random path in the notebook's folder. It keeps that path if the page leaves at once.
+ * @param {Session.IModel} session
+ */
+const pathsOf = ({ path, name }) => [path, PathExt.join(PathExt.dirname(path), name ?? "")];
+
 /** @param {string} path */
 const lockName = (path) => `k8scourse:open:${path}`;
 
 /**
  * Tells this browser's other tabs that a lesson is open, because the server's count of connections can be too low.
- * @param {import("./page.js").Page} lesson
+ * @param {import("./lesson.js").Lesson} lesson
  */
 function markOpen({ path, panel }) {
   const closed = new Promise((resolve) => panel.disposed.connect(resolve));
