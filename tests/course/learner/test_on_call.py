@@ -25,7 +25,6 @@ from k8scourse.course.on_call.incident import Incident
 from k8scourse.course.on_call.pool import all_faults, topics
 from k8scourse.course.outline import course_outline
 from k8scourse.session.action_log import ActionLog, setting
-from k8scourse.views.live.shop import CLOSED_SHOP
 from k8scourse.views.live.traffic import Audience
 from k8scourse.widgets import TaskWorkbench
 from k8scourse.widgets.shop_picture import OutsidePicture
@@ -207,11 +206,11 @@ def test_no_frame_of_the_closed_shop_remains_once_it_opens(tmp_path: Path) -> No
     repair(attempt)
     card(workbench)
     picture = workbench.panels.live
-    assert picture and CLOSED_SHOP in str([picture.story, picture.test])
+    assert picture and 'data-style="outside"' in str([picture.story, picture.test])
     for question, (option,) in correct_options(attempt.task, attempt.variant).items():
         attempt.choose(question, option)
     assert card(workbench)["solved"]
-    assert CLOSED_SHOP not in str([picture.story, picture.test, picture.present])
+    assert 'data-style="outside"' not in str([picture.story, picture.test, picture.present])
 
 
 @pytest.mark.parametrize("is_from_0_4_0", [True, False])
