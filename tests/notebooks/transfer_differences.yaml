@@ -14,6 +14,7 @@ text:
   02-annotations:
     kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
   03-taints-and-tolerations:
+    kubectl drain n1: A real kubectl polls once a second, which is ten seconds in a served cluster, so the new Pods are already ready.
     kubectl drain n2: A real kubectl evicts concurrently, so either Pod can go first, and it retries by the wall clock.
     kubectl rollout restart: A real kubectl writes the wall clock into the Pod template, so the new Pods get other names.
   06-rbac:
