@@ -278,7 +278,17 @@ def field_candidates(case: Case, changes: Sequence[Change]) -> list[CandidateEdi
             candidate = CandidateEdit(Rank.NEAR_MISS, (removal, change))
         earlier = candidates.get(key, CandidateEdit(candidate.rank, ()))
         candidates[key] = CandidateEdit(min(earlier.rank, candidate.rank), (*earlier.changes, *candidate.changes))
-    return list(candidates.values())
+    return _with_whole_references(list(candidates.values()))
+
+
+def _with_whole_references(candidates: list[CandidateEdit]) -> list[CandidateEdit]:
+    """Join the name and the kind of a reference to another object, because either edit alone would refer to nothing."""
+    wrong = {(one.changes[0].target, one.changes[0].path): one for one in candidates if one.rank is Rank.WRONG_VALUE}
+    for (target, path), name in wrong.items():
+        if path[-1:] == ("name",) and (kind := wrong.get((target, (*path[:-1], "kind")))):
+            joined = name._replace(changes=name.changes + kind.changes)
+            candidates = [joined if one is name else one for one in candidates if one is not kind]
+    return candidates
 
 
 def _shared_values(own: Change, needed: Change) -> tuple[Change, ...]:

@@ -21,7 +21,7 @@ from k8scourse.course.checking.diagnosis.object_differences import (
     object_candidates,
 )
 from k8scourse.course.checking.diagnosis.snapshot import Case
-from k8scourse.course.checking.diagnosis.text_differences import command_candidates, file_candidates
+from k8scourse.course.checking.diagnosis.text_differences import command_candidates, file_candidates, moved_before
 from k8scourse.course.checking.objects import WORKLOADS, object_id, pod_spec
 from k8scourse.kube.images.behavior import repository
 from k8scourse.kube.machinery.fieldpath import MISSING
@@ -188,6 +188,17 @@ def earlier_version(differences: Differences) -> list[CandidateEdit]:
     return candidates
 
 
+def own_order(differences: Differences) -> list[CandidateEdit]:
+    """Begin with another of the commands that change one object, even if the solution has none of them."""
+    answer = differences.case.answer
+    candidates = []
+    for edit in answer.edits:
+        steps = {write.step for write in edit.writes} if edit.remaining and not edit.is_created else ()
+        writers = [command for command in answer.commands if command.start in steps and not command.used_files]
+        candidates += [moved_before(command, writers[0].start) for command in reversed(writers[1:])]
+    return candidates
+
+
 def objects_of_the_goal(differences: Differences) -> list[CandidateEdit]:
     """Correct only the objects that the goal names, because the others belong to other problems."""
     case = differences.case
@@ -218,6 +229,7 @@ STRATEGIES = (
     # Every replay uses the present files, so any later strategy would get the credit for this one.
     Strategy(earlier_version, undoes=True),
     Strategy(telling_commands, undoes=True),
+    Strategy(own_order, undoes=True),
     Strategy(objects, undoes=True),
     Strategy(files, undoes=True),
     Strategy(commands, undoes=True),

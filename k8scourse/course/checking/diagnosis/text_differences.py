@@ -45,8 +45,7 @@ def command_candidates(case: Case, reference: Snapshot) -> list[CandidateEdit]:
         if command_name(command.text) != "echo":  # Its words are the answer itself.
             candidates += reversed(list(_word_candidates(partner, command)))
         if partner.start > position:
-            insertion = Change(Target("before", position), (), MISSING, partner.text)
-            candidates.append(CandidateEdit(Rank.WRONG_VALUE, (_removal(partner), insertion)))
+            candidates.append(moved_before(partner, position))
         position = min(position, partner.start)
     candidates.reverse()
     for command in typed:
@@ -54,6 +53,12 @@ def command_candidates(case: Case, reference: Snapshot) -> list[CandidateEdit]:
         if is_additional and _has_effect(case.answer, command):
             candidates.append(CandidateEdit(Rank.SURPLUS, (_removal(command),)))
     return candidates
+
+
+def moved_before(command: CommandRecord, position: int) -> CandidateEdit:
+    """Return the candidate that a command belongs before the action with the index *position*."""
+    insertion = Change(Target("before", position), (), MISSING, command.text)
+    return CandidateEdit(Rank.WRONG_VALUE, (_removal(command), insertion))
 
 
 def _has_effect(answer: Snapshot, command: CommandRecord) -> bool:

@@ -298,8 +298,8 @@ class Trials:
     def _is_replay_enough(self, candidates: Sequence[CandidateEdit]) -> Steps[bool]:
         """Return whether the replay for some edits meets the goal without them.
 
-        A replay writes an edited object in one request. If the mistake was the order of the learner's requests, any
-        edit of that object would therefore seem to help.
+        A replay writes an edited object in one request. If the mistake was the number or the order of the learner's
+        requests, any edit of that object would therefore seem to help.
         """
         edits = _Edits(self._case, candidates)
         kept = {key: self._case.stored[key] for key in edits.objects if key in self._case.stored}

@@ -170,3 +170,27 @@ def test_a_misplaced_field_is_not_blamed_for_the_order_of_commands(tmp_path: Pat
     attempt.run("kubectl rollout restart deployment web")
     advice = advice_for(attempt)
     assert "owner" not in advice.cause + advice.quoted
+    assert "rollout restart" in advice.quoted
+    assert [(step.kind, step.count) for step in advice.remedy] == [("undo", 3)]
+
+
+def test_a_fix_changes_the_kind_and_the_name_of_a_reference_together(tmp_path: Path) -> None:
+    attempt = Attempt.open("rbac/wrong-namespace", tmp_path)
+    group, copy = (attempt.variant.values[name] for name in ("group", "copy"))
+    attempt.run(f"kubectl delete clusterrolebinding {group}")
+    attempt.run(f"kubectl create rolebinding edit -n {copy} --clusterrole=edit --group={group}")
+    attempt.run("kubectl create clusterrole nodes --verb=list --resource=nodes")
+    attempt.run(f"kubectl create clusterrolebinding nodes --clusterrole=nodes --group={group}")
+    attempt.run("kubectl create role lister --verb=list --resource=pods")
+    attempt.run(f"kubectl create rolebinding view --role=lister --group={group}")
+    follow(attempt, advice_for(attempt))
+    assert attempt.check().complete
+
+
+def test_a_harmless_field_is_not_blamed_if_two_requests_had_to_be_one(tmp_path: Path) -> None:
+    attempt = Attempt.open("annotations/restart-with-a-change-cause", tmp_path)
+    attempt.run("kubectl annotate deployment web shop.example/owner=nobody")
+    attempt.run("kubectl rollout restart deployment web")
+    attempt.run("""kubectl patch deployment web -p '{"spec": {"template": {"metadata": {"labels": {"a": "b"}}}}}'""")
+    advice = advice_for(attempt)
+    assert "nobody" not in advice.cause + advice.quoted

@@ -123,6 +123,16 @@ solution: |
   kubectl create poddisruptionbudget web --selector=app=web --min-available=1
   kubectl drain n1
 """
+RECORDED = """\
+task: Release a new image, and record `new` as its cause.
+setup: [{kubectl: create deployment web --image=nginx:1.26}, {run: 20s}]
+goals:
+- goal: Only revision 2 has the cause.
+  do: [{kubectl: rollout history deployment/web}]
+  expect: [{output: {matches: '(?s).*1 +<none>.2 +new.*'}}]
+solution: kubectl set image deployment/web nginx=nginx:1.27; kubectl annotate deploy web kubernetes.io/change-cause=new
+"""
+CAUSE = "kubectl annotate deployment web kubernetes.io/change-cause=new"
 BUDGET = "kubectl create poddisruptionbudget web --min-available=1 --selector=app=wbe"
 
 
@@ -149,6 +159,7 @@ MISTAKES = {
     "edit_and_restart": (SETTINGS, ["""kubectl patch configmap settings -p '{"data": {"color": "green"}}'"""]),
     "earlier_version_after_undo": (SCALED, [*applied(DEPLOYMENT % 1), *applied(DEPLOYMENT % 3)]),
     "telling_commands_after_undo": (COVERED, [BUDGET, "kubectl drain n1"]),
+    "own_order_after_undo": (RECORDED, [CAUSE, "kubectl set image deployment/web nginx=nginx:1.27"]),
     "objects_after_undo": (BY_COMMAND, ["kubectl scale deployment web --replicas=1"]),
     "files_after_undo": (SCALED, applied(DEPLOYMENT % 1)),
     "commands_after_undo": (BY_COMMAND, ["kubectl scale deployment web --replicas=1"]),
