@@ -295,7 +295,7 @@ FAULTS = {
     "a written answer is packed unsaved": ("course.learner.archive._validated", without_unsaved_text),
     "only the last milestone counts": (
         "grading.classroom.course.select_tasks",
-        lambda *_: [f"project/{MILESTONES[-1]}"],
+        lambda *_, issued=(): [f"project/{MILESTONES[-1]}"],
     ),
     "the cache ignores the solutions": (
         "course.tasks.model.Task.grading_digest",
