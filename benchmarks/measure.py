@@ -92,7 +92,11 @@ def side_by_side(command: Sequence[str], folders: Sequence[Path]) -> list[float]
     The speed of a virtual core can change by a fifth from one run to the next. On Linux, the runs share one core, so
     that they are slowed alike. Raises CalledProcessError if a run fails.
     """
-    runs = [subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE) for folder in folders]
+    # Without PYTHONPATH, a run that leaves its folder and reloads the package would get the installed version.
+    runs = [
+        subprocess.Popen(command, cwd=folder, env={**os.environ, "PYTHONPATH": str(folder)}, stdout=subprocess.PIPE)
+        for folder in folders
+    ]
     if sys.platform == "linux":
         for run in runs:
             os.sched_setaffinity(run.pid, {min(os.sched_getaffinity(0))})
