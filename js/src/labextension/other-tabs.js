@@ -1,6 +1,19 @@
 import { PageConfig } from "@jupyterlab/coreutils";
 import { isOpenedElsewhere } from "./kernel.js";
 
+/** @param {string} path */
+const sharedName = (path) => `k8scourse:${PageConfig.getBaseUrl()}:${path}`;
+
+/**
+ * Returns whether a tab of this browser is known to show a lesson. The server's count of connections can be too low, and
+ * the static site has none. Browsers offer the locks for this only with HTTPS and on localhost.
+ * @param {string} path
+ */
+export async function isOpenInAnyTab(path) {
+  const locks = await navigator.locks?.query();
+  return Boolean(locks?.held?.some(({ name }) => name === sharedName(path)));
+}
+
 /**
  * Notices when a lesson is opened somewhere else. Two copies would replace each other's workbenches, and overwrite
  * each other's notebook.
@@ -13,9 +26,11 @@ export class OtherTabs {
    * @param {() => void} onClaimed Called when another tab has taken the lesson over.
    */
   constructor(panel, onClaimed) {
-    this.#channel = new BroadcastChannel(`k8scourse:${PageConfig.getBaseUrl()}:${panel.context.path}`);
+    this.#channel = new BroadcastChannel(sharedName(panel.context.path));
     this.#channel.onmessage = onClaimed;
     panel.disposed.connect(() => this.#channel.close());
+    const closed = new Promise((resolve) => panel.disposed.connect(resolve));
+    void navigator.locks?.request(sharedName(panel.context.path), { mode: "shared" }, () => closed);
     // Another browser is not on that channel, but it uses the same kernel.
     panel.sessionContext.iopubMessage.connect(({ session }, message) => {
       if (isOpenedElsewhere(message, session?.kernel)) onClaimed();

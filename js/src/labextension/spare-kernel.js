@@ -1,6 +1,7 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { isOnHub } from "./hub.js";
 import { connectionsOf, protocolOf } from "./kernel.js";
+import { isOpenInAnyTab } from "./other-tabs.js";
 import { magicLine } from "./sources.js";
 import { isStaticSite } from "./static-site.js";
 
@@ -63,7 +64,7 @@ export class SpareKernel {
     const running = [...this.#sessions.running()];
     for (const other of running.filter((one) => isSpare(one) && one.path !== path)) {
       const connections = (await connectionsOf(this.#kernels, other.kernel?.id)) ?? 0;
-      if (connections <= 0) await this.#sessions.shutdown(other.id);
+      if (connections <= 0 && !(await isOpenInAnyTab(other.path))) await this.#sessions.shutdown(other.id);
     }
     if (!path || running.some((other) => other.path === path)) return;
     const lesson = await this.#firstLine(path, "lesson");

@@ -1,5 +1,6 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { connectionsOf, protocolOf } from "./kernel.js";
+import { isOpenInAnyTab } from "./other-tabs.js";
 import { isSpare } from "./spare-kernel.js";
 
 /** @import {ServiceManager, Session} from "@jupyterlab/services" */
@@ -23,7 +24,6 @@ export function stopKernelsLeftBehind(services, course, navigator) {
     const lesson = navigator.currentLesson;
     if (!lesson?.protocol || started.has(lesson)) return;
     started.add(lesson);
-    markOpen(lesson);
     stopUnusedKernels(services, mayStop).catch(console.warn);
   });
 }
@@ -34,24 +34,6 @@ export function stopKernelsLeftBehind(services, course, navigator) {
  */
 const pathsOf = ({ path, name }) => [path, PathExt.join(PathExt.dirname(path), name ?? "")];
 
-/** @param {string} path */
-const lockName = (path) => `k8scourse:open:${path}`;
-
-/**
- * Tells this browser's other tabs that a lesson is open, because the server's count of connections can be too low.
- * @param {import("./lesson.js").Lesson} lesson
- */
-function markOpen({ path, panel }) {
-  const closed = new Promise((resolve) => panel.disposed.connect(resolve));
-  void navigator.locks?.request(lockName(path), { mode: "shared" }, () => closed);
-}
-
-/** @param {string} path */
-async function isMarkedOpen(path) {
-  const locks = await navigator.locks?.query();
-  return locks?.held?.some(({ name }) => name === lockName(path));
-}
-
 /**
  * Stops the kernels to which no browser tab is connected.
  * @param {ServiceManager.IManager} services
@@ -61,7 +43,7 @@ async function stopUnusedKernels({ sessions, kernels }, mayStop) {
   /** @param {Session.IModel} session */
   const stopIfUnused = async (session) => {
     const before = await connectionsOf(kernels, session.kernel?.id);
-    if (!session.kernel || before === undefined || before > 0 || (await isMarkedOpen(session.path))) return;
+    if (!session.kernel || before === undefined || before > 0 || (await isOpenInAnyTab(session.path))) return;
     const kernel = kernels.connectTo({ model: session.kernel, handleComms: false });
     try {
       // A kernel that has work only in memory must stay. One that another tab has just started is connected by now.

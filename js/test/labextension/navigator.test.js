@@ -13,6 +13,7 @@ import { CourseView } from "../../src/labextension/course-view.js";
 import { connectionLostPlugin, InterruptionNotice } from "../../src/labextension/notice.js";
 import { ownerOf, RESEND_MS } from "../../src/labextension/save-status.js";
 import { sourceOf } from "../../src/labextension/sources.js";
+import { isSpare } from "../../src/labextension/spare-kernel.js";
 import { followAddress, pathInAddress } from "../../src/labextension/static-site.js";
 import { stopKernelsLeftBehind } from "../../src/labextension/unused-kernels.js";
 import { elapse, emit, press, resizeWindow, texts, useStaticSite } from "./support/browser.js";
@@ -186,7 +187,10 @@ describe("the navigator", () => {
   test("one spare kernel is prepared, for the lesson after the open one", async () => {
     const { app, open } = await startLab();
     const spares = () =>
-      app.serviceManager.sessions.running().map(({ path, kernel }) => [path, ...kernel.asked("warm_up")]);
+      app.serviceManager.sessions
+        .running()
+        .filter(isSpare)
+        .map(({ path, kernel }) => [path, ...kernel.asked("warm_up")]);
     await open("start");
     await elapse(6000);
     assert.deepEqual(spares(), [[pathOf("01-run"), { lesson: "pods/run" }]]);
@@ -194,6 +198,7 @@ describe("the navigator", () => {
     await elapse(6000);
     assert.deepEqual(spares(), [[pathOf("03-labels"), { lesson: "pods/labels" }]]);
     assert.deepEqual(kernelOf(lesson).asked("warm_up_task"), [{ task: "pods/create" }]);
+    assert.ok(app.serviceManager.sessions.running().includes(lesson.panel.sessionContext.session));
   });
 
   test("other kernels, and a spare one that is in use, are not shut down", async () => {
@@ -213,6 +218,23 @@ describe("the navigator", () => {
       sessions.running().map(({ path }) => path),
       ["mine", "used"],
     );
+  });
+
+  test("without a count of connections, a spare kernel stays for as long as another tab shows its lesson", async () => {
+    const otherTab = await startLab();
+    const shown = await otherTab.open("03-labels");
+    const { app, open } = await startLab();
+    const { sessions } = app.serviceManager;
+    sessions.startNew({ path: shown.path, name: "Next lesson" });
+    const isRunning = () => sessions.running().some(({ path }) => path === shown.path);
+    const first = await open("start");
+    await elapse(6000);
+    assert.ok(isRunning());
+    shown.panel.dispose();
+    first.panel.dispose();
+    await open("start");
+    await elapse(6000);
+    assert.ok(!isRunning());
   });
 });
 

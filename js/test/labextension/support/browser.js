@@ -38,6 +38,16 @@ globalThis.BroadcastChannel = class {
     channels.delete(this);
   }
 };
+const locks = new Set();
+const lockManager = {
+  request(name, _options, whileHeld) {
+    const lock = { name };
+    locks.add(lock);
+    return whileHeld().then(() => locks.delete(lock));
+  },
+  query: async () => ({ held: [...locks] }),
+};
+Object.defineProperty(navigator, "locks", { value: lockManager });
 
 const listenDuringTest = (target) => (type, listener, options) => {
   const named = options === true ? { capture: true } : options;
@@ -73,6 +83,7 @@ window.addEventListener("error", ({ error }) => Promise.reject(error));
 
 beforeEach(() => {
   lifetime = new AbortController();
+  locks.clear();
   mock.timers.enable({ apis: ["setTimeout", "setInterval", "Date"], now: NOW });
   PageConfig.setOption("baseUrl", `${location.origin}/user/ada/`);
   PageConfig.setOption("serverRoot", "/home/ada");

@@ -179,7 +179,8 @@ function newSessions(responses) {
     shutdown: (id) => running.delete([...running].find((session) => session.id === id)),
     startNew({ path, name }) {
       const shutdown = () => running.delete(session);
-      const session = { id: path, path, name, kernel: new Kernel(responses), dispose() {}, shutdown };
+      const setName = (name) => Object.assign(session, { name });
+      const session = { id: path, path, name, kernel: new Kernel(responses), dispose() {}, shutdown, setName };
       running.add(session);
       return session;
     },
@@ -215,6 +216,8 @@ export async function startLab({ cells = {}, metadata = {}, ...options } = {}) {
     execute({ path, options }) {
       const panel =
         find(path) ?? newPanel(cellsAt(path), { path, responses, metadata: { ...METADATA[path], ...metadata[path] } });
+      const running = app.serviceManager.sessions.running().find((session) => session.path === path);
+      if (running) panel.sessionContext.session = running;
       if (!panel.parent) shell.add(panel, "main", options);
       area.selectWidget(panel);
       for (const tracker of [shell, notebooks]) {
