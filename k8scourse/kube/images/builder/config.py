@@ -7,12 +7,24 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from dataclasses import asdict, dataclass, field, fields, replace
+from dataclasses import asdict, dataclass, field, replace
 
-from k8scourse.kube.images.builder.instructions import Healthcheck, Instruction
 from k8scourse.kube.shell.paths import DEFAULT_PATH
 
 DEFAULT_SHELL = ("/bin/sh", "-c")
+
+
+@dataclass(frozen=True, slots=True)
+class HealthConfig:
+    """How Docker tests the health of a container."""
+
+    test: tuple[str, ...]
+    interval: int = 0
+    """All durations are in nanoseconds."""
+    timeout: int = 0
+    start_period: int = 0
+    start_interval: int = 0
+    retries: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +43,7 @@ class Config:
     stop_signal: str = ""
     shell: tuple[str, ...] = ()
     """The value of SHELL. If empty, /bin/sh -c is used."""
-    healthcheck: Healthcheck | None = None
+    healthcheck: HealthConfig | None = None
     """Used by Docker and ignored by Kubernetes."""
     onbuild: tuple[str, ...] = ()
 
@@ -42,11 +54,7 @@ class Config:
 
     def serialize(self) -> str:
         """Return a text with every setting, which is the same for equal configurations."""
-        settings = asdict(self)
-        if self.healthcheck is not None:
-            for position in fields(Instruction):
-                del settings["healthcheck"][position.name]
-        return json.dumps(settings, sort_keys=True, default=sorted)
+        return json.dumps(asdict(self), sort_keys=True, default=sorted)
 
     def in_shell(self, argv: tuple[str, ...]) -> tuple[str, ...]:
         """Convert a shell-form command to its stored form: the shell followed by one string."""

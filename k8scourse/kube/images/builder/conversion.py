@@ -170,7 +170,7 @@ class Converter:
 
     def _healthcheck(self, stage: BuildStage, instruction: known.Healthcheck) -> None:
         self._check_single_use(stage, instruction)
-        stage.config = replace(stage.config, healthcheck=instruction)
+        stage.config = replace(stage.config, healthcheck=instruction.config)
 
     def _shell(self, stage: BuildStage, instruction: known.Shell) -> None:
         stage.config = replace(stage.config, shell=instruction.argv)

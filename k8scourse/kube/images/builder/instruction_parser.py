@@ -10,6 +10,7 @@ from collections.abc import Callable
 from typing import Any
 
 from k8scourse.kube.images.builder import instructions as known
+from k8scourse.kube.images.builder.config import HealthConfig
 from k8scourse.kube.images.builder.errors import BuildError
 from k8scourse.kube.images.builder.flags import BOOL_FLAG, STRING_FLAG, STRINGS_FLAG, Flags
 from k8scourse.kube.images.builder.heredocs import Heredoc, heredoc_of
@@ -212,15 +213,14 @@ def _healthcheck(node: Node) -> Instruction:
     if kind.upper() == "NONE":
         if command:
             raise BuildError("HEALTHCHECK NONE takes no arguments")
-        return known.Healthcheck(**_common_fields(node), test=("NONE",))
+        return known.Healthcheck(**_common_fields(node), config=HealthConfig(test=("NONE",)))
     flags = Flags(node.flags, _CHECK)
     if kind.upper() != "CMD":
         raise BuildError(f"Unknown type {go_quote(kind.upper())} in HEALTHCHECK (try CMD)")
     if not command:
         raise BuildError("Missing command after HEALTHCHECK CMD")
     interval, timeout, start_period, start_interval = (_time(flags.text(name), name) for name in _CHECK_TIMES)
-    return known.Healthcheck(
-        **_common_fields(node),
+    config = HealthConfig(
         test=("CMD" if node.json else "CMD-SHELL", *command),
         interval=interval,
         timeout=timeout,
@@ -228,6 +228,7 @@ def _healthcheck(node: Node) -> Instruction:
         start_interval=start_interval,
         retries=_retries(flags.text("retries")),
     )
+    return known.Healthcheck(**_common_fields(node), config=config)
 
 
 def _time(text: str, name: str) -> int:

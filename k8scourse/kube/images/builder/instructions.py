@@ -6,6 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
+from k8scourse.kube.images.builder.config import HealthConfig
 from k8scourse.kube.images.builder.heredocs import Heredoc
 from k8scourse.kube.images.builder.mounts import Mount
 
@@ -187,13 +188,7 @@ class Shell(Instruction):
 class Healthcheck(Instruction):
     """HEALTHCHECK."""
 
-    test: tuple[str, ...] = ()
-    interval: int = 0
-    """All durations are in nanoseconds."""
-    timeout: int = 0
-    start_period: int = 0
-    start_interval: int = 0
-    retries: int = 0
+    config: HealthConfig = field(kw_only=True)
 
 
 @dataclass(frozen=True, slots=True)
