@@ -43,7 +43,7 @@ goals:
   - Add a rule that allows `get` on `pods/log`, in the core group.
 - goal: Nobody gains any other permission.
   after: [1]
-  feedback: A wildcard also covers Secrets, and every subresource. Read `kubectl auth can-i --list --as=$(user)`.
+  feedback: A binding grants everything in its role, and a wildcard or a default role covers far more than the logs. Read `kubectl auth can-i --list --as=$(user)`.
   feedback_fields: [resources]
   expect:
   - permissions:
