@@ -306,6 +306,7 @@ class Trials:
         if not kept or sum(map(edits.affect, self._case.answer.commands)) < 2:
             return False
         unchanged = tuple(Change(Target("object", key), (), obj, obj) for key, obj in kept.items())
+        self.allow(1)  # A trial that is not made would count in the edit's favor.
         return (yield from self.attempt([candidates[0]._replace(changes=unchanged)], undoes=True)) is not None
 
     def _with_or_without_undo(self, correction: Correction, *, undoes: bool) -> Steps[Correction]:
@@ -339,7 +340,7 @@ class Trials:
 
     def allow(self, count: int) -> None:
         """Allow some further trials for a correction that has been found, even if the search has used up its own."""
-        self._allowed = len(self._results) + count
+        self._allowed = max(self._allowed, len(self._results) + count)
 
     def attempt(self, candidates: Sequence[CandidateEdit], *, undoes: bool = False) -> Steps[Correction | None]:
         """Make the edits of all *candidates*, and return them if they meet the goal and lose no other."""

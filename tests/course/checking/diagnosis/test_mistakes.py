@@ -5,6 +5,8 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course import Attempt
+from k8scourse.course.checking.diagnosis import search, trials
+from k8scourse.course.checking.diagnosis.strategies import Strategy, objects
 from tests.support.course.following import advice_for, follow, with_mistakes
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("error::RuntimeWarning")]
@@ -162,16 +164,28 @@ def test_the_rule_for_a_field_is_not_shown_if_no_edit_has_been_found(tmp_path: P
     assert advice_for(attempt).rule != attempt.instance.goals[0].feedback
 
 
-def test_a_misplaced_field_is_not_blamed_for_the_order_of_commands(tmp_path: Path) -> None:
-    attempt = Attempt.open("annotations/restart-with-a-change-cause", tmp_path)
+def with_misplaced_field_and_wrong_order(folder: Path) -> Attempt:
+    attempt = Attempt.open("annotations/restart-with-a-change-cause", folder)
     values = attempt.variant.values
     attempt.run(f"kubectl annotate deployment web kubernetes.io/change-cause={values['ticket']}")
     attempt.run(f"kubectl annotate deployment web shop.example/owner={values['owner']}")
     attempt.run("kubectl rollout restart deployment web")
-    advice = advice_for(attempt)
+    return attempt
+
+
+def test_a_misplaced_field_is_not_blamed_for_the_order_of_commands(tmp_path: Path) -> None:
+    advice = advice_for(with_misplaced_field_and_wrong_order(tmp_path))
     assert "owner" not in advice.cause + advice.quoted
     assert "rollout restart" in advice.quoted
     assert [(step.kind, step.count) for step in advice.remedy] == [("undo", 3)]
+
+
+@pytest.mark.parametrize("limit", [1, trials.MAX_TRIALS])
+def test_an_edit_gets_no_credit_for_its_replay(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, limit: int) -> None:
+    monkeypatch.setattr(search, "STRATEGIES", [Strategy(objects, undoes=True)])
+    monkeypatch.setattr(trials, "MAX_TRIALS", limit)
+    attempt = with_misplaced_field_and_wrong_order(tmp_path)
+    assert "kubectl annotate" not in attempt.run("course check").stdout
 
 
 def test_a_fix_changes_the_kind_and_the_name_of_a_reference_together(tmp_path: Path) -> None:
