@@ -115,8 +115,8 @@ def _dockerfile_mutants(text: str) -> Iterator[Mutant]:
 _TAINT = re.compile(r"(?P<pair>.+):(?P<effect>NoSchedule|PreferNoSchedule|NoExecute)(?P<minus>-?)")
 _SHELL_SYNTAX = re.compile(r"[|&;<>()$`\n]")
 """Commands with these characters are only dropped and reordered, because quoting their words would break them."""
-_ONLY_READS = re.compile(r"kubectl (get|describe|logs|explain|events|top|auth can-i) [^|&;<>\n]*")
-"""A solution may show how to look at the result. No goal can notice a change to such a command."""
+_INCIDENTAL = re.compile(r"(kubectl (get|describe|logs|explain|events|top|auth can-i) |set [-+]\w)[^|&;<>\n]*")
+"""A solution may look at its result, or set the shell's options. No goal is about such a command."""
 _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 
@@ -125,12 +125,12 @@ def _command_mutants(part: AnswerPart, text: str) -> Iterator[Mutant]:
     names = _command_names(lines)
     for index, line in enumerate(lines):
         name = names[index]
-        if _ONLY_READS.fullmatch(line.strip()):
+        if _INCIDENTAL.fullmatch(line.strip()):
             continue
         before = lines[:index]
         after = lines[index + 1 :]
         yield Mutant(f"drop {name}", _script(*before, *after))
-        if after and not _ONLY_READS.fullmatch(after[0].strip()):
+        if after and not _INCIDENTAL.fullmatch(after[0].strip()):
             swapped = _script(*before, after[0], line, *after[1:])
             yield Mutant(f"swap {name} and {names[index + 1]}", swapped, is_reordering=True)
         if _SHELL_SYNTAX.search(re.sub(r"'[^']*'|\\\n", "", line)):

@@ -65,3 +65,11 @@ def test_a_repeated_command_has_a_name_of_its_own(small: Task) -> None:
     found = mutants(small, AnswerPart("", "shell"), "sleep 5\nkubectl cordon n1\nsleep 5\n")
     assert found["drop `sleep 5`"] == "kubectl cordon n1\nsleep 5\n"
     assert found["drop `sleep 5` (2)"] == "sleep 5\nkubectl cordon n1\n"
+
+
+def test_the_shells_options_are_not_mutated(small: Task) -> None:
+    part = AnswerPart("", "shell")
+    command = "kubectl set env deployment/web A=b\n"
+    changes = mutants(small, part, command).keys()
+    assert changes
+    assert mutants(small, part, f"set -euo pipefail\n{command}").keys() == changes
