@@ -283,7 +283,7 @@ def _keep_fitting_goals(raw: dict[str, Any], solution: str) -> list[str]:
     for goal in goals:
         if goal["id"] in met & free:
             text = f"{goal['goal']} This counts once the first goal is met."
-            later.append({**goal, "goal": text, "after": [required[0]["id"]]})
+            later.append({**goal, "goal": text, "after": [1]})  # A number lets the author delete that goal.
     raw["goals"] = [*required, *later]
     wait = raw["wait"]
     reasons = {result.id: " ".join(result.why.split()) for result in solved.goals} if solved else {}

@@ -65,6 +65,16 @@ def test_the_tutorial_leads_to_a_valid_exercise(capsys: pytest.CaptureFixture[st
     assert run(DRAFT) == 2
 
 
+def test_the_first_goal_can_be_deleted_although_another_waits_for_it() -> None:
+    assert run(DRAFT) == 0
+    first, second, *_ = load_task(FOLDER).raw["goals"]
+    edit(rf"(?s)- id: {first['id']}\n.*?(?=- id: )", "")
+    task = load_task(FOLDER, strict=True)
+    assert task.instance(task.variant("1")).goals[-1].after == (second["id"],)
+    assert grade(task, SCRIPT).complete
+    assert grade(task, "kubectl get pods").earned == 0
+
+
 def test_drafted_goals_require_the_settings_but_not_the_notation() -> None:
     Path("solution.yaml").write_text(MANIFEST)
     assert run(DRAFT.replace(".sh", ".yaml")) == 0
