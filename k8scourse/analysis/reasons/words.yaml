@@ -109,6 +109,7 @@ request_has_no_name: {cause: "The rule has `resourceNames`, and this `{verb}` re
 no_rule_matches:
   cause: "No role that is bound here has a rule for this request on `{resource}`."
   rule: Each request needs a rule with its API group, its verb, and its resource in the plural.
+  rule_fields: [rules, roleRef]
 no_binding:
   cause: "No binding gives this subject a role for it, and what no rule allows is forbidden."
   rule: A role has an effect only on the subjects of a binding.
