@@ -34,6 +34,8 @@ from k8scourse.kube.machinery.fieldpath import all_fields, get_path, set_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.scenario.comparisons import is_same_value
 
+OUTCOMES = ("backends", "route", "completed", "drained", "node_count")
+"""The aspects that say what has come of an object. Their cause may lie elsewhere, whereas the others are settings."""
 _UNSTATED = (Aspect.NODES, Aspect.SCHEDULING, Aspect.PRIORITY, Aspect.PROBE_TIME, Aspect.ANY_HOST)
 """Other facts say the same, and do not depend on the cluster."""
 _LIST_ITEM = re.compile(r"\[\d+\]$")
