@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator, Sequence
 
 from k8scourse.course.authoring.mutants import Mutant
@@ -17,6 +18,8 @@ from k8scourse.kube.machinery.fieldpath import Path, format_path, get_path, set_
 from k8scourse.kube.machinery.objects import Object
 
 _RBAC_GROUP = "rbac.authorization.k8s.io"
+_FINAL_EXIT = re.compile(r"(^|;)[ \t]*exit\b[^\n]*(\n[ \t]*(#[^\n]*)?)*\Z", re.MULTILINE)
+"""A command after this would never run, and so would seem to go unnoticed."""
 
 
 def harmful_mutants(task: Task, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
@@ -24,8 +27,9 @@ def harmful_mutants(task: Task, variant: Variant, part: AnswerPart, text: str) -
     if part.kind == "manifest":
         yield from _manifest_mutants(task.instance(variant), part, text)
     elif part.kind == "shell":
+        script = _FINAL_EXIT.sub("", text).rstrip()
         for command in _harmful_commands(task, variant, part):
-            yield Mutant(f"append {command}", f"{text.rstrip()}\n{command}\n")
+            yield Mutant(f"append {command}", f"{script}\n{command}\n")
 
 
 def _manifest_mutants(instance: TaskInstance, part: AnswerPart, text: str) -> Iterator[Mutant]:

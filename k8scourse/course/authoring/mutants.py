@@ -115,8 +115,8 @@ def _dockerfile_mutants(text: str) -> Iterator[Mutant]:
 _TAINT = re.compile(r"(?P<pair>.+):(?P<effect>NoSchedule|PreferNoSchedule|NoExecute)(?P<minus>-?)")
 _SHELL_SYNTAX = re.compile(r"[|&;<>()$`\n]")
 """Commands with these characters are only dropped and reordered, because quoting their words would break them."""
-_INCIDENTAL = re.compile(r"(kubectl (get|describe|logs|explain|events|top|auth can-i) |set [-+]\w)[^|&;<>\n]*")
-"""A solution may look at its result, or set the shell's options. No goal is about such a command."""
+_INCIDENTAL = re.compile(r"(kubectl (get|describe|logs|explain|events|top|auth can-i) |set [-+]\w|exit\b)[^|&;<>\n]*")
+"""A solution may look at its result, set the shell's options, or exit. No goal is about such a command."""
 _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 
