@@ -279,16 +279,30 @@ def _keep_fitting_goals(raw: dict[str, Any], solution: str) -> list[str]:
     required = [goal for goal in goals if goal["id"] in met - free]
     if not required:
         raise DraftError("the solution changes nothing that a goal could check; compare it with the starting objects")
-    later = []
-    for goal in goals:
-        if goal["id"] in met & free:
-            text = f"{goal['goal']} This counts once the first goal is met."
-            later.append({**goal, "goal": text, "after": [1]})  # A number lets the author delete that goal.
+    later = [_waiting_for(required, goal) for goal in goals if goal["id"] in met & free]
     raw["goals"] = [*required, *later]
     wait = raw["wait"]
     reasons = {result.id: " ".join(result.why.split()) for result in solved.goals} if solved else {}
     unmet = [(goal["goal"], reasons[goal["id"]]) for goal in goals if goal["id"] not in met]
     return [f'"{text}" Your solution does not achieve this within {wait}. {why}'.rstrip() for text, why in unmet]
+
+
+def _waiting_for(required: Sequence[Object], goal: Object) -> Object:
+    """Return a goal that counts only after one of the *required* goals, if possible one about the same object."""
+    related = next((other for other in required if _subject(other) == _subject(goal)), required[0])
+    if related is required[0]:
+        # A number lets the author delete that goal.
+        return {**goal, "goal": f"{goal['goal']} This counts once the first goal is met.", "after": [1]}
+    return {
+        **goal,
+        "goal": f"{goal['goal']} This counts once the first goal about it is met.",
+        "after": [related["id"]],
+    }
+
+
+def _subject(goal: Object) -> list[str | None]:
+    [argument] = goal["expect"][0].values()
+    return [argument.get(key) for key in ("kind", "namespace", "name")]
 
 
 def _add_exemptions(raw: Mapping[str, Any], solution: str) -> None:

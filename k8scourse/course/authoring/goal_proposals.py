@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from k8scourse.analysis.access.subjects import is_default
+from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.api import Cluster
 from k8scourse.course.authoring.access_texts import describe_grants, describe_policies
 from k8scourse.course.authoring.intended_facts import Intent
@@ -14,7 +15,16 @@ from k8scourse.course.checking.effects.design import Design
 from k8scourse.course.checking.effects.facts import Fact, Facts
 from k8scourse.course.checking.effects.jobs import self_deleting_jobs
 from k8scourse.course.checking.effects.notation import ends_idle
-from k8scourse.course.checking.objects import PROBES, RBAC_KINDS, WORKLOADS, is_gone, pod_spec, selects, stored_objects
+from k8scourse.course.checking.objects import (
+    PROBES,
+    RBAC_KINDS,
+    WORKLOADS,
+    is_gone,
+    object_id,
+    pod_spec,
+    selects,
+    stored_objects,
+)
 from k8scourse.course.exam.requirements import grants, policy_spec
 from k8scourse.course.wording.effects import describe_fact
 from k8scourse.course.wording.objects import title
@@ -84,12 +94,14 @@ def propose_goals(
         else:
             intent = Intent(obj, old.get(key), *designs, solution, edited.get(key, ()))
             if intent.facts or key in edited:
-                goals += [*_effect_goals(intent), *_restart_goals(intent)]
-                untested += _gaps(intent)
-                if _is_unsteady(obj, later):
-                    untested.append(f"Whether the {title(_address(obj))} is ready, because it ends or restarts.")
-                else:
+                is_steady = not _is_unsteady(obj, later)
+                restarts, stale = _restart_goals(intent, edited, after, is_steady=is_steady)
+                goals += [*_effect_goals(intent), *restarts]
+                untested += [*_gaps(intent), *stale]
+                if is_steady:
                     goals += _state_goals(obj)
+                else:
+                    untested.append(f"Whether the {title(_address(obj))} is ready, because it ends or restarts.")
     if any(pod_spec(new[key]) for key in edited if key in new and key not in old):
         untested.append("The names of containers, volumes and ports, unless a goal states them.")
     return [*goals, *_access_goals(access_kinds, before, after), *cleanups], untested
@@ -186,17 +198,43 @@ def _latitude(aspect: str, value: Any) -> str:
     return " but no other taint" if aspect == "taints" and value else ""
 
 
-def _restart_goals(intent: Intent) -> Iterator[GoalProposal]:
-    """Yield a goal if a variable has changed only at its source, which running containers do not notice."""
+def _restart_goals(
+    intent: Intent, edited: Container[str], after: Cluster, *, is_steady: bool
+) -> tuple[list[GoalProposal], list[str]]:
+    """Return the goals, and what stays untested, for variables that a container reads only when it starts."""
     obj = intent.obj
+    goals = []
+    untested = []
+    for container, variables in _variables_from(edited, intent).items():
+        target = f"-n {obj['metadata']['namespace']} {obj['kind'].lower()}/{obj['metadata']['name']}"
+        is_only_one = intent.all_facts[Fact("containers")] == 1
+        command = " ".join(["exec", target, *([] if is_only_one else ["-c", container]), "-- printenv", *variables])
+        output = "\n".join(variables.values())
+        predicate = f"runs with the current {enumeration([f'`{name}`' for name in variables])}"
+        # The learner chooses the name of a new container, and an image may lack printenv.
+        is_reachable = is_steady and (is_only_one or Fact("image", container=container) in intent.old_facts)
+        if is_reachable and after.fork().kubectl(command).stdout == f"{output}\n":
+            goal = _goal(obj, "restarted", predicate, {"output": {"stdout": output}})
+            goals.append(goal._replace(do=[{"kubectl": command}]))
+        else:
+            untested.append(f"Whether the {title(_address(obj))} {predicate}. The goals describe its next Pod.")
+    return goals, untested
+
+
+def _variables_from(sources: Container[str], intent: Intent) -> dict[str, dict[str, str]]:
+    """Return, by container, the stated variables that a lasting workload takes from the objects with these IDs."""
+    obj = intent.obj
+    if obj["kind"] not in (*WORKLOADS, "Pod") or get_path(obj, "status.phase") == "Succeeded":
+        return {}
+    variables: dict[str, dict[str, str]] = {}
     for fact, value in intent.facts.items():
-        source = fact._replace(aspect="variable_source")
-        is_indirect = intent.old_facts.get(source) == intent.all_facts.get(source) != "Pod"
-        if fact.aspect == "variable" and is_indirect and obj["kind"] in (*WORKLOADS, "Pod"):
-            target = f"-n {obj['metadata']['namespace']} {obj['kind'].lower()}/{obj['metadata']['name']}"
-            goal = _goal(obj, "restarted", f"already runs with the new `{fact.name}`", {"output": {"stdout": value}})
-            yield goal._replace(do=[{"kubectl": f"exec {target} -c {fact.container} -- printenv {fact.name}"}])
-            return
+        if fact.aspect != "variable" or value is None:
+            continue
+        kind, _, path = intent.all_facts.get(fact._replace(aspect="variable_source"), "").partition("/")
+        metadata = {"namespace": obj["metadata"]["namespace"], "name": path.partition("/")[0]}
+        if object_id({"kind": kind, "metadata": metadata}) in sources:
+            variables.setdefault(fact.container, {})[fact.name] = value
+    return variables
 
 
 def _is_unsteady(obj: Object, later: Cluster) -> bool:

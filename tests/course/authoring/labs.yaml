@@ -65,6 +65,16 @@ restart:
     kubectl rollout restart deployment web
   right: [{rollout restart deployment web: delete pod -l app=web}]
   wrong: [{rollout restart: get}]
+corrected-without-a-restart:
+  script: |
+    kubectl create configmap settings --from-literal=HOST=redis --from-literal=MODE=live
+    kubectl create deployment web --image=nginx
+    kubectl set env deployment/web --from=configmap/settings
+    kubectl get pods
+  right:
+  - {MODE=live: MODE=test, kubectl get pods: "sleep 60; kubectl patch configmap settings -p '{\"data\":{\"MODE\":\"live\"}}'; kubectl delete pod -l app=web"}
+  wrong:
+  - {MODE=live: MODE=test, kubectl get pods: "sleep 60; kubectl patch configmap settings -p '{\"data\":{\"MODE\":\"live\"}}'"}
 probes-and-resources:
   manifest: |
     apiVersion: v1

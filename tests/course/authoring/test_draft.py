@@ -10,7 +10,9 @@ import pytest
 
 from k8scourse.cli.main import main
 from k8scourse.course.authoring.validation import validate_task
+from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.loader import load_solution, load_task
+from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from tests.support.course.exercises import grade
 
 pytestmark = pytest.mark.slow
@@ -73,6 +75,41 @@ def test_the_first_goal_can_be_deleted_although_another_waits_for_it() -> None:
     assert task.instance(task.variant("1")).goals[-1].after == (second["id"],)
     assert grade(task, SCRIPT).complete
     assert grade(task, "kubectl get pods").earned == 0
+
+
+def test_a_goal_that_holds_from_the_start_waits_for_one_about_the_same_object() -> None:
+    Path("solution.sh").write_text(f"kubectl create namespace dev\n{SCRIPT}")
+    assert run(DRAFT) == 0
+    task = load_task(FOLDER, strict=True)
+    assert grade(task, "kubectl create namespace dev").earned == 1
+    assert grade(task, SCRIPT).earned == 3
+
+
+def test_a_solution_can_end_with_exit() -> None:
+    Path("solution.sh").write_text(f"{SCRIPT}exit 0\n")
+    assert run(DRAFT) == 0
+    edit("task: .*\n", TASK)
+    assert run(f"{CHECK} --variants 1") == 0
+
+
+def test_variables_that_cannot_be_read_in_a_container_are_listed_as_untested(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    Path("solution.yaml").write_text(MANIFEST.replace("  selector:", "  replicas: 0\n  selector:"))
+    assert run(DRAFT.replace(".sh", ".yaml")) == 0
+    untested = capsys.readouterr().out.partition("Not tested")[2]
+    assert "Whether the Deployment `web` runs with the current `PASSWORD`" in untested
+
+
+def test_a_wrong_setting_is_not_explained_with_the_problem_of_another_object() -> None:
+    assert run(DRAFT) == 0
+    task = load_task(FOLDER, strict=True)
+    handout = parse_handout(serialize_handout(task, task.variant("1")))
+    answer = "kubectl expose deployment web --port=8080 --target-port=81"
+    limit, *_ = check_answer(handout, handout.variant("1"), {"": answer}, diagnoses=True).goals
+    assert limit.diagnosis
+    assert "limits.memory" in limit.diagnosis.cause
+    assert "81" not in limit.diagnosis.cause
 
 
 def test_drafted_goals_require_the_settings_but_not_the_notation() -> None:
