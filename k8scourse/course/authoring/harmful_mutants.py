@@ -18,7 +18,7 @@ from k8scourse.kube.machinery.fieldpath import Path, format_path, get_path, set_
 from k8scourse.kube.machinery.objects import Object
 
 _RBAC_GROUP = "rbac.authorization.k8s.io"
-_FINAL_EXIT = re.compile(r"(^|;)[ \t]*exit\b[^\n]*(\n[ \t]*(#[^\n]*)?)*\Z", re.MULTILINE)
+_FINAL_EXIT = re.compile(r"(^|;)[ \t]*exit\b[^\n;})]*(\n[ \t]*(#[^\n]*)?)*\Z", re.MULTILINE)
 """A command after this would never run, and so would seem to go unnoticed."""
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from k8scourse.course.authoring.harmful_mutants import harmful_mutants
 from k8scourse.course.authoring.mutants import mutants_of
 from k8scourse.course.tasks.model import AnswerPart, Task
 from k8scourse.kube.machinery.yaml import read_documents
@@ -73,3 +74,9 @@ def test_the_shells_options_are_not_mutated(small: Task) -> None:
     changes = mutants(small, part, command).keys()
     assert changes
     assert mutants(small, part, f"set -euo pipefail\n{command}").keys() == changes
+
+
+def test_a_harmful_command_leaves_an_exit_within_a_block_alone(small: Task) -> None:
+    script = "kubectl get pods || { echo failed; exit 1; }\n"
+    mutant, *_ = harmful_mutants(small, small.variant("1"), AnswerPart("", "shell"), script)
+    assert mutant.text.startswith(script)
