@@ -14,6 +14,7 @@ from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import AnswerBackend, Moment
 from k8scourse.course.checking.effects.facts import is_same_fact
 from k8scourse.course.checking.failure_reasons import failed_goal, wrong_choice
+from k8scourse.course.checking.keywords.effect_steps import differing_effect
 from k8scourse.course.checking.objects import as_manifest
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
 from k8scourse.course.checking.result import AnswerProblem, GoalResult
@@ -33,7 +34,6 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.kube.kubelet.queries import AssumedPart
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.comparisons import is_same_value
-from k8scourse.scenario.failure_reasons import FailureReason
 from k8scourse.scenario.findings import FieldValue
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.scenario.model import LocatedValue, Scenario, show_path
@@ -393,9 +393,9 @@ def _is_about(found: object, part: AssumedPart) -> bool:
     """Return whether the value that an expectation has refused is an assumed image, or runs an assumed program."""
     if isinstance(found, FieldValue):
         return part.kind == "image" and is_same_value(found.path, found.value, part.name)
-    if not isinstance(found, FailureReason) or found.code != "effect_differs":
+    effect = differing_effect(found)
+    if effect is None:
         return False
-    effect = found.facts["effect"]
     if effect.fact.aspect == "command":
         return part.kind == "program" and part.name in effect.value
     return effect.fact.aspect == part.kind and is_same_fact(effect.fact, effect.value, part.name)

@@ -20,6 +20,7 @@ from k8scourse.course.checking.diagnosis.trials import Correction
 from k8scourse.course.checking.diagnosis.wording import code, sentence
 from k8scourse.course.checking.effects.facts import OUTCOMES
 from k8scourse.course.checking.keywords.access_bounds import Counterexample
+from k8scourse.course.checking.keywords.effect_steps import differing_effect
 from k8scourse.course.checking.object_health import brief
 from k8scourse.course.checking.objects import RBAC_KINDS, WORKLOADS, object_id, pod_spec, stored_objects
 from k8scourse.course.checking.starting_state import run_steps
@@ -31,7 +32,6 @@ from k8scourse.kube.apiserver.users import UserInfo
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.kube.machinery.well_known import REVISION_ANNOTATION
-from k8scourse.scenario.failure_reasons import FailureReason
 from k8scourse.scenario.findings import CommandOutput, FieldValue, ObjectMissing
 from k8scourse.scenario.response import ActionResponse
 from k8scourse.simulation.journal import Occasion, Reason
@@ -99,8 +99,8 @@ def _way_of_failing(run: Case) -> tuple[Hashable, frozenset[str]]:
 def explains_itself(case: Case) -> bool:
     """Return whether the observation already says what is wrong, and is not merely a symptom."""
     found = case.failure.found if case.failure else None
-    if isinstance(found, FailureReason) and found.code == "effect_differs":
-        return found.facts["effect"].fact.aspect not in OUTCOMES
+    if effect := differing_effect(found):
+        return effect.fact.aspect not in OUTCOMES
     is_setting = isinstance(found, FieldValue) and found.path.startswith("spec.template.")
     return is_setting or isinstance(found, Counterexample | ObjectMissing)
 

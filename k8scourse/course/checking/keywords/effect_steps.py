@@ -14,7 +14,7 @@ from k8scourse.course.checking.objects import containers_of, is_gone, object_id,
 from k8scourse.course.wording.effects import describe_fact
 from k8scourse.course.wording.objects import title
 from k8scourse.scenario.context import ScenarioContext
-from k8scourse.scenario.failure_reasons import failure_reason
+from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.findings import ObjectMissing
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
 
@@ -50,6 +50,13 @@ def effects(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpec
     if not unmet:
         return None
     return UnmetExpectation(failure_reason("effect_differs", title=title(argument), effect=FoundEffect(*unmet[0])))
+
+
+def differing_effect(found: object) -> FoundEffect | None:
+    """Return the fact that `effects` has refused, or None if an expectation has found anything else."""
+    if isinstance(found, FailureReason) and found.code == "effect_differs":
+        return found.facts["effect"]
+    return None
 
 
 def _missing(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation:
