@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Iterator, Sequence
 
 from k8scourse.course.authoring.mutants import Mutant
 from k8scourse.course.authoring.rewrites import manifest_text
+from k8scourse.course.checking.answer_log import parse_answer
+from k8scourse.course.checking.answers import parse_commands
+from k8scourse.course.checking.goal_runner import Effort
 from k8scourse.course.checking.objects import WORKLOADS, manifest_objects, object_id, pod_spec_path
+from k8scourse.course.checking.replay import Replay
 from k8scourse.course.checking.rules.scope import references
 from k8scourse.course.checking.starting_state import prepare
+from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import AnswerPart, Task, TaskInstance
 from k8scourse.course.tasks.restrictions import ETCD, KUBERNETES, Restrictions
 from k8scourse.course.tasks.variants import Variant
@@ -18,8 +22,6 @@ from k8scourse.kube.machinery.fieldpath import Path, format_path, get_path, set_
 from k8scourse.kube.machinery.objects import Object
 
 _RBAC_GROUP = "rbac.authorization.k8s.io"
-_FINAL_EXIT = re.compile(r"(^|;)[ \t]*exit\b[^\n;})]*(\n[ \t]*(#[^\n]*)?)*\Z", re.MULTILINE)
-"""A command after this would never run, and so would seem to go unnoticed."""
 
 
 def harmful_mutants(task: Task, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
@@ -27,7 +29,7 @@ def harmful_mutants(task: Task, variant: Variant, part: AnswerPart, text: str) -
     if part.kind == "manifest":
         yield from _manifest_mutants(task.instance(variant), part, text)
     elif part.kind == "shell":
-        script = _FINAL_EXIT.sub("", text).rstrip()
+        script = _continuable_script(task, variant, part, text).rstrip()
         for command in _harmful_commands(task, variant, part):
             yield Mutant(f"append {command}", f"{script}\n{command}\n")
 
@@ -108,6 +110,19 @@ def _workload_mutants(obj: Object, starter: list[Object], restrictions: Restrict
         # Where a task is about a command or a probe, its goals must catch the mutant.
         if aspect in ("command", "probes") or not restrictions.lifts(aspect, obj["metadata"].get("name", "")):
             yield name, set_path(obj, path, value)
+
+
+def _continuable_script(task: Task, variant: Variant, part: AnswerPart, text: str) -> str:
+    """Return a script with the effect of *text* that does not end the shell, so that an appended command runs."""
+    answers = as_answers(task, task.solution.solution, variant) if task.solution else {}
+    parsed = parse_answer(task, task.instance(variant), {**answers, part.name: text})
+    lines = {index: line for index, (name, line) in enumerate(parsed.origins) if name == part.name and line}
+    replay = Replay(task, variant, parsed.entries[: max(lines, default=-1) + 1], Effort())
+    if not lines or not replay.session.terminal.closed:
+        return text
+    last_line = lines[max(replay.entry_at.values())]
+    *earlier, last = (command.text for command in parse_commands(part, text) if command.line <= last_line)
+    return "\n".join([*earlier, "(", last, ")"])
 
 
 def _harmful_commands(task: Task, variant: Variant, part: AnswerPart) -> Iterator[str]:

@@ -2,10 +2,16 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
+import pytest
+
 from k8scourse.course.authoring.harmful_mutants import harmful_mutants
 from k8scourse.course.authoring.mutants import mutants_of
+from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.tasks.model import AnswerPart, Task
 from k8scourse.kube.machinery.yaml import read_documents
+from tests.support.course.exercises import make_exercise
 
 
 def mutants(task: Task, part: AnswerPart, text: str) -> dict[str, str]:
@@ -76,7 +82,19 @@ def test_the_shells_options_are_not_mutated(small: Task) -> None:
     assert mutants(small, part, f"set -euo pipefail\n{command}").keys() == changes
 
 
-def test_a_harmful_command_leaves_an_exit_within_a_block_alone(small: Task) -> None:
-    script = "kubectl get pods || { echo failed; exit 1; }\n"
-    mutant, *_ = harmful_mutants(small, small.variant("1"), AnswerPart("", "shell"), script)
-    assert mutant.text.startswith(script)
+@pytest.mark.parametrize(
+    "ending",
+    [
+        "exit 0",
+        "kubectl get configmap a && exit 0\nexit 1",
+        "if kubectl get configmap a; then\n  exit 0\nfi # done",
+        "kubectl get configmap a || { echo failed; exit 1; }",
+    ],
+)
+def test_a_harmful_command_runs_however_the_script_ends(tmp_path: Path, ending: str) -> None:
+    task = make_exercise(tmp_path, "parts: [{type: shell}]", "exists: {kind: ConfigMap, name: a}")
+    variant = task.variant("1")
+    mutant, *_ = harmful_mutants(task, variant, task.parts[0], f"set -e\nkubectl create configmap a\n{ending}\n")
+    result = check_answer(task, variant, {"": mutant.text})
+    assert [goal.verdict for goal in result.goals] == ["passed"]
+    assert result.has_violation
