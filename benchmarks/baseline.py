@@ -11,8 +11,8 @@ from contextlib import contextmanager
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-PREVIOUS_RELEASE = "3471f041"
-"""The commit of version 0.5.0."""
+PREVIOUS_RELEASE = "b35abc0d"
+"""The commit of version 0.6.0."""
 BASELINE = os.environ.get("BASELINE", PREVIOUS_RELEASE)
 
 
