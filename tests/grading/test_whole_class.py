@@ -73,11 +73,10 @@ class Class:
             file = self.folder / "handouts" / self.name / f"{self.name}-{learner}.assignment"
             [item] = [item for item in read_assignment_file(file.read_bytes(), learner).items if item.id == task.id]
             handout = parse_handout(item.content)
-            questions = handout.instance(handout.variant(item.variant)).questions
-            answers["cause"] = ""
-            for question, text in zip(questions, (fault.place, fault.why if is_right else fault.wrong[0]), strict=True):
-                [option] = [option for option in question.options if option.text == text]
-                answers["cause"] += f"{question.id}: {option.name}\n"
+            [question] = handout.instance(handout.variant(item.variant)).questions
+            text = fault.answer if is_right else fault.wrong[0]
+            [option] = [option for option in question.options if option.text == text]
+            answers["cause"] = f"{question.id}: {option.name}\n"
         return answers
 
     def submit_notebook(self, learner: str, *, is_right: bool = True) -> None:

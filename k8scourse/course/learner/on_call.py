@@ -18,7 +18,7 @@ from k8scourse.course.learner.project_files import project_files, solved_files, 
 from k8scourse.course.learner.review_schedule import fault_key, is_due, topic_key
 from k8scourse.course.loader import find_task, reference_shop
 from k8scourse.course.on_call.incident import Incident, create_incident, is_incident_id
-from k8scourse.course.on_call.options import lettered_options, question_ids
+from k8scourse.course.on_call.options import earlier_question_ids, lettered_options, question_id
 from k8scourse.course.on_call.pool import ShopFault, faults_for, shared, topics
 from k8scourse.course.on_call.shop import Shop, needed_files
 from k8scourse.course.outline import course_outline
@@ -135,9 +135,11 @@ def _valid_options(saved: Any, earlier: Draw, shop: Shop) -> DrawnOptions:
     """Return the saved options, or none if they are damaged. New ones then cost the learner none of their repair."""
     if saved is None:
         return lettered_options(earlier.faults, shop.names, earlier.chapters, SELF_STUDY)
-    asked = {name for number in range(1, len(earlier.faults) + 1) for name in question_ids(number)}
+    numbers = range(1, len(earlier.faults) + 1)
+    asked = set(map(question_id, numbers))
+    asked_earlier = {name for number in numbers for name in earlier_question_ids(number)}
     with suppress(ValueError):
-        if (options := parse_options(saved)).keys() == asked:
+        if (options := parse_options(saved)).keys() in (asked, asked_earlier):
             return options
     return {}
 

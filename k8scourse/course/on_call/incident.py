@@ -20,7 +20,13 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.course.exam.model import Exam, Fault
-from k8scourse.course.on_call.options import are_lettered, draw_options, lettered_options, question_ids
+from k8scourse.course.on_call.options import (
+    are_lettered,
+    draw_options,
+    earlier_question_ids,
+    lettered_options,
+    question_id,
+)
 from k8scourse.course.on_call.pool import Data, ShopFault, faults_for, read_data, shared
 from k8scourse.course.on_call.shop import Shop
 from k8scourse.course.tasks.policy import ASSIGNED_INCIDENT, INCIDENT, POLICIES, PRACTICE_EXAM
@@ -57,7 +63,7 @@ class Incident(Exam):
     """A shop with the faults that a variant names.
 
     Attributes:
-        pool: The faults that the learner could have, by ID. The wrong options of a question come from them too.
+        pool: The faults that the learner could have, by ID.
         distraction: The name of something harmless that also looks wrong, or "".
     """
 
@@ -287,7 +293,7 @@ class _Writer:
         for number, fault in enumerate(self.faults, 1):
             goal = {**self._test(fault), "id": _symptom_id(number), "points": 4, "hints": self._hints(fault)}
             symptoms.append(goal)
-            questions += self._questions(number, questions[-1]["id"] if questions else LASTING)
+            questions += self._questions(number, fault, questions[-1]["id"] if questions else LASTING)
         return [*symptoms, self._lasting([goal["id"] for goal in symptoms]), *questions]
 
     def _hints(self, fault: ShopFault) -> list[str]:
@@ -311,8 +317,15 @@ class _Writer:
         goal["goal"] = " ".join(self.shop.up_to_now(goal["goal"]))
         return {**goal, "id": LASTING, "points": 4, "after": list(after), "expect": expect}
 
-    def _questions(self, number: int, after: str) -> list[Data]:
-        where_id, why_id = question_ids(number)
+    def _questions(self, number: int, fault: ShopFault, after: str) -> list[Data]:
+        name = question_id(number)
+        if name not in self.options:
+            return self._earlier_questions(number, after)
+        question = self._question(fault.question, self.options[name])
+        return [{**question, "id": name, "points": 2, "after": [after], "feedback": shared("wrong answer")["how"]}]
+
+    def _earlier_questions(self, number: int, after: str) -> list[Data]:
+        where_id, why_id = earlier_question_ids(number)
         which = f" behind report {number}" if len(self.faults) > 1 else ""
         where = self._question(f"Where was the fault{which}?", self.options[where_id])
         why = self._question(self._shared("why")["question"], self.options[why_id])

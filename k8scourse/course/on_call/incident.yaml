@@ -14,9 +14,9 @@ milestones:
 task:
   title: On call
   minutes: 5
-  objectives: ["Find a fault from its symptom, repair it, and name its cause."]
+  objectives: ["Find a fault from its symptom, repair it, and explain its effect."]
   task: >-
-    Somebody has reported a problem. Find the fault, repair it, and name its cause.
+    Somebody has reported a problem. Find the fault, repair it, and answer a question about it.
     The files in `shop/` are what was last deployed, but Mira and Theo can change the cluster too.
   panels: [Visitors+orders]
   max_steps_factor: 10
@@ -363,10 +363,12 @@ lasting:
             if kubectl exec -n shop deployment/worker -- sh -c true; then exit 1; fi
         otherwise: "`worker` runs an image with a shell again"
 
+# `where` and `why` are the questions of incidents that were begun or handed out up to release 0.6.0.
 why:
   question: Each of these could have caused the problem. Which one did?
 
 wrong answer:
+  how: That is not how it works.
   where: The fault was not there. Think of what the commands showed you.
   why: That can happen, but it is not what the commands showed here.
 

@@ -1,8 +1,8 @@
-"""The options of the two questions that follow the repair of a fault: where it was, and why it had that effect.
+"""The options of the question that follows the repair of a fault.
 
-An option is named after its text, so a saved choice does not depend on the other options. The wrong options come from
-the pool, which changes between releases. They are therefore drawn once, and then kept in the instructor's record or
-with the learner's log.
+An option is named after its text, so a saved choice does not depend on the other options. The pool changes between
+releases, so they are drawn once, and then kept in the instructor's record or with the learner's log. Up to 0.6.0, an
+incident had two questions, about the place of its fault and about what was wrong there. Their options keep them.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ _WRONG_PLACES = 4
 
 
 class _EarlierFault(NamedTuple):
-    """The fields of a `ShopFault` from which release 0.4.0 drew options."""
+    """The fields of a fault from which release 0.4.0 drew options."""
 
     symptom: str
     place: str
@@ -28,13 +28,25 @@ class _EarlierFault(NamedTuple):
     wrong: Sequence[str]
 
 
-def question_ids(number: int) -> tuple[str, str]:
-    """Return the IDs of the questions about the place and the reason of a fault, which is counted from 1."""
+def question_id(number: int) -> str:
+    """Return the ID of the question about a fault, which is counted from 1."""
+    return f"how-{number}"
+
+
+def earlier_question_ids(number: int) -> tuple[str, str]:
+    """Return the IDs of the two questions that releases up to 0.6.0 asked about a fault."""
     return f"where-{number}", f"why-{number}"
 
 
-def draw_options(faults: Sequence[str], pool: Mapping[str, ShopFault | _EarlierFault], seed: str) -> DrawnOptions:
+def draw_options(faults: Sequence[str], pool: Mapping[str, ShopFault], seed: str) -> DrawnOptions:
     """Return the options for an incident that has the *faults* of a *pool*, in the order that *seed* gives them."""
+    options = {}
+    for number, name in enumerate(faults, 1):
+        options[question_id(number)] = _shuffled(pool[name].answer, pool[name].wrong, random.Random(f"{seed} {name}"))
+    return options
+
+
+def _draw_as_0_4_0(faults: Sequence[str], pool: Mapping[str, _EarlierFault], seed: str) -> DrawnOptions:
     options = {}
     for number, name in enumerate(faults, 1):
         fault = pool[name]
@@ -45,7 +57,7 @@ def draw_options(faults: Sequence[str], pool: Mapping[str, ShopFault | _EarlierF
         kind = fault.place.split()[0]
         others.sort(key=lambda other: (not other.place.startswith(kind)) + (other.symptom != fault.symptom))
         places = list(dict.fromkeys(other.place for other in others))[:_WRONG_PLACES]
-        where, why = question_ids(number)
+        where, why = earlier_question_ids(number)
         options[where] = _shuffled(fault.place, places, chance)
         options[why] = _shuffled(fault.why, fault.wrong, chance)
     return options
@@ -81,6 +93,6 @@ def lettered_options(faults: Sequence[str], names: Data, chapters: Collection[in
     if not pool.keys() >= set(faults):
         return {}
     lettered = {}
-    for question, options in draw_options(faults, pool, seed).items():
+    for question, options in _draw_as_0_4_0(faults, pool, seed).items():
         lettered[question] = [option._replace(name=ascii_lowercase[index]) for index, option in enumerate(options)]
     return lettered

@@ -37,13 +37,15 @@ class ShopFault:
         inject: The script that causes it.
         place: The object that is at fault.
         why: What was wrong with it, and how that leads to the symptom.
-        wrong: Other faults of that object that would cause the same symptom.
+        question: What the learner is asked after the repair. It is about how the fault works, which no repair tells.
+        answer: The right option.
+        wrong: The other options.
         evidence: The quickest way to find it, as in `Fault.evidence`.
         repair: The script that removes it.
         alternatives: Other repairs, which must be accepted.
         reason: The code of a reason that it must produce, unless no component notices it.
         gone: Expectations that fail if only the symptom is gone.
-        refusal: What the learner is told then, as a clause. It should not answer the questions.
+        refusal: What the learner is told then, as a clause. It should not give the fault away.
         masks: Scripts that hide the symptom, and must be refused.
         is_alone: Whether its repair would also undo another fault, so that it never comes with one.
         is_retired: Whether it is no longer drawn. It stays for those who already have it.
@@ -57,6 +59,8 @@ class ShopFault:
     inject: str
     place: str
     why: str
+    question: str
+    answer: str
     wrong: Sequence[str]
     evidence: Sequence[Mapping[str, str]]
     repair: str

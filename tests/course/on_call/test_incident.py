@@ -21,10 +21,11 @@ def test_the_incidents_of_an_assignment_share_out_the_faults_of_its_chapters():
     assert (first.title, second.title) == ("Incident 1 of 2", "Incident 2 of 2")
 
 
-def test_a_graded_incident_asks_for_the_cause_last_and_does_not_reveal_it():
+def test_a_graded_incident_asks_its_question_last_and_does_not_reveal_the_answer():
     incident = find_task(assigned_ids(2, 2, 3)[0])
     instance = incident.instance(incident.variant("1"))
-    symptom, lasting, where, why = instance.goals
-    assert (lasting.after, where.after, why.after) == ((symptom.id,), (LASTING,), (where.id,))
-    assert instance.hidden_goals == {where.id, why.id}
+    symptom, lasting, question = instance.goals
+    assert (lasting.after, question.after) == ((symptom.id,), (LASTING,))
+    assert instance.hidden_goals == {question.id}
+    assert incident.points == 10
     assert len(symptom.hints) == 1

@@ -38,7 +38,7 @@ def extended(pool: Mapping[str, ShopFault]) -> dict[str, ShopFault]:
 
 
 def reworded(pool: Mapping[str, ShopFault]) -> dict[str, ShopFault]:
-    return {name: replace(fault, why=f"In short: {fault.why}") for name, fault in extended(pool).items()}
+    return {name: replace(fault, answer=f"In short: {fault.answer}") for name, fault in extended(pool).items()}
 
 
 def test_adding_a_fault_or_an_option_changes_no_answer_key(incident: Incident) -> None:

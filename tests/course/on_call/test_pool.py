@@ -137,16 +137,16 @@ def test_orders_wait_while_the_worker_has_too_little_memory_to_start() -> None:
     assert count_orders(cluster) == (2, 0)
 
 
-def test_neither_the_length_nor_the_words_of_the_options_tell_the_cause() -> None:
+def test_neither_the_length_nor_the_words_of_the_options_tell_the_answer() -> None:
     def shared_words(option: str, texts: list[str]) -> int:
         return sum(len(set(option.split()) & set(text.split())) for text in texts if text != option)
 
     wins = Counter()
     for fault in FAULTS:
-        options = sorted([fault.why, *fault.wrong])
-        wins["length", sorted(options, key=len).index(fault.why)] += 1
-        for rule, texts in (("like the other options", options), ("like the place", [fault.place])):
-            wins[rule, sorted(options, key=partial(shared_words, texts=texts)).index(fault.why)] += 1
+        options = sorted([fault.answer, *fault.wrong])
+        wins["length", sorted(options, key=len).index(fault.answer)] += 1
+        for rule, texts in (("like the other options", options), ("like the question", [fault.question])):
+            wins[rule, sorted(options, key=partial(shared_words, texts=texts)).index(fault.answer)] += 1
     assert max(wins.values()) <= len(FAULTS) / 2, wins
 
 
@@ -216,5 +216,5 @@ def test_every_fault_applies_to_the_reference_and_names_a_core_lesson_that_the_l
     for fault in FAULTS:
         assert fault.id in faults_for(reference_shop(max(fault.chapters)).names, fault.chapters)
         assert lessons[fault.lesson] in fault.chapters
-        assert len({fault.why, *fault.wrong}) == 4
+        assert len({fault.answer, *fault.wrong}) == 3
         assert fault.alternatives and fault.masks

@@ -5,10 +5,11 @@ selector-with-version:
   inject: kubectl patch service web -p '{"spec":{"selector":{"version":"v2"}}}'
   place: Service `web`
   why: Its selector asked for one label more than the Pods have, so it had no endpoints.
+  question: "The Pods had the label `app: web`, and the selector asked for it too. Why did the Service not use them?"
+  answer: A Pod needs every label of the selector.
   wrong:
-  - Its selector had a misspelled value for the label `app`, so it matched no Pod.
-  - Its `targetPort` was not the port on which the Pods listen, so they refused the connections.
-  - Its `port` was not the one that the Ingress names, so the controller found no backend.
+  - A Pod must have no label besides those of the selector.
+  - Pods that started before a selector changed are not looked at again.
   reason: selects_no_pod
   evidence:
   - {run: kubectl get pods --show-labels, shows: app=web, means: "The Pods of `web` are ready, and have the label `app=web`."}
@@ -31,10 +32,11 @@ target-port:
   inject: kubectl patch service albums --type=json -p '[{"op":"add","path":"/spec/ports/0/targetPort","value":80}]'
   place: Service `albums`
   why: It forwarded to a port number on which the container does not listen, so connections were refused.
+  question: The Pods of `albums` stayed ready while the Service sent requests to the wrong port. Why?
+  answer: Readiness depends on a Pod's own containers and probes, and not on any Service.
   wrong:
-  - It forwarded to a port name that the container does not declare, so it had no port to send connections to.
-  - It offered another port than the one that `web` calls, so no connection was forwarded to the container.
-  - It selected a label that the Pod of `albums` does not have, so it had no endpoints to forward connections to.
+  - A Pod that has once been ready stays ready until its container exits.
+  - The Service passes the probes on, but to the right port.
   reason: port_closed
   evidence:
   - {run: kubectl logs -l app=web, shows: cannot reach, means: "`web` gets the requests, and cannot reach `albums`."}
@@ -63,10 +65,11 @@ stray-pod:
     EOF
   place: A single Pod that somebody had started
   why: It got its share of the requests for `web`, and ran a version that answers with errors.
+  question: The Deployment `web` had not created the broken Pod. Why did that Pod get visitors?
+  answer: A Service selects Pods by their labels, whoever has created them.
   wrong:
-  - It got its share of the requests for `web`, and did not listen on the target port.
-  - It got its share of the requests for `albums`, and had no pictures to return.
-  - It got its share of the requests for `web`, and had a wrong address for `albums`.
+  - The Deployment adopted it as one of its replicas.
+  - A Service uses every Pod in its namespace that listens on the target port.
   reason: server_error
   evidence:
   - {run: kubectl get pods -l app=web, shows: preview, means: One Pod has the label of `web` without belonging to its Deployment.}
@@ -91,10 +94,11 @@ service-in-another-namespace:
     kubectl create service clusterip redis -n default --tcp=6379:6379
   place: Service `redis`
   why: It was in another namespace than its clients, so DNS could not resolve the short name.
+  question: Suppose that `web` had used the full DNS name of the misplaced Service. Would orders have worked?
+  answer: No. A Service selects only Pods in its own namespace, so it had no endpoints.
   wrong:
-  - It had another name than the one that its clients use, so DNS could not resolve that.
-  - It selected a label that the Pod of Redis does not have, so it had no endpoints for its clients.
-  - It forwarded to a port on which Redis does not listen, so its clients were refused.
+  - Yes. The name would resolve, and the selector matched Redis.
+  - No. A Pod can never reach a Service in another namespace.
   evidence:
   - {run: kubectl logs -l app=web, shows: cannot use Redis, means: "`web` cannot look up `redis`."}
   - {run: kubectl get services -A, shows: redis, means: "The Service is in `default`, and not in `shop`."}
@@ -120,10 +124,11 @@ redis-password-rotated:
     kubectl rollout restart $(redis)
   place: A password, or the Pods that use it
   why: Only Redis had restarted since the Secret changed, so `web` and `worker` still sent the old password.
+  question: Suppose that Theo had changed the Secret, and had restarted nothing. What would have happened?
+  answer: Orders would have worked until one of the containers started again.
   wrong:
-  - Only `web` and `worker` had restarted since the Secret changed, so Redis still expected the old password.
-  - Only Redis and `web` had restarted since the Secret changed, so `worker` still sent the old password.
-  - "`worker` took its variable from the wrong key of the Secret, so it sent the staff password to Redis."
+  - Orders would have failed within a minute, as the variables were updated.
+  - Kubernetes would have restarted every Pod that uses the Secret, all together.
   reason: settings_outdated
   evidence:
   - {run: kubectl logs -l app=web, shows: authentication to Redis, means: Redis refuses the password of `web`.}
@@ -160,10 +165,11 @@ staff-password-rotated:
     kubectl annotate secret passwords shop.example/note='The old staff password is known outside. Do not use it again.'
   place: A password, or the Pods that use it
   why: The Pods of `web` had started before the Secret changed, so they expected the old password.
+  question: Suppose that nobody had noticed. When would the new password have begun to work?
+  answer: In each container, when it next started.
   wrong:
-  - The value in the Secret ended with a newline, so `web` expected that as part of the password.
-  - The Pods of `web` read the wrong key of the Secret, so they expected the password of Redis.
-  - The Pods of `web` read a copy of the Secret that nobody had updated, so they expected another password.
+  - In all Pods together, after about a minute.
+  - Only after the next `kubectl apply` of the Deployment.
   reason: settings_outdated
   evidence:
   - {run: "curl -si -u staff:new-season http://shop.example/staff", shows: "401", means: "The request reaches `web`, which rejects the password."}
@@ -192,10 +198,11 @@ renamed-key:
   inject: kubectl patch configmap settings --type=json -p '[{"op":"move","from":"/data/title","path":"/data/heading"}]'
   place: ConfigMap `settings`
   why: Its key had another name than the one that `web` refers to, so the kubelet could not create new containers.
+  question: The key was missing all along. Why did the running Pods of `web` not fail?
+  answer: A variable is copied into a container once, when it starts.
   wrong:
-  - It had been deleted after the Pods of `web` had read it, so the kubelet could not create new containers.
-  - It had been moved to another namespace, where the kubelet does not look when it creates new containers of `web`.
-  - It had a wrong address for `albums`, which only new containers of `web` read, because variables are set at the start.
+  - A ConfigMap keeps a removed key for as long as a running Pod uses it.
+  - A missing key only gives an empty variable.
   reason: container_not_created
   evidence:
   - {run: "kubectl rollout restart deployment/web; sleep 10; kubectl get pods", shows: CreateContainerConfigError, means: A new Pod of `web` cannot start.}
@@ -214,10 +221,11 @@ leftover-address:
   inject: kubectl set env deployment/worker REDIS_ADDRESS=redis.test:6379
   place: Deployment `worker`
   why: Its address for Redis named a namespace without that Service, so DNS could not resolve it.
+  question: Mira added the variable with `kubectl set env`, and the file does not have it. What does `kubectl apply` do with such a variable?
+  answer: It leaves it alone, because it was never in an applied file.
   wrong:
-  - Its address for Redis named a port that the Service does not offer, so it could not connect.
-  - Its address for Redis was the IP address of a Pod that had been replaced, so nothing answered there.
-  - Its password for Redis came from the wrong key of the Secret, so Redis refused all its commands.
+  - It removes it, because the file has the last word.
+  - It reports a conflict, and changes nothing.
   evidence:
   - {run: kubectl logs -l app=worker, shows: redis.test, means: "`worker` runs, and looks for Redis at an address that does not exist."}
   - {run: kubectl describe deployment worker, shows: REDIS_ADDRESS, means: "The variable is not in your files, so applying them does not remove it."}
@@ -239,10 +247,11 @@ leftover-port:
   inject: kubectl set env deployment/web PORT=9090
   place: Deployment `web`
   why: A variable moved the program to another port than the probe asks, so new Pods never became ready.
+  question: The new Pod never became ready. Why did visitors notice nothing?
+  answer: The rollout keeps old Pods until new ones are ready, and the Service uses only ready Pods.
   wrong:
-  - The readiness probe asked for a path that the program does not serve, so new Pods never became ready.
-  - A variable referred to a key that the ConfigMap lacks, so new containers were never created.
-  - The readiness probe had been changed to the port of the Service, so new Pods refused it.
+  - The Deployment rolled back by itself after the first failed probe.
+  - The Service tried the new Pod first, and repeated each failed request with an old one.
   reason: probe_failed
   evidence:
   - {run: kubectl events --types=Warning, shows: probe failed, means: The new Pod refuses the connections of its probe.}
@@ -262,10 +271,11 @@ whole-cpus:
   inject: kubectl patch deployment web --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/resources","value":{"requests":{"cpu":"200"},"limits":{"memory":"128Mi"}}}]'
   place: Deployment `web`
   why: It requested more CPU than any node has, so the scheduler could not place the new Pod.
+  question: The nodes were almost idle. Why did none of them take the Pod?
+  answer: The scheduler compares requests with a node's capacity, and ignores usage.
   wrong:
-  - It requested more memory than any node has, so the scheduler could not place the new Pod.
-  - Its memory limit was below what the program needs, so the kernel killed the new container.
-  - It selected a label that no node has, so the scheduler could not place the new Pod.
+  - The scheduler had measured that the program would overload a node.
+  - A request above the limit of a node is allowed only if the Pod is split over several nodes.
   reason: unschedulable
   evidence:
   - {run: kubectl events --types=Warning, shows: Insufficient cpu, means: No node has enough CPU for the new Pod.}
@@ -287,10 +297,11 @@ no-rule-for-the-staff:
   inject: kubectl delete ingress $(staff_ingress)
   place: The Ingress for the staff page
   why: It had been deleted, so `/staff` matched the prefix `/` of the Ingress without an allowlist.
+  question: No rule named `/staff` any more. Why did strangers reach it, instead of getting 404?
+  answer: The prefix `/` of the other Ingress matches every path.
   wrong:
-  - It named another host, so `/staff` matched the prefix `/` of the Ingress without an allowlist.
-  - The key of its allowlist was misspelled, so the controller ignored the annotation without an error.
-  - Its allowlist had a prefix length that was too short, so it included addresses outside the office.
+  - The controller kept the deleted rule, and dropped only its annotations.
+  - A path without a rule goes to the first Service in the namespace.
   evidence:
   - {run: "kubectl exec -n default visitor -- curl -si http://shop.example/staff", shows: "401", means: A stranger gets as far as the login.}
   - {run: kubectl describe ingresses, lacks: /staff, means: No Ingress has a rule of its own for that path.}
@@ -312,10 +323,11 @@ policies-in-another-namespace:
     rm /tmp/policies.yaml
   place: The shop's NetworkPolicies
   why: They were in another namespace, so none of them selected `albums`, and it was not isolated.
+  question: "The policies still selected `app: albums`. Why did they not protect `albums`?"
+  answer: A policy selects only Pods in its own namespace.
   wrong:
-  - They had been deleted everywhere, so nothing selected `albums`, and it was not isolated.
-  - One of them had a rule with ports and no peers, so it admitted every source to `albums`.
-  - One of them had an empty `namespaceSelector`, so it admitted every Pod to `albums`.
+  - A policy applies only to Pods that start after it.
+  - A policy in another namespace restricts only the clients from that namespace.
   evidence:
   - {run: kubectl get networkpolicies, shows: No resources, means: The shop's namespace has no policy.}
   - {run: kubectl get networkpolicies -A, shows: default, means: They are all in `default`.}
@@ -347,10 +359,11 @@ reserved-cpus:
     EOF
   place: A single Pod that somebody had started
   why: It had requested almost all CPU of `gpu-1`, so the scheduler found no room for a second worker.
+  question: Mira's Pod was idle. Why could a second worker not use its CPUs?
+  answer: A request stays reserved for as long as its Pod is on the node.
   wrong:
-  - It had requested almost all memory of `gpu-1`, so the scheduler found no room for a second worker.
-  - It had requested almost all CPU of the namespace's quota, so the API server refused a second worker.
-  - It had requested almost all memory of the namespace's quota, so the API server refused a second worker.
+  - An idle Pod gives up its request only after an hour.
+  - A node runs only one Pod of each Deployment.
   evidence:
   - {run: kubectl describe node gpu-1, shows: training, means: A Pod from another namespace has reserved almost the whole node of the workers.}
   repair: kubectl delete pod training -n default
@@ -368,10 +381,11 @@ unknown-tag:
   inject: kubectl set image deployment/web '*=photo-shop:v1.0'
   place: Deployment `web`
   why: Its image had a tag that the registry does not have, so the kubelet could not pull it.
+  question: Suppose that you had done nothing. What would the Deployment have done after its progress deadline?
+  answer: It would have reported the failure, and kept waiting with the old Pods.
   wrong:
-  - Its image had a misspelled repository name, so the kubelet could not pull it.
-  - Its image was in a private registry, and it had no pull Secret, so the kubelet could not pull it.
-  - Its image was a version that fails the readiness probe, so the rollout waited.
+  - It would have gone back to the previous revision.
+  - It would have stopped the old Pods, to make room for more new ones.
   reason: image_tag_unknown
   evidence:
   - {run: kubectl get pods, shows: ImagePull, means: The new Pod cannot get its image.}
@@ -395,10 +409,11 @@ liveness-on-another-path:
     sleep 420
   place: Deployment `web`
   why: Its liveness probe asked for a path that does not exist, so the kubelet kept killing healthy containers.
+  question: Suppose that the readiness probe had had this wrong path instead. What would have been different?
+  answer: The containers would have kept running, without getting requests.
   wrong:
-  - Its liveness probe asked on a port where nothing listens, so the kubelet kept killing healthy containers.
-  - Its liveness probe gave up before the program had started, so the kubelet kept killing healthy containers.
-  - Its memory limit was below what the program needs, so the kernel kept killing the containers.
+  - The containers would have been restarted, but only once.
+  - The Pods would have been moved to other nodes.
   reason: killed_by_probe
   evidence:
   - {run: kubectl get pods, shows: CrashLoopBackOff, means: The containers of `web` are restarted again and again.}
@@ -429,10 +444,11 @@ memory-limit:
     kubectl scale deployment worker --replicas=$replicas
   place: Deployment `worker`
   why: Its memory limit was below what the program needs, so the kernel killed each container.
+  question: Suppose that the CPU limit had been too low instead. What would have happened to a worker?
+  answer: It would have run more slowly.
   wrong:
-  - Its memory request was above what a node can offer, so the scheduler placed no Pod.
-  - Its liveness probe asked on the wrong port, so the kubelet killed each container.
-  - Its argument named a role that the program lacks, so each container exited.
+  - It would have been killed, and restarted.
+  - It would have moved to a node with more CPU.
   reason: out_of_memory
   evidence:
   - {run: kubectl describe pods -l app=worker, shows: OOMKilled, means: The container was last killed for exceeding its memory limit of 16Mi.}
@@ -455,10 +471,11 @@ newline-in-the-secret:
     kubectl delete pods -l app=web
   place: A password, or the Pods that use it
   why: The value in the Secret ended with a newline, so `web` expected that as part of the password.
+  question: "`kubectl get secret -o yaml` showed no line break in the password. Why not?"
+  answer: The value is in base64, which encodes the newline with the rest.
   wrong:
-  - The Pods of `web` had started before the Secret changed, so they expected the old password.
-  - The Pods of `web` read the wrong key of the Secret, so they expected the password of Redis.
-  - The Pods of `web` read a copy of the Secret that nobody had updated, so they expected another password.
+  - The value is encrypted, and only a Pod has the key for it.
+  - kubectl trims white space before it prints a Secret.
   evidence:
   - {run: 'kubectl get secret passwords -o jsonpath=''{.data.staff}'' | base64 -d', shows: new-season, means: The password has ten characters.}
   - {run: kubectl describe secret passwords, shows: 11 bytes, means: 'The Secret holds one byte more, which is a newline.'}
@@ -492,10 +509,11 @@ backend-of-a-trial:
   inject: kubectl patch ingress $(shop_ingress) --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/backend/service/name","value":"web-trial"}]'
   place: The Ingress for the gallery
   why: Its backend named a Service that does not exist, so the controller answered with 503.
+  question: Why could Mira delete a Service that an Ingress still named?
+  answer: The API server does not check such references. The controller looks them up.
   wrong:
-  - Its backend named a port that the Service does not offer, so the controller answered with 503.
-  - Its rule named another host than visitors ask for, so the controller answered with 404.
-  - Its class was not that of the controller, which ignored it and answered with 404.
+  - She must have used `--force`, which skips that check.
+  - The API server checks them only for Services that still have ready Pods behind them.
   evidence:
   - {run: kubectl describe ingress $(shop_ingress), shows: web-trial, means: The backend is the Service `web-trial`.}
   - {run: kubectl get services, lacks: web-trial, means: There is no such Service.}
@@ -519,10 +537,11 @@ waiting-init-container:
     kubectl scale deployment worker --replicas=$replicas
   place: Deployment `worker`
   why: Its init container kept waiting for a name that no Service has, so the main container never started.
+  question: The init container never finished. Why was it not restarted?
+  answer: It was still running, and no time limit or probe applied to it.
   wrong:
-  - Its init container kept waiting for a port that Redis does not use, so the main container never started.
-  - Its init container had an image that cannot be pulled, so the main container never started.
-  - Its init container kept exiting because Redis refused its password, so the main container never started.
+  - Init containers are never restarted, even after they fail.
+  - Its liveness probe passed, because it was alive.
   reason: init_running
   evidence:
   - {run: kubectl get pods, shows: 'Init:0/1', means: The Pod of `worker` waits for its init container.}

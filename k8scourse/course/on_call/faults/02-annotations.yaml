@@ -6,10 +6,11 @@ allowlist-on-the-gallery:
   inject: kubectl annotate ingress $(shop_ingress) nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.0/24
   place: The Ingress for the gallery
   why: It had an allowlist with only the office, so the controller refused all other addresses.
+  question: Which part of the cluster refused the customers?
+  answer: The Ingress controller, which reads the annotation.
   wrong:
-  - It had a denylist with a very wide range, so the controller refused most addresses.
-  - It had an annotation for a redirect, so the controller sent the visitors to another site.
-  - It had an annotation for a login, so the controller asked every visitor for a password.
+  - The API server, which checks each request against the annotations.
+  - The Service, which copies the annotations of its Ingress.
   evidence:
   - {run: "kubectl exec -n default visitor -- curl -si http://shop.example", shows: "403", means: "From outside the office, the request is refused on purpose."}
   - {run: kubectl describe ingress $(shop_ingress), shows: allowlist-source-range, means: The gallery's Ingress admits only one range of addresses.}
@@ -30,10 +31,11 @@ leftover-redirect:
   inject: kubectl annotate ingress $(shop_ingress) nginx.ingress.kubernetes.io/temporal-redirect=https://status.example/maintenance
   place: The Ingress for the gallery
   why: An annotation made the controller redirect every request to another site.
+  question: The Pods of `web` were healthy. What did their logs show of the redirected visitors?
+  answer: Nothing, because the controller answers such a request itself.
   wrong:
-  - An annotation made the controller rewrite every request to a path that `web` lacks.
-  - An annotation made the controller refuse every request from outside the office.
-  - An annotation made the controller redirect the front page to a path that `web` lacks.
+  - Each request, with the status of the redirect.
+  - Each request with status 200, because the redirect comes after the page.
   evidence:
   - {run: "curl -si http://shop.example", shows: status.example, means: Visitors are sent to another site.}
   - {run: kubectl describe ingress $(shop_ingress), shows: temporal-redirect, means: An annotation tells the controller to do that.}
@@ -56,10 +58,11 @@ misspelled-allowlist:
     kubectl annotate ingress $(staff_ingress) nginx.ingress.kubernetes.io/allowlist-source-ranges=192.0.2.0/24
   place: The Ingress for the staff page
   why: The name in the key of its allowlist was misspelled, so the controller ignored it without an error.
+  question: A misspelled field is rejected. Why was the misspelled annotation accepted?
+  answer: Any well-formed key is allowed, and only the controller knows what it means.
   wrong:
-  - The key of its allowlist lacked the controller's prefix, so the controller ignored it without an error.
-  - The range in its allowlist was far too wide, so the controller admitted addresses outside the office.
-  - Its path was misspelled, so `/staff` matched the prefix `/` of the Ingress without an allowlist.
+  - The controller accepted it as an older spelling, with an empty list.
+  - Annotations are checked by `kubectl apply`, but not by `kubectl annotate`.
   evidence:
   - {run: "kubectl exec -n default visitor -- curl -si http://shop.example/staff", shows: "401", means: A stranger gets as far as the login.}
   - {run: kubectl describe ingress $(staff_ingress), shows: source-ranges, means: The key has one letter too many.}
@@ -80,10 +83,11 @@ wrong-office:
   inject: kubectl annotate --overwrite ingress $(staff_ingress) nginx.ingress.kubernetes.io/allowlist-source-range=198.51.100.23/32
   place: The Ingress for the staff page
   why: Its allowlist had another address in place of the office's range, so the controller refused the office.
+  question: Mira added only her own address. Why did that shut out the office?
+  answer: An annotation has one value, so hers replaced the whole list.
   wrong:
-  - Its denylist had a range so wide that it included the office, so the controller refused the office.
-  - Its allowlist had only the first address of the office, so the controller refused the others.
-  - Its backend named a port that the Service does not offer, so the controller could not reach `web`.
+  - The controller uses only the first address of a list.
+  - A single address always takes precedence over a range in the list.
   evidence:
   - {run: "curl -si http://shop.example/staff", shows: "403", means: The request is refused before `web` can ask for a password.}
   - {run: kubectl describe ingress $(staff_ingress), shows: 198.51.100.23, means: The allowlist no longer has the office.}
@@ -99,10 +103,11 @@ denylist-too-wide:
   inject: kubectl annotate ingress $(staff_ingress) nginx.ingress.kubernetes.io/denylist-source-range=203.0.113.9/2
   place: The Ingress for the staff page
   why: Its denylist had too short a prefix length, so the range included the office.
+  question: Theo typed `/2` in place of `/32`. What does that number count?
+  answer: The leading bits that an address must share with his.
   wrong:
-  - Its allowlist had too long a prefix length, so the range left out most of the office.
-  - Its allowlist had been overwritten with a home address, so it left out the office.
-  - It rewrote the path to `/`, so the staff got the gallery in place of the orders.
+  - The addresses that are blocked, beginning with his.
+  - The trailing bits in which an address may differ from his.
   evidence:
   - {run: "curl -si http://shop.example/staff", shows: "403", means: The request is refused before `web` can ask for a password.}
   - {run: kubectl describe ingress $(staff_ingress), shows: 203.0.113.9/2, means: "The allowlist has the office, but so does the range in a denylist."}

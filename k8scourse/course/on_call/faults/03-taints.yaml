@@ -5,10 +5,11 @@ forgotten-maintenance:
   inject: kubectl taint nodes n1 n2 n3 maintenance=last-tuesday:NoSchedule
   place: Nodes `n1`, `n2` and `n3`
   why: They had a custom `NoSchedule` taint, which keeps new Pods away and leaves the running ones alone.
+  question: Suppose that these taints had had the effect `NoExecute`. What would have been different?
+  answer: The running Pods of `web` would have been evicted too.
   wrong:
-  - They had been cordoned for an update, which keeps new Pods away and leaves the running ones alone.
-  - They had lost a label that `web` selects, which matters only when a new Pod is scheduled.
-  - They had all their CPU reserved by other Pods, which left no room for a rollout's extra Pod.
+  - New Pods would have been placed there, but not started.
+  - Nothing, until one of the nodes was drained or restarted.
   reason: unschedulable
   evidence:
   - {run: kubectl events --types=Warning, shows: untolerated taint, means: The new Pod tolerates none of the nodes.}
@@ -29,10 +30,11 @@ evicted-from-the-printer:
   inject: kubectl taint node gpu-1 driver-update=finished:NoExecute
   place: Node `gpu-1`
   why: It had a second taint, with `NoExecute`, and a Pod must tolerate every taint of its node.
+  question: "`worker` has a toleration for `gpu-1`. Why was its Pod evicted all the same?"
+  answer: That toleration matches another taint, and each taint needs its own.
   wrong:
-  - Its taint had been changed to `NoExecute`, and a toleration must match the effect too.
-  - It had been drained and left cordoned, and `worker` may not run on any other node.
-  - It had lost the label that `worker` selects, and a toleration alone does not satisfy a selector.
+  - Tolerations count only when a Pod is scheduled.
+  - No toleration can keep a Pod on a node with `NoExecute`.
   reason: unschedulable
   evidence:
   - {run: kubectl get pods, shows: Pending, means: "`worker` has no node."}
@@ -53,10 +55,11 @@ taint-with-another-value:
   inject: kubectl taint node gpu-1 dedicated=printing:NoSchedule --overwrite
   place: Node `gpu-1`
   why: Its taint had another value than the toleration names, so no new worker could be scheduled.
+  question: The toleration no longer matched. Why did the running worker stay on `gpu-1`?
+  answer: "`NoSchedule` is checked only when a Pod is placed."
   wrong:
-  - Its label had another value than the node selector names, so no new worker could be scheduled.
-  - It had a second `NoSchedule` taint without a toleration, so no new worker could be scheduled.
-  - It had been cordoned for an update and never uncordoned, so no new worker could be scheduled.
+  - A Pod's tolerations are updated together with the taint of its node.
+  - A Pod is evicted only if another node has room for it.
   reason: unschedulable
   evidence:
   - {run: kubectl describe deployment worker, shows: dedicated=gpu, means: "`worker` tolerates `dedicated=gpu`."}
@@ -82,10 +85,11 @@ node-without-its-label:
     kubectl delete pods -l app=worker
   place: Node `gpu-1`
   why: It lacked the label that `worker` selects, so no node matched the Pod.
+  question: "`worker` still tolerated the taint of `gpu-1`. Why was that not enough?"
+  answer: "A Pod needs both: a toleration, and a node that its selector matches."
   wrong:
-  - Its label had another value than `worker` selects, so no node matched the Pod.
-  - Its taint had another value than `worker` tolerates, so it kept the Pod away.
-  - It had been drained and left cordoned, so it accepted no new Pod.
+  - A toleration is ignored if the Pod also has a node selector.
+  - A toleration matches a label of the node, which had been removed.
   reason: unschedulable
   evidence:
   - {run: kubectl describe pods -l app=worker, shows: node affinity/selector, means: "`worker` finds no node that matches its selector."}
@@ -108,10 +112,11 @@ tidied-labels:
     kubectl delete pods -l app=worker
   place: Node `gpu-1`
   why: It lacked the label that `worker` selects, so no node matched the Pod.
+  question: Suppose that you had removed the node selector instead. Where could the worker have run?
+  answer: On any node with room, including those without a GPU.
   wrong:
-  - Its label had another value than `worker` selects, so no node matched the Pod.
-  - Its taint had another value than `worker` tolerates, so it kept the Pod away.
-  - It had been drained and left cordoned, so it accepted no new Pod.
+  - Only on `gpu-1`, because of its toleration.
+  - On any node except `gpu-1`, which needs both a selector and a toleration.
   reason: unschedulable
   evidence:
   - {run: kubectl describe pods -l app=worker, shows: node affinity/selector, means: "`worker` finds no node that matches its selector."}
@@ -140,10 +145,11 @@ selector-without-toleration:
   inject: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"nodeSelector":{"accelerator":"gpu"}}}}}'
   place: Deployment `web`
   why: Its node selector matched only a node whose taint it does not tolerate, so the new Pod stayed Pending.
+  question: The selector matched only `gpu-1`. Why did the scheduler not choose another node for the waiting Pod?
+  answer: A node selector is a requirement, however long the Pod waits.
   wrong:
-  - Its node selector asked for a label that none of the nodes has, so the new Pod stayed Pending.
-  - Its anti-affinity ruled out every untainted node while the old Pods ran there, so the new Pod stayed Pending.
-  - Its CPU request fitted only on a node whose taint it does not tolerate, so the new Pod stayed Pending.
+  - It would have, once the progress deadline of the Deployment had passed.
+  - The other nodes already had a Pod of `web`.
   reason: unschedulable
   evidence:
   - {run: kubectl events --types=Warning, shows: node affinity/selector, means: "The new Pod does not match the ordinary nodes, and does not tolerate the others."}
@@ -163,10 +169,11 @@ budget-without-room:
     kubectl annotate pdb storefront shop.example/note='The gallery must stay open while nodes are drained.'
   place: The disruption budget of `web`
   why: Its `maxUnavailable` was zero, so the API server refused every eviction.
+  question: Suppose that somebody had run `kubectl delete pod` on a Pod of `web`. What would that budget have done?
+  answer: Nothing, because it limits only evictions.
   wrong:
-  - Its `minAvailable` was the number of replicas, so the API server refused every eviction.
-  - It also counted a Pod that was not ready, so the one disruption that it allows was used up.
-  - It selected the same Pods as a second budget, so the API server refused every eviction.
+  - It would have made the API server refuse the deletion.
+  - It would have delayed the deletion until a new Pod was ready.
   reason: eviction_refused
   evidence:
   - {run: kubectl drain n1 n2 n3 --pod-selector=app=web --dry-run=server --timeout=10s, shows: disruption budget, means: The API server refuses the eviction.}

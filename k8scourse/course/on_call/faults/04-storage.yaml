@@ -5,10 +5,11 @@ scratch-volume:
   inject: kubectl patch deployment albums --type=json -p '[{"op":"move","from":"/spec/template/spec/volumes/0/persistentVolumeClaim","path":"/spec/template/spec/volumes/0/emptyDir"},{"op":"replace","path":"/spec/template/spec/volumes/0/emptyDir","value":{}}]'
   place: Deployment `albums`
   why: Its volume was an `emptyDir` in place of the claim, so each Pod started without pictures.
+  question: Where were the pictures while the gallery was empty?
+  answer: On the volume of the claim, which exists without any Pod.
   wrong:
-  - Its volume named a new claim in place of the old one, so the Pod got an empty disk.
-  - Its volume was mounted at another path than before, so the program read an empty directory.
-  - Its mount had a `subPath`, so the program saw an empty directory inside the claim's volume.
+  - In the image, from which the rollback copied them.
+  - In the old ReplicaSet, which keeps the files of its Pods for a rollback.
   evidence:
   - {run: kubectl describe pvc pictures, shows: "Used By:       <none>", means: "The claim is bound, but no Pod uses it."}
   - {run: kubectl describe deployment albums, shows: EmptyDir, means: "`albums` has a temporary directory in its place."}
@@ -27,10 +28,11 @@ beside-the-mount:
   inject: kubectl set env deployment/albums PICTURES_DIR=/tmp
   place: Deployment `albums`
   why: A variable had been set to another directory, so the program did not look in the mounted volume.
+  question: Suppose that a picture had been uploaded into that other directory. How long would it have lasted?
+  answer: Until its container was replaced.
   wrong:
-  - The `mountPath` had been set to another directory, so the program did not look in the mounted volume.
-  - The mount had been given a `subPath`, so the program saw an empty directory of the volume.
-  - The claim had been replaced by an `emptyDir`, so the program started with an empty volume.
+  - As long as the claim, because the Pod had mounted one.
+  - As long as the Pod's node.
   evidence:
   - {run: kubectl get pvc, shows: Bound, means: The claim is still there.}
   - {run: kubectl describe deployment albums, shows: PICTURES_DIR, means: The variable and the mount name different directories.}
@@ -61,10 +63,11 @@ released-volume:
     EOF
   place: The claim `pictures`, or its volume
   why: The volume still named a deleted claim in `claimRef`, so the new claim could not bind to it.
+  question: Why does Kubernetes not give a released volume to the next claim by itself?
+  answer: It still holds the data of the earlier claim.
   wrong:
-  - The new claim asked for another StorageClass than the retained volume has, so it could not bind to it.
-  - The new claim did not name the retained volume, so the provisioner gave it an empty one.
-  - The new claim asked for more space than the retained volume has, so it could not bind to it.
+  - It is being erased, which takes some time.
+  - A volume can be bound only once in its life.
   reason: named_volume_unfit
   evidence:
   - {run: kubectl get pvc, shows: Pending, means: "`albums` waits for a claim that is not bound."}
@@ -95,10 +98,11 @@ read-only-mount:
   inject: kubectl patch deployment albums --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/volumeMounts/0/readOnly","value":true}]'
   place: Deployment `albums`
   why: Its entry under `volumeMounts` had `readOnly`, so the program could not save a file.
+  question: Suppose that Theo had made the container's root file system read-only instead. Could `albums` have saved pictures?
+  answer: Yes, because a mounted volume stays writable.
   wrong:
-  - Its claim under `volumes` had `readOnly`, so the program could not save a file.
-  - It ran as another user and without `fsGroup`, so the program could not save a file.
-  - Its `PICTURES_DIR` was on a read-only root filesystem, so the program could not save a file.
+  - No, because that setting covers every path in the container.
+  - Only if the container ran as root.
   evidence:
   - {run: "kubectl exec -n studio photographer -- curl -s -X POST http://albums.shop/samples; kubectl logs -l app=albums", shows: Read-only, means: "`albums` gets the upload, and cannot save it."}
   - {run: kubectl describe deployment albums, shows: (ro), means: The volume is mounted read-only.}
@@ -116,10 +120,11 @@ missing-claim:
     kubectl patch $(redis) --type=json -p '[{"op":"replace","path":"/spec/template/spec/volumes/0/persistentVolumeClaim/claimName","value":"orders-large"}]'
   place: The Pod template of Redis
   why: It named a claim that does not exist, so the scheduler did not place the Pod.
+  question: Suppose that Theo had created the missing claim. Which orders would Redis have found?
+  answer: None of the earlier ones, because a new claim gets a new volume.
   wrong:
-  - It named a claim whose StorageClass does not exist, so the Pod waited for a volume.
-  - It named a claim whose disk was attached to another node, so the Pod could not mount it.
-  - It named a key that the Secret does not have, so the kubelet did not create the container.
+  - All of them, because a volume follows the Pod's name.
+  - All of them, because a larger claim expands the volume that is already there.
   reason: claim_missing
   evidence:
   - {run: kubectl get pods, shows: Pending, means: Redis is not running.}
@@ -161,10 +166,11 @@ one-disk-for-all:
             volumeMounts: [{name: cache, mountPath: /cache}]"
   place: Deployment `web`
   why: It mounted a `ReadWriteOnce` disk that was attached to another node, so a new Pod could not start.
+  question: Which Pods can use a `ReadWriteOnce` volume at the same time?
+  answer: Any number of Pods on one node.
   wrong:
-  - It mounted a claim that asked for `ReadWriteMany` from a class for disks, so the claim was never bound.
-  - It mounted a `ReadWriteOncePod` claim that an old Pod still used, so a new Pod could not be scheduled.
-  - It mounted a claim whose StorageClass does not exist, so a new Pod waited for its volume.
+  - Only one Pod in the whole cluster.
+  - One Pod that writes, and any number that only read.
   reason: attached_elsewhere
   evidence:
   - {run: kubectl events --types=Warning, shows: Multi-Attach, means: A new Pod waits for a disk that is in use on another node.}

@@ -11,10 +11,11 @@ debugging-policy:
     EOF
   place: The shop's NetworkPolicies
   why: An extra policy for all Pods had a rule with only a port, which admits every source.
+  question: The policy of `albums` still allowed only the shop's own clients. Why did it not stop the intruder?
+  answer: Policies add up, and one rule that allows a connection is enough.
   wrong:
-  - An extra policy for all Pods had an empty `namespaceSelector`, which admits every Pod.
-  - The default-deny policy had been given one empty rule, which admits every source.
-  - An extra policy for `albums` had its peers and its ports in two rules, and each admits by itself.
+  - The newest policy replaces the older ones for the same Pods.
+  - A policy for all Pods takes precedence over one for a few.
   evidence:
   - {run: kubectl get networkpolicies, shows: metrics, means: There is one policy more than your files have.}
   - {run: kubectl describe networkpolicy metrics, shows: "From: <any>", means: It opens port 8080 of every Pod to any source.}
@@ -40,10 +41,11 @@ two-peers:
     EOF
   place: The shop's NetworkPolicies
   why: An extra policy had an empty `namespaceSelector` as a peer of its own, which admits every Pod.
+  question: What does an empty `namespaceSelector` match?
+  answer: Every namespace.
   wrong:
-  - An extra policy had its ports in a rule of their own, which admits every source.
-  - The default-deny policy had been given one empty rule, which admits every source.
-  - All policies were in another namespace, so `albums` was not isolated.
+  - No namespace at all.
+  - Only the namespace of the policy.
   evidence:
   - {run: kubectl get networkpolicies, shows: backup, means: A second policy selects `albums`.}
   - {run: kubectl describe networkpolicy backup, shows: "NamespaceSelector: <none>", means: One of its two peers is every namespace.}
@@ -69,10 +71,11 @@ egress-without-dns:
     EOF
   place: The shop's NetworkPolicies
   why: An egress policy for `web` had no rule for DNS, so `web` could not look up `albums`.
+  question: Suppose that `web` had called `albums` by the IP address of its Service. Would the policy have let that through?
+  answer: Yes, because that needs no lookup, and the Pods of `albums` were allowed.
   wrong:
-  - An egress policy for `web` allowed DNS only over TCP, so `web` could not look up `albums`.
-  - An egress policy for `web` allowed the Service's port and not the Pod's, so `web` could not connect to `albums`.
-  - The ingress policy for `albums` named a label that `web` lacks, so `web` could not connect to `albums`.
+  - No, because every connection begins with a query to the DNS server.
+  - No, because the address of a Service belongs to no Pod that a rule could select.
   reason: policy_drops_dns
   evidence:
   - {run: kubectl logs -l app=web, shows: name resolution, means: "`web` cannot look up `albums`."}
@@ -119,10 +122,11 @@ port-of-the-service:
     EOF
   place: The studio's NetworkPolicies
   why: An egress rule allowed the port of the Service, but a policy sees the port of the Pod.
+  question: The photographer really did connect to port 80. Why did a rule for port 80 not match?
+  answer: The Service's address and port are translated before the policy applies.
   wrong:
-  - No egress rule allowed DNS, but the photographer must look up the Service's name.
-  - An egress rule had only a `podSelector`, but that selects Pods in the policy's own namespace.
-  - An egress rule selected the shop by the label `name`, but its namespace has no such label.
+  - The port in an egress rule is the one from which the client sends.
+  - Ports below 1024 need a rule in the namespace of the server too.
   reason: policy_drops
   evidence:
   - {run: kubectl get networkpolicies -A, shows: only-uploads, means: The photographer's own namespace has a policy too.}
@@ -148,10 +152,11 @@ deleted-policy:
   inject: kubectl delete networkpolicy $(redis_policy)
   place: The shop's NetworkPolicies
   why: The policy for Redis was missing, so only the default-deny policy applied to it.
+  question: Theo thought that fewer policies block less. When is that true for a Pod?
+  answer: When the last policy that isolates it is deleted.
   wrong:
-  - The policy for Redis selected a wrong label, so only the default-deny policy applied to it.
-  - The policy for Redis admitted only `web`, so the connections of `worker` were dropped.
-  - The policy for Redis opened a wrong port, so the connections of all clients were dropped.
+  - Always, but only for new connections.
+  - When the deleted policy is the one that has the most rules.
   reason: policy_drops
   evidence:
   - {run: kubectl logs -l app=web, shows: timed out, means: "Connections to Redis get no answer at all, which suggests a policy."}
@@ -190,10 +195,11 @@ two-rules:
     EOF
   place: The shop's NetworkPolicies
   why: One had a dash before `ports`, which made a second rule that admits every source.
+  question: Whom does an ingress rule admit that has `ports`, but no `from`?
+  answer: Everybody, on those ports.
   wrong:
-  - One had a dash before `podSelector`, which left a peer that admits every namespace.
-  - "One had `ingress: [{}]` in place of `ingress: []`, which is a rule that admits every source."
-  - "One had `from: []` in place of its peers, which admits every source."
+  - Nobody, because it has no peer.
+  - The peers of the rule above it, on those ports.
   evidence:
   - {run: kubectl get networkpolicies, shows: uploads, means: A second policy selects `albums`.}
   - {run: kubectl describe networkpolicy uploads, shows: 'From: <any>', means: 'It has two rules, and the one with the port admits any source.'}

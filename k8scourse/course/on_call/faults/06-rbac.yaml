@@ -5,10 +5,11 @@ read-only-role:
   inject: kubectl patch role $(role) --type=json -p '[{"op":"replace","path":"/rules/0/verbs","value":["get","list","watch"]}]'
   place: The pipeline's Role or RoleBinding
   why: The Role allowed only reading Deployments, and a release needs the verb `patch`.
+  question: Suppose that another Role of the pipeline had allowed `patch`. Would releases have worked?
+  answer: Yes, because permissions add up.
   wrong:
-  - The Role allowed `update` on Deployments, and a release needs the verb `patch`.
-  - The Role named the core API group, and Deployments belong to the group `apps`.
-  - The binding named a User, and the pipeline acts as a ServiceAccount.
+  - No, because the stricter Role wins.
+  - Only if that Role had been bound later than this one.
   reason: request_forbidden
   evidence:
   - &forbidden {run: kubectl rollout restart deployment/web $(pipeline), shows: forbidden, means: The API server refuses the pipeline.}
@@ -25,10 +26,11 @@ subject-in-another-namespace:
   inject: kubectl patch rolebinding $(binding) --type=json -p '[{"op":"replace","path":"/subjects","value":[{"kind":"ServiceAccount","name":"deployer","namespace":"default"}]}]'
   place: The pipeline's Role or RoleBinding
   why: The binding named a ServiceAccount in another namespace, which is another identity.
+  question: The binding was in the right namespace, and its subject had the right name. Why did it not apply to the pipeline?
+  answer: A ServiceAccount's identity includes its namespace.
   wrong:
-  - The binding named a User with the ServiceAccount's name, which is another identity.
-  - The binding itself was in another namespace, and granted its permissions only there.
-  - The Role named the core API group, which does not include Deployments.
+  - A binding cannot name a ServiceAccount of another namespace, so it was invalid.
+  - The pipeline's token had been issued before the binding existed.
   evidence:
   - *forbidden
   - {run: kubectl describe rolebinding $(binding), shows: default, means: The binding is for a ServiceAccount in another namespace.}
@@ -48,10 +50,11 @@ renamed-role:
     kubectl delete role $(role)
   place: The pipeline's Role or RoleBinding
   why: The binding named a Role that no longer existed, so it granted nothing.
+  question: Suppose that you had edited `roleRef` in the binding, to name the new Role. What would have happened?
+  answer: The API server would have refused, because `roleRef` is immutable.
   wrong:
-  - The binding named a ServiceAccount in another namespace, so the pipeline got nothing.
-  - The Role was limited to the name of another Deployment, so it did not cover `web`.
-  - The Role lacked the verb `patch`, so the pipeline could only read.
+  - The pipeline would have got its permissions at once.
+  - The pipeline would have got its permissions with its next token.
   evidence:
   - {run: kubectl rollout restart deployment/web $(pipeline), shows: not found, means: "The API server refuses the pipeline, and names a Role that it cannot find."}
   - {run: "kubectl get roles,rolebindings", shows: releaser, means: "The binding still names the old Role, and nothing binds the new one."}
@@ -74,10 +77,11 @@ deleted-account:
     kubectl delete serviceaccount storefront
   place: The ServiceAccount that `web` names
   why: It had been deleted, so the API server refused new Pods, while the old ones kept running.
+  question: No Pod of `web` was Pending or failing. Where was the error reported?
+  answer: In the events of the ReplicaSet, because no Pod was created.
   wrong:
-  - It had been replaced by one with another name, so the API server refused new Pods.
-  - It had been created again in another namespace, so the API server refused new Pods.
-  - It had lost its pull Secret, so new Pods could not get their image, while the old ones kept running.
+  - In the events of the node that refused the Pod.
+  - In the log of the newest Pod.
   reason: pod_refused
   evidence:
   - {run: "kubectl rollout restart deployment/web; kubectl events --types=Warning", shows: not found, means: The ReplicaSet cannot create a Pod.}

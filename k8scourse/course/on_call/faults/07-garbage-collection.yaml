@@ -10,10 +10,11 @@ finished-pods-in-the-quota:
     kubectl annotate quota objects shop.example/note='Set by the cluster administrators. Do not change it.'
   place: Jobs that somebody had started
   why: Their completed Pods filled a quota on the number of objects, so the rollout's extra Pod was refused.
+  question: Why had the garbage collector not removed the completed Pods?
+  answer: Their owners, the Jobs, still existed.
   wrong:
-  - Their failed Pods filled a quota on the number of objects, so the rollout's extra Pod was refused.
-  - Their Pods never ended and filled a quota on CPU requests, so the rollout's extra Pod was refused.
-  - Their Pods never ended and reserved the nodes' memory, so the rollout's extra Pod stayed Pending.
+  - It removes only Pods that have ended with an error.
+  - It does not delete objects that count against a quota.
   reason: pod_refused
   evidence:
   - {run: kubectl events --types=Warning, shows: exceeded quota, means: The quota refuses the new Pod.}
@@ -41,10 +42,11 @@ jobs-in-the-quota:
     sleep 480
   place: Jobs that somebody had started
   why: They had completed and still filled a quota on Jobs, so the CronJob could not create its Job.
+  question: The CronJob has a history limit. Why did that not remove Theo's Jobs?
+  answer: It covers only the Jobs that the CronJob owns.
   wrong:
-  - They had completed and still filled a quota on Pods, so the test's Job could not create its Pod.
-  - They were suspended and filled a quota on Jobs, so the CronJob could not create its Job.
-  - They were still running and filled a quota on CPU, so the test's Job could not create its Pod.
+  - It covers only Jobs that have failed.
+  - It is applied only after the next run of the CronJob has succeeded.
   evidence:
   - {run: kubectl events --types=Warning, shows: exceeded quota, means: The quota refuses the Job that the CronJob tries to create.}
   - {run: kubectl get jobs, shows: check-4, means: Four finished Jobs use it up.}
@@ -77,10 +79,11 @@ orphaned-replicaset:
     kubectl delete deployment trial --cascade=orphan
   place: A ReplicaSet without a Deployment
   why: It kept a Pod behind the Service `web` whose version answers with errors.
+  question: Suppose that you had deleted only the broken Pod. What would have happened?
+  answer: The ReplicaSet would have replaced it.
   wrong:
-  - It kept a Pod behind the Service `web` that had an outdated address for `albums`.
-  - It kept a Pod behind the Service `albums` that had no volume with pictures.
-  - It kept a Pod behind the Service `web` that did not listen on the target port.
+  - It would have stayed away, because its Deployment was gone.
+  - The garbage collector would then have deleted the empty ReplicaSet.
   reason: server_error
   evidence:
   - {run: kubectl get pods -l app=web, shows: trial, means: A Pod that is not from the Deployment `web` gets some of the requests.}
@@ -113,10 +116,11 @@ orphaned-pod:
     kubectl delete replicaset tryout --cascade=orphan
   place: A Pod that was left over from a trial
   why: It had no owner that would replace it, so `kubectl drain` refused to evict it.
+  question: The Pod's ReplicaSet was gone. Why had the garbage collector not deleted the Pod?
+  answer: Orphaning had removed its owner reference.
   wrong:
-  - It had a finalizer that nothing removes, so `kubectl drain` waited for it to disappear.
-  - It had a disruption budget of its own, so the API server refused to evict it.
-  - It ignored SIGTERM and had an hour's grace period, so `kubectl drain` timed out.
+  - It waits until such a Pod has stopped running.
+  - It deletes only the dependents of Deployments.
   evidence:
   - {run: kubectl drain n1 n2 n3 --pod-selector=app=web --dry-run=server, shows: no controller, means: kubectl does not evict a Pod that nothing would replace.}
   - {run: kubectl describe pods -l track=tryout, lacks: Controlled By, means: 'The Pod is from a trial, and has no owner.'}

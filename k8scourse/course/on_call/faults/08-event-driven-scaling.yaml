@@ -5,10 +5,11 @@ paused-at-zero:
   inject: kubectl annotate scaledobject worker autoscaling.keda.sh/paused-replicas=0
   place: ScaledObject `worker`
   why: An annotation had paused it at zero replicas, so KEDA did not look at the queue.
+  question: What happened to the orders that arrived while the workers were paused?
+  answer: They waited in Redis, and KEDA counted them when it resumed.
   wrong:
-  - Its activation threshold was above the number of orders, so KEDA started no worker.
-  - Its address for Redis lacked the namespace, so KEDA could not read the queue.
-  - Its trigger named another list, so KEDA always read a length of zero.
+  - KEDA held them back, and handed them to the first worker that started.
+  - They were refused, because no worker was ready.
   reason: scaling_paused
   evidence:
   - &no-workers {run: kubectl get deployment worker, shows: 0/0, means: "Orders wait, and nothing has asked for a worker."}
@@ -32,10 +33,11 @@ another-list:
   inject: kubectl patch scaledobject worker --type=json -p '[{"op":"replace","path":"/spec/triggers/0/metadata/listName","value":"print-orders"}]'
   place: ScaledObject `worker`
   why: Its trigger named a list that does not exist, so KEDA read a length of zero without an error.
+  question: The trigger named a list that does not exist. Why was the ScaledObject still ready?
+  answer: Redis reports the length of a missing list as zero.
   wrong:
-  - Its trigger named Redis without the namespace, so KEDA could not resolve the address.
-  - Its trigger had an activation threshold above the number of orders, so KEDA stayed at zero.
-  - Its trigger named a variable that `worker` lacks, so KEDA had no password for Redis.
+  - KEDA tests a trigger only when the ScaledObject is created.
+  - KEDA had created the list when it first connected.
   evidence:
   - *no-workers
   - {run: kubectl describe scaledobject worker, shows: print-orders, means: "The trigger is healthy and not active. It watches another list than `orders`."}
@@ -53,10 +55,11 @@ operator-stopped:
   inject: kubectl scale deployment keda-operator -n keda --replicas=0
   place: Deployment `keda-operator`
   why: It had been scaled to zero, and an HPA does not start the first worker by itself.
+  question: The HPA of `worker` still existed while the operator was stopped. Why did it start no worker?
+  answer: An HPA leaves a workload at zero alone. KEDA starts the first Pod.
   wrong:
-  - Its new image could not be pulled, and an HPA does not start the first worker by itself.
-  - It watched only another namespace, so it never acted on the shop's ScaledObject.
-  - It ran under a ServiceAccount without permissions, so it could not scale the workers.
+  - An HPA cannot change a Deployment itself. It only advises KEDA.
+  - An HPA waits for its stabilization window, which only the operator can end.
   evidence:
   - *no-workers
   - {run: kubectl get deployments -n keda, shows: 0/0, means: KEDA's operator has no Pod.}
@@ -74,10 +77,11 @@ one-worker-at-most:
   inject: kubectl patch scaledobject worker --type=merge -p '{"spec":{"maxReplicaCount":1}}'
   place: ScaledObject `worker`
   why: Its `maxReplicaCount` was so low that the HPA could not add a second worker.
+  question: Suppose that you had raised the maximum in the HPA, and not in the ScaledObject. What would have happened?
+  answer: KEDA would have changed it back, because it manages that HPA.
   wrong:
-  - Its `listLength` was so high that the HPA saw no need for a second worker.
-  - Its `pollingInterval` was so long that the first worker started minutes late.
-  - An annotation had paused it at one replica, so nothing added a worker.
+  - It would have lasted, because only the HPA adds a second worker.
+  - KEDA would have copied it into the ScaledObject.
   evidence:
   - {run: kubectl get hpa, shows: MAXPODS, means: The HPA may not go beyond one Pod.}
   - {run: kubectl get scaledobject worker -o yaml, shows: "maxReplicaCount: 1", means: That limit comes from the ScaledObject.}
@@ -106,10 +110,11 @@ no-room-for-workers:
     kubectl annotate quota running shop.example/note='Set by the cluster administrators. Do not change it.'
   place: A Deployment that is not part of the shop
   why: Its Pods filled a quota on the number of Pods, so the API server refused more workers.
+  question: The HPA had asked for more workers. What did the Deployment show?
+  answer: More replicas than Pods, because the missing Pods were never created.
   wrong:
-  - Its Pods filled a quota on CPU requests, so the API server refused more workers.
-  - Its Pods had reserved the CPU of `gpu-1`, so the scheduler could not place more workers.
-  - Its Pods had reserved the memory of `gpu-1`, so the scheduler could not place more workers.
+  - One replica, because the HPA checks the quota before it scales.
+  - The full number of Pods, of which all but one were Pending.
   evidence:
   - {run: kubectl describe quota, shows: pods, means: The namespace has room for only one more Pod.}
   - {run: kubectl get deployments, shows: load-test, means: An old load test takes most of it.}

@@ -7,10 +7,11 @@ scheduler-left-out:
     mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/manifests/
   place: The static Pod manifests of the control plane
   why: The scheduler's manifest was not in its directory, so the new Pod got no node.
+  question: The shop kept serving visitors without a scheduler. Why?
+  answer: A Pod needs the scheduler only once, to get its node.
   wrong:
-  - The scheduler's manifest had a wrong flag, so it crashed, and the new Pod got no node.
-  - The controller manager's manifest was not in its directory, so the release got no ReplicaSet.
-  - The controller manager's manifest had a wrong flag, so it crashed, and the release got no ReplicaSet.
+  - The controller manager places Pods while the scheduler is down.
+  - Each kubelet runs a copy of the scheduler for emergencies.
   evidence:
   - {run: kubectl get pods, shows: Pending, means: "A new Pod is created and stays Pending, without any event."}
   - {run: kubectl get pods -n kube-system, lacks: kube-scheduler, means: The scheduler is not running.}
@@ -30,10 +31,11 @@ controllers-left-out:
     mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/manifests/
   place: The static Pod manifests of the control plane
   why: The controller manager's manifest was not in its directory, so the release got no ReplicaSet.
+  question: The controller manager was not running. Why did kubectl report that the Deployment was updated?
+  answer: The API server only stores the change. Controllers act on it later.
   wrong:
-  - The controller manager's manifest had a wrong flag, so it crashed, and the release got no ReplicaSet.
-  - The scheduler's manifest was not in its directory, so the new Pod got no node.
-  - The scheduler's manifest had a wrong flag, so it crashed, and the new Pod got no node.
+  - kubectl reports success before it has sent its request to the cluster.
+  - The scheduler had accepted the change in its place.
   evidence:
   - {run: kubectl get pods -n kube-system, lacks: kube-controller-manager, means: The controller manager is not running.}
   - {run: ls /etc/kubernetes/manifests /root/manifests, shows: kube-controller-manager.yaml, means: Its manifest is still where the restore parked it.}
@@ -65,10 +67,11 @@ rehearsal-data:
     kubectl create configmap restore-rehearsal --from-literal=note='This state is from a snapshot. Switch back to the real data directory afterward.'
   place: The static Pod manifests of the control plane
   why: etcd used a directory with an earlier state, in which `web` was scaled to zero.
+  question: etcd held an earlier state, but the nodes had never been restored. Why did the Pods of `web` stop?
+  answer: Each kubelet runs only the Pods that the API server lists for its node.
   wrong:
-  - etcd used a directory with an earlier state, in which the Ingress did not exist yet.
-  - etcd used a directory with an earlier state, in which `web` ran a broken version.
-  - etcd used a new and empty directory, in which none of the shop's objects existed.
+  - Restoring a snapshot also restores the containers of all nodes.
+  - Every container stops when etcd restarts.
   reason: scaled_to_zero
   evidence:
   - {run: "kubectl get deployments,configmaps", shows: restore-rehearsal, means: "`web` has no replicas, and a note tells of a restore."}

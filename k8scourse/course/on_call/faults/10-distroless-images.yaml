@@ -5,10 +5,11 @@ shell-wrapper:
   inject: kubectl patch deployment worker --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/command","value":["sh","-c","echo starting; exec python3 -m photo_shop worker"]}]'
   place: Deployment `worker`
   why: Its `command` started a shell, which a distroless image does not have.
+  question: The node has a shell. Why could the container not start `sh`?
+  answer: A container looks for programs in its own file system.
   wrong:
-  - Its `postStart` hook started a shell, which a distroless image does not have.
-  - Its image had an `ENTRYPOINT` in shell form, which a distroless image cannot run.
-  - Its `command` was only the role, which replaced the image's entrypoint.
+  - Only a container that runs as root may use the shell of its node.
+  - Kubernetes refuses shells in images that are marked as distroless.
   reason: start_failed
   evidence:
   - {run: kubectl describe pods -l app=worker, shows: executable file not found, means: The container cannot start its program.}
@@ -28,10 +29,11 @@ probe-with-curl:
   inject: kubectl patch deployment web --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/startupProbe","value":{"exec":{"command":["curl","-f","http://localhost:8080/healthz"]}}}]'
   place: Deployment `web`
   why: Its startup probe ran `curl`, which the image lacks, so new containers never counted as started.
+  question: An `httpGet` probe works with the same image. Why?
+  answer: The kubelet sends that request, from outside the container.
   wrong:
-  - Its readiness probe ran `sh`, which the image lacks, so new containers never counted as ready.
-  - Its `postStart` hook ran `sleep`, which the image lacks, so new containers were killed at once.
-  - Its startup probe asked for a path that the program lacks, so new containers never counted as started.
+  - The kubelet copies a small HTTP client into the container.
+  - That probe only tests whether the container declares the port.
   reason: probe_failed
   evidence:
   - {run: kubectl events --types=Warning, shows: executable file not found, means: The probe of the new Pod cannot find its program.}
@@ -54,10 +56,11 @@ root-again:
   inject: kubectl patch deployment web --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/securityContext/runAsUser","value":0}]'
   place: Deployment `web`
   why: "It set `runAsUser: 0` together with `runAsNonRoot`, so the kubelet refused the container."
+  question: Suppose that the Pod had set no user, and its image had `USER nonroot`, as a name. Would `runAsNonRoot` have let it start?
+  answer: No, because the kubelet can verify only a numeric user.
   wrong:
-  - Its image had a user name that `runAsNonRoot` cannot verify, so the kubelet refused the container.
-  - Its image had no `USER` although `runAsNonRoot` was set, so the kubelet refused the container.
-  - It added a capability that the namespace's standard forbids, so the API server refused the Pod.
+  - Yes, because the kubelet looks the name up.
+  - Yes, because it refuses only the name `root`.
   reason: container_not_created
   evidence:
   - {run: kubectl get pods, shows: CreateContainerConfigError, means: The kubelet does not start the new container.}
@@ -82,10 +85,11 @@ libraries-out-of-reach:
     kubectl set image deployment/worker '*=my-shop:1.1'
   place: Deployment `worker`
   why: Its image did not include the libraries, so the program failed at an import.
+  question: The build had installed the libraries, without an error. Why were they not in the image?
+  answer: An image has only its last stage, and what is copied into that.
   wrong:
-  - Its image had the libraries outside `PYTHONPATH`, so the program failed at an import.
-  - Its image had an `ENTRYPOINT` in shell form and no shell, so the program never started.
-  - Its image had a base without Python, so the program never started.
+  - A build removes the files that no `CMD` or `ENTRYPOINT` names.
+  - They were, but a Pod starts with only the top layer.
   reason: container_failed
   evidence:
   - {run: kubectl logs -l app=worker, shows: ModuleNotFoundError, means: The program starts and misses a library.}
@@ -108,10 +112,11 @@ restricted-namespace:
     sleep 480
   place: CronJob `smoke-test`
   why: Its Pod did not meet the namespace's security standard, so the API server refused it.
+  question: Theo had checked all running Pods. Why did he see no problem?
+  answer: The standard is enforced when a Pod is created, and no Pod of the CronJob was running.
   wrong:
-  - Its Pod had `runAsNonRoot` and a user that is not numeric, so the kubelet refused it.
-  - Its Pod named a ServiceAccount that does not exist, so the API server refused it.
-  - Its Pod used the shop's distroless image, which has no `curl`, so it could not start.
+  - The standard applies to Pods only after they have run for some time.
+  - The standard has stricter rules for the Pods of Jobs than for those of Deployments and StatefulSets.
   reason: pod_refused
   evidence:
   - {run: kubectl events --types=Warning, shows: violates PodSecurity, means: "The Job cannot create its Pod, and the message lists what the Pod lacks."}
