@@ -22,12 +22,19 @@ files:
 opening: [kubectl apply -f pod.yaml]
 panels: [Cluster+plain]
 goals:
-- goal: Visitors see the gallery.
+- goal: Visitors see the gallery, from the Pod `$(name)` that `pod.yaml` describes.
   feedback: >-
     The server accepts a manifest only as a whole. The editor marks the lines that it would reject, and you can point at a mark to read why.
   feedback_fields: []
-  do: [{show: Visitors ask for the gallery.}]
-  expect: [{gallery: 6}]
+  do:
+  - shell: kubectl apply --dry-run=server -f pod.yaml > /dev/null 2>&1 && kubectl get -f pod.yaml -o name || true
+  - show: Visitors ask for the gallery.
+  expect: [{output: {contains: pod/}}, {gallery: 6}]
+  causes:
+  - when: [{absent: {kind: Pod, name: $(name)}}]
+    text: The Pod that `pod.yaml` describes is not in the cluster. The editor marks any line that the server would reject.
+  - when: [{gallery: 6}]
+    text: The shop is open, but its Pod is not the one that `pod.yaml` describes.
   hints:
   - One field has a wrong name, and one line belongs to something else than its indentation says.
   - The list is called `containers`. `image` belongs to the item in it, so it must line up with `name`.
@@ -53,3 +60,11 @@ walkthrough:
 - verify: The Pod runs.
   run: kubectl get pods
   shows: Running
+wrong_answers:
+- answer: kubectl run shop --image=photo-shop:1.0 --labels=app=web
+  fails: [1]
+  misconception: A Pod from a command is as good as one from a manifest.
+earlier_versions:
+  "de7a4d8a0809": # releases 0.4.0 to 0.6.0
+    goals[0].do: [{show: Visitors ask for the gallery.}]
+    goals[0].expect: [{gallery: 6}]

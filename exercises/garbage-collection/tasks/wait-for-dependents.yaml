@@ -27,9 +27,10 @@ files:
 rules:
   allow: [{kind: Deployment, name: $(name)}]
 goals:
-- goal: When `teardown.sh` ends, the Deployment and all of its Pods are gone.
+- goal: When `teardown.sh` ends, the Deployment and all of its Pods are gone, and each Pod has had its time to stop.
   feedback: >-
-    By default, kubectl waits only for the object that it deletes, which goes before its dependents. The script must also work on a new copy of
+    By default, kubectl waits only for the object that it deletes, which goes before its dependents. `--force` removes a Pod's object
+    while its container may still run. The script must also work on a new copy of
     `$(name)`.
   do:
   - shell: kubectl delete deployment $(name) --cascade=foreground --ignore-not-found
@@ -45,10 +46,15 @@ goals:
             containers:
             - {name: photo-shop, image: "photo-shop:1.0", lifecycle: {preStop: {sleep: {seconds: 20}}}}
   - run: 1m
-  - shell: sh teardown.sh || true
+  - shell: |
+      start=$(date +%s)
+      sh teardown.sh > /dev/null 2>&1
+      seconds=$(( $(date +%s) - start ))
+      [ $seconds -ge 20 ] && echo enough time || echo "the script ended after $seconds seconds, but a Pod needs 20 to stop"
   expect:
   - absent: {kind: Deployment, name: $(name)}
   - count: {kind: Pod, selector: app=$(name), equals: 0}
+  - output: {stdout: enough time}
   hints: &hints
   - "`kubectl delete` waits until the object that you name is gone."
   - Add the flag `--cascade` with the policy that removes the dependents first.
@@ -89,3 +95,10 @@ wrong_answers:
 - answer: echo 'sleep 60' >> teardown.sh
   fails: [2]
   misconception: Pods always stop within a minute.
+- answer: echo 'kubectl delete pods -l app=$(name) --force --grace-period=0' >> teardown.sh
+  fails: [1]
+  misconception: A Pod whose object is gone has stopped.
+earlier_versions:
+  "6f7db97e9cc4": # releases 0.4.0 to 0.6.0
+    goals[0].do[3]: {shell: sh teardown.sh || true}
+    goals[0].expect[2]: null
