@@ -275,7 +275,7 @@ def _warnings_of_own_hpa(cluster: BaseCluster, scaled_object: Object) -> Iterato
     yield from _overlap_warnings(cluster, hpa)
     for finding in open_findings(cluster, reference(hpa)):
         # The polls already show the errors of external metrics.
-        if finding.has(Code.HPA_FAILS) and "external metric" not in finding.chain[0].facts["error"]:
+        if finding.has(Code.HPA_FAILS) and not finding.chain[0].facts.get("external_metric"):
             yield finding.text
 
 

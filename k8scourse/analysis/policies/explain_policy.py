@@ -63,7 +63,7 @@ def explain_policy(
         warnings=warnings,
         unchecked=unchecked,
         findings=tuple(
-            Finding(Severity.WARNING, lead=f"{subject}: {one.text}.", remedy=one.remedy)
+            Finding(Severity.WARNING, lead=f"In the {policy.kind} `{policy.name}`, {one.text}.", remedy=one.remedy)
             for one in found
             if one.rule != "elsewhere"
         ),

@@ -13,13 +13,13 @@ from typing import TYPE_CHECKING, Any
 from k8scourse.analysis.display import Displayable
 from k8scourse.analysis.manifests.lineage import pod_templates, reference
 from k8scourse.analysis.policies.descriptions import subject_text
+from k8scourse.analysis.reasons.words import endpoint_phrase, policies_phrase
 from k8scourse.cluster.origins import SourceLocation
-from k8scourse.kube.machinery.fieldpath import MISSING, Path, format_path, get_path
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path
 from k8scourse.kube.machinery.labels import EVERYTHING
 from k8scourse.kube.networking.addresses import key_of
 from k8scourse.kube.networking.name_server import name_servers
 from k8scourse.kube.networking.policies.endpoints import POD, Endpoint
-from k8scourse.kube.networking.policies.messages import policy_names
 from k8scourse.kube.networking.policies.rules import (
     DIRECTIONS,
     EGRESS,
@@ -189,7 +189,7 @@ class PolicyLinter:
                     yield from self._check_ip_block(policy, peer)
                 elif not self._matching_pods(peer) and not any(map(peer.match, self._templates)):
                     check = "elsewhere" if self._is_defined_elsewhere(peer) else "selector"
-                    yield self._warning(check, policy, peer.path, f"{_field(peer.path)} matches no existing pods")
+                    yield self._warning(check, policy, peer.path, f"{_place(peer.path)} matches no existing pods")
 
     def _check_ip_block(self, policy: Policy, block: Block) -> Iterator[PolicyWarning]:
         """Warn about a narrow ipBlock that covers pod or Service IPs. Wide ranges are assumed to be intentional."""
@@ -197,13 +197,13 @@ class PolicyLinter:
             end for end in self._network.endpoints if not end.host_network and end.address and block.match(end.address)
         ]
         if inside and network(block.cidr).prefixlen > 8:
-            text = f"{_field(block.path)} covers pod IPs, which are not stable and which some plugins do not match"
+            text = f"{_place(block.path)} covers pod IPs, which are not stable and which some plugins do not match"
             yield self._warning("block", policy, block.path, text, "Select pods by their labels.")
         for service in self._cluster.view.informers.list("services"):
             address = service["spec"].get("clusterIP") or "None"
             if address != "None" and network(block.cidr).prefixlen > 16 and block.match(address):
                 text = (
-                    f"{_field(block.path)} covers the IP of Service {key_of(service)}, but policies apply to its pods"
+                    f"{_place(block.path)} covers the IP of Service {key_of(service)}, but policies apply to its pods"
                 )
                 yield self._warning("block", policy, block.path, text, "Select the pods by their labels.")
 
@@ -252,7 +252,8 @@ class PolicyLinter:
                     continue
                 behind = self._service_pods(service)
                 if behind and behind <= names:
-                    text = f"{entry.first} is the port of Service {key_of(service)}; its pods are reached on {target}"
+                    name = service["metadata"]["name"]
+                    text = f"{entry.first} is the port of the Service `{name}`, which forwards to {target}"
                     yield self._warning("port", policy, entry.path, text, f"Write port: {target}.")
 
     def _service_pods(self, service: dict[str, Any]) -> set[str]:
@@ -283,7 +284,7 @@ class PolicyLinter:
                 )
                 if wider is not None:
                     whose = "" if other is policy else f" of {other}"
-                    text = f"{_field(rule.path)} adds nothing to {_field(wider.path)}{whose}"
+                    text = f"{_place(rule.path)} adds nothing to {_place(wider.path)}{whose}"
                     yield self._warning("shadowed", policy, rule.path, text)
                     break
 
@@ -313,7 +314,9 @@ class PolicyLinter:
                 if pair is not None:
                     source, target, port, refusing = pair
                     on_port = f" on port {port}" if rule.ports else ""
-                    text = f"{_field(peer.path)} allows {source} -> {target}{on_port}, which is denied by {refusing}"
+                    client = endpoint_phrase(*source.short_form(policy.namespace))
+                    server = endpoint_phrase(*target.short_form(policy.namespace))
+                    text = f"{_place(peer.path)} lets {client} reach {server}{on_port}, which is denied by {refusing}"
                     yield self._warning("half-open", policy, peer.path, text)
 
     def _find_denied_by_peer(
@@ -332,7 +335,8 @@ class PolicyLinter:
                 here, beyond = verdict.sides if direction == EGRESS else verdict.sides[::-1]
                 if here.reason == RULE and beyond.reason == NO_RULE:
                     one = verdict.connection
-                    return one.source, one.destination, f"{one.port}/{one.protocol}", policy_names(beyond.policies)
+                    refusing = policies_phrase([denying.name for denying in beyond.policies])
+                    return one.source, one.destination, f"{one.port}/{one.protocol}", refusing
         return None
 
     def _connections_by_port_entry(
@@ -351,8 +355,11 @@ class PolicyLinter:
             yield connections
 
 
-def _field(path: Path) -> str:
-    return format_path(path)
+def _place(path: Path) -> str:
+    """Name a rule, or one of its peers, by the position at which a reader would count it."""
+    _, direction, rule, *peer = path
+    place = f"{direction} rule {int(rule) + 1}"
+    return f"peer {int(peer[1]) + 1} of {place}" if peer else place
 
 
 def _sample(pods: Sequence[Endpoint]) -> list[Endpoint]:

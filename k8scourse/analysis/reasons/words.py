@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from enum import IntEnum
 from functools import cache
 from http import HTTPStatus
@@ -16,6 +16,7 @@ from k8scourse.analysis.manifests.errors import rejection_text
 from k8scourse.analysis.scheduling.filter_messages import amount_text, expression_text
 from k8scourse.analysis.storage.mismatch_messages import describe_mismatch
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.networking.policies.endpoints import POD
 from k8scourse.simulation.journal import Reason, Subject
 
 _MAX_MESSAGE_LENGTH = 300
@@ -183,6 +184,19 @@ def _line(item: str | tuple[Any, ...]) -> str:
     return item if isinstance(item, str) else f"{' '.join(map(str, item[:-1]))}: {item[-1]}"
 
 
+def endpoint_phrase(kind: str, name: str, namespace: str) -> str:
+    """Return how a sentence names one end of a connection, from its `Endpoint.short_form`."""
+    if kind != POD:
+        return f"the {kind} `{name}`"
+    return f"`{name}` in the namespace `{namespace}`" if namespace else f"`{name}`"
+
+
+def policies_phrase(names: Sequence[str]) -> str:
+    """Return how a sentence names one or more NetworkPolicies."""
+    kind = "NetworkPolicy" if len(names) == 1 else "NetworkPolicies"
+    return f"the {kind} {enumeration([f'`{name}`' for name in names])}"
+
+
 _FORMATS: Mapping[str, Callable[[Any], str]] = {
     "if": lambda _: "",
     "all": lambda items: enumeration(list(items)),
@@ -195,11 +209,12 @@ _FORMATS: Mapping[str, Callable[[Any], str]] = {
     "message": lambda text: f"{_clause(text)}.",
     "rejection": lambda error: f"{_clause(rejection_text(*error))}.",
     "sentence": as_sentence,
-    "sentences": lambda texts: " ".join(map(as_sentence, texts)),
     "clause": _clause,
     "hints": lambda hints: " ".join(f"The container {statement(name, **facts)}." for name, facts in hints),
     "status": lambda code: f"`{code}{_PHRASES.get(code, '')}`",
     "shortage": lambda shortage: f"`{shortage[0]}` ({amount_text(*shortage)})",
+    "endpoint": lambda endpoint: endpoint_phrase(*endpoint),
+    "policies": policies_phrase,
     "expression": expression_text,
     "mismatch": lambda mismatch: describe_mismatch(*mismatch),
 }

@@ -783,7 +783,16 @@ endpoint_stale:
   severity: waiting
 policy_drops:
   symptom: The **network** drops requests to `{name}`, so they time out.
-  cause: &policy ["{detail:sentence}", "{mismatches:sentences}"]
+  cause: &policy
+  - "{isolated:endpoint} is isolated by {policies:policies}, and no {direction} rule allows {peer:endpoint} on port {port}."
+  - "{cluster_rule:sentence}"
+  - The rule for {peer:endpoint} opens only port {open_ports:either}.
+  - "{is_service_port:if}That is the port of the Service, but a policy applies to the port of the Pod."
+  - A `podSelector` without a `namespaceSelector` matches only in the namespace {own_namespace:values}.
+  - A rule for that port selects namespaces with {namespace_labels:alternatives}, which does not match.
+  - A rule for that port selects Pods with {pod_labels:alternatives}, which does not match.
+  - A rule for that port excludes {excluded:values}.
+  - The range {pod_ranges:values} has its address, but this network plugin does not match Pods by their address.
   severity: error
   lesson: network-policies/restricting-ingress
   command: &policies kubectl describe networkpolicies -A
@@ -880,7 +889,7 @@ hpa_awaits_metrics:
   severity: waiting
 hpa_fails:
   symptom: The **HorizontalPodAutoscaler** cannot calculate a size for **{target}**.
-  cause: "{error:message}"
+  cause: ["{error:message}", "It gets no value for the external metric `{external_metric}`."]
   severity: error
 
 KEDA: {lesson: event-driven-scaling/keda, command: *describe}

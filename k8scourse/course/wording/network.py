@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from k8scourse.analysis.policies.bounds import ANOTHER_POD, NAME_LABEL, NEW_NAMESPACE, OTHER_VALUE
+from k8scourse.analysis.reasons.words import endpoint_phrase
 from k8scourse.course.wording.fields import Argument
 from k8scourse.kube.networking.policies.endpoints import POD, Endpoint, Labels
 from k8scourse.kube.networking.policies.verdict import Connection
@@ -48,16 +49,19 @@ def describe_attempt(argument: Argument, found: ConnectionResult) -> str:
 
 def describe_connection(connection: Connection, directions: Sequence[str]) -> str:
     """Describe a connection between existing or possible endpoints, or only one of its *directions*."""
-    source, target = _describe_peer(connection.source), _describe_peer(connection.destination)
+    namespaces = {end.namespace for end in (connection.source, connection.destination) if end.kind == POD}
+    home = namespaces.pop() if len(namespaces) == 1 else ""
+    source = _describe_peer(connection.source, home)
+    target = _describe_peer(connection.destination, home)
     traffic = directions[0] if len(directions) == 1 else "a connection"
     return f"{traffic} from {source} to {target} on {connection.protocol} port {connection.port}"
 
 
-def _describe_peer(end: Endpoint) -> str:
+def _describe_peer(end: Endpoint, home: str) -> str:
     if end.kind != POD:
         return f"the address {end.name}"
     if end.name not in ("", ANOTHER_POD):
-        return f"the Pod {end}"
+        return endpoint_phrase(*end.short_form(home))
     namespace = f"the namespace {end.namespace}"
     if end.namespace.startswith(NEW_NAMESPACE):
         labels = dict(end.namespace_labels)

@@ -347,7 +347,12 @@ class _Reconciliation:
             return reason_for(self._autoscaler, Code.HPA_AWAITS_METRICS, awaits=awaits, target=target["name"])
         if any(error.reason in _USAGE_FAILURES and isinstance(error.origin, ApiError) for error in self._failures):
             awaits.append(("Deployment", "kube-system", "metrics-server"))
-        return reason_for(self._autoscaler, Code.HPA_FAILS, awaits=awaits, target=target["name"], error=self._errors[0])
+        # The error about an external metric prints its selector as a Go structure, and does not have the cause.
+        metric = self._failures[0].external_metric if self._failures else ""
+        error = "" if metric else self._errors[0]
+        return reason_for(
+            self._autoscaler, Code.HPA_FAILS, awaits=awaits, target=target["name"], error=error, external_metric=metric
+        )
 
     def _is_starting(self, pod: Object) -> bool:
         """Return whether a pod has not yet been ready for a whole sampling window."""

@@ -50,12 +50,14 @@ class MetricResult(NamedTuple):
 class MetricError(CalculationError):
     """A replica count could not be computed from a metric."""
 
-    def __init__(self, reason: str, cause: str, message: str) -> None:
+    def __init__(self, reason: str, cause: str, message: str, external_metric: str = "") -> None:
         super().__init__(message)
         self.reason = reason
         """The reason for the event and the ScalingActive condition."""
         self.cause = cause
         """The message for the event and the condition."""
+        self.external_metric = external_metric
+        """The name of the metric, if it is an external one."""
 
     @property
     def origin(self) -> BaseException:
@@ -84,6 +86,7 @@ def compute(
             "External": f"{(source.get('metric') or {}).get('name')} external metric value",
         }[kind]
         text = cause
+        name = ""
         if kind == "Object" and _is_average(source):
             text = f"failed to get {source['metric']['name']} object metric: {cause}"
         elif kind == "External":
@@ -91,7 +94,7 @@ def compute(
             text = f"failed to get {name} external metric: {cause}"
             if not _is_average(source):
                 text = f"failed to get external metric {name}: {cause}"
-        raise MetricError(f"FailedGet{kind}Metric", cause, f"failed to get {what}: {text}") from error
+        raise MetricError(f"FailedGet{kind}Metric", cause, f"failed to get {what}: {text}", name) from error
 
 
 def _is_average(source: Object) -> bool:

@@ -14,6 +14,7 @@ from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.policy_index import PolicyIndex
 from k8scourse.kube.networking.policies.rules import EGRESS
 from k8scourse.kube.networking.policies.verdict import Connection, evaluate_connection
+from k8scourse.kube.networking.policy_denial import Denial, denial_facts
 from k8scourse.kube.networking.request_trace import POLICY, Hop
 
 # Other reasons, such as no policy selecting the pod, are the default and add no hop.
@@ -42,24 +43,24 @@ class PolicyEnforcer:
         """Record that the request passed the client's egress check at a node port, so it is not checked again."""
         self._has_left = True
 
-    def evaluate(self, target: Endpoint, port: int, protocol: str) -> tuple[list[Hop], str]:
-        """Evaluate a connection and return the policy hops and the denial reason, which is empty if allowed."""
+    def evaluate(self, target: Endpoint, port: int, protocol: str) -> tuple[list[Hop], Denial | None]:
+        """Evaluate a connection, and return the policy hops and why it is denied, if it is."""
         if not self.network.policies or not self.network.behaviour.enforces:
-            return [], ""
+            return [], None
         source = self.source
         # Pods keep their source IP; only other sources are rewritten.
         if self._through is not None and source.kind != POD and self._through.node != target.node:
             source = self._through
         connection = Connection(source, target, port, protocol, self.service_address)
-        hops, reason = _policy_hops(connection, self.network.book, self.network.behaviour, self._has_left)
-        return list(hops), reason
+        hops, denial = _policy_hops(connection, self.network.book, self.network.behaviour, self._has_left)
+        return list(hops), denial
 
 
 # The arguments are immutable: a changed Pod has a new endpoint, and changed policies have a new index.
 @lru_cache(maxsize=256)
 def _policy_hops(
     connection: Connection, policies: PolicyIndex, behavior: PluginBehavior, has_left: bool
-) -> tuple[tuple[Hop, ...], str]:
+) -> tuple[tuple[Hop, ...], Denial | None]:
     hops: list[Hop] = []
     for side in evaluate_connection(connection, policies, behavior).sides:
         # The client's egress was already checked at the node port.
@@ -74,5 +75,5 @@ def _policy_hops(
             name = f"{side.direction} of {subject_endpoint(side, connection)}"
             hops.append(Hop(POLICY, name, sentence, side.allowed, details))
             if not side.allowed:
-                return tuple(hops), sentence
-    return tuple(hops), ""
+                return tuple(hops), Denial(sentence, denial_facts(side, connection, behavior))
+    return tuple(hops), None

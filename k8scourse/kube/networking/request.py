@@ -44,6 +44,7 @@ from k8scourse.kube.networking.nginx_settings import Settings
 from k8scourse.kube.networking.objects import Object, Objects
 from k8scourse.kube.networking.policies.endpoints import Endpoint, external_endpoint
 from k8scourse.kube.networking.policies.network import ClusterNetwork, network_of
+from k8scourse.kube.networking.policy_denial import Denial
 from k8scourse.kube.networking.policy_enforcer import PolicyEnforcer
 from k8scourse.kube.networking.public_names import PUBLIC_ADDRESS, is_public
 from k8scourse.kube.networking.request_trace import Hop, RequestTrace
@@ -143,15 +144,16 @@ class Tracer:
         code = Code.NAME_NOT_RESOLVED if end.outcome == outcomes.NO_SUCH_NAME else Code.REQUEST_STOPPED
         return Reason(Code.ERROR_RESPONSE if end.code else code, ("", "", self._url.host), facts)
 
-    def _dropped(self, hops: Sequence[Hop], outcome: str, text: str) -> _TraceResult:
+    def _dropped(self, hops: Sequence[Hop], outcome: str, denial: Denial) -> _TraceResult:
         """End a request at the network policies in the last of *hops*."""
         self._hops.extend(hops)
-        facts = {"detail": hops[-1].message, "mismatches": hops[-1].details[:2]}
-        code = Code.POLICY_DROPS_DNS if outcome == outcomes.NO_DNS else Code.POLICY_DROPS
-        services = [hop.name.partition(":")[0].rpartition("/")[2] for hop in self._hops if hop.kind == outcomes.SERVICE]
-        return _TraceResult(
-            outcome, text, why=Reason(code, ("", "", services[-1] if services else self._url.host), facts)
-        )
+        services = [hop.name for hop in self._hops if hop.kind == outcomes.SERVICE]
+        name, _, service_port = services[-1].rpartition("/")[2].partition(":") if services else (self._url.host, "", "")
+        facts = {**denial.facts, "is_service_port": denial.facts["open_ports"] == (service_port,)}
+        if outcome == outcomes.NO_DNS:
+            why = Reason(Code.POLICY_DROPS_DNS, ("", "", name), facts)
+            return _TraceResult(outcome, f"cannot resolve {self._url.host}: {denial.text}", why=why)
+        return _TraceResult(outcome, denial.text, why=Reason(Code.POLICY_DROPS, ("", "", name), facts))
 
     def _hop(self, kind: str, name: str, detail: str, *, passed: bool = True) -> None:
         self._hops.append(Hop(kind, name, detail, passed))
@@ -273,27 +275,27 @@ class Tracer:
             servers = [(network.at(address), 53) for address in ([chosen] if chosen else upstream)]
         for server, port in servers:
             # The resolver tries each server, so one reachable server is enough.
-            hops, reason = self._gate.evaluate(server, port, "UDP")
-            if not reason:
+            hops, denial = self._gate.evaluate(server, port, "UDP")
+            if denial is None:
                 return None
-            stopped.append((hops, reason))
+            stopped.append((hops, denial))
         if not stopped:
             reason = "no DNS server is ready in namespace kube-system"
             service = ("Service", "kube-system", "kube-dns")
             why = Reason(Code.DNS_UNAVAILABLE, ("", "", self._url.host), {}, awaits=(service,))
             return self._stop(outcomes.DNS, self._url.host, outcomes.NO_DNS, reason, why=why)
         # All servers are blocked, so report the first.
-        hops, reason = stopped[0]
-        return self._dropped(hops, outcomes.NO_DNS, f"cannot resolve {self._url.host}: {reason}")
+        hops, denial = stopped[0]
+        return self._dropped(hops, outcomes.NO_DNS, denial)
 
     def _check_policies(self, address: str, port: int) -> _TraceResult | None:
         """Evaluate network policies. Return None if they allow the connection, or a timeout if they drop it."""
         # Loopback traffic never leaves the pod's network namespace, where policies are enforced.
         if is_loopback(address):
             return None
-        hops, reason = self._gate.evaluate(self._gate.network.at(address), port, self._url.protocol)
-        if reason:
-            return self._dropped(hops, outcomes.TIMED_OUT, reason)
+        hops, denial = self._gate.evaluate(self._gate.network.at(address), port, self._url.protocol)
+        if denial:
+            return self._dropped(hops, outcomes.TIMED_OUT, denial)
         self._hops.extend(hops)
         return None
 

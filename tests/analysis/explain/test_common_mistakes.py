@@ -219,7 +219,7 @@ def test_policy_blocks_a_node_port(cluster: Cluster) -> None:
     check(cluster, "svc/p", "passed")
     policy = {"metadata": {"name": "deny"}, "spec": {"podSelector": {}}}
     cluster.apply({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", **policy})
-    check(cluster, "svc/p", "warning", "default/deny")
+    check(cluster, "svc/p", "warning", "NetworkPolicy `deny`")
 
 
 def test_evicted_pods_of_a_deployment(cluster: Cluster) -> None:

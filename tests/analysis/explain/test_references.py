@@ -85,15 +85,15 @@ CASES = {
     "idle-ingress": (IDLE + SERVICE + ingress("ingressClassName: nginx"), "error", "scaled to 0"),
     "service-without-pods": (BLOCKED + SERVICE, "error", "runner"),
     "peer-elsewhere": (WEB + policy(FROM_NAMESPACE % "team: monitoring"), "not checked", "separately"),
-    "peer-label-on-pod": (WEB + policy(FROM_NAMESPACE % "app: web"), "warning", "from[0]"),
+    "peer-label-on-pod": (WEB + policy(FROM_NAMESPACE % "app: web"), "warning", "Peer 1 of ingress rule 1"),
     "peer-limits-ports": (
         WEB + CLIENT + policy("policyTypes: [Egress], egress: [{ports: [{port: 6379}]}]", "out")
         + policy("ingress: [{from: [{podSelector: {}}]}]"),
         "passed",
         "",
     ),
-    "rule-mismatch": (WEB + SERVICE + policy(FROM_NAMESPACE % "team: a") + client("web"), "error", "no label team"),
-    "retrying": (policy("policyTypes: [Egress]") + workload(container=RETRY), "warning", "denies all egress"),
+    "rule-mismatch": (WEB + SERVICE + policy(FROM_NAMESPACE % "team: a") + client("web"), "error", "`team=a`"),
+    "retrying": (policy("policyTypes: [Egress]") + workload(container=RETRY), "warning", "no egress rule allows"),
     "short-name": (WEB + SERVICE + client("web", "name: a, namespace: kube-public"), "error", "one in default"),
     "missing-secret": (NEEDS_SECRET, "error", "token"),
     "misspelled-class": (WEB + SERVICE + ingress("ingressClassName: ngnix"), "error", "ngnix"),

@@ -46,7 +46,7 @@ REMARKS = {
     ),
     "block": (
         "p: {podSelector: {}, ingress: [{from: [{ipBlock: {cidr: 10.244.1.0/24}}]}]}",
-        "spec.ingress[0].from[0].ipBlock covers pod IPs, which are not stable and which some plugins do not match",
+        "peer 1 of ingress rule 1 covers pod IPs, which are not stable and which some plugins do not match",
     ),
     "except": (
         "p: {podSelector: {}, ingress: [{from: [{ipBlock: {cidr: 198.51.0.0/16, except: [198.51.100.0/24]}},"
@@ -55,12 +55,12 @@ REMARKS = {
     ),
     "port": (
         "p: {podSelector: {matchLabels: {app: api}}, ingress: [{ports: [{port: 80}]}]}",
-        "80 is the port of Service shop/api; its pods are reached on 8080",
+        "80 is the port of the Service `api`, which forwards to 8080",
     ),
     "shadowed": (
         "p: {podSelector: {}, ingress: [{from: [{podSelector: {matchLabels: {app: web}}}]},"
         " {from: [{podSelector: {}}]}]}",
-        "spec.ingress[0] adds nothing to spec.ingress[1]",
+        "ingress rule 1 adds nothing to ingress rule 2",
     ),
     "dns": (
         "p: {podSelector: {}, policyTypes: [Egress], egress: [{to: [{podSelector: {}}]}]}",
@@ -90,7 +90,7 @@ def test_a_door_that_is_open_on_one_side_only_is_remarked() -> None:
     )
     found = {remark.rule: remark.text for remark in policies.lint(shop(out, DENY))}
     assert found["half-open"] == (
-        "spec.egress[0].to[0] allows shop/web -> shop/db on port 5432/TCP, which is denied by NetworkPolicy shop/deny"
+        "peer 1 of egress rule 1 lets `web` reach `db` on port 5432/TCP, which is denied by the NetworkPolicy `deny`"
     )
 
 

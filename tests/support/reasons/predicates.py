@@ -337,7 +337,8 @@ def is_running(m: Moment) -> bool:
 
 def names_a_policy(m: Moment) -> bool:
     policies = [*m.all("NetworkPolicy"), *m.all("ClusterNetworkPolicy")]
-    return any(policy["metadata"]["name"] in m["detail"] for policy in policies)
+    names = {policy["metadata"]["name"] for policy in policies}
+    return set(m["policies"]) <= names if m["policies"] else any(name in m["cluster_rule"] for name in names)
 
 
 def has_false_condition(m: Moment) -> bool:

@@ -12,6 +12,7 @@ from k8scourse.analysis.access.matches import source_role
 from k8scourse.analysis.access.special_verbs import all_rows
 from k8scourse.analysis.access.subjects import parse_subject
 from k8scourse.analysis.policies.bounds import PolicyComparison, TooComplexError
+from k8scourse.analysis.reasons.words import policies_phrase
 from k8scourse.course.checking.answer_cluster import AnswerBackend, answer_backend
 from k8scourse.course.checking.clients import client_policies, exact_selectors, reference_policies
 from k8scourse.course.wording.fields import Argument, ordinal
@@ -92,7 +93,8 @@ def _excess_connection(
     sides = [side for side in network.evaluate(connection).sides if side.direction in denying & set(directions)]
     for side in sides:
         for match in side.matching_rules:
-            rule = f"the {ordinal(int(match.rule.path[-1]))} {side.direction} rule of {match.policy}"
+            policy = f"the {match.policy.kind} `{match.policy.name}`"
+            rule = f"the {ordinal(int(match.rule.path[-1]))} {side.direction} rule of {policy}"
             path = (match.peer or match.port or match.rule).path
             return Counterexample(expected, f"{rule} allows it", match.policy.source, path, f"{rule} allows {traffic}")
     reasons = " and ".join(f"no policy isolates the {_ROLES[side.direction]} for {side.direction}" for side in sides)
@@ -105,7 +107,7 @@ def _missing_connection(network: ClusterNetwork, connection: Connection, directi
     expected = f"{traffic} is allowed"
     for side in network.evaluate(connection).denying_sides:
         if side.direction in directions:
-            names = ", ".join(map(str, side.policies))
+            names = policies_phrase([policy.name for policy in side.policies])
             role = _ROLES[side.direction]
             result = f"is denied: the {role} is selected by {names}, and no rule allows this {side.direction}"
             policy = side.policies[-1].source

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache
 
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.networking.policies.behavior import AS_PODS, PluginBehavior
 
 Labels = Mapping[str, str]
@@ -33,6 +33,8 @@ class Endpoint:
     ports: frozenset[tuple[str, str, int]] = frozenset()
     """The pod's named ports as (name, protocol, number)."""
     host_network: bool = False
+    workload: str = ""
+    """The name of the workload that has generated the pod's name, if any."""
 
     @property
     def address(self) -> str:
@@ -51,6 +53,10 @@ class Endpoint:
     def is_selectable(self, behaviour: PluginBehavior) -> bool:
         """Return whether policies can select this endpoint: any pod except a hostNetwork pod treated as its node."""
         return self.kind == POD and (not self.host_network or behaviour.host_network_pods == AS_PODS)
+
+    def short_form(self, home: str) -> tuple[str, str, str]:
+        """Return the kind, the name that a picture shows, and the namespace unless that is *home*."""
+        return self.kind, self.workload or self.name, "" if self.namespace == home else self.namespace
 
     def __str__(self) -> str:
         if self.kind == POD:
@@ -82,7 +88,16 @@ def pod_endpoint(pod: Object, namespace: Object | None) -> Endpoint:
         node=spec.get("nodeName") or "",
         ports=_named_ports(spec),
         host_network=bool(spec.get("hostNetwork")),
+        workload=_workload_of(pod),
     )
+
+
+def _workload_of(pod: Object) -> str:
+    owner = controller_of(pod)
+    if owner is None or owner["kind"] not in ("ReplicaSet", "DaemonSet", "Job"):
+        return ""
+    template_hash = (pod["metadata"].get("labels") or {}).get("pod-template-hash")
+    return owner["name"].removesuffix(f"-{template_hash}")
 
 
 def _named_ports(spec: Object) -> frozenset[tuple[str, str, int]]:
