@@ -7,7 +7,7 @@ from base64 import b64decode
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from difflib import get_close_matches
-from itertools import product
+from itertools import pairwise, product
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import yaml
@@ -122,14 +122,19 @@ def is_about_immutable_field(status: Mapping[str, Any]) -> bool:
 def immutable_error(path: Path, obj: Any) -> FieldError:
     """Return the error for a change to the immutable field at *path* of the manifest *obj*, which may be None."""
     kind = get_path(obj, "kind") or "object"
+    text = f"{immutable_clause(path)}: it cannot change unless the {kind} is deleted and created again"
+    if kind == "PersistentVolumeClaim":
+        text += ", which can delete its data"
+    return FieldError(path, text)
+
+
+def immutable_clause(path: Path) -> str:
+    """Say that the field at *path* is immutable."""
     names = list(_names(path))
     # An inner `spec` or `metadata` at the start would look like that of the object.
     shown = names if names[-2:-1] in (["spec"], ["metadata"]) else names[-2:]
     name = "a field under `spec`" if path == ("spec",) else as_code(".".join(shown))
-    text = f"{name} is immutable: it cannot change unless the {kind} is deleted and created again"
-    if kind == "PersistentVolumeClaim":
-        text += ", which can delete its data"
-    return FieldError(path, text)
+    return f"{name} is immutable"
 
 
 def _cause_error(cause: Mapping[str, str], path: Path, obj: Any) -> FieldError:
@@ -290,20 +295,19 @@ def repeated_key(text: str) -> tuple[int, str] | None:
     # The keys and values so far in each open mapping, or None for a list.
     levels: list[list[object] | None] = [None]
     with suppress(yaml.YAMLError):
-        for event in yaml.parse(text, _LOADER):
+        for event, following in pairwise(yaml.parse(text, _LOADER)):
             items = levels[-1]
             if isinstance(event, yaml.NodeEvent) and items is not None:
                 key = event.value if isinstance(event, yaml.ScalarEvent) else None
                 if key and len(items) % 2 == 0 and key in items[::2] and event.start_mark:
-                    remedy = "Merge the two"
+                    clause = f"{as_code(key)} appears twice, so only the last one counts"
                     if len(levels) == 2 and key in ("apiVersion", "kind"):
-                        remedy = "Separate objects with a line `---`"
+                        clause += ". Separate objects with a line `---`"
                     elif len(levels) > 2 and levels[-2] is None and key == items[0]:
-                        remedy = "Begin each list entry with a hyphen"
-                    return (
-                        event.start_mark.line + 1,
-                        f"{as_code(key)} appears twice, so only the last one counts. {remedy}",
-                    )
+                        clause += ". Begin each list entry with a hyphen"
+                    elif isinstance(following, yaml.CollectionStartEvent):
+                        clause += ". Merge the two"
+                    return event.start_mark.line + 1, clause
                 items.append(key)
             if isinstance(event, yaml.CollectionStartEvent):
                 levels.append([] if isinstance(event, yaml.MappingStartEvent) else None)

@@ -125,6 +125,7 @@ class Diagnosis:
         command: A command that would reveal the mistake on a real cluster.
         source: The object in the file, as Kind/namespace/name.
         field: The field of that object.
+        hint: What a milestone leaves to the goal's last hint: the name of a missing field.
     """
 
     cause: str
@@ -138,6 +139,7 @@ class Diagnosis:
     command: str = ""
     source: str = ""
     field: str = ""
+    hint: str = ""
 
     def with_fix(self) -> Diagnosis:
         """Return what a learner sees after asking for the fix."""

@@ -253,10 +253,14 @@ class Attempt(EventSourcedSession):
     def hints(self) -> Hints:
         """The hints of the goals that were open at the latest check."""
         shown, left = current_hints(self.instance, self.result, self.setting("revealed", list), self.session.choices)
-        return Hints(list(map(self._with_way_back, shown)), left)
+        return Hints(list(map(self._with_addition, shown)), left)
 
-    def _with_way_back(self, hint: Hint) -> Hint:
-        return hint._replace(way_back=way_back(self.session, hint.own_text))
+    def _with_addition(self, hint: Hint) -> Hint:
+        """Add what Check has left to a goal's last hint, and offer Undo if the hint needs a deleted object."""
+        results = self.result.goals if self.result and hint.is_last else ()
+        additions = [goal.diagnosis.hint for goal in results if goal.id == hint.goal.id and goal.diagnosis]
+        additions.append(way_back(self.session, hint.own_text))
+        return hint._replace(addition=" ".join(filter(None, additions)))
 
     def next_hint(self) -> Hint | None:
         """Reveal a hint for the first goal that is not met now and has one left.
@@ -269,7 +273,7 @@ class Attempt(EventSourcedSession):
             return None
         self.record_help()
         self.remember("revealed", [*self.setting("revealed", list), left[0].key])
-        return self._with_way_back(left[0])
+        return self._with_addition(left[0])
 
     @property
     def _is_past_hints(self) -> bool:

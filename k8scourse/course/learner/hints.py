@@ -10,16 +10,16 @@ from k8scourse.course.tasks.model import Goal, TaskInstance
 
 
 class Hint(NamedTuple):
-    """One hint of a goal. Its `number` counts from 1. `way_back` offers Undo if it needs a deleted object."""
+    """One hint of a goal. Its `number` counts from 1. `addition` is what the learner's present work adds."""
 
     goal: Goal
     number: int
-    way_back: str = ""
+    addition: str = ""
 
     @property
     def text(self) -> str:
         """The hint in Markdown."""
-        return f"{self.own_text} {self.way_back}".strip()
+        return f"{self.own_text} {self.addition}".strip()
 
     @property
     def own_text(self) -> str:

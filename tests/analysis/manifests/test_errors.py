@@ -123,3 +123,10 @@ def test_a_rejection_is_explained_by_its_own_rule(right: str, wrong: str, ending
             cluster.create(document.value)
         status = rejection.value.status
     assert rejection_errors(cluster, document.value, status)[0].text.endswith(ending)
+
+
+@pytest.mark.parametrize(("value", "can_merge"), [("web", False), ("{app: web}", True), ("[web]", True)])
+def test_only_blocks_under_a_repeated_key_can_be_merged(value: str, can_merge: bool) -> None:
+    _, clause = repeated_key(f"spec:\n  a: {value}\n  a: {value}\n") or (0, "")
+    assert "appears twice" in clause
+    assert ("Merge" in clause) == can_merge

@@ -12,6 +12,7 @@ from k8scourse.course.learner.hints import current_hints
 from k8scourse.course.loader import exercise_ids, find_task, task_ids
 from k8scourse.course.tasks.handout import serialize_handout
 from k8scourse.course.tasks.model import Task
+from tests.support.course.following import with_mistakes
 from tests.support.course.goals import instance_of
 from tests.support.small_tasks import goal, question
 
@@ -108,3 +109,11 @@ def test_hints_repeat_nothing_and_reveal_no_answer_or_hidden_test(goals: list, t
     outcomes = GoalResult("met", "passed", 1, ""), GoalResult("a", "failed", 1, "", diagnosis=diagnosis)
     hints = current_hints(instance_of(goal("met"), *goals), TaskResult("", "", "", "", outcomes), (), ())
     assert [hint.text for hint in hints.left] == texts
+
+
+@pytest.mark.slow
+def test_a_milestone_leaves_the_name_of_a_missing_field_to_its_last_hint(tmp_path: Path) -> None:
+    attempt = with_mistakes("project/albums", tmp_path, {r"\n *args: .*": ""})
+    assert "has no `args`" not in attempt.run("course check").stdout
+    hints = [attempt.next_hint() for _ in attempt.hints.left]
+    assert "has no `args`" in hints[-1].text

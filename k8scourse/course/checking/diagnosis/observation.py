@@ -7,7 +7,6 @@ from dataclasses import replace
 from itertools import pairwise
 from typing import Any
 
-from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.course.checking.diagnosis.changes import scalars
 from k8scourse.course.checking.diagnosis.command_lines import only_reads, overwritten_file
 from k8scourse.course.checking.diagnosis.snapshot import Case, expectation_of
@@ -19,7 +18,6 @@ from k8scourse.course.checking.objects import WORKLOADS
 from k8scourse.course.wording import network
 from k8scourse.course.wording.expectations import describe_observation
 from k8scourse.course.wording.responses import contrast, describe_response, describe_run
-from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.scenario.backend import ConnectionResult
 from k8scourse.scenario.findings import CommandOutput, FailedAction
 from k8scourse.scenario.model import show_path
@@ -50,8 +48,6 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     # The tests of an incident are written to show only its symptom.
     if not case.answer.task.policy.is_from_pool and _gives_away(case, text):
         return _symptom(case.failure)
-    if namespaces := _namespaces_of_namesakes(case):
-        text += f", but there is one in {enumeration([code(namespace) for namespace in namespaces])}"
     return sentence(where_observed(case) + text)
 
 
@@ -106,15 +102,6 @@ def where_observed(case: Case) -> str:
     commands = case.answer.commands if case.answer.task.project else ()
     bypasses_files = any(not (command.used_files or only_reads(command.text)) for command in commands)
     return "On a new cluster with your files, " if bypasses_files else ""
-
-
-def _namespaces_of_namesakes(case: Case) -> list[str]:
-    """Return where objects have the kind and the name of one that the goal does not find."""
-    if case.result.source in case.stored:
-        return []
-    wanted = case.expectation.argument.get("kind"), case.expectation.argument.get("name")
-    subjects = map(subject_of, case.stored.values())
-    return [namespace for kind, namespace, name in subjects if (kind, name) == wanted]
 
 
 def captions_of_test(case: Case) -> list[str]:

@@ -176,8 +176,7 @@ def state_at(case: Case, candidate: CandidateEdit, *, is_shown: bool) -> str:
 
 def _state_of_field(case: Case, candidate: CandidateEdit, *, is_shown: bool) -> str:
     change = candidate.changes[0]
-    kind, key = change.target
-    holder = f"The {title(case.written(key).latest)}" if kind == "object" else code(key)
+    holder = _holder(case, change)
     if is_restart(change):
         return f"{holder} still runs its earlier Pods."
     stated = get_path(case.version(change.target).stated, change.path)
@@ -188,20 +187,25 @@ def _state_of_field(case: Case, candidate: CandidateEdit, *, is_shown: bool) -> 
         is_ambiguous = change.path[-1] in ("name", "namespace", "kind") and change.path[0] not in ("metadata", "kind")
         where = f" {place(change.path)}" if is_ambiguous else ""
         return "" if is_shown else f"{holder} has {setting(change.path, _readable(case, change, stated))}{where}."
-    return f"{holder} {_lack(case, candidate)} {place(change.path)}."
+    return "" if case.answer.task.project else missing_field(case, candidate)
 
 
-def _lack(case: Case, candidate: CandidateEdit) -> str:
+def missing_field(case: Case, candidate: CandidateEdit) -> str:
+    """Name the field that an edit adds to what the learner has written, or return "" for any other edit."""
     change = candidate.changes[0]
+    if change.target.kind not in ("object", "documents") or not change.path:
+        return ""
+    is_missing = change.old is MISSING or get_path(case.version(change.target).stated, change.path) is MISSING
     # Choosing a field for work that is not begun, or finding a label, is left to the learner.
     is_field = isinstance(change.path[-1], str) and set(change.path[-2:-1]).isdisjoint(LABEL_FIELDS)
-    if candidate.is_own and is_field and case.is_guided:
-        return f"has no {code(change.path[-1])}"
-    if is_field and isinstance(change.new, dict) and change.new:
-        # "Another field" would invite the learner to put one of the inner fields there.
-        return "needs another block of nested fields"
-    noun = metadata_noun(change.path) or ("field" if is_field else "entry")
-    return f"needs another {noun}"
+    if not (is_missing and is_field and candidate.is_own and case.is_guided):
+        return ""
+    return f"{_holder(case, change)} has no {code(change.path[-1])} {place(change.path)}."
+
+
+def _holder(case: Case, change: Change) -> str:
+    kind, key = change.target
+    return f"The {title(case.written(key).latest)}" if kind == "object" else code(key)
 
 
 def _replaced_part(change: Change) -> str:

@@ -15,6 +15,7 @@ from k8scourse.analysis.manifests.dry_run import refusal_of
 from k8scourse.analysis.manifests.errors import (
     field_error,
     hidden_mistake,
+    immutable_clause,
     is_about_immutable_field,
     syntax_remedy,
     validation_errors,
@@ -67,11 +68,19 @@ _SCHEMA_ERRORS = (None, HTTPStatus.BAD_REQUEST, HTTPStatus.UNPROCESSABLE_ENTITY,
 
 
 class Obstacle(NamedTuple):
-    """Something that did not reach the cluster. If `is_latest`, the learner has not tried another way since."""
+    """Something that did not reach the cluster.
+
+    Attributes:
+        diagnosis: What went wrong, and how to get past it.
+        is_latest: Whether the learner has not tried another way since.
+        command: The command that met it.
+        refusal: The error without any advice, if the refused command may have been the wrong idea.
+    """
 
     diagnosis: Diagnosis
     is_latest: bool
     command: CommandRecord | None = None
+    refusal: str = ""
 
 
 def obstacles(case: Case, trials: Trials) -> Iterator[Obstacle]:
@@ -92,9 +101,8 @@ def obstacles(case: Case, trials: Trials) -> Iterator[Obstacle]:
                 yield Obstacle(diagnosis, is_latest=True)
         elif use is None or use.used_files[path] != answer.files[path]:
             unapplied += [path] if is_changed else []
-        elif diagnosis := _rejected(case, trials, path, use):
-            # If the task's own file is rejected, the cause may be in an object that the learner wrote.
-            yield Obstacle(diagnosis, is_changed or not case.objects or bool(diagnosis.remedy), use)
+        elif obstacle := _rejected(case, trials, path, use):
+            yield obstacle
     if not answer.task.project:
         yield from _failed_commands(case, trials)
     for path in unapplied:
@@ -111,13 +119,20 @@ def _is_written_later(case: Case, path: str, step: int) -> bool:
 # Files
 
 
-def _rejected(case: Case, trials: Trials, path: str, use: CommandRecord) -> Diagnosis | None:
+def _rejected(case: Case, trials: Trials, path: str, use: CommandRecord) -> Obstacle | None:
     if not use.has_failed or _is_written_later(case, path, use.end) or command_name(use.text) == "kubectl patch":
         return None
     diagnosis = _rejection(case, path, use.result)
-    if diagnosis is None or not case.answer.is_manifest(path):
-        return diagnosis
-    return _with_way(case, trials, path, diagnosis, is_refused=trials.repeat(use).has_failed)
+    if diagnosis is None:
+        return None
+    if case.answer.is_manifest(path):
+        diagnosis = _with_way(case, trials, path, diagnosis, is_refused=trials.repeat(use).has_failed)
+    # An error in one of the file's lines comes before anything else, whatever the idea behind the file.
+    is_invalid = diagnosis.line is not None and not use.needs_replace
+    refusal = "" if diagnosis.remedy or is_invalid else f"Applying {code(path)} failed: {_bare_error(use.result)}"
+    # If the task's own file is rejected, the cause may be in an object that the learner wrote.
+    is_latest = path in case.answer.changed_files or not case.objects or bool(diagnosis.remedy)
+    return Obstacle(diagnosis, is_latest, use, refusal)
 
 
 def _with_way(case: Case, trials: Trials, path: str, diagnosis: Diagnosis, *, is_refused: bool = False) -> Diagnosis:
@@ -302,9 +317,10 @@ def _failed_commands(case: Case, trials: Trials) -> Iterator[Obstacle]:
         elif (repeated := trials.repeat(command) if later else command).has_failed:
             is_last_try = all(other.has_failed or other.used_files for other in later) and not command.used_files
             is_latest = (is_last_try or not case.objects) and not _is_experiment(case, command)
-            diagnosis = at_command(command, _command_error(case, repeated))
+            diagnosis = at_command(command, _command_error(case, repeated, _error_text(repeated.result)))
             is_refused = get_path(repeated.result.status, "reason") in _REFUSALS
-            yield Obstacle(replace(diagnosis, rule=rule if is_refused else ""), is_latest, command)
+            refusal = _command_error(case, repeated, _bare_error(repeated.result))
+            yield Obstacle(replace(diagnosis, rule=rule if is_refused else ""), is_latest, command, refusal)
 
 
 def _waiting_deletion(case: Case, command: CommandRecord) -> str:
@@ -395,11 +411,11 @@ def _is_retry(later: CommandRecord, command: CommandRecord) -> bool:
     return is_similar or words.issuperset(arguments(later.text))
 
 
-def _command_error(case: Case, command: CommandRecord) -> str:
+def _command_error(case: Case, command: CommandRecord, error: str) -> str:
     subject = f"Your {code(command_name(command.text) or command.text)} command"
     if any(word == "&&" or word.endswith(";") for word in split_words(command.text)):
         subject = "One of the commands in your line"
-    cause = f"{subject} failed: {_error_text(command.result)}"
+    cause = f"{subject} failed: {error}"
     status = command.result.status or {}
     details = status.get("details") or {}
     for obj in case.stored.values() if status.get("reason") == "NotFound" else ():
@@ -432,6 +448,14 @@ def _entry_added_by_patch(case: Case, command: CommandRecord) -> str:
         if isinstance(before, list) and isinstance(after, list) and len(after) > len(before):
             return f"Your patch would add an entry to {section(path)}, instead of changing one that is there."
     return ""
+
+
+def _bare_error(result: Output) -> str:
+    """Return the first sentence of a command's error. Any further one says how to get past it."""
+    status = result.status or {}
+    if is_about_immutable_field(status) and (errors := validation_errors(status)):
+        return f"{immutable_clause(errors[0].path)}."
+    return re.split(r"(?<=\.) (?=[A-Z])", _error_text(result))[0]
 
 
 def _error_text(result: Output) -> str:

@@ -5,7 +5,8 @@
 
 Differences from the task's words and from the reference solution only suggest where to look (`strategies.py`). An edit
 counts if it helps once it is made on a fork (`trials.py`). Beside its line, Check says only what that edit removes
-(`mistakes.py`). Work that never reached the cluster comes before all of this (`requests.py`).
+(`mistakes.py`). Work that never reached the cluster comes before all of this (`requests.py`). A refused command may
+have been the wrong idea, so the diagnosis goes on after it, unless a trial shows that overcoming the refusal helps.
 """
 
 from __future__ import annotations
@@ -18,11 +19,11 @@ from k8scourse.course.checking.diagnosis.advice import advise, locate
 from k8scourse.course.checking.diagnosis.causes import blamed_values, why
 from k8scourse.course.checking.diagnosis.changes import CandidateEdit, Rank, Target
 from k8scourse.course.checking.diagnosis.command_lines import command_name, flag_and_value
-from k8scourse.course.checking.diagnosis.deleted_objects import way_back
+from k8scourse.course.checking.diagnosis.deleted_objects import way_back, way_back_for_goal
 from k8scourse.course.checking.diagnosis.mistakes import Mistake, mistake_behind, mistake_behind_error, one_mistake
 from k8scourse.course.checking.diagnosis.object_differences import NAME, NAMESPACE
 from k8scourse.course.checking.diagnosis.observation import captions_of_test, observation, where_observed
-from k8scourse.course.checking.diagnosis.remarks import state_at
+from k8scourse.course.checking.diagnosis.remarks import missing_field, state_at
 from k8scourse.course.checking.diagnosis.requests import Obstacle, mentions, obstacles
 from k8scourse.course.checking.diagnosis.snapshot import Case
 from k8scourse.course.checking.diagnosis.statements import explains_itself, observed
@@ -65,8 +66,9 @@ def _diagnose(case: Case, trials: Trials) -> Steps[Diagnosis]:
     if policy.plays_drills:
         # A drill says what went wrong. The design is the learner's, and each trial would take seconds.
         return blocked[0].diagnosis if blocked else Diagnosis(case.result.found)
-    if latest := next((obstacle for obstacle in blocked if obstacle.is_latest), None):
-        return (yield from _with_mistake(case, trials, latest))
+    obstacle = next((obstacle for obstacle in blocked if obstacle.is_latest), None)
+    if obstacle and (diagnosis := (yield from _if_in_the_way(case, trials, obstacle))):
+        return diagnosis
     correction = None
     if case.has_work:
         strategies = FOR_INDEPENDENT_GOALS if policy.has_independent_goals else STRATEGIES
@@ -77,13 +79,12 @@ def _diagnose(case: Case, trials: Trials) -> Steps[Diagnosis]:
         correction = (yield from _repetition(case, trials, correction)) or correction
         mistake = yield from one_mistake(case, trials, correction)
         advice = advise(case, mistake)
-    is_own = bool(advice.remedy or (mistake and mistake.edit and mistake.is_own))
-    for obstacle in blocked:
-        # An earlier obstacle is still in the way, unless the goal fails because of a mistake elsewhere.
-        is_same_command = obstacle.command is not None and obstacle.diagnosis.quoted == advice.quoted
-        if is_same_command or not (is_own or _is_unrelated(obstacle.command, correction)):
-            return (yield from _with_mistake(case, trials, obstacle))
-    return (yield from _with_reason(case, trials, advice, mistake))
+    if obstacle is None:
+        obstacle = _earlier_obstacle(blocked, advice, mistake, correction)
+        if obstacle and (diagnosis := (yield from _if_in_the_way(case, trials, obstacle))):
+            return diagnosis
+    diagnosis = yield from _with_reason(case, trials, advice, mistake)
+    return _after_refusal(obstacle, diagnosis, correction) if obstacle else diagnosis
 
 
 def _with_reason(case: Case, trials: Trials, advice: Diagnosis, mistake: Mistake | None) -> Steps[Diagnosis]:
@@ -100,6 +101,42 @@ def _with_reason(case: Case, trials: Trials, advice: Diagnosis, mistake: Mistake
 # Work that never reached the cluster
 
 
+def _earlier_obstacle(
+    blocked: Sequence[Obstacle], advice: Diagnosis, mistake: Mistake | None, correction: Correction | None
+) -> Obstacle | None:
+    """Return an obstacle that is still in the way, unless the goal fails because of a mistake elsewhere."""
+    is_own = bool(advice.remedy or (mistake and mistake.edit and mistake.is_own))
+    for obstacle in blocked:
+        is_same_command = obstacle.command is not None and obstacle.diagnosis.quoted == advice.quoted
+        if is_same_command or not (is_own or _is_unrelated(obstacle.command, correction)):
+            return obstacle
+    return None
+
+
+def _if_in_the_way(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagnosis | None]:
+    """Return the diagnosis of an obstacle, or None if it is a refusal and no trial shows that overcoming it helps."""
+    tested = yield from _with_mistake(case, trials, obstacle)
+    return tested or (None if obstacle.refusal else obstacle.diagnosis)
+
+
+def _after_refusal(obstacle: Obstacle, diagnosis: Diagnosis, correction: Correction | None) -> Diagnosis:
+    """State a refusal, and then why the goal is not met."""
+    refused = obstacle.diagnosis
+    refusal = _refusal_beside(obstacle, correction)
+    cause = refusal if diagnosis.cause == UNKNOWN else f"{refusal} {diagnosis.cause}"
+    if not (diagnosis.quoted or diagnosis.remedy or diagnosis.fix or refused.file):
+        diagnosis = replace(diagnosis, quoted=refused.quoted)
+    rule = diagnosis.rule or refused.rule
+    return replace(diagnosis, cause=cause, rule="" if rule in cause else rule)
+
+
+def _refusal_beside(obstacle: Obstacle, correction: Correction | None) -> str:
+    """Return the words for an obstacle. They advise replacing an object only if the correction has done that."""
+    needs_replace = obstacle.command is not None and obstacle.command.needs_replace
+    has_replaced = needs_replace and correction is not None and correction.trial.has_deleted
+    return obstacle.refusal if obstacle.refusal and not has_replaced else obstacle.diagnosis.cause
+
+
 def _is_unrelated(command: CommandRecord | None, correction: Correction | None) -> bool:
     """Return whether a failed command names none of the objects and commands with which the goal is met."""
     if command is None or correction is None or command.used_files or not command.has_failed:
@@ -114,25 +151,25 @@ def _is_unrelated(command: CommandRecord | None, correction: Correction | None) 
     return bool(names) and not mentions(command, names)
 
 
-def _with_mistake(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagnosis]:
-    """Add the edit that lets a command succeed, because an error such as a timeout does not name it."""
+def _with_mistake(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagnosis | None]:
+    """Return an obstacle's diagnosis with the edit that lets its command succeed, or None if no trial finds one."""
     diagnosis = obstacle.diagnosis
     is_explained = diagnosis.remedy or (case.answer.is_manifest(diagnosis.file) and diagnosis.command)
     if obstacle.command is None or is_explained or case.reference is None:
-        return diagnosis
+        return None
     compare = file_candidates if diagnosis.file else command_candidates
     correction = yield from trials.smallest(compare(case, case.reference))
     if correction is None:
-        return diagnosis
+        return None
     suspects = [edit for edit in correction.edits if _is_tested_against(case, edit, obstacle)]
     mistake = yield from mistake_behind_error(case, trials, correction, suspects)
     if mistake is None:
-        return diagnosis
+        return None
     advice = advise(case, mistake)
     if diagnosis.file or all(_corrects(candidate, obstacle.command) for candidate in mistake.fix.candidates):
-        cause = f"{diagnosis.cause} {advice.cause}".strip()
+        cause = f"{_refusal_beside(obstacle, correction)} {advice.cause}".strip()
         return replace(advice if advice.quoted else diagnosis, cause=cause, remedy=advice.remedy, fix=advice.fix)
-    return diagnosis
+    return None
 
 
 def _is_tested_against(case: Case, edit: CandidateEdit, obstacle: Obstacle) -> bool:
@@ -241,6 +278,7 @@ def _explained(case: Case, advice: Diagnosis, mistake: Mistake | None, reason: D
         rule=rule if cause else "",
         evidence=tuple(filter(None, evidence)),
         command="" if case.reveals(command) else command,
+        hint=missing_field(case, mistake.edit) if mistake and mistake.edit and case.answer.task.project else "",
     )
 
 
@@ -248,6 +286,8 @@ def _with_way_back(case: Case, diagnosis: Diagnosis) -> Diagnosis:
     if diagnosis.remedy:
         return diagnosis
     way = way_back(case.answer.session, f"{diagnosis.cause} {diagnosis.rule}")
+    if not (way or diagnosis.fix):  # A fix has been tested without the object.
+        way = way_back_for_goal(case)
     return replace(diagnosis, rule=f"{diagnosis.rule} {way}".strip())
 
 

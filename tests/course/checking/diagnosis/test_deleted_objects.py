@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course import Attempt
+from tests.support.course.following import advice_for
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("error::RuntimeWarning")]
 
@@ -19,3 +20,26 @@ def test_check_and_hints_offer_undo_until_the_object_is_back(tmp_path: Path) -> 
     attempt.undo()
     assert deletion not in attempt.run("course check").stdout
     assert deletion not in attempt.hints.shown[0].text
+
+
+@pytest.mark.parametrize("has_copy", [False, True])
+def test_check_offers_undo_if_a_goal_needs_what_only_a_deleted_object_had(tmp_path: Path, has_copy: bool) -> None:
+    attempt = Attempt.open("garbage-collection/terminating-namespace", tmp_path)
+    values = attempt.variant.values
+    name = values["key"]
+    if has_copy:
+        attempt.run(f"kubectl create configmap {name} --from-literal=total={values['total']}")
+    attempt.run(f"""kubectl patch configmap {name} -n {values["team"]} -p '{{"metadata": {{"finalizers": null}}}}'""")
+    attempt.run("sleep 30; kubectl apply -f campaign.yaml; sleep 30")
+    text = attempt.run("course check").stdout
+    assert ("Undo" in text) != has_copy
+    assert "bystander" not in text
+
+
+@pytest.mark.parametrize(("deleted", "is_needed"), [("service web", True), ("configmap kube-root-ca.crt", False)])
+def test_check_offers_undo_if_the_solution_would_fail_without_a_deleted_object(
+    tmp_path: Path, deleted: str, is_needed: bool
+) -> None:
+    attempt = Attempt.open("concepts/shop-in-the-wrong-place", tmp_path)
+    attempt.run(f"kubectl delete {deleted}")
+    assert ("**Undo**" in advice_for(attempt).rule) == is_needed
