@@ -3,7 +3,8 @@
 import { loadPyodide } from "pyodide";
 
 const [sources, names, target] = process.argv.slice(2);
-const python = await loadPyodide();
+// Without column numbers, which only underline the expression in a traceback, bytecode is a quarter smaller.
+const python = await loadPyodide({ env: { PYTHONNODEBUGRANGES: "1" } });
 for (const [place, root] of Object.entries({ "/sources": sources, "/target": target })) {
   python.FS.mkdir(place);
   python.FS.mount(python.FS.filesystems.NODEFS, { root }, place);

@@ -131,10 +131,10 @@ def with_byte_code(wheels: Iterable[Wheel], node: str, lite: Path, cache: Path) 
     """
     wheels = list(wheels)
     cache.mkdir(parents=True, exist_ok=True)
-    pyodide = (lite / "node_modules" / "pyodide" / "package.json").read_bytes()
+    compiler = (lite / "node_modules" / "pyodide" / "package.json").read_bytes() + (lite / "compile.mjs").read_bytes()
     jobs = {
         (wheel.name, path): hashlib.sha256(
-            b"\0".join([pyodide, wheel.folder.encode(), path.encode(), source])
+            b"\0".join([compiler, wheel.folder.encode(), path.encode(), source])
         ).hexdigest()
         for wheel in wheels
         if wheel.name not in NOT_PRECOMPILED
