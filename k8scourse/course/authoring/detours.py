@@ -11,7 +11,7 @@ from k8scourse.analysis.reasons.words import Severity
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_log import actions_for, parse_answer
 from k8scourse.course.checking.answers import AnswerParseError
-from k8scourse.course.checking.checker import CheckedWork, best_work, check_session, finish
+from k8scourse.course.checking.checker import CheckedWork, EarlierChecks, best_work, check_session, finish
 from k8scourse.course.checking.goal_runner import Work
 from k8scourse.course.checking.object_health import object_problems
 from k8scourse.course.checking.objects import WORKLOADS, as_manifest, is_gone, object_id, stored_objects
@@ -37,7 +37,7 @@ _MAX_OBJECTS = 3
 def check_now(session: TaskSession, checked: dict[Work, CheckedWork] | None = None) -> TaskResult:
     """Return what Check would show for a session. *checked* gets the evaluation of each checkpoint."""
     answers = all_answers(session.task, session.actions, file_answers(session.task, session.instance, session))
-    return finish(check_session(session, answers, {} if checked is None else checked))
+    return finish(check_session(session, answers, EarlierChecks({} if checked is None else checked)))
 
 
 class Rehearsal(EventSourcedSession):

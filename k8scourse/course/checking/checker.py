@@ -23,7 +23,15 @@ from k8scourse.course.checking.diagnosis.search import diagnose
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
 from k8scourse.course.checking.evaluation_cache import cached_evaluation
 from k8scourse.course.checking.exam_goals.runner import ExamRunner
-from k8scourse.course.checking.goal_runner import Effort, GoalRunner, Steps, UncheckableError, Work, works_of
+from k8scourse.course.checking.goal_runner import (
+    Effort,
+    GoalRunner,
+    PassedTests,
+    Steps,
+    UncheckableError,
+    Work,
+    works_of,
+)
 from k8scourse.course.checking.locations import located_result, violation_note
 from k8scourse.course.checking.phases import PHASES, PollingPhase
 from k8scourse.course.checking.replay import Replay, Submitted
@@ -64,6 +72,25 @@ class CheckedWork:
     runner: GoalRunner
     evaluation: Evaluation
     diagnoses: _Diagnoses = field(default_factory=dict)
+
+
+@dataclass
+class EarlierChecks:
+    """What the checks of one attempt keep for the next.
+
+    Attributes:
+        works: The evaluation of each present checkpoint.
+        passed: The tests that the latest files of a milestone have passed, even in a check that was interrupted.
+    """
+
+    works: dict[Work, CheckedWork] = field(default_factory=dict)
+    passed: PassedTests | None = None
+
+    def passed_by(self, files: Mapping[str, str]) -> PassedTests:
+        """Return the tests that a milestone's *files* have passed, and forget those of any other files."""
+        if self.passed is None or self.passed.files != files:
+            self.passed = PassedTests(files)
+        return self.passed
 
 
 def check_answer(
@@ -111,9 +138,9 @@ def check_answer(
 
 
 def check_session(
-    session: TaskSession, answers: Mapping[str, str], known: dict[Work, CheckedWork], *, diagnoses: bool = False
+    session: TaskSession, answers: Mapping[str, str], earlier: EarlierChecks, *, diagnoses: bool = False
 ) -> Steps[TaskResult]:
-    """Grade a session that has already run the log in *answers*. *known* keeps evaluations between calls."""
+    """Grade a session that has already run the log in *answers*. It adds what it finds to *earlier*."""
     if not any(part.is_about_cluster for part in session.task.parts):
         # Only the final files and choices count, whatever happened in the terminal.
         return check_answer(session.task, session.variant, answers, diagnoses=diagnoses)
@@ -121,7 +148,7 @@ def check_session(
         parsed = parse_answer(session.task, session.instance, answers)
     except AnswerParseError:
         return check_answer(session.task, session.variant, answers, diagnoses=diagnoses)
-    evaluation = yield from _evaluate(session, Effort(diagnoses=diagnoses), known)
+    evaluation = yield from _evaluate(session, Effort(diagnoses=diagnoses), earlier)
     # The steps of a session are not lines of the answer cell, which leaves out some actions.
     notes = tuple(replace(note, step=None) for note in evaluation.notes)
     return located_result(session.task, session.variant, answers, parsed, replace(evaluation, notes=notes))
@@ -159,7 +186,7 @@ def _replay_and_evaluate(submitted: Submitted, effort: Effort) -> Evaluation:
     if replay.is_too_long:
         problem = AnswerProblem("too long", "the answer exceeds the limit on simulation steps")
         return _unchecked(replay.session.instance, problem)
-    evaluation = finish(_evaluate(replay.session, effort, {}))
+    evaluation = finish(_evaluate(replay.session, effort, EarlierChecks()))
     notes = [replace(note, step=replay.entry_at.get(note.step)) for note in evaluation.notes]
     return replace(evaluation, notes=(*notes, *replay.failures))
 
@@ -167,17 +194,19 @@ def _replay_and_evaluate(submitted: Submitted, effort: Effort) -> Evaluation:
 # 2. Check the goals
 
 
-def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, CheckedWork]) -> Steps[Evaluation]:
+def _evaluate(session: TaskSession, effort: Effort, earlier: EarlierChecks) -> Steps[Evaluation]:
     """Evaluate the checkpoints of a session, and return the best result, or the latest of equal ones."""
     # The learner may go on while this pauses, so everything is read from the session first.
     works = works_of(session)
+    known = earlier.works
     for outdated in known.keys() - works:
         del known[outdated]
     snapshot = Snapshot(session) if effort.diagnoses else None
     checked: list[CheckedWork] = []
     for work in works:
         if work not in known:
-            runner, evaluation = yield from _best_goals(session.task, work, effort)
+            passed = earlier.passed_by(work.checkpoint.files) if session.task.project else None
+            runner, evaluation = yield from _best_goals(session.task, work, effort, passed)
             violations = _violations(session.variant, runner, evaluation.if_accepted)
             if session.task.policy.is_from_pool:
                 # An incident does not say what to change, so no change is one that it has not asked for.
@@ -232,14 +261,16 @@ def _cases(snapshot: Snapshot, checked: CheckedWork) -> Iterator[Case]:
                 break
 
 
-def _best_goals(task: Task, work: Work, effort: Effort) -> Steps[tuple[GoalRunner, Evaluation]]:
+def _best_goals(
+    task: Task, work: Work, effort: Effort, passed: PassedTests | None
+) -> Steps[tuple[GoalRunner, Evaluation]]:
     """Check the goals with and without what may be test objects, and return the first of the best runs."""
     runs = []
     for ignored in _test_objects(work.checkpoint):
         if isinstance(task, PrivateExam):
             runner = ExamRunner(task, work, effort, ignored, exam=task)
         else:
-            runner = GoalRunner(task, work, effort, ignored)
+            runner = GoalRunner(task, work, effort, ignored, passed)
         evaluation = yield from _check_goals(runner)
         runs.append((runner, evaluation))
         if evaluation.is_solved or task.project:

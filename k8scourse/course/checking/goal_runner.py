@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Generator, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
@@ -87,6 +87,21 @@ class RecordedTest(NamedTuple):
     failed_step: Failure | None
 
 
+@dataclass
+class PassedTests:
+    """What is known about one version of a milestone's files. Its goals see nothing else, so no command changes this.
+
+    Attributes:
+        files: The text of each file.
+        deployed: The new cluster on which they were deployed.
+        ends: The cluster in which each passed test ended, by the ID of its goal.
+    """
+
+    files: Mapping[str, str]
+    deployed: AnswerBackend | None = None
+    ends: dict[str, Cluster] = field(default_factory=dict)
+
+
 class UncheckableError(K8sCourseError):
     """No goal can be checked, for the reason in `problem`."""
 
@@ -103,6 +118,7 @@ class GoalRunner:
 
     Attributes:
         ignored: The learner's objects that are deleted first, because they were only a test.
+        passed: The tests of a milestone that need not run again. This runner adds its own.
         unsimulated: The steps of the Dockerfile that are not simulated.
         failures: The first failure of each goal that is not met, by its ID.
         timing_dependent: The IDs of the goals that fail only with some timings of the autoscalers.
@@ -115,6 +131,7 @@ class GoalRunner:
     work: Work
     effort: Effort
     ignored: Sequence[Object]
+    passed: PassedTests | None = None
     unsimulated: list[str] = field(default_factory=list)
     failures: dict[str, Failure] = field(default_factory=dict)
     timing_dependent: set[str] = field(default_factory=set)
@@ -186,6 +203,16 @@ class GoalRunner:
         return self._assumptions.first_in(self.final_state.cluster)
 
     def _check_cluster(self, goal: Goal) -> GoalResult:
+        # A goal that submits the answer again reads the learner's objects too.
+        ends = self.passed.ends if self.passed and not any(map(is_answer, goal.do)) else {}
+        if goal.id not in ends:
+            if failure := self._failure_with_any_timing(goal):
+                return failure
+            ends[goal.id] = self.ends[goal.id]
+        self.ends[goal.id] = ends[goal.id]
+        return GoalResult(goal.id, "passed", goal.points, goal.explanation)
+
+    def _failure_with_any_timing(self, goal: Goal) -> GoalResult | None:
         has_load = first_load((*self.instance.do, *goal.do)) is not None
         for backend in self._final_states():
             if (result := self._first_failure(backend, goal)) is not None:
@@ -195,7 +222,7 @@ class GoalRunner:
                 return replace(result, why=f"{result.why}\n{TIMING_NOTE}".strip())
             if not has_load:
                 break
-        return GoalResult(goal.id, "passed", goal.points, goal.explanation)
+        return None
 
     def record(self, goal: Goal) -> RecordedTest | None:
         """Run a goal's test for the picture, with a timing that makes it fail if there is one.
@@ -258,7 +285,9 @@ class GoalRunner:
         """The state that all timings share, and the task's actions from the first load onward."""
         checkpoint = self.work.checkpoint
         if self.task.project:
-            return deployed_state(self.task, checkpoint.files, self.instance), []
+            passed = self.passed or PassedTests(checkpoint.files)
+            passed.deployed = passed.deployed or deployed_state(self.task, checkpoint.files, self.instance)
+            return passed.deployed, []
         is_new = self.task.is_checked_on_new_cluster
         backend = (starting_state(self.task, self.instance) if is_new else checkpoint.backend).fork()
         backend.cluster.limit_steps(self.effort.max_steps * self.task.max_steps_factor)

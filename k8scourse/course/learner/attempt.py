@@ -17,9 +17,17 @@ from typing import TYPE_CHECKING, Any
 
 from k8scourse import __version__
 from k8scourse.course.checking.answer_log import actions_for, parse_answer
-from k8scourse.course.checking.checker import CheckedWork, Steps, best_work, check_session, finish, log_of, observations
+from k8scourse.course.checking.checker import (
+    EarlierChecks,
+    Steps,
+    best_work,
+    check_session,
+    finish,
+    log_of,
+    observations,
+)
 from k8scourse.course.checking.diagnosis.deleted_objects import way_back
-from k8scourse.course.checking.goal_runner import GoalRunner, Work
+from k8scourse.course.checking.goal_runner import GoalRunner
 from k8scourse.course.checking.result import Diagnosis, Evaluation, TaskResult
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner import on_call
@@ -113,7 +121,7 @@ class Attempt(EventSourcedSession):
         self.result: TaskResult | None = None
         self.terminal_check: Callable[[], TaskResult | None] = partial(self.check, diagnoses=True)
         self._result_signature: object = None
-        self._evaluations: dict[Work, CheckedWork] = {}
+        self._checks = EarlierChecks()
         self._saved_files: object = None
         self._files_path = path.with_name(f"{path.name}{FILES_SUFFIX}")
         self._starting_files, file_notices = self._carry_files(action_log)
@@ -355,7 +363,7 @@ class Attempt(EventSourcedSession):
         signature = self.signature
         work = work_digest(self.action_log.actions)
         diagnoses = diagnoses and not self.task.policy.is_timed
-        result = yield from check_session(self.session, answers, self._evaluations, diagnoses=diagnoses)
+        result = yield from check_session(self.session, answers, self._checks, diagnoses=diagnoses)
         self.result = result
         self._result_signature = signature
         self._record(result, work)
@@ -367,14 +375,14 @@ class Attempt(EventSourcedSession):
         Returns:
             A sentence, or "", by the ID of each failed goal that would get a diagnosis.
         """
-        if self.task.policy.is_timed or not self._evaluations:
+        if self.task.policy.is_timed or not self._checks.works:
             return {}
-        return observations(self.session, best_work(self._evaluations.values()))
+        return observations(self.session, best_work(self._checks.works.values()))
 
     @property
     def runner(self) -> GoalRunner | None:
         """What ran the goals of the latest check, if they are about a cluster. It can run their tests again."""
-        return best_work(self._evaluations.values()).runner if self._evaluations else None
+        return best_work(self._checks.works.values()).runner if self._checks.works else None
 
     @property
     def signature(self) -> object:

@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterator
 
 from k8scourse import __version__
-from k8scourse.course.checking.checker import check_session, finish
+from k8scourse.course.checking.checker import EarlierChecks, check_session, finish
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner import on_call
 from k8scourse.course.learner.answer_text import all_answers, file_answers
@@ -129,7 +129,7 @@ def _course_command(session: TaskSession, words: list[str]) -> str:
 def _check(session: TaskSession, *, shows_details: bool = False) -> str:
     task = session.task
     answers = all_answers(task, session.actions, file_answers(task, session.instance, session))
-    result = finish(check_session(session, answers, {}, diagnoses=not task.policy.is_timed))
+    result = finish(check_session(session, answers, EarlierChecks(), diagnoses=not task.policy.is_timed))
     if task.policy.is_timed:
         return summary_of(session.instance, result)
     return describe_check(session, result, shows_details=shows_details, offers_fix=False)
