@@ -24,6 +24,7 @@ from k8scourse.kube.apiserver.audit.log import AuditLog
 from k8scourse.kube.apiserver.audit.policy import LOG_ALL_POLICY, AuditPolicy
 from k8scourse.kube.apiserver.request import SUPERUSER, Request, Response
 from k8scourse.kube.client.watches import Watch, WatchHandler
+from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.controllers.attach_detach import AttachDetachController
 from k8scourse.kube.controllers.node_lifecycle import NodeLifecycleController
 from k8scourse.kube.etcd.service import Etcd
@@ -666,7 +667,7 @@ class BaseCluster:
             from_,
             with_headers(url, headers or {}),
             network=self.internals.network,
-            attempt=attempt,
+            turn=Turn(attempt),
             on_read=self.internals.engine.record_read,
         ).trace()
 

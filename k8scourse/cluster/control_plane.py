@@ -35,6 +35,7 @@ from k8scourse.kube.client.heartbeats import Heartbeats
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.client.measurements import Measurements, MetricKey, read_metric
 from k8scourse.kube.client.watches import Watches
+from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.control_plane_state import ControlPlaneState
 from k8scourse.kube.etcd.service import Etcd
 from k8scourse.kube.etcd.store import Store
@@ -280,13 +281,14 @@ class ControlPlane:
         """The reason that was passed with the write of *revision*, if any."""
         return self._times.reason(revision)
 
-    def trace(self, url: str, source: str = "", attempt: int = 0) -> RequestTrace:
+    def trace(self, url: str, source: str = "", attempt: int | Turn = 0) -> RequestTrace:
         """Trace a request without any effect. Raises ApiError if *source* is not running."""
         from k8scourse.kube.networking.request import Tracer
 
         sender = None if source else _ANONYMOUS_CLIENT
         objects = self.informers, self.servers
-        return Tracer(*objects, source or "visitor", url, network=self.network, attempt=attempt, sender=sender).trace()
+        turn = attempt if isinstance(attempt, Turn) else Turn(attempt)
+        return Tracer(*objects, source or "visitor", url, network=self.network, turn=turn, sender=sender).trace()
 
     def visits(self, time: int) -> list[Visit]:
         """The results of a few of the visitors' requests at *time*."""
@@ -294,7 +296,7 @@ class ControlPlane:
 
     def trace_visit(self, path: str, attempt: int) -> RequestTrace | None:
         """Trace a visitor's request for another path, or return None if there are no visitors."""
-        return self.visitors and self.visitors.trace(self, urljoin(self.visitors.config.url, path), attempt)
+        return self.visitors and self.visitors.trace(self, urljoin(self.visitors.config.url, path), Turn(attempt))
 
     @property
     def servers(self) -> ContainerServers:

@@ -15,6 +15,7 @@ from itertools import zip_longest
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from k8scourse.cluster.config import VisitorsConfig
+from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.pod_network import reply_of
 from k8scourse.kube.machinery.duration import SECOND
@@ -47,7 +48,7 @@ class VisitedCluster(Protocol):
     @property
     def servers(self) -> ContainerServers: ...
     def find_component(self, kind: type[Kubelet]) -> Kubelet | None: ...
-    def trace(self, url: str, source: str = "", attempt: int = 0) -> request_trace.RequestTrace: ...
+    def trace(self, url: str, source: str, attempt: Turn) -> request_trace.RequestTrace: ...
 
 
 class Visit(NamedTuple):
@@ -85,6 +86,8 @@ class _Period(NamedTuple):
     first: int
     before: _Totals
     visits: Mapping[int, Visit]
+    recurring: Mapping[tuple[int, int], Visit]
+    """The traced visits, by the number of requests after which they recur and the remainder of their place."""
 
 
 class Visitors:
@@ -118,21 +121,35 @@ class Visitors:
         if not numbers:
             return
         if not self._periods:
-            if self._is_current or self._visit(cluster, 0).outcome == request_trace.NO_SUCH_NAME:
+            if self._is_current or self._visit(cluster, Turn()).outcome == request_trace.NO_SUCH_NAME:
                 self._is_current = True
                 return
             self._first = numbers.start
         if not self._is_current:
-            period = _Period(numbers.start, self._totals_before(numbers.start), {})
+            period = _Period(numbers.start, self._totals_before(numbers.start), {}, {})
             self._periods = (*self._periods[-MAX_PERIODS:], period)
             self._is_current = True
         self._end = numbers.stop
         period = self._periods[-1]
         if len(period.visits) < self._cycle:
             count = max(len(numbers), _SAMPLE) if self.config.is_watched else len(numbers)
-            places = self._places(numbers.start, count)
-            visits = {place: self._visit(cluster, place) for place in places if place not in period.visits}
-            self._periods = (*self._periods[:-1], period._replace(visits={**period.visits, **visits}))
+            visits = dict(period.visits)
+            recurring = dict(period.recurring)
+            for place in self._places(numbers.start, count):
+                if place not in visits:
+                    visits[place] = self._visit_once(cluster, place, recurring)
+            self._periods = (*self._periods[:-1], period._replace(visits=visits, recurring=recurring))
+
+    def _visit_once(self, cluster: VisitedCluster, place: int, recurring: dict[tuple[int, int], Visit]) -> Visit:
+        """Trace a request and add it to *recurring*, unless one there has made the same choices of backends."""
+        for (count, remainder), visit in recurring.items():
+            if place % count == remainder:
+                return visit
+        turn = Turn(place)
+        visit = self._visit(cluster, turn)
+        if turn.period:
+            recurring[turn.period, place % turn.period] = visit
+        return visit
 
     def counts(self, time: int) -> tuple[int, int]:
         """Return the numbers of answered and of failed requests before *time*, in nanoseconds."""
@@ -166,7 +183,8 @@ class Visitors:
         """Return the results of a few requests in the state that the cluster had at *time*."""
         first = self._number_at(time)
         if time >= cluster.now:
-            return [self._visit(cluster, place) for place in self._places(first, _SAMPLE)]
+            recurring: dict[tuple[int, int], Visit] = {}
+            return [self._visit_once(cluster, place, recurring) for place in self._places(first, _SAMPLE)]
         period = self._period_of(first)
         return list(period.visits.values())[:_SAMPLE] if period else []
 
@@ -207,13 +225,13 @@ class Visitors:
             self._serving_revision = kubelet.serving_revision
             self._is_current = False
 
-    def trace(self, cluster: VisitedCluster, url: str, attempt: int) -> request_trace.RequestTrace:
+    def trace(self, cluster: VisitedCluster, url: str, turn: Turn) -> request_trace.RequestTrace:
         """Trace a request from where the visitors are. Raises ApiError if their Pod is not running."""
-        return cluster.trace(url, self.config.source, attempt)
+        return cluster.trace(url, self.config.source, turn)
 
-    def _visit(self, cluster: VisitedCluster, place: int) -> Visit:
+    def _visit(self, cluster: VisitedCluster, turn: Turn) -> Visit:
         try:
-            trace = self.trace(cluster, self.config.url, place)
+            trace = self.trace(cluster, self.config.url, turn)
         except ApiError:  # The Pod that sends the requests is not running.
             return Visit(request_trace.NO_SUCH_NAME)
         path = []

@@ -1,10 +1,14 @@
 """Visitors count what happens to their requests, and change nothing."""
 
+from collections.abc import Sequence
+from unittest.mock import patch
+
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from k8scourse import Cluster
+from k8scourse.kube.component_helpers.turns import Turn
 
 DEPLOY = "kubectl create deployment web --image=nginx --replicas=2; sleep 10; kubectl expose deployment web --port=80"
 INTRUDER = "kubectl run wrong --image=redis -l app=web"
@@ -67,3 +71,47 @@ def test_visitors_leave_no_trace():
 def test_invalid_settings_are_rejected(entry):
     with pytest.raises(ValueError, match="visitors"):
         Cluster(visitors=entry)
+
+
+SHOP = """
+kubectl create deployment albums --image=photo-shop:1.0 --replicas={albums} -- python -m photo_shop albums
+kubectl create deployment web --image=photo-shop:1.0 --replicas={web}
+kubectl set env deployment/web ALBUMS_URL=http://albums
+kubectl expose deployment albums --port=80 --target-port=8080
+kubectl expose deployment web --port=80 --target-port=8080 --type=LoadBalancer
+kubectl create ingress shop --class=nginx --rule='shop.example/*=web:80'
+kubectl run wrong --image=redis -l app={broken}
+sleep 30
+"""
+
+
+@pytest.mark.slow
+@settings(max_examples=8)
+@given(
+    web=st.integers(1, 4),
+    albums=st.integers(1, 3),
+    broken=st.sampled_from(["web", "albums", "nothing"]),
+    visitors=st.sampled_from([{"url": "http://web"}, {"url": "http://shop.example", "from": "outside"}]),
+)
+def test_tracing_equal_visits_once_gives_the_results_of_tracing_them_all(web, albums, broken, visitors):
+    def results() -> tuple[object, ...]:
+        cluster = Cluster(nodes=2, addons=["ingress-nginx"], visitors=visitors)
+        cluster.shell(SHOP.format(web=web, albums=albums, broken=broken))
+        cluster.run("1m")
+        return counts(cluster), cluster.view.visits(cluster.now - 1), cluster.view.visits(cluster.now)
+
+    def choose_and_never_recur(turn: Turn, options: Sequence[object]) -> object:
+        return options[turn.number % len(options)]
+
+    once = results()
+    with patch.object(Turn, "choose", choose_and_never_recur):
+        assert results() == once
+    assert sum(once[0]) > 0
+
+
+def test_a_choice_cannot_use_the_number_of_a_request_without_a_record():
+    turn = Turn(7)
+    assert (turn.choose("ab"), turn.choose("abc"), turn.period) == ("b", "b", 6)
+    with pytest.raises(TypeError):
+        _ = turn % 2  # type: ignore[operator]
+    assert (turn.number, turn.period) == (7, 0)

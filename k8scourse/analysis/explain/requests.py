@@ -281,7 +281,7 @@ def application_findings(cluster: BaseCluster, pods: Iterable[Object]) -> Iterat
         return
     for pod in filter(is_pod_ready, pods):
         for container in pod["spec"]["containers"]:
-            response = kubelet.tools.processes.respond(pod, container, HttpRequest("GET", "/", (), "", 0))
+            response = kubelet.tools.processes.respond(pod, container, HttpRequest("GET", "/"))
             if response is not None and response.why is not None:
                 yield follow(cluster, response.why)._replace(severity=Severity.WARNING)
                 return

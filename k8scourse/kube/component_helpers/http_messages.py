@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.simulation.journal import Reason
 
 
@@ -14,7 +15,7 @@ class HttpRequest(NamedTuple):
     path: str
     headers: tuple[tuple[str, str], ...] = ()
     body: str = ""
-    attempt: int = 0
+    turn: Turn | None = None
     """Selects the backends of the requests that the application sends in turn."""
 
 

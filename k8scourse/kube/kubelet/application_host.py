@@ -12,6 +12,7 @@ from string import Template
 from typing import TYPE_CHECKING
 
 from k8scourse.kube.component_helpers.http_messages import Effect
+from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.kubelet.pod_network import connection_outcome, reply_of
 from k8scourse.kube.kubelet.runtime import Target
 from k8scourse.kube.machinery.objects import key_of
@@ -35,10 +36,10 @@ class ContainerHost:
     It changes nothing in the cluster. Writes are added to *effects*.
     """
 
-    def __init__(self, processes: Processes, target: Target, effects: list[Effect], attempt: int = 0) -> None:
+    def __init__(self, processes: Processes, target: Target, effects: list[Effect], turn: Turn | None = None) -> None:
         self._processes = processes
         self._target = target
-        self._attempt = attempt
+        self._turn = turn
         self.effects = effects
         self.failure: Reason | None = None
         """Why the latest of the application's own requests failed."""
@@ -124,7 +125,7 @@ class ContainerHost:
         self.is_constant = False
         pod, _, runtime, state = self._target
         try:
-            trace = self._processes.network(pod, runtime, state).trace(url, self._attempt)
+            trace = self._processes.network(pod, runtime, state).trace(url, self._turn)
         except ValueError:
             raise ConnectionError("invalid address") from None
         self.failure = trace.why

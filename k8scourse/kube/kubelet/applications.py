@@ -89,7 +89,7 @@ class Applications:
             return None
         if self._depth >= _MAX_DEPTH:
             return HttpResponse(HTTPStatus.LOOP_DETECTED.value, "")
-        host = ContainerHost(self._processes, target, [], request.attempt)
+        host = ContainerHost(self._processes, target, [], request.turn)
         self._depth += 1
         try:
             response = launch.handle(request, host)

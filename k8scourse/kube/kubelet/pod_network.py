@@ -17,6 +17,7 @@ from k8scourse.kube.apiserver.bootstrap import SERVICE_ADDRESS
 from k8scourse.kube.apiserver.simulated_clients import http_reply, read_only
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.component_helpers.redis_servers import RedisServers
+from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.images.listening import ContainerServers
@@ -130,7 +131,7 @@ class PodNetwork:
         # A route with weights can return to a backend before it has used all the others.
         has_weights = any(hop.kind == outcomes.ROUTE for hop in traces[0].hops)
         for attempt in range(1, MAX_BACKENDS):
-            trace = self.trace(url, attempt)
+            trace = self.trace(url, Turn(attempt))
             if trace.hops == traces[0].hops and not has_weights:
                 break
             traces.append(trace)
@@ -165,7 +166,7 @@ class PodNetwork:
         if url.startswith(SNAPSHOT):
             return call_etcd(self._context, self._pod, self._runtime, url)
         try:
-            found = self.trace(url, attempt)
+            found = self.trace(url, Turn(attempt))
         # An invalid URL, such as one without a host.
         except ValueError:
             return NetworkReply(UNKNOWN)
@@ -198,7 +199,7 @@ class PodNetwork:
         command = json.loads(unquote(url.partition("#")[2]))
         return context.run_kubectl(command, read_only(context.handler), context.engine.now)
 
-    def trace(self, url: str, attempt: int = 0) -> RequestTrace:
+    def trace(self, url: str, turn: Turn | None = None) -> RequestTrace:
         """Send a request along the same path as `Cluster.request`. Raises ValueError for an invalid URL."""
         from k8scourse.kube.networking.request import Tracer
 
@@ -213,7 +214,7 @@ class PodNetwork:
             f"{metadata['namespace']}/{metadata['name']}",
             url,
             network=self._context.network() if self._context.network else None,
-            attempt=attempt,
+            turn=turn,
             sender=sender,
         ).trace()
 

@@ -18,6 +18,7 @@ from k8scourse.kube.component_helpers.annotations import ReadListener, ignore_re
 from k8scourse.kube.component_helpers.http_messages import HttpRequest, HttpResponse
 from k8scourse.kube.component_helpers.project_images import GATEWAY_PROXY, NGINX_CONTROLLER, has_image
 from k8scourse.kube.component_helpers.services import API_SERVER_ADDRESS, API_SERVER_PORT, HEADLESS, SERVICE_RANGE
+from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import bad_request, not_found
 from k8scourse.kube.networking import dns, ingress_entry, ingress_nginx, service_routing
@@ -81,7 +82,7 @@ class Tracer:
         url: str,
         *,
         network: ClusterNetwork | None = None,
-        attempt: int = 0,
+        turn: Turn | None = None,
         on_read: ReadListener = ignore_read,
         sender: Object | None = None,
     ) -> None:
@@ -107,7 +108,8 @@ class Tracer:
         self._doubt = ""
         self._response: HttpResponse | None = None
         self.source = source or OUTSIDE
-        self._client = self._find_client(attempt)
+        self._turn = turn or Turn()
+        self._client = self._find_client()._replace(turn=self._turn)
         network = network or network_of(objects)
         # Policies match an unknown source by IP address only.
         self._gate = PolicyEnforcer(network, network.find(self.source) or external_endpoint(self._client.address))
@@ -166,20 +168,20 @@ class Tracer:
 
     # Source
 
-    def _find_client(self, attempt: int) -> Client:
+    def _find_client(self) -> Client:
         if self._pod is not None:
-            return Client(self._pod["status"]["podIP"], self._pod["spec"].get("nodeName") or "", attempt=attempt)
+            return Client(self._pod["status"]["podIP"], self._pod["spec"].get("nodeName") or "")
         if self.source in _EXTERNAL_CLIENTS:
-            return Client(_EXTERNAL_CLIENTS[self.source], "", in_cluster=False, attempt=attempt)
+            return Client(_EXTERNAL_CLIENTS[self.source], "", in_cluster=False)
         kind, _, name = self.source.partition("/")
         if kind == OUTSIDE and _ADDRESS.fullmatch(name):
             self.source = OUTSIDE
-            return Client(name, "", in_cluster=False, attempt=attempt)
+            return Client(name, "", in_cluster=False)
         if kind == "node" and name:
             node = self._objects.get("nodes", name)
             if node is None:
                 raise not_found("nodes", name)
-            return Client(address_of(node), name, attempt=attempt)
+            return Client(address_of(node), name)
         # As in kubectl, an unqualified name is in the default namespace.
         namespace, name = (kind, name) if name else ("default", kind)
         self._pod = self._objects.get("pods", name, namespace)
@@ -189,7 +191,7 @@ class Tracer:
         if not address or not any(running_containers(self._pod)):
             raise bad_request(f"pod {namespace}/{name} is not running, so it cannot send requests")
         self.source = f"{namespace}/{name}"
-        return Client(address, self._pod["spec"].get("nodeName") or "", attempt=attempt)
+        return Client(address, self._pod["spec"].get("nodeName") or "")
 
     # Name resolution
 
@@ -259,7 +261,7 @@ class Tracer:
         if self._url.scheme == "dns":
             return _TraceResult(outcomes.REACHED, f"{self._name} resolves to {', '.join(addresses)}")
         # Successive attempts rotate through the addresses.
-        address = addresses[self._client.attempt % len(addresses)]
+        address = self._turn.choose(addresses)
         if self._pod is not None and is_loopback(address):
             return self._deliver(self._pod, address, self._url.port)
         return self._connect(address, self._url.port)
@@ -409,9 +411,9 @@ class Tracer:
         ports = service["spec"].get("ports") or ()
         matching = (port for port in ports if backend.port in (port["port"], port.get("name"), port.get("targetPort")))
         wanted = next((port["port"] for port in matching), backend.port)
-        return self._to_endpoint(service, wanted, self._client.attempt)
+        return self._to_endpoint(service, wanted, self._turn)
 
-    def _to_endpoint(self, service: Object, wanted: int | str, attempt: int) -> _TraceResult:
+    def _to_endpoint(self, service: Object, wanted: int | str, turn: Turn) -> _TraceResult:
         """Forward a request from a proxy to an endpoint for the Service's port *wanted*, a number or a name."""
         name, service_name = f"{key_of(service)}:{wanted}", service["metadata"]["name"]
         ports = service["spec"].get("ports") or ()
@@ -422,7 +424,7 @@ class Tracer:
         if (protocol := port.get("protocol", "TCP")) != "TCP":
             reason = f"port {wanted} of Service {service_name} is {protocol}, but HTTP uses only TCP"
             return self._stop(outcomes.SERVICE, name, outcomes.NO_ENDPOINTS, reason, 503)
-        controller = CONTROLLER._replace(attempt=attempt)
+        controller = CONTROLLER._replace(turn=turn)
         # The controller reads the endpoints and doesn't go through the cluster IP.
         found = self._route(service, port, controller, external=True)
         end = self._follow(service, port, found)
@@ -450,7 +452,7 @@ class Tracer:
         if not isinstance(number, int):
             reason = f"Service {backend.service} has no port {backend.port}"
             return self._stop(outcomes.SERVICE, name, outcomes.NO_ENDPOINTS, reason, 503)
-        self._client = Client(CONTROLLER.address, "", attempt=self._client.attempt)
+        self._client = Client(CONTROLLER.address, "", turn=self._turn)
         end = self._connect(found.addresses[0], number)
         codes = {outcomes.NO_ENDPOINTS: 502, outcomes.REFUSED: 502, outcomes.TIMED_OUT: 504}
         return end._replace(code=codes.get(end.outcome, end.code))
@@ -471,7 +473,7 @@ class Tracer:
         if self._is_proxied:
             return self._stop(outcomes.GATEWAY, name, outcomes.REACHED, "a proxy routes to the Gateway again", 502)
         self._is_proxied = True
-        decision = gateway_routing.route_request(self._objects, gateway, self._url, self._client.attempt)
+        decision = gateway_routing.route_request(self._objects, gateway, self._url, self._turn)
         self._hops.extend(decision.hops)
         if isinstance(decision, gateway_routing.Response):
             self._location = decision.location
@@ -479,7 +481,7 @@ class Tracer:
         # The backend's policies see the proxy as the source, not the client.
         self._gate = PolicyEnforcer(self._gate.network, self._gate.network.at(pod["status"]["podIP"]))
         self._path = decision.path
-        return self._to_endpoint(decision.service, decision.port, decision.attempt)
+        return self._to_endpoint(decision.service, decision.port, Turn(decision.attempt))
 
     # addresses
 
@@ -503,7 +505,7 @@ class Tracer:
             if address in external_addresses(service):
                 nodes = [node["metadata"]["name"] for node in self._objects.list("nodes")]
                 if nodes and not self._client.in_cluster:
-                    self._pass_through(service, nodes[self._client.attempt % len(nodes)])
+                    self._pass_through(service, self._turn.choose(nodes))
                 return self._to_service(service, port, external=True)
         for node in self._objects.list("nodes"):
             if address_of(node) == address:
@@ -566,7 +568,7 @@ class Tracer:
             return client
         targets = service_routing.usable(service_routing.targets_of(self._objects, service, port))
         nodes = [target.node for target in targets] or [""]
-        return Client(client.address, nodes[client.attempt % len(nodes)], in_cluster=False, attempt=client.attempt)
+        return Client(client.address, self._turn.choose(nodes), in_cluster=False, turn=client.turn)
 
     def _route(self, service: Object, port: Object, client: Client, *, external: bool) -> service_routing.Route:
         stale = self._servers.stale_slices(service)
@@ -625,7 +627,7 @@ class Tracer:
                         return stopped
                     self._gate.mark_egress_checked()
                 if not client.in_cluster:
-                    client = Client(client.address, name, in_cluster=False, attempt=client.attempt)
+                    client = Client(client.address, name, in_cluster=False, turn=client.turn)
                     self._pass_through(service, name)
                 return self._follow(service, port, self._route(service, port, client, external=True))
         for pod in self._objects.list("pods"):
@@ -729,7 +731,7 @@ class Tracer:
         reason = f"container {container['name']} of pod {key_of(pod)} responds on port {port}"
         if not self._url.is_http:
             return _TraceResult(outcomes.REACHED, reason)
-        request = HttpRequest(self._url.method, self._path, self._url.headers, self._url.body, self._client.attempt)
+        request = HttpRequest(self._url.method, self._path, self._url.headers, self._url.body, self._turn)
         self._response = self._servers.respond(pod, container, request)
         if self._response is not None:
             code = self._response.status

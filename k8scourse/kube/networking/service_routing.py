@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from hashlib import blake2b
 from typing import NamedTuple
 
+from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.networking.objects import Object, Objects, condition, slices_of
 
 # REJECT fails immediately with "connection refused", whereas DROP causes a timeout.
@@ -31,13 +32,13 @@ class ServiceEndpoint(NamedTuple):
 
 
 class Client(NamedTuple):
-    """The source of a connection and its attempt number."""
+    """The source of a connection and its turn, without which it gets the first backend."""
 
     address: str
     node: str
     """The source node or, for external traffic, the node at which it arrives."""
     in_cluster: bool = True
-    attempt: int = 0
+    turn: Turn | None = None
 
 
 class Route(NamedTuple):
@@ -169,4 +170,4 @@ def _pick(service: Object, port: Object, targets: Sequence[ServiceEndpoint], cli
     ranked = sorted(targets, key=weight, reverse=True)
     if service["spec"].get("sessionAffinity") == "ClientIP":
         return ranked[0]
-    return ranked[client.attempt % len(ranked)]
+    return client.turn.choose(ranked) if client.turn else ranked[0]

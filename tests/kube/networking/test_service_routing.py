@@ -8,6 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.networking.service_routing import (
     DROPPED,
     FORWARDED,
@@ -75,7 +76,7 @@ def test_pods_that_use_an_external_address_are_not_kept_on_their_node() -> None:
 
 
 def test_attempts_take_turns() -> None:
-    picked = [routed([HERE, THERE], Client("c", "n1", attempt=number)).target.address for number in range(4)]
+    picked = [routed([HERE, THERE], Client("c", "n1", turn=Turn(number))).target.address for number in range(4)]
     assert picked[0] != picked[1] and picked[:2] == picked[2:]
 
 
@@ -91,7 +92,7 @@ def test_a_client_with_affinity_keeps_its_endpoint_while_it_is_there(
     others = [item for item in endpoints if item["addresses"] != [first.address]]
     left = [item for item in endpoints if item not in others or dice.random() < 0.5]
     dice.shuffle(left)
-    again = routed(left, Client("c", "n1", attempt=attempt), sessionAffinity="ClientIP").target
+    again = routed(left, Client("c", "n1", turn=Turn(attempt)), sessionAffinity="ClientIP").target
     assert again.address == first.address
 
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 from urllib.parse import parse_qsl
 
+from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.networking import request_trace as outcomes
 from k8scourse.kube.networking.addresses import key_of
 from k8scourse.kube.networking.gateway.attachment import (
@@ -82,14 +83,14 @@ def closed_port_reason(objects: Objects, gateway: Object, port: int) -> str:
     return next(reasons, f"it has no listener for port {port}")
 
 
-def route_request(objects: Objects, gateway: Object, url: Url, attempt: int) -> Forward | Response:
+def route_request(objects: Objects, gateway: Object, url: Url, turn: Turn) -> Forward | Response:
     """Decide what *gateway* does with a request on one of its open ports.
 
     Args:
         objects: The cluster's objects.
         gateway: The Gateway that accepted the connection.
         url: The request.
-        attempt: The number of the request, which selects among weighted backends.
+        turn: Selects among weighted backends.
 
     Returns:
         The Service to forward it to, or the Gateway's own response.
@@ -113,7 +114,7 @@ def route_request(objects: Objects, gateway: Object, url: Url, attempt: int) -> 
     if not ranked:
         return _respond(hops, outcomes.ROUTE, host, f"no attached route matches {host}{url.path}", 404)
     _, match = min(ranked, key=lambda entry: entry[0])
-    return _apply_rule(objects, match, url, attempt, hops)
+    return _apply_rule(objects, match, url, turn, hops)
 
 
 def _respond(hops: Sequence[Hop], kind: str, name: str, reason: str, code: int, location: str = "") -> Response:
@@ -168,7 +169,7 @@ def _is_satisfied(conditions: Object, url: Url) -> bool:
     )
 
 
-def _apply_rule(objects: Objects, match: _Match, url: Url, attempt: int, hops: Sequence[Hop]) -> Forward | Response:
+def _apply_rule(objects: Objects, match: _Match, url: Url, turn: Turn, hops: Sequence[Hop]) -> Forward | Response:
     name, title = key_of(match.route), f"rule {match.number}"
     filters = {one["type"]: one for one in match.rule.get("filters", ())}
     if "RequestRedirect" in filters:
@@ -180,7 +181,7 @@ def _apply_rule(objects: Objects, match: _Match, url: Url, attempt: int, hops: S
     backends = [backend for backend in match.rule.get("backendRefs", ()) if backend["weight"]]
     if not backends:
         return _respond(hops, outcomes.ROUTE, name, f"{title} has no backend with a weight above 0", 500)
-    index, backend_attempt = pick_by_weight([backend["weight"] for backend in backends], attempt)
+    index, backend_attempt = pick_by_weight([backend["weight"] for backend in backends], turn.number)
     backend = backends[index]
     # An invalid backend keeps its share of the requests.
     service = resolve_backend(objects, match.route, backend)
