@@ -146,10 +146,10 @@ def _goal_sentences(item: GradedItem) -> dict[str, str]:
     goals = (item.raw if item.policy.has_notebook else item.definition(item.variant(SELF_STUDY)))["goals"]
     ids = [goal_id(goals, number) for number in range(1, len(goals) + 1)]
     sentences = {name: goal.get("title") or goal.get("goal", name) for name, goal in zip(ids, goals, strict=True)}
-    return {name: _without_variables(text) for name, text in sentences.items()}
+    return {name: without_variables(text) for name, text in sentences.items()}
 
 
-def _without_variables(text: str) -> str:
+def without_variables(text: str) -> str:
     """Write each variable as documentation writes a placeholder, such as `<app>`."""
     return re.sub(r"\$\(([a-z][\w.]*)\)", r"<\1>", text)
 
@@ -180,7 +180,7 @@ def _count_score(tally: _Tally, grade: Grade, mark: FinalGrade, attempts: int) -
 def _count_misconceptions(tally: _Tally, grade: Grade, record: LearnerGrades, person: Learner) -> None:
     text = "\n".join(record.answers.get(grade.exercise, {}).values()).strip()
     for name in dict.fromkeys(
-        list(map(_without_variables, misconceptions([grade]))) or _first_mistake(grade, tally.sentences)
+        list(map(without_variables, misconceptions([grade]))) or _first_mistake(grade, tally.sentences)
     ):
         tally.shown[name] += 1
         if text and len(text) <= MAX_EXAMPLE_LENGTH:

@@ -13,6 +13,7 @@ from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.reports.html import Html, document, element, prose, table
+from k8scourse.grading.reports.item_analysis import without_variables
 from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, task_text
 from k8scourse.grading.scores.final_grades import FinalGrades, points_text
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
@@ -136,9 +137,16 @@ def _section(grade: Grade, exercises: Mapping[str, GradedItem], answers: Mapping
         [element("h3", "Task"), task_text(item, grade.variant)] if item else None,
         [element("h3", "Submitted answer"), answer_text(item, answer)] if item and answer else None,
         list(result_details(grade.result)) if grade.result else None,
+        list(map(_misconception, grade.misconceptions)),
         answer_key(item, grade.variant) if item else None,
         element("p", _format_metadata(grade), class_="facts"),
         aria_labelledby=anchor,
+    )
+
+
+def _misconception(text: str) -> Html:
+    return element(
+        "p", element("strong", "This mistake often comes from a false belief: "), prose(without_variables(text))
     )
 
 

@@ -14,6 +14,7 @@ from k8scourse.grading.review.answer_page import saved_notice
 from k8scourse.grading.review.assignment import AssignmentReview, Place
 from k8scourse.grading.review.layout import Site, display_name
 from k8scourse.grading.scores.final_grades import FinalGrade
+from k8scourse.grading.scores.grades import Grade
 from k8scourse.kube.machinery.text import pluralize
 
 GRADE_FILES = (FINAL_GRADES_FILE, *SHEETS.values(), FEEDBACK)
@@ -83,11 +84,11 @@ def _table(site: Site, review: AssignmentReview) -> Html:
 def _row(site: Site, review: AssignmentReview, person: Learner) -> Html:
     final = review.finals[person.id]
     marks = {mark.exercise: mark for mark in final.marks}
-    missing = {grade.exercise for grade in review.record(person.id).grades if grade.status == "missing"}
+    grades = {grade.exercise: grade for grade in review.record(person.id).grades}
     name = element("a", display_name(person), href=site.url("report", learner=person.id), title="Open the report")
     total = format_number(final.earned) if final.earned is not None else "?" if final.state == "pending" else "–"
     cells = [
-        _cell(site, review, Place(person.id, task), marks[task], task in missing) if task in marks else element("td")
+        _cell(site, review, Place(person.id, task), marks[task], grades.get(task)) if task in marks else element("td")
         for task in review.items
     ]
     return element(
@@ -98,9 +99,12 @@ def _row(site: Site, review: AssignmentReview, person: Learner) -> Html:
     )
 
 
-def _cell(site: Site, review: AssignmentReview, place: Place, mark: FinalGrade, is_missing: bool) -> Html:
+def _cell(site: Site, review: AssignmentReview, place: Place, mark: FinalGrade, latest: Grade | None) -> Html:
     is_manual = review.has_override(place)
-    if mark.state in ("not due", "excused"):
+    is_missing = latest is not None and latest.status == "missing"
+    if mark.state == "not due" and latest and latest.earned is not None and not is_missing:
+        style, text, description = "partial", f"{latest.earned} so far", f"{latest.earned} of {mark.points} so far"
+    elif mark.state in ("not due", "excused"):
         style, text, description = "absent", mark.state, mark.state
     elif mark.earned is None:
         style, text, description = "waiting", "?", "pending"

@@ -1,5 +1,7 @@
 """The learner's grade report."""
 
+from dataclasses import replace
+
 import pytest
 
 from k8scourse.course.checking.checker import check_answer
@@ -31,6 +33,10 @@ def test_a_pending_grade_has_no_total() -> None:
 
 def test_a_learner_does_not_read_what_the_instructor_should_do() -> None:
     assert "--secret-file" not in page(UNJUDGED) and "course assign" not in page(UNJUDGED)
+
+
+def test_a_report_names_the_misconception_behind_a_mistake() -> None:
+    assert "A Service finds the port." in page(replace(scored(0, 0), misconceptions=("A Service finds the port.",)))
 
 
 def test_words_between_backticks_are_code() -> None:

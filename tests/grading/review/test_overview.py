@@ -1,5 +1,7 @@
 """The table of learners by task."""
 
+from dataclasses import replace
+
 from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.overview import overview_page
 from tests.support.grading.classes import PLACE_ID
@@ -21,3 +23,12 @@ def test_the_table_marks_late_pending_manual_and_missing_grades(course, review) 
     assert values(table, "class", "tbody/tr/td[2]") == ["partial", "waiting", "full", "absent"]
     assert "Grade 3 pending answers" in page
     assert "The files lack 1 change." in page
+
+
+def test_before_the_deadline_partial_work_differs_from_no_work(review) -> None:
+    for learner, final in list(review.finals.items()):
+        marks = tuple(replace(mark, earned=None, absence="not due") for mark in final.marks)
+        review.finals[learner] = replace(final, marks=marks)
+    page = overview_page(Site("Test", "token", ["homework"], "homework"), review)
+    rows = table_rows(page[page.index("<tbody") : page.index("</table>")])
+    assert (rows[0][2], rows[3][2]) == ("3 so far", "not due")
