@@ -231,15 +231,16 @@ def test_later_incidents_have_a_distraction_or_two_faults(tmp_path: Path) -> Non
         kinds.add("two" if len(draw.faults) == 2 else "distraction" if draw.distraction else "plain")
 
 
-def test_the_cause_is_asked_after_the_repair_and_a_wrong_answer_is_a_miss(tmp_path: Path) -> None:
+def test_the_question_is_asked_after_the_repair_and_a_wrong_answer_is_a_miss(tmp_path: Path) -> None:
     attempt = Attempt.open(INCIDENT, tmp_path)
     workbench = TaskWorkbench(attempt)
-    where, why = attempt.instance.follow_ups
-    assert not any(option.text in json.dumps(card(workbench)) for option in (*where.options, *why.options))
+    [asked] = attempt.instance.follow_ups
+    texts = [asked.question, *(option.text for option in asked.options)]
+    assert not any(text in json.dumps(card(workbench)) for text in texts)
     assert not card(workbench)["goals"][1]["test"]
     repair(attempt)
-    assert [goal["id"] for goal in card(workbench)["goals"]][-1] == where.id
-    attempt.choose(where.id, next(option.name for option in where.options if option.is_false))
+    assert [goal["id"] for goal in card(workbench)["goals"]][-1] == asked.id
+    attempt.choose(asked.id, next(option.name for option in asked.options if option.is_false))
     assert card(workbench)["goals"][-1]["verdict"] == "failed"
     for question, (option,) in correct_options(attempt.task, attempt.variant).items():
         attempt.choose(question, option)

@@ -122,7 +122,7 @@ def test_a_report_that_the_cluster_contradicts_fails_verification() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("fault", "detail"),
-    [("forgotten-maintenance", "maintenance=last-tuesday"), ("deleted-policy", "shop/default-deny")],
+    [("forgotten-maintenance", "maintenance=last-tuesday"), ("deleted-policy", "NetworkPolicy `default-deny`")],
 )
 def test_a_debrief_has_the_reason_of_the_scheduler_or_the_policy(fault: str, detail: str) -> None:
     [debrief] = debriefs_of(incident_with(fault, reference_shop(5)), SELF_STUDY)

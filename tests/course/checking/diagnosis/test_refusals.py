@@ -32,7 +32,7 @@ def test_check_does_not_repeat_the_advice_of_kubectl_if_that_would_not_help(tmp_
     assert "does not match" in advice.cause
     assert "--namespace" not in advice.cause
     follow(attempt, advice)
-    assert attempt.check().complete
+    assert attempt.check().goals[0].verdict == "passed"
 
 
 def test_a_file_with_an_error_of_its_own_is_the_whole_diagnosis(tmp_path: Path) -> None:

@@ -52,7 +52,7 @@ def test_equivalent_policies_pass(network: Task, answer: str) -> None:
         ("{ports: [{port: 3306}]}", "TCP port 3306"),
         (
             f"{{from: [{API}], ports: [{{port: 5432, endPort: 5433}}]}}",
-            "default/api to the Pod default/db on TCP port 5433",
+            "`api` to `db` on TCP port 5433",
         ),
         (f"{{from: [{API}], ports: [{{port: 5432, protocol: SCTP}}]}}", "SCTP port 5432"),
         (f"{{from: [{API}], ports: [{{port: admin}}]}}", "a new Pod labeled app=db"),
