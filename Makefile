@@ -19,7 +19,7 @@ export PATH := $(CURDIR)/build/clients/bin:$(PATH)
 PLAIN_PACKAGES := $(addprefix k8scourse/,analysis course grading publishing views widgets)
 BENCHMARKS := opening hub lessons tasks editor picture experiments publishing grading nbgrader simulator
 
-.PHONY: help lab dev check test ci nightly lessons lite lint types messages format figures pictures lock wheel docs transfer parity bench clean
+.PHONY: help lab dev check test ci nightly lessons lite lint types messages format figures pictures lock wheel docs transfer slips parity bench clean
 
 help:
 	@echo "make lab         open the course in JupyterLab"
@@ -37,6 +37,7 @@ help:
 	@echo "make lite        build the static site, with the documentation, in dist/lite"
 	@echo "make docs        build the documentation in dist/docs"
 	@echo "make transfer    run the chapters with real bash and kubectl (REAL=kubeconfig also checks the manifests)"
+	@echo "make slips       run the lessons' commands with beginners' slips, beside a real kubectl (SEED=2 draws others)"
 	@echo "make bench       run the benchmarks"
 	@echo "make clean       remove the environment and the build outputs"
 	@echo "Set PYTHON, CHROMIUM or VENV to override the defaults."
@@ -110,6 +111,9 @@ docs:
 
 transfer: dev
 	@$(RUN) -m tools.parity.transfer $(if $(REAL),--kubeconfig $(REAL))
+
+slips: dev
+	@$(RUN) -m tools.parity.slips $(if $(SEED),--seed $(SEED))
 
 parity: dev
 	@$(RUN) -m tools.parity.scenarios $(REAL) --write; found=$$?; [ $$found -le 1 ] && $(RUN) -m tools.parity.responses $(firstword $(REAL)) --write && exit $$found

@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [long, browser, pages, fuzz, webkit, wine, hub, oldest-jupyterlab, newest-jupyterlab, binder, transfer, docs]
+        part: [long, browser, pages, fuzz, webkit, wine, hub, oldest-jupyterlab, newest-jupyterlab, binder, transfer, slips, docs]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6

@@ -3,7 +3,7 @@
 # The Makefile sets RUN, the Python with the tests' packages, and PYTHON, which creates environments.
 set -u
 cd "$(dirname "$0")/../.."
-PARTS=(long browser pages fuzz firefox webkit wine hub oldest-jupyterlab newest-jupyterlab binder transfer docs)
+PARTS=(long browser pages fuzz firefox webkit wine hub oldest-jupyterlab newest-jupyterlab binder transfer slips docs)
 
 pytest() {
 	"$RUN" -m pytest "$@"
@@ -69,7 +69,7 @@ run_part() {
 		K8SCOURSE_BINDER="$PWD/build/binder" pytest -rP tests/browser/test_journey.py \
 			tests/browser/test_assignment.py::test_work_survives_a_new_server_and_a_corrected_file
 		;;
-	transfer | docs)
+	transfer | slips | docs)
 		make --no-print-directory "$1"
 		;;
 	*)

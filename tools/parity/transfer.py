@@ -51,7 +51,7 @@ class RealShell:
         self._home = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         stack.enter_context(cluster.serve(kubeconfig=self._home / "config"))
         work = self._home / "work"
-        _copy_folder(cluster, "/", work)  # The files of the lesson's stage.
+        copy_folder(cluster, "/", work)  # The files of the lesson's stage.
         cluster.internals.workspace = HostWorkspace(work, network=False)
         self._bash: Any = stack.enter_context(
             subprocess.Popen("bash", cwd=work, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, bufsize=1)
@@ -72,12 +72,13 @@ class RealShell:
         return "\n".join((self._home / name).read_text("utf-8", "replace") for name in ("out", "err"))
 
 
-def _copy_folder(cluster: Cluster, folder: str, target: Path) -> None:
+def copy_folder(cluster: Cluster, folder: str, target: Path) -> None:
+    """Copy a folder of the cluster's workspace to the new folder *target*."""
     target.mkdir()
     for name in cluster.workspace.listdir(folder):
         path = f"{folder}{name}"
         if cluster.workspace.kind(path) == "directory":
-            _copy_folder(cluster, f"{path}/", target / name)
+            copy_folder(cluster, f"{path}/", target / name)
         else:
             (target / name).write_bytes(cluster.workspace.read_bytes(path))
 
@@ -97,7 +98,7 @@ def normalize(output: str) -> list[str]:
     return [" ".join(line.split()) for line in lines if line.strip()]
 
 
-def _run_python(source: str, variables: dict[str, Any]) -> None:
+def run_python(source: str, variables: dict[str, Any]) -> None:
     """Run a cell that may create or change the cluster. Cells that only show widgets or tasks are skipped."""
     modules = {name: module for name, module in preloaded_names().items() if re.search(rf"\b{name}\b", source)}
     if lesson := re.search(r"(?m)^%lesson (\S+)(.*)", source):
@@ -117,7 +118,7 @@ def compare_shells(notebook: Path) -> Iterator[str]:
         for magic, body in code_cells(notebook):
             if not magic:
                 for variables in (built_in, served):
-                    _run_python(body, variables)
+                    run_python(body, variables)
                 continue
             clusters = built_in["cluster"], served["cluster"]
             if shell is None or shell.cluster is not clusters[1]:
