@@ -5,11 +5,13 @@ from __future__ import annotations
 import argparse
 import os
 import shlex
+import signal
 import subprocess
 import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 from pathlib import Path
 
 from prompt_toolkit import PromptSession
@@ -66,9 +68,9 @@ def interact(terminal: TerminalSession, read_line: Callable[[str], str]) -> int:
                 text = terminal.save(_edit(terminal.editor))
             elif terminal.running:
                 time.sleep(_POLL_SECONDS)
-                text = terminal.poll()
+                text = _run_to_next_pause(terminal, terminal.poll)
             else:
-                text = terminal.feed(read_line(terminal.prompt))
+                text = _run_to_next_pause(terminal, partial(terminal.feed, read_line(terminal.prompt)))
         except KeyboardInterrupt:
             text = terminal.interrupt()
         except EOFError:
@@ -77,6 +79,23 @@ def interact(terminal: TerminalSession, read_line: Callable[[str], str]) -> int:
         print(text, end="" if terminal.running or text[-1:] in "\n" else "\n", flush=True)
         _print_notes(terminal.take_notes())
     return terminal.exit_code
+
+
+def _run_to_next_pause(terminal: TerminalSession, run: Callable[[], str]) -> str:
+    """Call *run*, and pass Ctrl-C on afterward, so that no controller is stopped halfway. A second one acts at once."""
+    is_interrupted = False
+
+    def remember(*_: object) -> None:
+        nonlocal is_interrupted
+        is_interrupted = True
+        signal.signal(signal.SIGINT, signal.default_int_handler)
+
+    previous = signal.signal(signal.SIGINT, remember)
+    try:
+        text = run()
+    finally:
+        signal.signal(signal.SIGINT, previous)
+    return text + terminal.interrupt() if is_interrupted and terminal.running else text
 
 
 def _read_script() -> str:

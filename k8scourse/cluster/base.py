@@ -780,7 +780,6 @@ class BaseCluster:
         *,
         guard: Guard | None = None,
         programs: Mapping[str, Program] | None = None,
-        wait_timeout: str = "",
         max_script_steps: int | None = None,
         separate: bool = False,
         workspace: Workspace | None = None,
@@ -791,7 +790,6 @@ class BaseCluster:
             guard: Sees, and can refuse, every kubectl request and etcdctl command while this session runs a command.
                 That includes etcdctl in containers. It does not apply to other sessions, or to `programs`.
             programs: Extra programs to install in the shell, by name.
-            wait_timeout: Sets the shell's default --timeout for kubectl's waits for a deletion, such as "10m".
             max_script_steps: Sets the shell's step limit for a script or a command line; see docs/shell.md.
             separate: Start a new shell, which records no source locations for `explain`. By default, the session uses
                 the same shell as `shell`, with its variables, programs and settings.
@@ -819,7 +817,6 @@ class BaseCluster:
             access = self._shell_access(guard=guard, files=workspace)
             station.connect(replace(access, record_origins=lambda _: None) if separate else access)
             station.extra_programs.update(programs or {})
-            station.wait_timeout = wait_timeout or station.wait_timeout
             station.shell.machine.budget = budget or station.shell.machine.budget
             return station
 

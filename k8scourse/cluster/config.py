@@ -35,6 +35,7 @@ DEFAULT_ALLOCATABLE: Mapping[str, Any] = {
     "pods": "110",
 }
 
+MAX_NODES = 5000
 ATTACH_DETACH = "volumes.kubernetes.io/controller-managed-attach-detach"
 """The annotation with which a kubelet delegates volume attachment to the controller."""
 _CONFIG_KEYS = (
@@ -154,7 +155,8 @@ def parse_cluster_config(config: Mapping[str, Any]) -> ClusterConfig:
     for name in components:
         if name not in COMPONENTS:
             raise ValueError(f"unknown component {name!r}; valid components are {', '.join(COMPONENTS)}")
-    addons = tuple(find(name) for name in config.get("addons") or ())
+    names = config.get("addons") or ()
+    addons = tuple(map(find, [names] if isinstance(names, str) else names))
     etcd: Mapping[str, Any] = config.get("etcd") or {}
     if not isinstance(members := etcd.get("members", 1), int) or members < 1:
         raise ValueError(f"the number of etcd members must be a positive integer, got {members!r}")
@@ -231,6 +233,8 @@ def _boolean(config: Mapping[str, Any], key: str, *, default: bool) -> bool:
 
 
 def _node_list(nodes: int | list[Any]) -> list[Object]:
+    if isinstance(nodes, int) and nodes > MAX_NODES:
+        raise ValueError(f"the simulator runs at most {MAX_NODES} nodes, got {nodes}")
     entries = [f"n{number}" for number in range(1, nodes + 1)] if isinstance(nodes, int) else nodes
     found: list[Object] = []
     for entry in entries:

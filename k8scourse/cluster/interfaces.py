@@ -230,6 +230,16 @@ class ClusterControl(Protocol):
         ...
 
     @property
+    def revision(self) -> int:
+        """A number that changes with every write to the cluster."""
+        ...
+
+    @property
+    def steps(self) -> int:
+        """The number of simulation steps so far."""
+        ...
+
+    @property
     def image_builder(self) -> ImageBuilder:
         """The image builder, created on first use."""
         ...

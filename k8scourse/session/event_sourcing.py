@@ -271,4 +271,6 @@ class Sandbox(EventSourcedSession):
         return session
 
     def _create_session(self) -> Session:
-        return Session(self._cluster, self._files)
+        session = Session(self._cluster, self._files)
+        session.terminal.count_steps = lambda: self._cluster.view.steps
+        return session

@@ -103,6 +103,16 @@ class RealBackend:
         """The wall-clock time in nanoseconds since the Unix epoch."""
         return time.time_ns()
 
+    @property
+    def revision(self) -> int:
+        """A number that always changes, because a real cluster may be written to at any time."""
+        return time.monotonic_ns()
+
+    @property
+    def steps(self) -> int:
+        """0, because nothing is simulated."""
+        return 0
+
     def run(self, duration: int) -> None:
         """Wait until *duration* nanoseconds after the last action."""
         if duration > MAX_WAIT:

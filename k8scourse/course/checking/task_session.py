@@ -47,8 +47,6 @@ _GROWING = (
     "_finished_groups",
 )
 """The collections that a session changes in place."""
-_WAIT_TIMEOUT = "10m"
-"""The default --timeout for commands that wait for a deletion. Real kubectl would wait for days."""
 _ONLY_SHOWS = re.compile(r"kubectl (get|describe|rollout history) (?!.*-w)[\w ,./=-]*")
 _REPLACE_NOTE = (
     "This field cannot be changed in an existing object. "
@@ -310,7 +308,7 @@ class TaskSession(Session):
 
     def _new_terminal(self) -> TerminalSession:
         programs = {**self._guard.programs, "course": self._note_course_command}
-        return self._backend.cluster.terminal(guard=self._guard, programs=programs, wait_timeout=_WAIT_TIMEOUT)
+        return self._backend.cluster.terminal(guard=self._guard, programs=programs)
 
     def _open(self) -> None:
         self.cluster.limit_steps(MAX_ACTION_STEPS)

@@ -12,6 +12,7 @@ from typing import Any
 
 from k8scourse.kube.apiserver import field_management, rest, service_storage
 from k8scourse.kube.apiserver.admission import Attributes, admission_chain
+from k8scourse.kube.apiserver.admission.simulator_limit import check_pod_counts
 from k8scourse.kube.apiserver.authorization import escalation
 from k8scourse.kube.apiserver.authorization.additional_checks import check_creation
 from k8scourse.kube.apiserver.decode import STRICT, WARN, cannot_be_handled, decode
@@ -67,6 +68,7 @@ def validating_admission(attributes: Attributes) -> None:
     for name, validate in admission_chain("validate", attributes.resource.group_resource):
         if name not in attributes.disabled_plugins:
             validate(attributes)
+    check_pod_counts(attributes)
 
 
 def read_body(call: RequestContext, body: Any) -> Object:

@@ -10,7 +10,8 @@ from collections.abc import Callable
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.kubectl import streaming
 from k8scourse.kube.kubectl.errors import KubectlError
-from k8scourse.kube.kubectl.session import SECOND, Session
+from k8scourse.kube.kubectl.session import Session
+from k8scourse.kube.kubectl.waiting import Waiter, Waiting
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.shell.events import Events
@@ -20,15 +21,15 @@ NOTICE = (
     "information passed through the command prompt.\n"
     "If you don't see a command prompt, try pressing enter.\n"
 )
-_WEEK = 7 * 86_400 * SECOND
-"""The simulator's wait limit. The real kubectl waits indefinitely."""
 _COMPLETED = ("Succeeded", "Failed")
 
 
 def attach_to_pod(session: Session, pod: Object, container: str) -> Events:
     """Wait until the pod is ready or finished, then show the container's output. Raises KubectlError on timeout."""
     # A pod may finish before it is ever seen as ready.
-    pod = wait_for_pod(session, pod, lambda found: _phase(found) in _COMPLETED or is_pod_ready(found))
+    pod = yield from _wait_for_pod(
+        session, pod, "be ready", lambda found: _phase(found) in _COMPLETED or is_pod_ready(found)
+    )
     # Output from before the attach is available only in the log.
     session.terminal.out(_log(session, pod, container))
     if _phase(pod) in _COMPLETED:
@@ -46,7 +47,10 @@ def attach_to_container(session: Session, pod: Object, container: str) -> Events
         every = (each for field in fields for each in status.get(field) or ())
         return next((each.get("state") or {} for each in every if each["name"] == container), {})
 
-    pod = wait_for_pod(session, pod, lambda found: bool(state(found).keys() & {"running", "terminated"}))
+    def has_started(found: Object) -> bool:
+        return bool(state(found).keys() & {"running", "terminated"})
+
+    pod = yield from _wait_for_pod(session, pod, f"start the container {container}", has_started)
     if "terminated" in state(pod):
         session.terminal.out(_log(session, pod, container))
     else:
@@ -79,14 +83,14 @@ def _attach(session: Session, pod: Object, container: str) -> Events:
         session.terminal.out(_log(session, pod, container))
 
 
-def wait_for_exit(session: Session, pod: Object, *, restarts: bool) -> None:
+def wait_for_exit(session: Session, pod: Object, *, restarts: bool) -> Events:
     """Advance time until the pod finishes or, if *restarts* is true, until it succeeds.
 
     Raises KubectlError on timeout, or with the container's exit code if the pod fails.
     """
     # With restarts a failure may still be followed by a success.
     ends = _COMPLETED[:1] if restarts else _COMPLETED
-    pod = wait_for_pod(session, pod, lambda found: _phase(found) in ends)
+    pod = yield from _wait_for_pod(session, pod, "finish", lambda found: _phase(found) in ends)
     if _phase(pod) == "Succeeded":
         return
     name = f"{pod['metadata']['namespace']}/{pod['metadata']['name']}"
@@ -100,8 +104,8 @@ def wait_for_exit(session: Session, pod: Object, *, restarts: bool) -> None:
     raise KubectlError(text, exit_code=ended["exitCode"], bare=True)
 
 
-def wait_for_pod(session: Session, pod: Object, condition: Callable[[Object], bool]) -> Object:
-    """Return the pod once *condition* holds. Raises KubectlError after --pod-running-timeout (default: one week)."""
+def _wait_for_pod(session: Session, pod: Object, goal: str, condition: Callable[[Object], bool]) -> Waiting[Object]:
+    """Return the pod once *condition* holds. Raises KubectlError after --pod-running-timeout."""
     metadata, resource = pod["metadata"], session.resource_of("v1", "Pod")
     found = [pod]
 
@@ -110,7 +114,8 @@ def wait_for_pod(session: Session, pod: Object, condition: Callable[[Object], bo
         found[0] = session.api.find(resource, metadata["namespace"], metadata["name"]) or pod
         return condition(found[0])
 
-    if not session.clock.run_until(holds, session.flag("pod-running-timeout") or _WEEK):
+    waiter = Waiter(session, session.flag("pod-running-timeout") or None)
+    if not (yield from waiter.until(holds, lambda: f"pods/{metadata['name']} to {goal}")):
         raise KubectlError("timed out waiting for the condition")
     return found[0]
 

@@ -10,10 +10,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from k8scourse.kube.kubectl.errors import KubectlError
 from k8scourse.kube.kubectl.session import SECOND, Session
+from k8scourse.kube.kubectl.waiting import Waiter, Waiting
 from k8scourse.kube.machinery import duration, timestamps
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.well_known import MIRROR_POD_ANNOTATION
@@ -22,8 +24,9 @@ Pod = dict[str, Any]
 
 _RETRY = 5 * SECOND
 """EvictErrorRetryDelay."""
-_FOREVER = 2**63 - 1
-"""math.MaxInt64, which upstream uses for no timeout."""
+_SHOWN_ATTEMPTS = 12
+"""Those of the first minute. Later ones would push everything else off the screen."""
+_OMITTED_NOTE = "kubectl tries a refused eviction again every 5 seconds. Only the first minute of attempts is shown."
 _DAEMON_SET_FATAL = "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)"
 _DAEMON_SET_WARNING = "ignoring DaemonSet-managed Pods"
 _LOCAL_STORAGE_FATAL = "Pods with local storage (use --delete-emptydir-data to override)"
@@ -68,6 +71,7 @@ class Eviction:
 
     pod: Pod
     next_try: int
+    attempts: int = 0
     accepted: bool = False
     error: KubectlError | None = None
     gone: bool = False
@@ -84,8 +88,8 @@ class Drainer:
         self._pods = session.resource("pods")
         self._daemon_sets = session.resource_of("apps/v1", "DaemonSet")
 
-    def drain(self, node: str) -> list[Exception]:
-        """Drain *node* and return the errors, or [] on success."""
+    def drain(self, node: str) -> Waiting[list[Exception]]:
+        """Drain *node* and return the errors, or [] on success. Raises StillWaitingError."""
         terminal, options = self._session.terminal, self._options
         try:
             verdicts = list(self._filter_pods(node))
@@ -103,7 +107,8 @@ class Drainer:
             for pod in pods:
                 terminal.line(f"evicting pod {_key(pod)} (dry run)")
             return []
-        failed = self._delete(pods) if options.disable_eviction else self._evict(pods)
+        waiter = Waiter(self._session, options.timeout or None)
+        failed = yield from (self._delete if options.disable_eviction else self._evict)(pods, waiter)
         self.failed_while_deleting = bool(failed) and options.disable_eviction
         if failed:
             self._report_pending(node, failed)
@@ -178,25 +183,40 @@ class Drainer:
             return PodDeleteStatus(True, "warning", _UNMANAGED_WARNING)
         return PodDeleteStatus(False, "error", _UNMANAGED_FATAL)
 
-    def _evict(self, pods: list[Pod]) -> list[Exception]:
+    def _evict(self, pods: list[Pod], waiter: Waiter) -> Waiting[list[Exception]]:
         clock = self._session.clock
-        end = clock.now + self._options.timeout if self._options.timeout else _FOREVER
         evictions = [Eviction(pod, clock.now) for pod in pods]
+        awaited, all_done = partial(_awaited, evictions), partial(self._all_done, evictions)
+        reads_clock = self._options.skip_wait_for_delete_timeout > 0
         while True:
-            for eviction in evictions:
-                if not eviction.accepted and eviction.error is None and eviction.next_try <= clock.now:
-                    self._attempt_eviction(eviction, end)
+            revision = clock.revision
+            for eviction in _refused(evictions):
+                if eviction.next_try <= clock.now:
+                    self._attempt_eviction(eviction, waiter.end)
             # A dry run changes nothing, so there is nothing to wait for.
-            if self._options.dry_run == "server" or self._all_done(evictions):
+            if self._options.dry_run == "server" or all_done():
                 break
+            if clock.revision == revision and not reads_clock:
+                yield from self._skip_hidden_attempts(evictions, waiter)
             # Advance directly to the next retry or timeout.
-            until = self._next_change(evictions, end)
-            # Bound the wait even without a timeout, because a pod may never terminate.
-            limit = max(0, until - clock.now) if until < _FOREVER else _WEEK
-            clock.run_until(lambda: self._all_done(evictions), limit)
-            if clock.now >= end or until == _FOREVER:
+            until = self._next_change(evictions, waiter.end)
+            if (yield from waiter.advance(all_done, awaited, to=until, reads_clock=reads_clock)):
+                break
+            waiter.check_limit(awaited)
+            if clock.now >= waiter.end:
                 _time_out_pending(evictions)
         return [eviction.error for eviction in evictions if eviction.error is not None]
+
+    def _skip_hidden_attempts(self, evictions: list[Eviction], waiter: Waiter) -> Waiting[None]:
+        """Wait for the next write. Until then, each attempt would be refused like the last one."""
+        clock, refused = self._session.clock, _refused(evictions)
+        if not refused or any(eviction.attempts <= _SHOWN_ATTEMPTS for eviction in refused):
+            return
+        revision = clock.revision
+        yield from waiter.advance(lambda: clock.revision != revision, partial(_awaited, evictions))
+        for eviction in refused:
+            if eviction.next_try < clock.now:
+                eviction.next_try = clock.now + (eviction.next_try - clock.now) % _RETRY
 
     @staticmethod
     def _next_change(evictions: list[Eviction], end: int) -> int:
@@ -209,8 +229,12 @@ class Drainer:
         session, pod = self._session, eviction.pod
         namespace, name = pod["metadata"]["namespace"], pod["metadata"]["name"]
         mark = " (server dry run)" if self._options.dry_run == "server" else ""
+        eviction.attempts += 1
         # kubectl prints this on every attempt.
-        session.terminal.line(f"evicting pod {_key(pod)}{mark}")
+        if eviction.attempts <= _SHOWN_ATTEMPTS or session.clock.now >= end:
+            session.terminal.line(f"evicting pod {_key(pod)}{mark}")
+        elif eviction.attempts == _SHOWN_ATTEMPTS + 1:
+            session.console.notes.append(_OMITTED_NOTE)
         where = f'pods/"{name}" -n "{namespace}"'
         if session.clock.now >= end:
             limit = duration.format_duration(self._options.timeout)
@@ -231,17 +255,14 @@ class Drainer:
             eviction.accepted = eviction.gone = True
         # A PodDisruptionBudget currently blocks the eviction.
         elif error.code == 429:
-            session.terminal.err(f"error when evicting {where} {retry}: {error.message}\n")
-            eviction.next_try = session.clock.now + _RETRY
+            self._retry(eviction, f"error when evicting {where} {retry}: {error.message}")
         # Evictions are rejected in a terminating namespace, but this pod is already being deleted.
         elif ending and pod["metadata"].get("deletionTimestamp"):
             eviction.accepted = True
         elif ending:
             name, namespace = pod["metadata"]["name"], pod["metadata"]["namespace"]
-            session.terminal.err(
-                f'error when evicting pod "{name}" from terminating namespace "{namespace}" {retry}: {error.message}\n'
-            )
-            eviction.next_try = session.clock.now + _RETRY
+            text = f'error when evicting pod "{name}" from terminating namespace "{namespace}" {retry}: {error.message}'
+            self._retry(eviction, text)
         else:
             eviction.error = KubectlError(f"error when evicting {where}: {error.message}")
             return
@@ -249,6 +270,11 @@ class Drainer:
         fresh = session.api.find(self._pods, pod["metadata"]["namespace"], pod["metadata"]["name"])
         if fresh is not None and not eviction.accepted:
             eviction.pod = fresh
+
+    def _retry(self, eviction: Eviction, message: str) -> None:
+        if eviction.attempts <= _SHOWN_ATTEMPTS:
+            self._session.terminal.err(f"{message}\n")
+        eviction.next_try = self._session.clock.now + _RETRY
 
     def _post(self, namespace: str, name: str) -> None:
         body = {
@@ -289,7 +315,7 @@ class Drainer:
             return True
         return False
 
-    def _delete(self, pods: list[Pod]) -> list[Exception]:
+    def _delete(self, pods: list[Pod], waiter: Waiter) -> Waiting[list[Exception]]:
         """Delete pods directly, bypassing PodDisruptionBudgets (--disable-eviction)."""
         session = self._session
         for pod in pods:
@@ -305,8 +331,13 @@ class Drainer:
             pending[:] = [pod for pod in pending if not self._is_gone(pod, "deleted")]
             return not pending
 
-        if self._options.dry_run == "server" or session.clock.run_until(gone, self._options.timeout or _WEEK):
+        def awaited() -> str:
+            return _awaited([Eviction(pod, 0, accepted=True) for pod in pending])
+
+        reads_clock = self._options.skip_wait_for_delete_timeout > 0
+        if self._options.dry_run == "server" or (yield from waiter.advance(gone, awaited, reads_clock=reads_clock)):
             return []
+        waiter.check_limit(awaited)
         return [KubectlError("context deadline exceeded")]
 
     def _report_pending(self, node: str, errors: list[Exception]) -> None:
@@ -319,7 +350,18 @@ class Drainer:
             terminal.err("".join(f"pod/{pod['metadata']['name']}\n" for pod in pending))
 
 
-_WEEK = 168 * 3600 * SECOND
+def _refused(evictions: list[Eviction]) -> list[Eviction]:
+    """Return the evictions that need another attempt."""
+    return [eviction for eviction in evictions if not eviction.accepted and eviction.error is None]
+
+
+def _awaited(evictions: list[Eviction]) -> str:
+    """Say what keeps a drain from ending."""
+    pending = [eviction for eviction in evictions if not eviction.gone and eviction.error is None]
+    first = min(pending, key=lambda eviction: eviction.accepted)
+    subject = f"pod {_key(first.pod)}"
+    text = f"{subject}, which is Terminating, to disappear" if first.accepted else f"permission to evict {subject}"
+    return text if len(pending) == 1 else f"{text}, and for {len(pending) - 1} more"
 
 
 def _time_out_pending(evictions: list[Eviction]) -> None:

@@ -59,6 +59,10 @@ class NotSimulatedError(KubectlError):
         super().__init__(f"{what} is not simulated yet", missing=what)
 
 
+class StillWaitingError(KubectlError):
+    """The simulator ends a command that a real kubectl would continue to wait in."""
+
+
 class UnknownResourceTypeError(KubectlError):
     """No served resource has this name."""
 

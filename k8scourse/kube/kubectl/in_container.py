@@ -21,6 +21,8 @@ _FILE_FLAGS = ("-f", "--filename", "-k", "--kustomize", "--from-file", "--from-e
 @dataclass(frozen=True, slots=True)
 class _StoppedClock:
     now: int
+    revision: int = 0
+    steps: int = 0
 
     def run(self, duration: int) -> None:
         raise NotSimulatedError("waiting with kubectl in a container")

@@ -11,12 +11,13 @@ from typing import Any, NoReturn
 
 from k8scourse.kube.kinds.registry import ResourceInfo
 from k8scourse.kube.kubectl import manifests
-from k8scourse.kube.kubectl.errors import KubectlError, raise_all
+from k8scourse.kube.kubectl.errors import KubectlError, StillWaitingError, raise_all
 from k8scourse.kube.kubectl.manifests import ManifestObject
 from k8scourse.kube.kubectl.session import Session
 from k8scourse.kube.machinery import labels, unstructured
 from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.shell.events import Events
 
 _MIXED_ARGUMENT_FORMS = (
     "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form "
@@ -253,13 +254,28 @@ class BuilderResult:
             try:
                 act(produce())
             except (ApiError, KubectlError) as error:
-                if self.ignore_not_found and isinstance(error, ApiError) and error.reason == "NotFound":
-                    continue
-                errors.append(error)
-                # Commands such as `diff` stop at the first error.
-                if not self.builder.continue_on_error:
+                if not self._goes_on_after(error, errors):
                     break
         raise_all(errors)
+
+    def visit_waiting(self, act: Callable[[Info], Events]) -> Events:
+        """Like `visit`, for an action that lets time pass."""
+        errors: list[Exception] = []
+        for produce in self._producers():
+            try:
+                yield from act(produce())
+            except (ApiError, KubectlError) as error:
+                if not self._goes_on_after(error, errors):
+                    break
+        raise_all(errors)
+
+    def _goes_on_after(self, error: Exception, errors: list[Exception]) -> bool:
+        """Add *error* to *errors* unless it is ignored, and return whether to visit the next object."""
+        if self.ignore_not_found and isinstance(error, ApiError) and error.reason == "NotFound":
+            return True
+        errors.append(error)
+        # Commands such as `diff` stop at the first error.
+        return self.builder.continue_on_error and not isinstance(error, StillWaitingError)
 
     def infos(self) -> tuple[list[Info], list[Exception]]:
         """Return the objects that could be fetched and the errors for the rest."""
@@ -275,13 +291,16 @@ class BuilderResult:
             yield from self._from_files()
             return
         for target in self.targets:
-            if target.name:
+            # Only a selection has a query. An empty name, as from an unset variable, must not stand for all objects.
+            if not self.query:
                 # The default binds the target now; the call comes later.
                 yield lambda target=target: self._fetch(target)
             else:
                 yield from self._from_list(target)
 
     def _fetch(self, target: Info) -> Info:
+        if not target.name:
+            raise KubectlError("resource name may not be empty")
         # `delete` needs only the name and saves a request.
         if not self.builder.require_object:
             return target

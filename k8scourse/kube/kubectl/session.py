@@ -34,6 +34,16 @@ class Clock(Protocol):
     @property
     def now(self) -> int: ...
 
+    @property
+    def revision(self) -> int:
+        """A number that changes with every write to the cluster."""
+        ...
+
+    @property
+    def steps(self) -> int:
+        """The number of simulation steps so far."""
+        ...
+
     def run(self, duration: int) -> None:
         """Advance time by *duration*."""
         ...

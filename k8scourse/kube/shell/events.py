@@ -62,6 +62,9 @@ class Wait(Request):
 class Pause(Request):
     """A chance to press Ctrl-C during a long computation. A driver without a user ignores it."""
 
+    is_optional: bool = False
+    """Whether a terminal may ignore it too, as it does unless it counts the simulation's steps."""
+
 
 @dataclass
 class ReadLine(Request):

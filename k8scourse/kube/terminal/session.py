@@ -238,6 +238,9 @@ class TerminalSession:
                         raise ScriptLimitError("too much happens in the cluster to wait this long; use a shorter time")
                 elif isinstance(request, Pause) and self._lines:
                     pass  # Whoever enters the next line wants this one to finish.
+                elif isinstance(request, Pause) and request.is_optional:
+                    if must_pause():
+                        break
                 elif request is not None:
                     break
                 event = next(self._events, None)

@@ -14,8 +14,6 @@ from k8scourse.host.encoding import decode_text
 from k8scourse.host.workspace import DownloadError, Workspace
 from k8scourse.kube.apiserver.pod_connections import PortTarget
 from k8scourse.kube.images.builder.image_builder import ImageBuilder
-from k8scourse.kube.kubectl import command_table
-from k8scourse.kube.kubectl.command_line import find_command
 from k8scourse.kube.kubectl.kubectl import ClientProgram, Kubectl, advance
 from k8scourse.kube.kubectl.output import Output, Terminal
 from k8scourse.kube.kubectl.session import Clock, Console
@@ -109,8 +107,6 @@ class Workstation(Kernel):
         self._ports: dict[int, tuple[PortTarget, int]] = {}
         self._requests: Counter[str] = Counter()
         """How often each URL has been requested, so that repeated requests are balanced."""
-        self.wait_timeout = ""
-        """The default --timeout of kubectl's `delete`, `drain` and `replace --force`, or "" for kubectl's own."""
         self.extra_programs: dict[str, Program] = {}
         self._unknown_commands: set[str] = set()
         self._api_result = Output()
@@ -135,7 +131,7 @@ class Workstation(Kernel):
         new.machine.variables, new.machine.directory = dict(old.machine.variables), old.machine.directory
         new.aliases, new.functions, new.unexported = dict(old.aliases), dict(old.functions), set(old.unexported)
         new.code, clone.history = old.code, list(self.history)
-        clone.wait_timeout, clone.extra_programs = self.wait_timeout, dict(self.extra_programs)
+        clone.extra_programs = dict(self.extra_programs)
         clone._shown_notes = set(self._shown_notes)
         return clone
 
@@ -257,7 +253,7 @@ class Workstation(Kernel):
     def execute(self, argv: list[str], machine: Machine) -> Process:
         name = basename(argv[0])
         if name == "kubectl":
-            return self._kubectl(self._with_timeout(argv), machine)
+            return self._kubectl(argv, machine)
         if name == "helm":
             # Imported on first use, to keep startup fast.
             from k8scourse.kube.helm.main import helm
@@ -266,15 +262,6 @@ class Workstation(Kernel):
         if name == "ssh":
             return ssh.ssh(argv, machine, self, self.access.log_in)
         return _edit(argv, machine) if name in _EDITORS else super().execute(argv, machine)
-
-    def _with_timeout(self, argv: list[str]) -> list[str]:
-        waiting = {"drain", "delete", "replace"}.intersection(argv)
-        if "--force" not in argv:
-            waiting.discard("replace")
-        if not (self.wait_timeout and waiting) or any(word.startswith("--timeout") for word in argv):
-            return argv
-        command, _ = find_command(argv[1:], command_table.flags_of(""))
-        return [*argv, f"--timeout={self.wait_timeout}"] if command in waiting else argv
 
     def result_of(self, argv: list[str], machine: Machine) -> ProgramResult:
         name, access = basename(argv[0]), self.access
@@ -394,6 +381,14 @@ class _CommandClock:
     @property
     def now(self) -> int:
         return self._workstation.elapsed
+
+    @property
+    def revision(self) -> int:
+        return self._workstation.access.clock.revision
+
+    @property
+    def steps(self) -> int:
+        return self._workstation.access.clock.steps
 
     def run(self, duration: int) -> None:
         self.run_until(lambda: False, duration)

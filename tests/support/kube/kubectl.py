@@ -28,6 +28,14 @@ class Clock:
     def now(self) -> int:
         return self._engine.now
 
+    @property
+    def steps(self) -> int:
+        return self._engine.steps
+
+    @property
+    def revision(self) -> int:
+        return self._engine.steps  # Without a cluster, only a step can write while a command waits.
+
     def run(self, duration: int) -> None:
         self._engine.run(duration)
 

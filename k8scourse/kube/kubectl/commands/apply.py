@@ -14,7 +14,7 @@ from k8scourse.kube.kubectl import last_applied, pruning, server_side_apply
 from k8scourse.kube.kubectl.change_cause import with_change_cause
 from k8scourse.kube.kubectl.changes import send
 from k8scourse.kube.kubectl.commands.create import file_builder, post, require_files
-from k8scourse.kube.kubectl.commands.delete import wait_until_gone
+from k8scourse.kube.kubectl.commands.delete import is_gone
 from k8scourse.kube.kubectl.errors import AggregateError, KubectlError, SourcedApiError, flatten, raise_all, with_source
 from k8scourse.kube.kubectl.printers.objects import result_printer
 from k8scourse.kube.kubectl.resource_builder import Info
@@ -229,6 +229,6 @@ def _delete_and_create(session: Session, info: Info, validation: str) -> Object:
         options["gracePeriodSeconds"] = session.flag("grace-period")
     session.api.delete(info.resource, info.namespace, info.name, options)
     timeout = session.flag("timeout") or 300 * SECOND
-    if not wait_until_gone(session, info, "", timeout):
+    if not session.clock.run_until(lambda: is_gone(session, info, ""), timeout):
         raise KubectlError("timed out waiting for the condition")
     return post(session, info, last_applied.with_annotation(info.obj or {}), validation)

@@ -5,16 +5,17 @@ Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/delete/delete.go and cmd/wait/del
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any
 
+from k8scourse.kube.component_helpers.pod_status import is_terminating
 from k8scourse.kube.kubectl.errors import KubectlError, with_source
 from k8scourse.kube.kubectl.resource_builder import Builder, BuilderResult, Info
-from k8scourse.kube.kubectl.session import FALSE_WORDS, SECOND, TRUE_WORDS, Session
+from k8scourse.kube.kubectl.session import FALSE_WORDS, TRUE_WORDS, Session
+from k8scourse.kube.kubectl.waiting import Waiter, Waiting
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.shell.events import Events, Wait
 
-_WEEK = 168 * 3600 * SECOND
 _IMMEDIATE = (
     "Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may "
     "continue to run on the cluster indefinitely."
@@ -31,15 +32,12 @@ class DeleteOptions:
 
     grace_period: int = -1
     cascade: str = "background"
-    timeout: int = 0
-    """How long to wait for removal, in nanoseconds. 0 means one week."""
-    wait: bool = True
     name_only: bool = False
     quiet: bool = False
     warn_cluster_scope: bool = False
 
 
-def run(session: Session) -> Events | None:
+def run(session: Session) -> Events:
     """Delete the specified objects. Raises KubectlError, ApiError, or AggregateError."""
     session.reject_flags("raw", "interactive")
     options = _options(session)
@@ -59,11 +57,9 @@ def run(session: Session) -> Events | None:
     # With --all or a selector, ignore objects that have already been deleted.
     chosen = bool(session.flag("all") or session.flag("selector") or session.flag("field-selector"))
     result.ignore_not_found = session.flag("ignore-not-found") if session.changed("ignore-not-found") else chosen
-    if session.console.is_background and options.wait and session.dry_run() == "none":
-        deleted = delete_all(session, result, replace(options, wait=False))
-        return _wait_in_background(session, deleted, options.timeout or _WEEK)
-    delete_all(session, result, options)
-    return None
+    deleted = delete_all(session, result, options)
+    if session.flag("wait") and session.dry_run() == "none":
+        yield from wait_for_removal(session, deleted, in_background=session.console.is_background)
 
 
 def _options(session: Session) -> DeleteOptions:
@@ -81,8 +77,6 @@ def _options(session: Session) -> DeleteOptions:
     return DeleteOptions(
         grace_period=grace,
         cascade=parse_cascade(session),
-        timeout=session.flag("timeout"),
-        wait=session.flag("wait"),
         name_only=session.flag("output") == "name",
         warn_cluster_scope=session.namespace_given and not session.flag("all-namespaces"),
     )
@@ -115,7 +109,7 @@ def _validate(session: Session, options: DeleteOptions) -> None:
 
 
 def delete_all(session: Session, result: BuilderResult, options: DeleteOptions) -> list[tuple[Info, str]]:
-    """Delete the objects in *result*, print a line for each, and wait if requested. Return them with their UIDs."""
+    """Delete the objects in *result*, and print a line for each. Return them with their UIDs."""
     deleted: list[tuple[Info, str]] = []
     found: list[Info] = []
     warn = options.warn_cluster_scope
@@ -138,8 +132,6 @@ def delete_all(session: Session, result: BuilderResult, options: DeleteOptions) 
     result.visit(delete)
     if not found:
         session.terminal.line("No resources found")
-    elif options.wait and dry_run == "none":
-        _wait(session, deleted, options.timeout or _WEEK)
     return deleted
 
 
@@ -174,40 +166,43 @@ def _deleted_message(info: Info, options: DeleteOptions, dry_run: str) -> str:
     return f'{kind} "{info.name}" {words}'
 
 
-def _wait(session: Session, deleted: list[tuple[Info, str]], timeout: int) -> None:
-    """Advance time until each object is removed or replaced. Raises KubectlError on timeout."""
+def wait_for_removal(session: Session, deleted: list[tuple[Info, str]], *, in_background: bool = False) -> Events:
+    """Wait until each object is removed or replaced. Raises KubectlError on timeout.
+
+    *in_background* lets the shell run other commands meanwhile, such as the one that removes a finalizer.
+    """
     # One limit for all objects together.
-    end = session.clock.now + timeout
+    waiter = Waiter(session, session.flag("timeout") or None)
     for info, uid in deleted:
         try:
-            gone = wait_until_gone(session, info, uid, max(0, end - session.clock.now))
+            while in_background and session.clock.now < waiter.end and not is_gone(session, info, uid):
+                yield from Wait(waiter.end, watches=True).send()
+            gone = yield from wait_until_gone(session, waiter, info, uid)
         except ApiError as error:
             # Skip waiting if the user may delete the object but not read it.
             if error.reason in ("Forbidden", "MethodNotAllowed"):
                 return
             raise
         if not gone:
-            raise KubectlError(f"timed out waiting for the condition on {info.resource.plural}/{info.name}")
+            raise KubectlError(f"timed out waiting for the condition on {info.label}")
 
 
-def _wait_in_background(session: Session, deleted: list[tuple[Info, str]], timeout: int) -> Events:
-    """Like `_wait`, but let the shell run other commands, such as the one that removes a finalizer."""
-    end = session.clock.now + timeout
-    while True:
-        try:
-            return _wait(session, deleted, 0)
-        except KubectlError:
-            if session.clock.now >= end:
-                raise
-        yield from Wait(end, watches=True).send()
+def wait_until_gone(session: Session, waiter: Waiter, info: Info, uid: str) -> Waiting[bool]:
+    """Return whether the object is removed before the user's timeout. Raises StillWaitingError."""
+
+    def awaited() -> str:
+        obj = session.api.find(info.resource, info.namespace, info.name) or {"metadata": {}}
+        return (
+            f"{info.label}, which is Terminating, to disappear"
+            if is_terminating(obj)
+            else f"the deletion of {info.label}"
+        )
+
+    return waiter.until(lambda: is_gone(session, info, uid), awaited)
 
 
-def wait_until_gone(session: Session, info: Info, uid: str, timeout: int) -> bool:
-    """Return whether the object is removed within *timeout* nanoseconds of virtual time."""
-
-    def gone() -> bool:
-        obj = session.api.find(info.resource, info.namespace, info.name)
-        # A different uid means that a controller, such as the StatefulSet controller, recreated the object.
-        return obj is None or (bool(uid) and obj["metadata"].get("uid") != uid)
-
-    return session.clock.run_until(gone, timeout)
+def is_gone(session: Session, info: Info, uid: str) -> bool:
+    """Return whether an object has been removed. Raises ApiError."""
+    obj = session.api.find(info.resource, info.namespace, info.name)
+    # A different uid means that a controller, such as the StatefulSet controller, recreated the object.
+    return obj is None or (bool(uid) and obj["metadata"].get("uid") != uid)

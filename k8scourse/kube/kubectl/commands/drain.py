@@ -13,9 +13,10 @@ from k8scourse.kube.kubectl.resource_builder import Builder, Info
 from k8scourse.kube.kubectl.session import Session
 from k8scourse.kube.machinery import labels
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.shell.events import Events
 
 
-def run(session: Session) -> None:
+def run(session: Session) -> Events:
     """Cordon, uncordon, or drain nodes. Raises KubectlError, ApiError, or AggregateError."""
     command = session.command.rpartition(" ")[2]
     if not session.words and not session.changed("selector"):
@@ -29,7 +30,7 @@ def run(session: Session) -> None:
     # Cordon before draining so that no new pods are scheduled.
     _set_unschedulable(session, nodes, unschedulable=command != "uncordon")
     if command == "drain":
-        _drain(session, nodes)
+        yield from _drain(session, nodes)
 
 
 def _check_pod_selector(session: Session) -> None:
@@ -87,7 +88,7 @@ def _patch(session: Session, info: Info, *, unschedulable: bool) -> None:
     session.api.patch(info.resource, "", info.name, patch, STRATEGIC_MERGE_PATCH, dryRun=session.server_dry_run())
 
 
-def _drain(session: Session, nodes: list[Info]) -> None:
+def _drain(session: Session, nodes: list[Info]) -> Events:
     options = DrainOptions(
         force=session.flag("force"),
         ignore_daemon_sets=session.flag("ignore-daemonsets"),
@@ -102,7 +103,7 @@ def _drain(session: Session, nodes: list[Info]) -> None:
     drainer, show = Drainer(session, options), result_printer(session)
     failed: dict[str, list[Exception]] = {}
     for info in nodes:
-        errors = drainer.drain(info.name)
+        errors = yield from drainer.drain(info.name)
         if not errors:
             show(info.obj or {}, "drained")
             continue

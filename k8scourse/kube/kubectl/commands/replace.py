@@ -10,15 +10,16 @@ from contextlib import suppress
 from k8scourse.kube.kubectl import last_applied
 from k8scourse.kube.kubectl.change_cause import with_change_cause
 from k8scourse.kube.kubectl.commands.create import file_builder, post, require_files
-from k8scourse.kube.kubectl.commands.delete import DeleteOptions, delete_all, parse_cascade
+from k8scourse.kube.kubectl.commands.delete import DeleteOptions, delete_all, parse_cascade, wait_for_removal
 from k8scourse.kube.kubectl.errors import KubectlError, with_source
 from k8scourse.kube.kubectl.printers.objects import result_printer
 from k8scourse.kube.kubectl.resource_builder import Info
 from k8scourse.kube.kubectl.session import Session
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.shell.events import Events
 
 
-def run(session: Session) -> None:
+def run(session: Session) -> Events | None:
     """Replace the objects in the files. Raises KubectlError, ApiError, or AggregateError."""
     session.reject_flags("raw")
     require_files(session)
@@ -73,15 +74,12 @@ def _put(session: Session, info: Info, obj: dict, validation: str) -> dict:
         raise with_source("replacing", info.source, error, place) from error
 
 
-def _force(session: Session, validation: str) -> None:
+def _force(session: Session, validation: str) -> Events:
     grace = session.flag("grace-period")
     options = DeleteOptions(
         # Like kubectl, use one second instead of zero so that the kubelet is not bypassed.
         grace_period=1 if grace == 0 else grace,
         cascade=parse_cascade(session),
-        timeout=session.flag("timeout"),
-        # The name must be free before the new object can be made.
-        wait=True,
         name_only=session.flag("output") == "name",
     )
     # Deletion needs only the names. The content is validated on creation.
@@ -90,7 +88,8 @@ def _force(session: Session, validation: str) -> None:
     result = builder.do()
     # An object that isn't there yet is simply created.
     result.ignore_not_found = True
-    delete_all(session, result, options)
+    # The name must be free before the new object can be made.
+    yield from wait_for_removal(session, delete_all(session, result, options))
     show, count = result_printer(session), 0
 
     def create(info: Info) -> None:

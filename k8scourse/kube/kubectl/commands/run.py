@@ -89,7 +89,7 @@ def _attach(session: Session, pod: Object) -> Events:
         yield from attach_to_pod(session, pod, pod["spec"]["containers"][0]["name"])
         # With Always, the container restarts indefinitely, so there is no exit code to wait for.
         if policy != "Always" and not session.flag("leave-stdin-open"):
-            wait_for_exit(session, pod, restarts=policy == "OnFailure")
+            yield from wait_for_exit(session, pod, restarts=policy == "OnFailure")
     except KubectlError as error:
         if policy == "Always" and error.message.startswith("timed out"):
             remedy = "If its command ends, add --restart=Never; otherwise, see `kubectl events`."
@@ -99,7 +99,7 @@ def _attach(session: Session, pod: Object) -> Events:
     finally:
         if session.flag("rm"):
             named = Builder(session, names_of=("pods", [pod["metadata"]["name"]]), flatten=True).do()
-            delete_all(session, named, DeleteOptions(wait=False, quiet=bool(session.flag("quiet"))))
+            delete_all(session, named, DeleteOptions(quiet=bool(session.flag("quiet"))))
 
 
 def _create(session: Session, obj: Object) -> Object:

@@ -13,9 +13,11 @@ from k8scourse.kube.kubectl.errors import KubectlError, raise_all
 from k8scourse.kube.kubectl.printers.objects import result_printer
 from k8scourse.kube.kubectl.resource_builder import Builder, Info
 from k8scourse.kube.kubectl.session import Session
+from k8scourse.kube.kubectl.waiting import Waiter
+from k8scourse.kube.shell.events import Events
 
 
-def run(session: Session) -> None:
+def run(session: Session) -> Events:
     """Set the replica count. Raises KubectlError, ApiError or AggregateError."""
     if not session.changed("replicas"):
         raise KubectlError('required flag(s) "replicas" not set')
@@ -47,11 +49,11 @@ def run(session: Session) -> None:
         raise_all(errors)
         raise KubectlError("no objects passed to scale")
     for info in infos:
-        _scale(session, info, replicas, expected)
+        yield from _scale(session, info, replicas, expected)
     raise_all(errors)
 
 
-def _scale(session: Session, info: Info, replicas: int, expected: int) -> None:
+def _scale(session: Session, info: Info, replicas: int, expected: int) -> Events:
     show, obj = result_printer(session), info.obj or {}
     # The scale subresource is the same for all kinds, regardless of the name of their replica field.
     if session.dry_run() != "client":
@@ -69,7 +71,7 @@ def _scale(session: Session, info: Info, replicas: int, expected: int) -> None:
                 subresource="scale",
                 dryRun=session.server_dry_run(),
             )
-        _wait(session, info, replicas)
+        yield from _wait(session, info, replicas)
     # A second request: the subresource has no annotations.
     record(session, info)
     # Print the original object with the new count. The replicas field is known only for built-in kinds.
@@ -93,7 +95,7 @@ def _update(session: Session, info: Info, replicas: int, expected: int, version:
     )
 
 
-def _wait(session: Session, info: Info, replicas: int) -> None:
+def _wait(session: Session, info: Info, replicas: int) -> Events:
     timeout = session.flag("timeout")
     if not timeout or session.dry_run() != "none":
         return
@@ -103,5 +105,5 @@ def _wait(session: Session, info: Info, replicas: int) -> None:
         # Wait until both the desired and the observed counts match.
         return scale["spec"].get("replicas", 0) == replicas == (scale.get("status") or {}).get("replicas", 0)
 
-    if not session.clock.run_until(reached, timeout):
+    if not (yield from Waiter(session, timeout).until(reached, lambda: f"{info.label} to have {replicas} replicas")):
         raise KubectlError(f"timed out waiting for {info.name!r} to be synced".replace("'", '"'))

@@ -13,14 +13,15 @@ from k8scourse.kube.kubectl.errors import KubectlError
 from k8scourse.kube.kubectl.printers.objects import result_printer
 from k8scourse.kube.kubectl.printers.templates import relaxed_path
 from k8scourse.kube.kubectl.resource_builder import Builder, Info
-from k8scourse.kube.kubectl.session import SECOND, Session
+from k8scourse.kube.kubectl.session import Session
+from k8scourse.kube.kubectl.waiting import Waiter, Waiting
 from k8scourse.kube.machinery.go_format import go_quote, go_quote_list, go_value
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.shell.events import Events
 
 Check = Callable[[Object], bool]
 
-_WEEK = 168 * 3600 * SECOND
 _TIMED_OUT = "timed out waiting for the condition"
 _JSON_PATH_FORM = (
     "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 "
@@ -29,33 +30,33 @@ _JSON_PATH_FORM = (
 _JSON_PATH_VALUE = "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3"
 
 
-def run(session: Session) -> None:
+def run(session: Session) -> Events:
     """Wait for the specified objects. Raises KubectlError, ApiError or AggregateError."""
     session.reject_flags("local")
     goals = _parse_conditions(session.flag("for"))
     timeout = session.flag("timeout")
-    end = session.clock.now + (_WEEK if timeout < 0 else timeout)
+    waiter = Waiter(session, None if timeout < 0 else timeout)
     # Wait for creation first, because looking up a missing object would fail.
     if "create" in goals:
-        _wait_for_creation(session, max(0, end - session.clock.now))
+        yield from _wait_for_creation(session, waiter)
     result = _builder(session).do()
     # A missing object satisfies `--for=delete`.
     result.ignore_not_found = "delete" in goals
     seen: list[Info] = []
 
-    def wait(info: Info) -> None:
+    def wait(info: Info) -> Events:
         seen.append(info)
         # Conditions are checked in sequence, and earlier ones are not rechecked.
         for goal, check in goals.items():
             if goal == "create":
                 obj = info.obj or {}
             elif check is None:
-                obj = _wait_for_deletion(session, info, end)
+                obj = yield from _wait_for_deletion(session, waiter, info)
             else:
-                obj = _wait_for_condition(session, info, check, end)
+                obj = yield from _wait_for_condition(session, waiter, info, goal, check)
             result_printer(session)(obj, "condition met")
 
-    result.visit(wait)
+    yield from result.visit_waiting(wait)
     # Matching no objects is an error, except when waiting for deletion.
     if not seen and "delete" not in goals:
         raise KubectlError("no matching resources found")
@@ -138,7 +139,7 @@ def _json_path(text: str) -> Check:
     return check
 
 
-def _wait_for_creation(session: Session, timeout: int) -> None:
+def _wait_for_creation(session: Session, waiter: Waiter) -> Events:
     def created() -> bool:
         infos, errors = _builder(session).do().infos()
         for error in errors:
@@ -147,20 +148,19 @@ def _wait_for_creation(session: Session, timeout: int) -> None:
                 raise error
         return bool(infos)
 
-    if not session.clock.run_until(created, timeout):
+    if not (yield from waiter.until(created, lambda: f"the creation of {' '.join(session.words or session.inputs)}")):
         raise KubectlError(_TIMED_OUT)
 
 
-def _wait_for_deletion(session: Session, info: Info, end: int) -> Object:
+def _wait_for_deletion(session: Session, waiter: Waiter, info: Info) -> Waiting[Object]:
     obj = info.obj or {}
-    left = end - session.clock.now
     # The uid, so that a new object of the same name doesn't keep the command waiting.
-    if not wait_until_gone(session, info, obj["metadata"].get("uid", ""), max(0, left)):
+    if not (yield from wait_until_gone(session, waiter, info, obj["metadata"].get("uid", ""))):
         raise _timeout_error(session, info)
     return obj
 
 
-def _wait_for_condition(session: Session, info: Info, check: Check, end: int) -> Object:
+def _wait_for_condition(session: Session, waiter: Waiter, info: Info, goal: str, check: Check) -> Waiting[Object]:
     """Wait until *check* passes and return the object. Raises KubectlError or ApiError."""
     # --timeout=0 checks once without waiting.
     if session.flag("timeout") == 0:
@@ -180,7 +180,7 @@ def _wait_for_condition(session: Session, info: Info, check: Check, end: int) ->
                     return True
         return False
 
-    if not session.clock.run_until(holds, max(0, end - session.clock.now)):
+    if not (yield from waiter.until(holds, lambda: f"{goal} on {info.label}")):
         raise _timeout_error(session, info)
     return latest
 
