@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.client.watches import Watch
     from k8scourse.kube.etcd.store import RevisionCompactedError
     from k8scourse.kube.kubectl import Output
+    from k8scourse.kube.kubectl.output import CommandError
     from k8scourse.kube.machinery.manifest_error import ManifestError
     from k8scourse.kube.machinery.status import ApiError
     from k8scourse.simulation.engine import StepLimitError
@@ -29,6 +30,7 @@ __all__ = [
     "ApiError",
     "Cluster",
     "ClusterSnapshot",
+    "CommandError",
     "Explanation",
     "HostWorkspace",
     "K8sCourseError",
@@ -45,6 +47,7 @@ __all__ = [
 _EXPORTS = {
     "ApiError": "k8scourse.kube.machinery.status",
     "Cluster": "k8scourse.api",
+    "CommandError": "k8scourse.kube.kubectl.output",
     "Explanation": "k8scourse.analysis.explain.explanation",
     "HostWorkspace": "k8scourse.host.workspace",
     "K8sCourseError": "k8scourse.errors",

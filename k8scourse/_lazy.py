@@ -26,13 +26,14 @@ def import_without_gc(name: str) -> ModuleType:
 
 
 def lazy_exports(package: str, modules: Mapping[str, str]) -> tuple[Callable[[str], Any], Callable[[], list[str]]]:
-    """Return `__getattr__` and `__dir__` for *package*, given the submodule that defines each name."""
+    """Return `__getattr__` and `__dir__` for *package*, given the submodule that defines or is each name."""
     namespace = vars(sys.modules[package])
 
     def load(name: str) -> Any:
         if name not in modules:
             raise AttributeError(f"module {package!r} has no attribute {name!r}")
-        namespace[name] = getattr(import_without_gc(modules[name]), name)
+        module = import_without_gc(modules[name])
+        namespace[name] = module if modules[name] == f"{package}.{name}" else getattr(module, name)
         return namespace[name]
 
     return load, lambda: sorted({*namespace, *modules})

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from k8scourse.cluster.base import BaseCluster
 from k8scourse.cluster.control_plane import DEFAULT_NAMESPACE
 from k8scourse.cluster.manifests import Manifest
+from k8scourse.cluster.pod_reference import pod_reference
 from k8scourse.kube.apiserver.request import SUPERUSER
 from k8scourse.simulation.locking import synchronized
 
@@ -55,7 +56,7 @@ class Cluster(BaseCluster):
             namespace: The namespace of the object.
 
         Returns:
-            The decisions that led to the result, with source locations.
+            The state and what decided it, with source locations. Its `details` method lists every decision.
 
         Raises:
             ApiError: If the object never existed.
@@ -106,7 +107,8 @@ class Cluster(BaseCluster):
         """Check whether NetworkPolicies allow a connection. Use `request` to also check that a server listens.
 
         Args:
-            from_: A Pod ("web-0" or "team/web-0"), a node ("node/n1"), an IP address, or "outside".
+            from_: A Pod ("web-0" or "team/web-0"), one of a workload's Pods ("deployment/web"), a node ("node/n1"),
+                an IP address, or "outside".
             to: The destination, in the same notation or as a Service ("svc/team/web").
             port: The destination port.
             protocol: "TCP", "UDP" or "SCTP".
@@ -125,7 +127,7 @@ class Cluster(BaseCluster):
         """
         from k8scourse.views.policies import connect
 
-        return connect(self, from_, to, port, protocol)
+        return connect(self, pod_reference(self.view, from_), pod_reference(self.view, to), port, protocol)
 
     def show(self, pod: str = "", *, namespace: str = DEFAULT_NAMESPACE) -> Picture:
         """Draw the nodes with their taints and Pods.

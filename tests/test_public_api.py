@@ -34,6 +34,7 @@ def test_the_public_names() -> None:
         "ApiError",
         "Cluster",
         "ClusterSnapshot",
+        "CommandError",
         "Explanation",
         "HostWorkspace",
         "K8sCourseError",
@@ -134,3 +135,28 @@ def test_all_errors_share_one_base_class() -> None:
     assert k8scourse.ApiError in errors
     # The shop's programs also run in images that do not have k8scourse, and catch their own error.
     assert {cls for cls in errors if not issubclass(cls, k8scourse.K8sCourseError)} == {ProgramError}
+
+
+def test_every_name_that_views_lists_exists() -> None:
+    code = "from k8scourse import views; [getattr(views, name) for name in views.__all__]; print(*dir(views))"
+    assert "access" in subprocess.check_output([sys.executable, "-c", code], text=True).split()
+
+
+def test_check_stops_at_a_mistyped_line_and_leaves_the_shell_as_it_was() -> None:
+    cluster = k8scourse.Cluster(nodes=0)
+    with pytest.raises(k8scourse.CommandError, match='unknown command "gte"') as failure:
+        cluster.shell("echo first\nkubectl gte pods | wc -l\necho last", check=True)
+    assert failure.value.output.stdout == "first\n0\n"
+    assert cluster.shell("false | true; false; echo last").stdout == "last\n"
+    for run in (cluster.kubectl, cluster.etcdctl, cluster.etcdutl):
+        with pytest.raises(k8scourse.CommandError):
+            run("gte", check=True)
+
+
+def test_a_workload_stands_for_one_of_its_pods() -> None:
+    cluster = k8scourse.Cluster(nodes=1)
+    cluster.shell("kubectl create deployment web --image=nginx --port=80; kubectl expose deployment web", check=True)
+    assert cluster.request("deployment/web", "http://web").code == 200
+    assert cluster.connect("deploy/web", "svc/default/web", 80)
+    with pytest.raises(k8scourse.ApiError, match=r'deployments\.apps "db" not found'):
+        cluster.request("deployment/db", "http://web")

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from copy import copy
 from dataclasses import replace
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any, Self
@@ -17,6 +17,7 @@ from k8scourse.cluster.control_plane import DEFAULT_NAMESPACE, ControlPlane
 from k8scourse.cluster.load import ClusterLoad
 from k8scourse.cluster.manifests import Manifest, ManifestRejectedError, as_path, as_text, items_of, read_manifest
 from k8scourse.cluster.origins import Reference
+from k8scourse.cluster.pod_reference import pod_reference
 from k8scourse.cluster.snapshot import ClusterSnapshot
 from k8scourse.host.workspace import HostWorkspace, MemoryWorkspace, Workspace
 from k8scourse.kube.addons.addon import find
@@ -37,6 +38,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import bad_request
 from k8scourse.kube.machinery.timestamps import format_time
 from k8scourse.kube.machinery.yaml import Document
+from k8scourse.kube.next_steps import Place, Surroundings
 from k8scourse.simulation.locking import YieldingLock, synchronized
 
 if TYPE_CHECKING:
@@ -65,7 +67,7 @@ class BaseCluster:
         self,
         nodes: int | list[Any] | None = None,
         *,
-        addons: Sequence[str] = (),
+        addons: str | Sequence[str] = (),
         seed: int = 0,
         clock: str | None = None,
         max_steps: int | None = None,
@@ -141,8 +143,13 @@ class BaseCluster:
 
     @property
     def now(self) -> int:
-        """The virtual time, in nanoseconds since the Unix epoch."""
+        """The virtual time, in nanoseconds since the Unix epoch. `time` is easier to read."""
         return self.internals.now
+
+    @property
+    def time(self) -> datetime:
+        """The virtual time, in UTC."""
+        return datetime.fromtimestamp(0, UTC) + timedelta(microseconds=self.now // 1000)
 
     @property
     def revision(self) -> int:
@@ -640,7 +647,8 @@ class BaseCluster:
         """Trace a simulated request through DNS, Ingress or Gateway, Service and container. No object is changed.
 
         Args:
-            from_: A Pod ("web-0" or "team/web-0"), a node ("node/n1"), "outside", or "outside/203.0.113.7".
+            from_: A Pod ("web-0" or "team/web-0"), one of a workload's Pods ("deployment/web"), a node ("node/n1"),
+                "outside", or "outside/203.0.113.7".
             url: A URL such as "http://web.team:8080/cart". The tcp and udp schemes require a port.
             attempt: The number of the connection. Different numbers may reach different endpoints.
             headers: HTTP request headers, such as `{"Host": "shop.example"}`.
@@ -664,7 +672,7 @@ class BaseCluster:
         return Tracer(
             self.internals.informers,
             self.internals.servers,
-            from_,
+            pod_reference(self.internals, from_),
             with_headers(url, headers or {}),
             network=self.internals.network,
             turn=Turn(attempt),
@@ -718,6 +726,7 @@ class BaseCluster:
         user: str = SUPERUSER,
         groups: tuple[str, ...] | None = None,
         pod: str = "",
+        check: bool = False,
     ) -> Output:
         """Run a kubectl command.
 
@@ -727,11 +736,13 @@ class BaseCluster:
             user: The user who makes the request.
             groups: The groups of that user. By default, they are derived from the user name.
             pod: Run as a process in this Pod ("web-0" or "team/web-0"), with its namespace and ServiceAccount token.
+            check: Raise an exception if the command fails.
 
         Returns:
-            The standard output, standard error and exit code. A failing command does not raise an exception.
+            The standard output, standard error and exit code.
 
         Raises:
+            CommandError: If `check` is set and the command fails.
             LookupError: If `pod` is not running.
 
         Example:
@@ -740,17 +751,23 @@ class BaseCluster:
         """
         program = self._kubectl(user, groups)
         if pod:
-            namespace, _, name = pod.rpartition("/")
+            namespace, _, name = pod_reference(self.internals, pod).rpartition("/")
             kubelet = self.internals.component(Kubelet)
             program.use_in_cluster_config(
                 namespace or DEFAULT_NAMESPACE, kubelet.queries.token(namespace or DEFAULT_NAMESPACE, name)
             )
         output = program.run(command, stdin)
         self._record_origins(output)
-        return output
+        return _checked(output) if check else output
 
     def shell(
-        self, script: str, stdin: str | None = None, *, user: str = SUPERUSER, groups: tuple[str, ...] | None = None
+        self,
+        script: str,
+        stdin: str | None = None,
+        *,
+        user: str = SUPERUSER,
+        groups: tuple[str, ...] | None = None,
+        check: bool = False,
     ) -> Output:
         """Run a script in the cluster's simulated shell; see docs/shell.md. No host process is started.
 
@@ -762,24 +779,28 @@ class BaseCluster:
             stdin: The standard input.
             user: The user who makes kubectl's requests.
             groups: The groups of that user. By default, they are derived from the user name.
+            check: Stop at the first command that fails, as `set -eo pipefail` does, and raise an exception.
 
         Returns:
-            The output of all commands and the last exit code. A failing command does not raise an exception.
+            The output of all commands and the last exit code.
 
         Raises:
+            CommandError: If `check` is set and a command fails.
             StepLimitError: If the cluster exceeds `max_steps`.
 
         Example:
             >>> print(Cluster().shell("kubectl get nodes -o name | wc -l"))
             3
         """
-        return self._workstation(user, groups).run(script, stdin)
+        station = self._workstation(user, groups)
+        return _checked(station.run(f"set -eo pipefail; {script}", stdin)) if check else station.run(script, stdin)
 
     def terminal(
         self,
         *,
         guard: Guard | None = None,
         programs: Mapping[str, Program] | None = None,
+        place: Place = Place.TERMINAL,
         max_script_steps: int | None = None,
         separate: bool = False,
         workspace: Workspace | None = None,
@@ -790,6 +811,7 @@ class BaseCluster:
             guard: Sees, and can refuse, every kubectl request and etcdctl command while this session runs a command.
                 That includes etcdctl in containers. It does not apply to other sessions, or to `programs`.
             programs: Extra programs to install in the shell, by name.
+            place: Where the user is, so that a refusal can say what to do there.
             max_script_steps: Sets the shell's step limit for a script or a command line; see docs/shell.md.
             separate: Start a new shell, which records no source locations for `explain`. By default, the session uses
                 the same shell as `shell`, with its variables, programs and settings.
@@ -814,7 +836,7 @@ class BaseCluster:
 
         def connect() -> Workstation:
             station = own or self._workstation()
-            access = self._shell_access(guard=guard, files=workspace)
+            access = self._shell_access(guard=guard, files=workspace, place=place)
             station.connect(replace(access, record_origins=lambda _: None) if separate else access)
             station.extra_programs.update(programs or {})
             station.shell.machine.budget = budget or station.shell.machine.budget
@@ -844,11 +866,12 @@ class BaseCluster:
         groups: tuple[str, ...] | None = None,
         guard: Guard | None = None,
         files: Workspace | None = None,
+        place: Place = Place.PYTHON,
     ) -> ClusterAccess:
         """Return what a shell can reach."""
         from k8scourse.kube.terminal.workstation import ClusterAccess
 
-        internals, kubectl = self.internals, partial(self._kubectl, user, groups, guard=guard)
+        internals, kubectl = self.internals, partial(self._kubectl, user, groups, guard=guard, place=place)
         nodes = internals.etcd_backend.hosts
 
         def log_in(host: str) -> tuple[str, Workspace] | None:
@@ -866,7 +889,11 @@ class BaseCluster:
             hostname,
             log_in,
             lambda: kubelet.notes.history if (kubelet := internals.find_component(Kubelet)) else (),
+            partial(self._surroundings, place),
         )
+
+    def _surroundings(self, place: Place) -> Surroundings:
+        return Surroundings(place, [addon.name for addon in self.internals.addons])
 
     def _run_etcd_tool(self, name: str, words: list[str], stdin: str, machine: Machine) -> Output:
         """Run etcdctl or etcdutl for a shell on *machine*."""
@@ -881,7 +908,7 @@ class BaseCluster:
         self.internals.settle()
         return output
 
-    def etcdctl(self, command: str | list[str], stdin: str | None = None) -> Output:
+    def etcdctl(self, command: str | list[str], stdin: str | None = None, *, check: bool = False) -> Output:
         """Run an etcdctl command on the simulated control plane node.
 
         Client certificates are preconfigured. Snapshots are saved on that node, never on the host.
@@ -889,9 +916,13 @@ class BaseCluster:
         Args:
             command: The arguments after `etcdctl`, as a string or a list.
             stdin: The standard input.
+            check: Raise an exception if the command fails.
 
         Returns:
-            The standard output, standard error and exit code. A failing command does not raise an exception.
+            The standard output, standard error and exit code.
+
+        Raises:
+            CommandError: If `check` is set and the command fails.
 
         Example:
             >>> print(Cluster().etcdctl("put greeting hello"))
@@ -901,16 +932,20 @@ class BaseCluster:
 
         output = Etcdctl(self.etcd, self.etcd.files).run(command, stdin)
         self.internals.settle()
-        return output
+        return _checked(output) if check else output
 
-    def etcdutl(self, command: str | list[str]) -> Output:
+    def etcdutl(self, command: str | list[str], *, check: bool = False) -> Output:
         """Run an etcdutl command on the files that `etcdctl snapshot save` wrote.
 
         Args:
             command: The arguments after `etcdutl`, as a string or a list.
+            check: Raise an exception if the command fails.
 
         Returns:
-            The standard output, standard error and exit code. A failing command does not raise an exception.
+            The standard output, standard error and exit code.
+
+        Raises:
+            CommandError: If `check` is set and the command fails.
 
         Example:
             >>> cluster = Cluster()
@@ -922,7 +957,8 @@ class BaseCluster:
 
         restored = self.internals.etcd_backend.data_dirs
         running = next((addon.etcd_data_dir for addon in self.internals.addons if addon.etcd_data_dir), DATA_DIR)
-        return Etcdutl(self.etcd.files, restored, (running, *restored)).run(command)
+        output = Etcdutl(self.etcd.files, restored, (running, *restored)).run(command)
+        return _checked(output) if check else output
 
     def encrypt_at_rest(self, config: Manifest) -> None:
         """Restart the API server with an EncryptionConfiguration.
@@ -973,6 +1009,7 @@ class BaseCluster:
         workspace: Workspace | None = None,
         clock: Clock | None = None,
         guard: Guard | None = None,
+        place: Place = Place.PYTHON,
     ) -> Kubectl:
         """Create a kubectl client for *user*, optionally with a different workspace."""
         from k8scourse.kube.kubectl import Kubectl
@@ -996,6 +1033,7 @@ class BaseCluster:
             on_read=listener,
             on_failure=lambda message: self.internals.record_client_failure(message),
             config=config,
+            surroundings=self._surroundings(place),
         )
 
     def serve(self, *, port: int = 0, speed: float = 0, kubeconfig: str | PurePath | None = None) -> ServedCluster:
@@ -1119,6 +1157,15 @@ class BaseCluster:
         """
         call = self.internals.engine.step()
         return None if call is None else str(call)
+
+
+def _checked(output: Output) -> Output:
+    """Return the output of a command that has succeeded. Raises CommandError."""
+    from k8scourse.kube.kubectl.output import CommandError
+
+    if not output.ok:
+        raise CommandError(output)
+    return output
 
 
 def _reference(obj: Mapping[str, Any]) -> Reference:

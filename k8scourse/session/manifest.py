@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 import shlex
 from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 
@@ -72,8 +73,7 @@ class ManifestSandbox(Sandbox):
         output = super().do(action)
         self._printed = (self._printed + STYLE.sub("", output))[-MAX_TEXT_SIZE:]
         if session.submissions > submissions:
-            printed = self._printed
-            self.results.append(Output(stdout=printed, terminal=printed, exit_code=session.terminal.exit_code))
+            self.results.append(replace(session.last_result, terminal=self._printed))
         return output
 
     def _create_session(self) -> Session:
@@ -89,6 +89,7 @@ class _ManifestSession(Session):
         self._name = files[0]
         self._is_manifest = is_manifest
         self.submissions = 0
+        self.last_result = Output()
 
     def file_command(self, path: str) -> tuple[FileUse, str]:
         if self._is_manifest and path == self._name:
@@ -99,6 +100,7 @@ class _ManifestSession(Session):
         return (self._is_manifest and path == self._name) or super().is_manifest(path)
 
     def _finish_command(self, command: Step, processes: Sequence[ProcessRecord]) -> str:
+        self.last_result = replace(self.terminal.take_result(), stdout=self.terminal.take_stdout())
         if any((process.submits or process.runs) and f"/{self._name}" in process.files for process in processes):
             self.submissions += 1
         return ""

@@ -11,13 +11,14 @@ from typing import TYPE_CHECKING
 from k8scourse._lazy import lazy_exports
 
 if TYPE_CHECKING:
-    from k8scourse.views import access, policies
+    from k8scourse.views import access, images, policies
     from k8scourse.views.autoscaling.decision_timeline import scaling_timeline
     from k8scourse.views.deletion.consequences import what_would_be_deleted
     from k8scourse.views.storage.match_table import match_table
 
 __all__ = [
     "access",
+    "images",
     "match_table",
     "policies",
     "scaling_timeline",
@@ -25,6 +26,9 @@ __all__ = [
 ]
 
 _LAZY_IMPORTS = {
+    "access": "k8scourse.views.access",
+    "images": "k8scourse.views.images",
+    "policies": "k8scourse.views.policies",
     "scaling_timeline": "k8scourse.views.autoscaling.decision_timeline",
     "match_table": "k8scourse.views.storage.match_table",
     "what_would_be_deleted": "k8scourse.views.deletion.consequences",

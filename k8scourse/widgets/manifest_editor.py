@@ -181,7 +181,9 @@ class ManifestEditor(ClusterWorkbench, ValueWidget):
                 raise ValueError(f"`path` must name a manifest, such as web.yaml, to be applied, got {self._path!r}")
             if not self.model.session.terminal.idle:
                 raise RuntimeError("a command is still running in the editor's terminal; end it, and apply again")
-            output = self.model.run(command)
+            printed = self.model.run(command)
+            # Only a command that has submitted the file has a result, whose two streams are apart.
+            output = self._manifest.results[-1] if self._manifest.results else printed
         self._announce()
         self._update_views()
         return output

@@ -227,6 +227,13 @@ def test_a_failing_observer_does_not_keep_an_edit_from_being_acknowledged(cluste
     assert editor.text == SERVICE
 
 
+def test_a_rejection_is_in_standard_error_as_for_kubectl(cluster: Cluster) -> None:
+    editor = ManifestEditor(cluster, POD.replace("containers", "container"))
+    result = editor.apply()
+    assert result is editor.result
+    assert (result.stdout, "spec.container" in result.stderr) == ("", True)
+
+
 def test_each_apply_is_reported_but_no_dry_run_or_replay(cluster: Cluster) -> None:
     editor = ManifestEditor(cluster, POD)
     view = View(editor)

@@ -13,6 +13,7 @@ import argparse
 import json
 import os
 import random
+import re
 import shlex
 import shutil
 import signal
@@ -43,6 +44,8 @@ _RECORDING = 'kubectl() { record-kubectl "$PWD" "$@"; command kubectl "$@"; }'
 _UNUSABLE_WORDS = frozenset({"-", "-w", "--watch", "config", "port-forward"})
 """They read standard input, never end, or would change the kubeconfig."""
 _STAMPS = ("creationTimestamp", "deletionTimestamp", "managedFields", "resourceVersion", "uid")
+_DEBUGGER = re.compile(r"^debugger-\w{5}$")
+"""The real `kubectl debug` names its container at random."""
 _RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
 
 
@@ -151,7 +154,11 @@ class _ClientWrites:
 
 
 def _comparable(value: object) -> object:
-    """Return an object without what depends on the time or on the order of requests."""
+    """Return an object without what depends on the time, on chance or on the order of requests."""
+    if isinstance(value, list):
+        return list(map(_comparable, value))
+    if isinstance(value, str):
+        return _DEBUGGER.sub("debugger", value)
     if not isinstance(value, Mapping):
         return value
     return {key: _comparable(child) for key, child in value.items() if key not in (*_STAMPS, _RESTARTED_AT, "status")}

@@ -18,6 +18,7 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.host.workspace import Workspace
 from k8scourse.kube.kubectl import Output
 from k8scourse.kube.machinery.yaml import read_documents
+from k8scourse.kube.next_steps import Place
 from k8scourse.views.transcript import Transcript
 
 
@@ -103,7 +104,7 @@ class ClusterMagics(Magics):
             raise UsageError("%%shell takes no arguments: write the commands on the following lines")
         cluster = self.require_cluster()
         with _protecting_edits(cluster.workspace):
-            self.last_transcript = Transcript(cluster.terminal().transcript(cell))
+            self.last_transcript = Transcript(cluster.terminal(place=Place.CELL).transcript(cell))
             # IPython would hide a return value if the cell ended with a semicolon.
             display(self.last_transcript)
 
@@ -113,7 +114,7 @@ class ClusterMagics(Magics):
         """%kubectl ARGUMENTS: run one command line, which may contain pipes and redirections."""
         cluster = self.require_cluster()
         with _protecting_edits(cluster.workspace):
-            return cluster.shell(f"kubectl {line}")
+            return cluster.terminal(place=Place.CELL).run(f"kubectl {line}")
 
     def find_cluster(self) -> Cluster | None:
         """Return the notebook variable `cluster`, if it is one."""

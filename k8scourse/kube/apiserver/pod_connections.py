@@ -25,6 +25,12 @@ STREAM = "application/x-k8scourse-stream\n"
 """Clients in this process accept this media type to receive a Connection, in place of a protocol upgrade."""
 
 
+class Log(str):
+    """A container's log. Only a client in this process sees its `notes`, which say what it lacks."""
+
+    notes: Sequence[str] = ()
+
+
 class PortTarget(Protocol):
     """What answers the requests to a local port of the simulated shell."""
 
@@ -37,8 +43,7 @@ class PortTarget(Protocol):
 class Connection(PortTarget, Protocol):
     """A connection to a container; see kubelet/streaming.py."""
 
-    @property
-    def notes(self) -> Sequence[str]: ...
+    def take_notes(self) -> Sequence[str]: ...
 
     @property
     def missing(self) -> str: ...

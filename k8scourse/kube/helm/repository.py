@@ -33,6 +33,10 @@ def _index() -> dict[str, list[dict[str, Any]]]:
     return index
 
 
+def _note_alternative(session: Session, reference: str) -> None:
+    session.console.notes.append(session.files.surroundings.instead_of_project(reference) or _HINT)
+
+
 def find_chart(session: Session, reference: str) -> Chart:
     """Load a directory, or a chart such as `course/website` in the version that --version selects."""
     workspace = session.files.workspace
@@ -41,12 +45,13 @@ def find_chart(session: Session, reference: str) -> Chart:
     if reference.startswith((".", "/")):
         raise HelmError(f"path {go_quote(reference)} not found")
     if "://" in reference:
+        _note_alternative(session, reference)
         raise NotSimulatedError("installing a chart from a URL or a registry")
     repository, _, name = reference.partition("/")
     if not name:
         raise HelmError(f"non-absolute URLs should be in form of repo_name/path_to_chart, got: {reference}")
     if repository not in session.config.chart_repositories:
-        session.console.notes.append(_HINT)
+        _note_alternative(session, reference)
         raise HelmError(f"repo {repository} not found")
     constraint = session.flag("version") or ""
     if metadata := next(_versions(name, constraint), None):
@@ -74,7 +79,7 @@ def add(session: Session) -> None:
     """`helm repo add`."""
     name, url = session.words
     if url.rstrip("/") != URL:
-        session.console.notes.append(_HINT)
+        _note_alternative(session, url)
         raise NotSimulatedError("a remote chart repository")
     if "/" in name:
         raise HelmError(f"repository name ({name}) contains '/', please specify a different name without '/'")

@@ -64,9 +64,9 @@ def attach(session: Session, pod: Object, container: str) -> Events:
         session.terminal.err(NOTICE)
     connection = session.connect("POST", _path(session, pod, "attach"), query={"container": container})
     stdin = session.stdin or "" if session.flag("stdin") else None
-    code = yield from streaming.relay(session, connection.attach(stdin, terminal=terminal))
+    code = yield from streaming.relay(session, connection, connection.attach(stdin, terminal=terminal))
     session.console.missing = connection.missing
-    session.console.notes += connection.notes
+    session.console.notes += connection.take_notes()
     # The main process's own exit code is only in the pod's status, so this one is a refusal.
     if code:
         raise KubectlError(f"could not attach to container {container}", exit_code=code)

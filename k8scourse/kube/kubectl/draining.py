@@ -360,7 +360,7 @@ def _awaited(evictions: list[Eviction]) -> str:
     pending = [eviction for eviction in evictions if not eviction.gone and eviction.error is None]
     first = min(pending, key=lambda eviction: eviction.accepted)
     subject = f"pod {_key(first.pod)}"
-    text = f"{subject}, which is Terminating, to disappear" if first.accepted else f"permission to evict {subject}"
+    text = f"{subject}, which is being deleted, to disappear" if first.accepted else f"permission to evict {subject}"
     return text if len(pending) == 1 else f"{text}, and for {len(pending) - 1} more"
 
 

@@ -9,16 +9,9 @@ from pathlib import PurePath
 from k8scourse.host.workspace import DownloadError, NetworkDisabledError, Workspace
 from k8scourse.kube.kubectl.errors import KubectlError
 from k8scourse.kube.machinery.go_format import go_quote
+from k8scourse.kube.next_steps import Surroundings
 
 _EXTENSIONS = (".json", ".yaml", ".yml")
-_ADDONS = {
-    "ingress-nginx": "ingress-nginx",
-    "metrics-server": "minikube",
-    "keda": "keda",
-    "gateway-api": "gateway-api",
-    "aws-ebs-csi-driver": "aws-ebs-csi-driver",
-}
-"""Maps a project name in a URL to the addon that simulates the project."""
 
 
 class Files:
@@ -27,8 +20,9 @@ class Files:
     Every method reports failures as KubectlError.
     """
 
-    def __init__(self, workspace: Workspace) -> None:
+    def __init__(self, workspace: Workspace, surroundings: Surroundings) -> None:
         self.workspace = workspace
+        self.surroundings = surroundings
 
     def expand(self, path: str, recursive: bool) -> list[str]:
         """Return the files that *path* names: a file, the matches of a pattern, or the manifests in a directory."""
@@ -70,7 +64,8 @@ class Files:
         except DownloadError as error:
             if error.status is not None:
                 raise KubectlError(f"{prefix}, server reported {error}, status code={error.status}") from error
-            raise KubectlError(f"{prefix}: {error}; {_download_hint(url, error)}") from error
+            advice = self.surroundings.instead_of_download(url, is_offline=isinstance(error, NetworkDisabledError))
+            raise KubectlError(f"{prefix}: {error}\n{advice}") from error
 
     def write(self, path: str, text: str, name: str) -> None:
         """Write *text* to the file *path*, or to the file *name* in it if *path* is a directory."""
@@ -136,11 +131,3 @@ def _missing(path: str) -> KubectlError:
 
 def _inaccessible(path: str, error: Exception) -> KubectlError:
     return KubectlError(f"the path {go_quote(path)} cannot be accessed: {error}")
-
-
-def _download_hint(url: str, error: DownloadError) -> str:
-    if addon := next((addon for project, addon in _ADDONS.items() if project in url), None):
-        return f'use cluster.install("{addon}") instead'
-    if isinstance(error, NetworkDisabledError):
-        return "apply the text of the manifest instead"
-    return "check the URL and your connection, or save the manifest and pass the file to -f"

@@ -36,6 +36,7 @@ from k8scourse.kube.kubectl.session import FALSE_WORDS, TRUE_WORDS, Clock, Conso
 from k8scourse.kube.machinery import duration
 from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.next_steps import Surroundings
 from k8scourse.kube.shell.events import INTERRUPTED, Event, Events, Interrupted, Wait, Write
 from k8scourse.kube.shell.kernel import DeadlineExceeded
 
@@ -88,6 +89,7 @@ class Kubectl:
         on_read: ReadListener = ignore_read,
         on_failure: Callable[[str], None] | None = None,
         config: KubeConfig | None = None,
+        surroundings: Surroundings | None = None,
     ) -> None:
         """Create a client.
 
@@ -101,6 +103,7 @@ class Kubectl:
             on_read: Called when a command reads an annotation.
             on_failure: Called with the error message when a command fails.
             config: The kubeconfig that `kubectl config` modifies.
+            surroundings: What a refusal's advice depends on.
         """
         self._handler = handler
         self._clock = clock
@@ -114,6 +117,7 @@ class Kubectl:
         self._namespace = ""
         self._token = ""
         self._console = Console()
+        self._surroundings = surroundings or Surroundings()
         self._config = config or new_config(user)
 
     def use_in_cluster_config(self, namespace: str, token: str | None) -> None:
@@ -248,6 +252,7 @@ class Kubectl:
         session = connect(path, arguments)
         _warn_deprecated_dry_run(session)
         _request_managed_fields(session)
+        _check_flags_of_a_write(session)
         # Import lazily to keep startup fast.
         run: Run = import_module(f"k8scourse.kube.kubectl.commands.{_module(command)}").run
         return run(session)
@@ -271,7 +276,7 @@ class Kubectl:
             discovery=self._discovery,
             clock=self._clock,
             terminal=terminal,
-            files=Files(self._workspace),
+            files=Files(self._workspace, self._surroundings),
             schemas=self._schemas,
             stdin=stdin,
             namespace=arguments["namespace"] or self._namespace or context.namespace or "default",
@@ -360,6 +365,19 @@ def _warn_deprecated_dry_run(session: Session) -> None:
     else:
         return
     session.log_warning("helpers.go", line, text)
+
+
+def _check_flags_of_a_write(session: Session) -> None:
+    """Reject an invalid --dry-run, --validate or --output now, and not after an object has been changed."""
+    if session.flag("dry-run") is None:
+        return
+    session.dry_run()
+    session.field_validation()
+    # `delete` has a rule of its own.
+    if session.flag("output") and session.command != "kubectl delete":
+        from k8scourse.kube.kubectl.printers.objects import object_printer
+
+        object_printer(session, session.flag("output"))
 
 
 def _timeout(text: str) -> int:

@@ -81,6 +81,8 @@ def kustomize(session: Session, directory: str) -> str:
     try:
         objects = build(session.files.workspace, directory, lambda text: session.terminal.err(f"{text}\n"), budget)
     except KustomizeError as error:
+        if "://" in directory or directory.startswith("github.com/"):
+            session.console.notes.append(session.files.surroundings.instead_of_download(directory))
         raise KubectlError(error.message, place=error.place, missing=error.missing) from error
     finally:
         session.console.steps += MAX_STEPS - budget.remaining

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Protocol
 
+from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import Document
 
@@ -92,6 +93,28 @@ class Output:
     def unsupported(self) -> bool:
         """Whether a known command needed a feature that is not simulated, so a real cluster might have accepted it."""
         return bool(self.missing) and not self.is_unknown_command
+
+
+class CommandError(K8sCourseError):
+    """A command that was run with `check=True` has failed.
+
+    Attributes:
+        output: What it printed, and its exit code.
+
+    Example:
+        >>> try:
+        ...     Cluster().kubectl("get pod web", check=True)
+        ... except K8sCourseError as error:
+        ...     error.output.exit_code
+        1
+    """
+
+    def __init__(self, output: Output) -> None:
+        super().__init__(output)
+        self.output = output
+
+    def __str__(self) -> str:
+        return f"the command ended with exit code {self.output.exit_code}\n{self.output.stderr}".rstrip()
 
 
 class Terminal:

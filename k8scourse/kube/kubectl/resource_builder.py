@@ -334,7 +334,11 @@ class BuilderResult:
     def _from_files(self) -> Iterator[Callable[[], Info]]:
         builder = self.builder
         # Selectors on files are evaluated client-side.
-        selector = labels.parse_selector(builder.label_selector) if builder.label_selector else None
+        try:
+            selector = labels.parse_selector(builder.label_selector) if builder.label_selector else None
+        except labels.SelectorError as error:
+            text = f"the provided selector {go_quote(builder.label_selector or '')} is not valid: {error}"
+            raise KubectlError(text) from error
         for source in self.sources:
             for found in manifests.read_with_errors(source, validate=builder.validate):
                 if isinstance(found, KubectlError):

@@ -176,7 +176,7 @@ class Session:
 
     def dry_run(self) -> str:
         """Return the dry-run strategy: none, client, or server (cmdutil.GetDryRunStrategy)."""
-        value = self.flag("dry-run") or "none"
+        value = self.arguments.get("dry-run", "none")
         if value in ("client", "server", "none"):
             return value
         # A bare `--dry-run` once meant the client.
@@ -192,7 +192,7 @@ class Session:
 
     def field_validation(self) -> str:
         """Return the fieldValidation query parameter: Strict, Warn, or Ignore (cmdutil.GetValidationDirective)."""
-        value = self.flag("validate") or "strict"
+        value = self.arguments.get("validate", "strict")
         words = {"strict": "Strict", "warn": "Warn", "ignore": "Ignore"}
         if value in words:
             return words[value]

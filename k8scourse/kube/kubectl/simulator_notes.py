@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
+from k8scourse.kube.apiserver.pod_connections import Log
 from k8scourse.kube.apiserver.request import Request, RequestInfo
 from k8scourse.kube.component_helpers.annotation_consumer import TEMPLATE
 from k8scourse.kube.component_helpers.annotations import consumers_of
@@ -50,6 +51,8 @@ def response_notes(request: Request, body: Any) -> Iterator[str]:
         yield "the individual health checks that `verbose` lists are not simulated."
     if info.path == "/openapi/v2":
         yield "the content of /openapi/v2 is not simulated; use /openapi/v3."
+    if isinstance(body, Log):
+        yield from body.notes
     if not info.resource or not isinstance(body, dict):
         return
     if info.group == "metrics.k8s.io" and (info.resource == "nodes" or info.namespace in ("", _SYSTEM_NAMESPACE)):

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from contextlib import closing
 
+from k8scourse.kube.apiserver.pod_connections import Connection
 from k8scourse.kube.kubectl.session import SECOND, Session
-from k8scourse.kube.shell.events import Events, InfiniteLoop, Process, Wait, Write
+from k8scourse.kube.shell.events import Events, InfiniteLoop, Process, ReadLine, Wait, Write
 from k8scourse.kube.shell.machine import FOREVER
 
 DEFAULT_DURATION = 60 * SECOND
@@ -35,7 +36,7 @@ def _note_end(session: Session) -> None:
         session.console.notes.append(text)
 
 
-def relay(session: Session, process: Process) -> Process:
+def relay(session: Session, connection: Connection, process: Process) -> Process:
     """Show the output of a container's process and return its exit code, or 0 after disconnecting from it."""
     end, is_endless = _end(session), False
     with closing(process):
@@ -47,6 +48,9 @@ def relay(session: Session, process: Process) -> Process:
             if isinstance(event, Write):
                 (session.terminal.err if event.is_error else session.terminal.out)(event.text)
                 continue
+            if isinstance(event, ReadLine):
+                # In a container's shell, a note belongs below its command.
+                session.console.notes += connection.take_notes()
             if isinstance(event, InfiniteLoop) and end < FOREVER:
                 is_endless = True
                 continue

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Self
 
-from k8scourse.kube.apiserver.pod_connections import NodeAgent
+from k8scourse.kube.apiserver.pod_connections import Log, NodeAgent
 from k8scourse.kube.client.client import Client
 from k8scourse.kube.client.component import Component, ComponentContext
 from k8scourse.kube.client.informers import Key, Object
@@ -677,9 +677,9 @@ class Kubelet(Component):
 
     def log(self, pod: Object, container: str, query: Mapping[str, str]) -> str:
         """Return a container's log. *query* holds the API's log options. Raises ApiError."""
-        text = self.queries.log(pod, container, query)
-        self.notes.note_log(pod, find_container(pod, container), text)
-        return text
+        log = Log(self.queries.log(pod, container, query))
+        log.notes = tuple(self.notes.of_log(pod, find_container(pod, container), log))
+        return log
 
     def connect(self, pod: Object, container: str, command: Sequence[str] = ()) -> ContainerConnection:
         """Open a connection to a running container that can start *command*. Raises ApiError."""

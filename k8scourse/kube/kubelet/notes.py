@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable
+from collections.abc import Hashable, Iterable, Iterator
 
 from k8scourse.kube.component_helpers.pod_references import claim_name
 from k8scourse.kube.images.behavior import process_of
@@ -60,28 +60,28 @@ class ContainerNotes:
                 if key[0] not in self._omitted:
                     self._add(*self._by_container[key])
 
-    def note_log(self, pod: Object, container: Object, text: str) -> None:
-        """Record why the log *text* may differ from that of a real container."""
+    def of_log(self, pod: Object, container: Object, text: str) -> Iterator[str]:
+        """Yield why the log *text* may differ from that of a real container."""
         processes = self._tools.processes
         runtime = processes.pods.get(key_of(pod))
         if runtime is None or (state := runtime.containers.get(container["name"])) is None:
             return
         if not processes.servers.is_declared(container):
-            self._note_missing_output(pod, container, runtime, state, text)
+            yield from self._missing_output(pod, container, runtime, state, text)
         if state.state == RUNNING and "tail" in " ".join(process_of(container, processes.image(container))):
-            self._add(*(ROTATED.format(path=path) for path in processes.rotated_files(pod, container, runtime, state)))
+            yield from (ROTATED.format(path=path) for path in processes.rotated_files(pod, container, runtime, state))
 
-    def _note_missing_output(
+    def _missing_output(
         self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime, text: str
-    ) -> None:
+    ) -> Iterator[str]:
         processes = self._tools.processes
         image, argv = processes.image(container), process_of(container, processes.image(container))
         is_server = image.server.is_started_by(argv) if image.server is not None else not argv
         if is_server or is_component(pod, container):
             if not (text or image.has_access_log or image.reads_commands):
-                self._add(f"the log of {container['image'][:_MAX_LENGTH]} is not simulated; a real one is not empty.")
+                yield f"the log of {container['image'][:_MAX_LENGTH]} is not simulated; a real one is not empty."
         elif any(one.kind is Kind.PROGRAM for one in processes.assumptions(pod, container, runtime, state)):
-            self._add(f"the log of container {container['name']} lacks the output of what is not simulated.")
+            yield f"the log of container {container['name']} lacks the output of what is not simulated."
 
     def note_exec(self, container: Object, program: str) -> None:
         """Record that *program* runs in an image that is not known to have it."""

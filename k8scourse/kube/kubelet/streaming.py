@@ -43,12 +43,17 @@ class ContainerConnection:
         self._target = (pod, container, runtime, state)
         self._kernel = Kernel(reports_unsupported=True)
         self._assumed: list[Assumed] = []
+        self._reported = 0
         self._save_files: Callable[[], None] = lambda: None
 
-    @property
-    def notes(self) -> list[str]:
-        """What the commands had to assume."""
-        return [*(entry.note for entry in self._assumed), *self._kernel.notes]
+    def take_notes(self) -> list[str]:
+        """Return what the commands had to assume or leave out since the last call."""
+        notes = [*(entry.note for entry in self._assumed[self._reported :]), *self._kernel.notes]
+        # A later command may lack the same output, and must say so again. The other entries affect the shell.
+        self._assumed[:] = [entry for entry in self._assumed if entry.kind not in (Kind.OMISSION, Kind.RESPONSE)]
+        self._reported = len(self._assumed)
+        self._kernel.notes.clear()
+        return notes
 
     @property
     def is_open(self) -> bool:

@@ -565,12 +565,12 @@ class Shell(ShellState):
                 yield from self._child_shell(script)
             elif script or (name in WRAPPER_PROGRAMS and machine.lacks is not None and machine.lacks(argv[0])):
                 self.code = COMMAND_NOT_FOUND
-                yield Write(self.kernel.not_found(argv[0]), is_error=True)
+                yield Write(self.kernel.not_found(argv), is_error=True)
             elif name in BUILTINS:
                 yield from BUILTINS[name](self, [name, *argv[1:]]) or ()
             elif self.kernel.lacks(argv[0], machine):
                 self.code = COMMAND_NOT_FOUND
-                yield Write(self.kernel.not_found(argv[0]), is_error=True)
+                yield Write(self.kernel.not_found(argv), is_error=True)
             elif name in SHELLS:
                 yield from self._child_shell(argv)
             elif name in COMMAND_RUNNERS:

@@ -42,7 +42,7 @@ class DeadlineExceeded(Exception):
 
 
 class FailureNote(str):
-    """A simulator note that explains a failure. Unlike an assumption, it is shown every time."""
+    """A simulator note that explains a failure. A task shows it for its opening commands too."""
 
 
 @dataclass
@@ -259,9 +259,9 @@ class Kernel:
         except (ValueError, OverflowError) as error:
             raise UnsupportedScriptError(" ".join(argv)) from error
 
-    def not_found(self, program: str) -> str:
+    def not_found(self, argv: list[str]) -> str:
         """Return the error message for a missing program."""
-        return f"sh: {program}: not found\n"
+        return f"sh: {argv[0]}: not found\n"
 
     # Interactive use
 

@@ -73,6 +73,7 @@ _WGET_OPTIONS = (
     "q,quiet S,server-response spider O,output-document= T,timeout= t,tries= header= U,user-agent= post-data= "
     "no-check-certificate c,continue n= no-verbose"
 )
+_NGINX_BODY_LIMIT = 1024 * 1024
 _CURL_OPTIONS = (
     "s,silent S,show-error f,fail I,head i,include v,verbose k,insecure location,L o,output= O,remote-name "
     "w,write-out= m,max-time= connect-timeout= header,H= resolve= user,u= cookie,b= X,request= A,user-agent= "
@@ -182,6 +183,8 @@ def _http_request(program: str, url: str, options: Options, machine: Machine, el
         machine.record(Kind.RESPONSE, f"the response from {url.partition('#')[0]}")
     elif reply.is_placeholder:
         _assume_response(url.partition("#")[0], machine, reply)
+    if code and len(details["body"]) > _NGINX_BODY_LIMIT:
+        machine.record(Kind.RESPONSE, "the size check of this request (by default, nginx answers 413 above 1 MiB)")
     if code and any(name in options for name in ("Iiv" if program == "curl" else "S")):
         machine.record(Kind.OMISSION, "some HTTP headers")
     if reply.has_cluster_certificate:

@@ -26,7 +26,7 @@ from k8scourse.kube.shell.process_record import ProcessRecord
 from k8scourse.kube.terminal.workstation import Workstation
 from k8scourse.simulation.locking import YieldingLock, synchronized
 
-_MAX_ERROR_LENGTH = 10_000
+_MAX_STREAM_LENGTH = 10_000
 _MAX_WAITS = 200
 """How often a command may advance the clock before the user gets a chance to interrupt it."""
 _STEPS_BETWEEN_POLLS = 500
@@ -53,6 +53,7 @@ class TerminalSession:
         self._lines: deque[str] = deque()
         self._is_endless = False
         self._errors = ""
+        self._stdout = ""
         self._waiting_steps = 0
         self.count_steps: Callable[[], int] = lambda: 0
         """Set this to the cluster's count of simulation steps, and Ctrl-C can interrupt a wait that takes many."""
@@ -122,6 +123,11 @@ class TerminalSession:
         """Return the exit code, and how the typed commands have failed since the last call. It has no `stdout`."""
         errors, self._errors = self._errors, ""
         return self._current().take_result(printable(errors))
+
+    def take_stdout(self) -> str:
+        """Return the end of what the typed commands have written to standard output since the last call."""
+        stdout, self._stdout = self._stdout, ""
+        return printable(stdout)
 
     def take_processes(self) -> list[ProcessRecord]:
         """Return what the commands that have ended since the last call did with files and objects."""
@@ -222,6 +228,7 @@ class TerminalSession:
                 if isinstance(request, ReadLine) and self._lines:
                     request.line, self._is_endless = self._lines.popleft(), False
                     self._waiting_steps = 0
+                    station.begin_line()
                 elif isinstance(request, Wait):
                     until = (
                         min(request.until, horizon) if self._is_endless or request.until >= FOREVER else request.until
@@ -250,7 +257,9 @@ class TerminalSession:
                     check_size(size := size + len(event.text))
                     parts.append(event.text)
                     if event.is_error:
-                        self._errors = (self._errors + event.text)[-_MAX_ERROR_LENGTH:]
+                        self._errors = (self._errors + event.text)[-_MAX_STREAM_LENGTH:]
+                    else:
+                        self._stdout = (self._stdout + event.text)[-_MAX_STREAM_LENGTH:]
                 elif event is None:
                     self.closed = True
                     self._stop()

@@ -11,13 +11,14 @@ from posixpath import basename
 from urllib.parse import urlsplit
 
 from k8scourse.host.encoding import decode_text
-from k8scourse.host.workspace import DownloadError, Workspace
+from k8scourse.host.workspace import DownloadError, NetworkDisabledError, Workspace
 from k8scourse.kube.apiserver.pod_connections import PortTarget
 from k8scourse.kube.images.builder.image_builder import ImageBuilder
 from k8scourse.kube.kubectl.kubectl import ClientProgram, Kubectl, advance
 from k8scourse.kube.kubectl.output import Output, Terminal
 from k8scourse.kube.kubectl.session import Clock, Console
 from k8scourse.kube.networking.public_names import is_public
+from k8scourse.kube.next_steps import Surroundings
 from k8scourse.kube.shell.builtins import COMMAND_RUNNERS, SHELLS
 from k8scourse.kube.shell.events import INTERRUPTED, Completion, EditRequest, Events, Interrupted, Process, Wait, Write
 from k8scourse.kube.shell.filesystem import decode, encode, printable
@@ -59,15 +60,6 @@ _ADDRESS_NOTE = (
     "From this terminal, you can reach a Gateway, a load balancer or a node by its address, but not by a host name. "
     'Name the host in a header: curl -H "Host: HOST" http://ADDRESS/. Other targets need kubectl port-forward.'
 )
-_LOCAL_CLUSTER_HINT = (
-    "this cluster is already running, and its nodes have every image that you build; `kubectl get nodes -o wide` "
-    "shows their addresses, and `kubectl port-forward service/NAME 8080:PORT &` reaches a Service"
-)
-_INSTEAD_OF = {
-    "kustomize": "use `kubectl kustomize`",
-    **dict.fromkeys(("minikube", "kind", "k3d"), _LOCAL_CLUSTER_HINT),
-}
-"""What to do in place of programs that tutorials often use."""
 _CLIENT_STEPS = 25
 """The cost of a kubectl or etcdctl command, relative to a builtin."""
 _PROGRAM_STEPS = 100
@@ -92,6 +84,7 @@ class ClusterAccess:
     log_in: ssh.LogIn
     container_notes: Callable[[], Sequence[str]]
     """Returns everything that has been assumed about the cluster's containers."""
+    surroundings: Callable[[], Surroundings]
 
 
 class Workstation(Kernel):
@@ -111,6 +104,8 @@ class Workstation(Kernel):
         self._unknown_commands: set[str] = set()
         self._api_result = Output()
         self._shown_notes: set[str] = set()
+        """The assumptions about containers that have been shown."""
+        self._notes_of_line: set[str] = set()
         self._files = WorkspaceFileSystem(access.workspace)
         variables = {"HOME": "/", "PATH": "/usr/bin", "SHELL": "/bin/bash"}
         self.shell = Shell(Machine(variables, self._files, access.hostname, network=self, listed=True, gnu=True), self)
@@ -135,16 +130,21 @@ class Workstation(Kernel):
         clone._shown_notes = set(self._shown_notes)
         return clone
 
+    def begin_line(self) -> None:
+        """Let the next command line show the notes that an earlier one has shown."""
+        self._notes_of_line.clear()
+
     def take_notes(self) -> tuple[str, ...]:
-        """Return the simulator notes that this shell has not shown yet."""
+        """Return the new simulator notes: those on containers once, and those on a command once for each line."""
         assumed = self.shell.machine.assumed
-        own = [entry.note for entry in assumed]
+        on_containers = [note for note in self.access.container_notes() if note not in self._shown_notes]
+        own = (*self.notes, *(entry.note for entry in assumed))
+        on_command = [note for note in own if note not in self._notes_of_line]
         assumed.clear()
-        candidates = dict.fromkeys((*self.access.container_notes(), *self.notes, *own))
-        notes = tuple(note for note in candidates if note not in self._shown_notes)
         self.notes.clear()
-        self._shown_notes.update(note for note in notes if not isinstance(note, FailureNote))
-        return notes
+        self._shown_notes.update(on_containers)
+        self._notes_of_line.update(on_command)
+        return tuple(dict.fromkeys((*on_containers, *on_command)))
 
     def take_result(self, stderr: str) -> Output:
         """Return and forget what the API server has answered and what commands have lacked."""
@@ -196,6 +196,7 @@ class Workstation(Kernel):
     def _collect(self, command: Events, size: int) -> Output:
         terminal, self.missing, self._api_result = Terminal(), "", Output()
         self._unknown_commands.clear()
+        self.begin_line()
         try:
             with closing(self.schedule(command)) as events:
                 for event in events:
@@ -238,11 +239,11 @@ class Workstation(Kernel):
     def lacks(self, program: str, machine: Machine) -> bool:
         return basename(program) not in _PROGRAMS and program not in self.extra_programs
 
-    def not_found(self, program: str) -> str:
-        self.missing = program
+    def not_found(self, argv: list[str]) -> str:
+        program = self.missing = argv[0]
         self.unsimulated_commands += 1
         self._unknown_commands.add(program)
-        hint = _INSTEAD_OF.get(program, "`help` lists the simulated commands")
+        hint = self.access.surroundings().instead_of_program(argv)
         return f"bash: {program}: command not found ({hint})\n"
 
     def prompt(self, machine: Machine) -> str:
@@ -360,7 +361,9 @@ class Workstation(Kernel):
             return NetworkReply(OPEN, code=200, page=decode(self.access.workspace.download(url.partition("#")[0])))
         except DownloadError as error:
             if not error.status:
-                self.notes.append(FailureNote(f"The simulator cannot reach {parts.hostname}: {error}."))
+                is_offline = isinstance(error, NetworkDisabledError)
+                advice = self.access.surroundings().instead_of_download(url, is_offline=is_offline)
+                self.notes.append(FailureNote(f"The simulator cannot reach {parts.hostname}: {error}. {advice}"))
             return NetworkReply(OPEN if error.status else UNKNOWN, code=error.status)
 
     def cycle_length(self) -> int:
@@ -441,7 +444,7 @@ def _combine(outputs: list[Output], *, text: bool = True) -> Output:
         object=next((each.object for each in reversed(outputs) if each.object), None),
         missing=incomplete.missing,
         is_unknown_command=incomplete.is_unknown_command,
-        notes=tuple(note for each in printed for note in each.notes),
+        notes=tuple(dict.fromkeys(note for each in printed for note in each.notes)),
         failures=tuple(failure for each in outputs for failure in each.failures),
         warnings=tuple(warning for each in outputs for warning in each.warnings),
         written=tuple(written for each in outputs for written in each.written),

@@ -355,11 +355,11 @@ apiVersion: apps/v1
 kind: ReplicaSet
 metadata: {name: many}
 spec:
-  replicas: 1000000
+  replicas: 5000
   selector: {matchLabels: {a: b}}
   template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: x}]}}
 """
-    problem = judge(task, text).problem
+    problem = judge(task, "---\n".join(text.replace("many", f"many-{number}") for number in range(200))).problem
     assert problem is not None and problem.kind == "too long"
 
 

@@ -157,3 +157,16 @@ def test_an_annotation_in_a_pod_template_gets_its_note(deployed: Cluster, key: s
     patch = json.dumps({"spec": {"template": {"metadata": {"annotations": {key: "1M", "shop.example/team": "a"}}}}})
     (note,) = deployed.fork().shell(f"kubectl patch deployment app -p '{patch}'").notes
     assert key in note
+
+
+def test_incomplete_output_is_noted_every_time_and_also_in_a_containers_shell() -> None:
+    cluster = Cluster.from_config({"nodes": 1})
+    cluster.shell("kubectl run web --image=nginx")
+    cluster.shell("kubectl run app --image=example.com/app")
+    for _ in range(2):
+        assert cluster.kubectl("logs app").notes == cluster.shell("kubectl logs app").notes != ()
+    terminal = cluster.terminal()
+    terminal.feed("kubectl exec -it web -- sh")
+    for _ in range(2):
+        terminal.feed("curl -I localhost")
+        assert any("omits some HTTP headers" in note for note in terminal.take_notes())

@@ -114,6 +114,11 @@ metadata:
 spec:
   serviceAccountName: storage-provisioner
   hostNetwork: true
+  # minikube starts this Pod before other nodes join. It has no controller, so it would stop the drain of a worker.
+  affinity:
+    nodeAffinity:
+      preferredDuringSchedulingIgnoredDuringExecution:
+      - {weight: 100, preference: {matchExpressions: [{key: minikube.k8s.io/primary, operator: Exists}]}}
   containers:
   - {name: storage-provisioner, image: "gcr.io/k8s-minikube/storage-provisioner:v5", command: [/storage-provisioner]}
 ---

@@ -7,6 +7,8 @@ from http import HTTPStatus
 from k8scourse.kube.apiserver.admission.attributes import Attributes
 from k8scourse.kube.machinery import status
 
+SIMULATOR_LIMIT = "SimulatorLimit"
+"""The reason in the Status."""
 MAX_PODS = 5000
 """The Pods that one workload may ask for, unless the cluster has so many nodes that more would fit."""
 _PODS_PER_NODE = 110
@@ -28,10 +30,10 @@ def check_pod_counts(attributes: Attributes) -> None:
         count = ((attributes.object or {}).get("spec") or {}).get(name)
         if not isinstance(count, int) or count <= MAX_PODS:
             continue
-        limit = max(MAX_PODS, len(attributes.reader.list("nodes")) * _PODS_PER_NODE)
+        limit = max(MAX_PODS, len(list(attributes.reader.list("nodes"))) * _PODS_PER_NODE)
         if count > limit:
             text = (
                 f"spec.{name} is {count}, but the simulator runs at most {limit} Pods for one workload. "
                 "Kubernetes itself would accept this. Use a smaller number."
             )
-            raise status.failure(HTTPStatus.NOT_IMPLEMENTED.value, "SimulatorLimit", text)
+            raise status.failure(HTTPStatus.NOT_IMPLEMENTED.value, SIMULATOR_LIMIT, text)

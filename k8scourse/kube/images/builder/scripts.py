@@ -193,5 +193,6 @@ class Script(Kernel):
         places = [machine.path(program)] if "/" in program else [f"{folder}/{program}" for folder in folders]
         return not any(isinstance(find(self.target.root, place), File) for place in places)
 
-    def not_found(self, program: str) -> str:
+    def not_found(self, argv: list[str]) -> str:
+        program = argv[0]
         return f"{self.shell_name}: {program}: not found\n"

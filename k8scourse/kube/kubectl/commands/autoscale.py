@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 
+from k8scourse.kube.apiserver.admission.simulator_limit import SIMULATOR_LIMIT
 from k8scourse.kube.kinds.registry import ResourceInfo
 from k8scourse.kube.kubectl import last_applied
 from k8scourse.kube.kubectl.change_cause import with_change_cause
@@ -143,7 +144,8 @@ def _create(session: Session, scaler: Object) -> Object:
             session.resource_of("autoscaling/v2", scaler["kind"]), session.namespace, obj, **query
         )
     except ApiError as error:
-        if session.flag("cpu").strip().endswith("%") and not session.flag("memory"):
+        is_simulators = error.reason == SIMULATOR_LIMIT
+        if is_simulators or (session.flag("cpu").strip().endswith("%") and not session.flag("memory")):
             raise
         # Real kubectl wraps a nil error if --cpu is valid.
         reason = "%!w(<nil>)" if session.flag("cpu") else "empty input"

@@ -17,8 +17,8 @@ from k8scourse.kube.machinery.fieldpath import remove_path
 from k8scourse.kube.machinery.status import ApiError
 
 NO_EDITOR = (
-    "no editor can be opened here: pass the edited text as standard input; `kubectl get TYPE NAME -o yaml` shows the "
-    "text to start from"
+    "no editor can be opened here: use the terminal of a task or the Sandbox, or pass the edited text as standard "
+    "input; `kubectl get TYPE NAME -o yaml` shows the text to start from"
 )
 
 
@@ -68,6 +68,7 @@ def file_builder(session: Session, *, validate: bool) -> Builder:
     """Return a resource builder for the -f files."""
     return Builder(
         session,
+        words=session.words,
         files=session.inputs,
         recursive=session.flag("recursive"),
         label_selector=session.flag("selector"),

@@ -193,7 +193,7 @@ def wait_until_gone(session: Session, waiter: Waiter, info: Info, uid: str) -> W
     def awaited() -> str:
         obj = session.api.find(info.resource, info.namespace, info.name) or {"metadata": {}}
         return (
-            f"{info.label}, which is Terminating, to disappear"
+            f"{info.label}, which is being deleted, to disappear"
             if is_terminating(obj)
             else f"the deletion of {info.label}"
         )

@@ -89,9 +89,11 @@ def _execute(session: Session, pod: Object, container: str, command: list[str]) 
     try:
         if stdin or session.console.is_shell:
             connection = session.connect("POST", path, body=options)
-            code = yield from streaming.relay(session, connection.execute(command, stdin, terminal=terminal))
+            code = yield from streaming.relay(
+                session, connection, connection.execute(command, stdin, terminal=terminal)
+            )
             session.console.missing = connection.missing
-            session.console.notes += connection.notes
+            session.console.notes += connection.take_notes()
         else:
             response = session.api.call("POST", path, body=options)
             session.terminal.out(response.get("stdout", ""))

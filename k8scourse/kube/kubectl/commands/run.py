@@ -51,7 +51,7 @@ def run(session: Session) -> Events | None:
         raise session.usage("-i/--stdin is required for containers with -t/--tty=true")
     if session.flag("expose") and not session.flag("port"):
         raise session.usage("--port must be set when exposing a service")
-    if session.flag("restart") not in _POLICIES:
+    if _restart_policy(session) not in _POLICIES:
         raise session.usage(f"invalid restart policy: {session.flag('restart')}")
     # Validate the flags before creating the pod.
     attached = _is_attached(session)
@@ -69,6 +69,11 @@ def run(session: Session) -> Events | None:
     return show(pod, "created")
 
 
+def _restart_policy(session: Session) -> str:
+    """Return --restart, which may be empty (getRestartPolicy)."""
+    return session.flag("restart") or ("OnFailure" if session.flag("stdin") else "Always")
+
+
 def _is_attached(session: Session) -> bool:
     """Return whether to attach to the pod. Raises KubectlError for incompatible flags."""
     # -i implies --attach.
@@ -84,7 +89,7 @@ def _is_attached(session: Session) -> bool:
 
 def _attach(session: Session, pod: Object) -> Events:
     """Show the pod's output until it exits, then delete it if --rm is set."""
-    policy = session.flag("restart")
+    policy = _restart_policy(session)
     try:
         yield from attach_to_pod(session, pod, pod["spec"]["containers"][0]["name"])
         # With Always, the container restarts indefinitely, so there is no exit code to wait for.
@@ -143,7 +148,7 @@ def _pod(session: Session) -> Object:
         metadata["annotations"] = annotations
     if session.namespace_given:
         metadata["namespace"] = session.namespace
-    spec = {"containers": [_container(session, name)], "restartPolicy": session.flag("restart")}
+    spec = {"containers": [_container(session, name)], "restartPolicy": _restart_policy(session)}
     # The upstream generator sets this default itself, so it appears in a dry run.
     spec["dnsPolicy"] = "ClusterFirst"
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec, "status": {}}

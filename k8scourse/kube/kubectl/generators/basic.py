@@ -25,7 +25,7 @@ def deployment(session: Session, name: str) -> Object:
         if command:
             container["command"] = command
         containers.append(container)
-    if session.flag("port") >= 0:
+    if containers and session.flag("port") >= 0:
         # The flag is about the first container, as upstream.
         containers[0]["ports"] = [{"containerPort": session.flag("port")}]
     # The selector must match the template's labels.

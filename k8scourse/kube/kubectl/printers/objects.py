@@ -102,7 +102,7 @@ def object_printer(session: Session, output: str, *, for_get: bool = False) -> O
     if not output and session.flag("template"):
         name = "go-template"
     match name:
-        case "":
+        case "" if not output:
             return None
         case "wide" if for_get:
             return None

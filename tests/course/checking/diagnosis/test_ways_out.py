@@ -89,7 +89,7 @@ def test_the_advice_for_a_bound_claim_leads_to_a_solution(claim_attempt: Attempt
     report = attempt.run("course check").stdout
     assert "Undo" in report
     assert "replace" not in report
-    assert "timed out" in attempt.run("kubectl replace --force -f claim.yaml").stdout
+    assert "still be waiting" in attempt.run("kubectl replace --force -f claim.yaml").stdout
     assert "Undo" in attempt.run("course check").stdout
     while len(attempt.cluster.list("persistentvolumeclaims")) > 1:
         attempt.undo()
