@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from k8scourse.analysis.clock import format_elapsed
 from k8scourse.analysis.display import render_html
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
@@ -19,15 +21,22 @@ def _render_explanation(result: Explanation) -> str:
         if result.origin is None
         else muted_paragraph(f"defined in {result.origin.source}, line {result.origin.line}")
     )
-    steps = [element("li", _step_html(step)) for step in result.steps]
+    short, whole = result.shortened(), result.without_repetition()
+    steps = tuple(step for step in whole.steps if step not in short.steps)
+    notes = tuple(note for note in whole.notes if note not in short.notes)
     return view(
         "explanation",
         f"Explanation of {result.subject}",
-        status(_GLYPHS[result.tone], result.headline),
+        status(_GLYPHS[result.tone], short.headline),
         origin,
-        element("ol", steps) if steps else None,
-        [muted_paragraph(f"Note: {note}") for note in result.notes],
+        _steps_and_notes(short.steps, short.notes),
+        element("details", element("summary", "Details"), _steps_and_notes(steps, notes)) if steps or notes else None,
     )
+
+
+def _steps_and_notes(steps: Sequence[ExplanationStep], notes: Sequence[str]) -> list[Child]:
+    items = [element("li", _step_html(step)) for step in steps]
+    return [element("ol", items) if items else None, [muted_paragraph(f"Note: {note}") for note in notes]]
 
 
 def _step_html(step: ExplanationStep) -> list[Child]:

@@ -51,7 +51,7 @@ def test_every_object_of_every_scenario_has_an_explanation(clusters: list[Cluste
             name, namespace = obj["metadata"]["name"], obj["metadata"].get("namespace", "default")
             found = cluster.explain(f"{kind}/{name}", namespace=namespace)
             assert name in found.headline
-            assert found._repr_html_().count("<li>") >= len(found.steps)
+            assert found._repr_html_().count("<li>") >= len(found.without_repetition().steps)
             explained += 1
         assert (cluster.revision, cluster.now, len(cluster.internals.journal)) == before
     assert explained

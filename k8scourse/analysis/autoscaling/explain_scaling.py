@@ -63,10 +63,10 @@ def explain_autoscaler(
         )
     warnings = (*_target_warnings(cluster, obj), *_overlap_warnings(cluster, obj), *_memory_warnings(obj))
     unchecked: tuple[str, ...] = ()
-    notes = [*warnings, *_next_sync_notes(cluster, ref)]
+    background = _next_sync_notes(cluster, ref)
     if tone == GOOD:
         _, trials = what_if(cluster, ref[2], ref[1])
-        notes += [f"{trial}." for trial in trials]
+        background += [f"{trial}." for trial in trials]
         currents = ((one.get("resource") or {}).get("current") or {} for one in status.get("currentMetrics") or ())
         if any(parse_quantity(one["averageValue"]).milli_value() in (0, IDLE_MEMORY * 1000) for one in currents if one):
             unchecked = ("The pods are assumed to be idle. For load, run a Pod whose command is a loop of requests.",)
@@ -75,9 +75,26 @@ def explain_autoscaler(
     if tone == BAD:
         # A failed sync has no calculation, and that of an earlier one would be read as current.
         steps = tuple(map(_with_dated_details, steps))
+    elif not findings:
+        steps = _decided_by_latest(steps)
+    notes = (*warnings, *background, *unchecked)
     return Explanation(
-        subject, headline, tone, origin, steps, (*notes, *unchecked), warnings, unchecked, tuple(findings)
+        subject,
+        headline,
+        tone,
+        origin,
+        steps,
+        notes,
+        warnings,
+        unchecked,
+        tuple(findings),
+        background=tuple(background),
     )
+
+
+def _decided_by_latest(steps: Sequence[ExplanationStep]) -> tuple[ExplanationStep, ...]:
+    """Mark the sync or the poll that is in force. Each one replaces the calculation of the one before it."""
+    return (*steps[:-1], *(replace(step, decides=True) for step in steps[-1:]))
 
 
 def _target_warnings(cluster: BaseCluster, scaler: Object) -> Iterator[str]:
@@ -158,7 +175,6 @@ def explain_scaled_object(
     )[-_MAX_RECENT_SYNCS:]
     name = autoscaler_name(obj)
     syncs = _sync_steps(cluster, cluster.view.journal.about(("HorizontalPodAutoscaler", ref[1], name)))
-    steps = sorted((*polls, *syncs), key=lambda step: step.time)[-2 * _MAX_RECENT_SYNCS :]
     conditions = {one["type"]: one for one in (obj.get("status") or {}).get("conditions") or ()}
     active = conditions.get("Active", {}).get("status") == "True"
     findings = open_findings(cluster, ref)
@@ -172,17 +188,21 @@ def explain_scaled_object(
     elif active or has_minimum:
         state = "is active" if active else "is not active, but has a minReplicaCount"
         headline, tone = f"{subject} {state}: {name} controls the replica count.", GOOD
+        if not open_findings(cluster, ("HorizontalPodAutoscaler", ref[1], name)):
+            syncs = _decided_by_latest(syncs)
         if cluster.view.informers.get(AUTOSCALERS, name, ref[1]) is not None:
             notes += tuple(f"For its HPA {name}: {trial}." for trial in what_if(cluster, name, ref[1])[1])
     else:
         headline, tone = f"{subject} is not active: KEDA decides when to scale down.", PLAIN
+        polls = _decided_by_latest(polls)
     return Explanation(
         subject,
         headline,
         tone,
         cluster.view.origins.locate(reference(obj), ()),
-        tuple(steps),
+        tuple(sorted((*polls, *syncs), key=lambda step: step.time)),
         notes=notes,
+        background=notes,
         findings=tuple(findings),
     )
 
@@ -232,9 +252,9 @@ def explain_scaled_job(
         findings = [one for one in open_findings(cluster, reference(job)) if one.severity is Severity.ERROR]
         if findings:
             state, tone = f"created Job {job['metadata']['name']}. {describe(findings).rstrip('.')}", BAD
-    return Explanation(
-        subject, f"{subject} {state}.", tone, cluster.view.origins.locate(reference(obj), ()), tuple(steps)
-    )
+    origin = cluster.view.origins.locate(reference(obj), ())
+    shown = _decided_by_latest(steps) if tone == GOOD else tuple(steps)
+    return Explanation(subject, f"{subject} {state}.", tone, origin, shown)
 
 
 def explain_keda_object(

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from k8scourse.analysis.annotations.readers import annotation_notes, annotation_read_steps
 from k8scourse.analysis.explain.checks import WITH_HEALTH, examine
 from k8scourse.analysis.explain.containers import assumed_images, assumptions, pod_warnings, restart_notes
-from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explain.explanation import HAS_ENDED, Explanation, ExplanationStep
 from k8scourse.analysis.explain.network_checks import network_assumptions, network_warnings, pods_behind, similar_labels
 from k8scourse.analysis.explain.requests import Reached
 from k8scourse.analysis.explain.warnings import object_warnings
@@ -182,18 +182,24 @@ def deletion_cause(decisions: Sequence[Decision]) -> str:
 def decision_steps(cluster: BaseCluster, decisions: Sequence[Decision]) -> tuple[ExplanationStep, ...]:
     """Return a step for each of the latest decisions. Equal ones in a row share a step.
 
-    A wait that is over is left out, and a problem that is over says so.
+    A wait that is over is left out, a problem that is over says so, and one that keeps coming back is shown once.
     """
     decisions = [decision for decision in decisions if _is_problem(decision) or not _has_ended(cluster, decision)]
+    latest = {_kind_of_problem(decision): decision for decision in decisions if _is_problem(decision)}
+    decisions = [decision for decision in decisions if latest.get(_kind_of_problem(decision), decision) is decision]
     steps = []
     for (component, code), run in groupby(decisions, key=lambda decision: (decision.component, decision.reason.code)):
         *_, last = run
         if text := in_full(last.reason):
-            text += " (This has ended.)" if _has_ended(cluster, last) else ""
+            text += HAS_ENDED if _has_ended(cluster, last) else ""
             steps.append(
                 ExplanationStep(last.time - cluster.view.config.clock, component or "API server", text, rule=code)
             )
     return tuple(steps[-_MAX_STEPS:])
+
+
+def _kind_of_problem(decision: Decision) -> tuple[str, object]:
+    return decision.reason.code, decision.reason.facts.get("container")
 
 
 def _is_problem(decision: Decision) -> bool:

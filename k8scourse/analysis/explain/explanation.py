@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from k8scourse.analysis.clock import format_elapsed
@@ -14,7 +16,10 @@ from k8scourse.cluster.origins import SourceLocation
 
 PASSED, ERROR, WARNING, NOT_CHECKED = "passed", "error", "warning", "not checked"
 _SUMMARY_ITEMS = 3
+_SUMMARY_DETAILS = 6
 _SUMMARY_WIDTH = 500
+HAS_ENDED = " (This has ended.)"
+_SENTENCE_BREAK = re.compile(r"(?<=\.) (?=[A-Z`])")
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +37,8 @@ class ExplanationStep:
     """The manifest line that caused the decision."""
     rule: str = ""
     """The code of the reason, if any."""
+    decides: bool = False
+    """Whether the present state follows from this step. The others are history."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return the step as a JSON-serializable dict."""
@@ -42,6 +49,7 @@ class ExplanationStep:
             "details": list(self.details),
             "place": None if self.place is None else self.place._asdict(),
             "rule": self.rule,
+            "decides": self.decides,
         }
 
 
@@ -49,7 +57,8 @@ class ExplanationStep:
 class Explanation(Displayable):
     """An explanation of an object's state.
 
-    Notebooks display it as HTML. Use `str()` for plain text and `to_dict()` for JSON-serializable data.
+    Notebooks display it as HTML. Use `str()` for the short text, `details()` for every decision, and `to_dict()` for
+    JSON-serializable data.
 
     Example:
         >>> cluster = Cluster(nodes=0)
@@ -78,6 +87,8 @@ class Explanation(Displayable):
     """The kubectl commands in whose output a cause was found."""
     outcome: str = ""
     """For an object without problems, the headline without the reasons: who can connect, and who cannot."""
+    background: tuple[str, ...] = ()
+    """The notes that only `details` shows: timers, and what other settings would do."""
 
     @property
     def result(self) -> str:
@@ -107,29 +118,95 @@ class Explanation(Displayable):
         }
 
     def summary(self) -> str:
-        """Shorten the explanation for a terminal.
+        """Return the short text, as `str()` does.
 
         Returns:
-            The headline, the details of a rejection that it lacks, and the first few notes.
+            The headline, the step that decided, and the first few notes.
         """
-        lines = []
-        if self.tone == BAD:
-            details = next((step.details for step in reversed(self.steps) if step.details), ())
-            lines += [f"    {detail}" for detail in details[:_SUMMARY_ITEMS] if detail not in self.headline]
-        notes = [note for note in self.notes if note not in self.headline]
-        lines += [f"Note: {note}" for note in notes[:_SUMMARY_ITEMS]]
-        lines = [line if len(line) <= _SUMMARY_WIDTH else f"{line[:_SUMMARY_WIDTH]}..." for line in lines]
-        return "\n".join([self.headline, *lines])
+        return self.shortened()._text(has_times=False)
 
-    def __str__(self) -> str:
+    def details(self) -> str:
+        """Return the long text, as `course explain --verbose` does.
+
+        Returns:
+            The headline, each decision with its time, and all notes.
+        """
+        return self.without_repetition()._text(has_times=True)
+
+    def shortened(self) -> Explanation:
+        """Leave out the history, the background and whatever is said twice.
+
+        Returns:
+            A copy with only the steps that decided, and with the warnings before the other notes.
+        """
+        notes = [note for note in self.notes if note not in self.background]
+        notes.sort(key=lambda note: note not in self.warnings)
+        steps = tuple(step for step in self.steps if step.decides)
+        short = replace(self, steps=steps, notes=tuple(notes)).without_repetition()
+        return replace(
+            short,
+            steps=tuple(replace(step, details=_first_few(step.details)) for step in short.steps),
+            notes=tuple(map(_cut, short.notes[:_SUMMARY_ITEMS])),
+        )
+
+    def without_repetition(self) -> Explanation:
+        """Keep each sentence once: in the headline, in a step that decided, in a note, or else in its earliest step.
+
+        Returns:
+            A copy without the steps and notes that say nothing new.
+        """
+        said = _SaidSentences()
+        headline = said.new_part(self.headline)
+        deciding = {step: said.new_step(step) for step in self.steps if step.decides}
+        notes = said.new_parts(self.notes)
+        steps = [deciding.pop(step, None) if step.decides else said.new_step(step) for step in self.steps]
+        return replace(self, headline=headline, steps=tuple(filter(None, steps)), notes=notes)
+
+    def _text(self, *, has_times: bool) -> str:
         lines = [self.headline]
         if self.origin is not None:
             lines.append(f"  defined in {self.origin.source}, line {self.origin.line}")
         for step in self.steps:
+            time = format_elapsed(step.time) if has_times else ""
             place = "" if step.place is None else f"  [{step.place}]"
-            lines.append(f"{format_elapsed(step.time)}  {step.component}: {step.text}{place}")
+            lines.append(f"{time}  {step.component}: {step.text}{place}")
             lines += [f"    {detail}" for detail in step.details]
         lines += [f"Note: {note}" for note in self.notes]
         return "\n".join(lines)
 
+    def __str__(self) -> str:
+        return self.summary()
+
     __repr__ = __str__
+
+
+class _SaidSentences:
+    """Removes from each text the sentences that an earlier one had."""
+
+    def __init__(self) -> None:
+        self._said: set[str] = set()
+
+    def new_part(self, text: str) -> str:
+        body = text.removesuffix(HAS_ENDED)
+        sentences = [sentence for sentence in dict.fromkeys(_SENTENCE_BREAK.split(body)) if sentence not in self._said]
+        self._said.update(sentences)
+        return " ".join(sentences) + text[len(body) :] if sentences else ""
+
+    def new_parts(self, texts: Iterable[str]) -> tuple[str, ...]:
+        return tuple(filter(None, map(self.new_part, texts)))
+
+    def new_step(self, step: ExplanationStep) -> ExplanationStep | None:
+        text = self.new_part(step.text)
+        details = self.new_parts(step.details)
+        if not (text or details or step.place):
+            return None
+        return replace(step, text=text or "the same again", details=details)
+
+
+def _first_few(details: tuple[str, ...]) -> tuple[str, ...]:
+    more = len(details) - _SUMMARY_DETAILS
+    return (*map(_cut, details[:_SUMMARY_DETAILS]), *([f"and {more} more"] if more > 0 else []))
+
+
+def _cut(text: str) -> str:
+    return text if len(text) <= _SUMMARY_WIDTH else f"{text[:_SUMMARY_WIDTH]}..."

@@ -117,6 +117,6 @@ def explain_rejected(cluster: BaseCluster, document: Document, error: ApiError) 
     for problem in rejection_errors(cluster, document.value, error.status):
         position = position_of(document.positions, problem.path or ("kind",), name=problem.is_in_name)
         place = SourceLocation(document.source, *position)
-        steps.append(ExplanationStep(elapsed, "API server", problem.text, (), place))
+        steps.append(ExplanationStep(elapsed, "API server", problem.text, (), place, decides=True))
     headline = f"The API server rejects {subject} ({error.code} {error.reason or 'InternalError'})."
     return Explanation(subject, headline, BAD, SourceLocation(document.source, document.line, 1), tuple(steps))

@@ -52,7 +52,8 @@ def process_steps(cluster: BaseCluster, pod: Object, family: Sequence[Object]) -
         details = (*sources, _user_source(build), *_file_problems(pod, container, build))
         process = _format_argv(argv) if argv else "nothing: neither the image nor the pod specifies a command"
         text = f"container {container['name']} starts {process}"
-        yield ExplanationStep(cluster.now - cluster.view.config.clock, f"image {container['image']}", text, details)
+        now = cluster.now - cluster.view.config.clock
+        yield ExplanationStep(now, f"image {container['image']}", text, details, decides=True)
 
 
 def _file_problems(pod: Object, container: Object, build: Build) -> Iterator[str]:

@@ -46,7 +46,9 @@ def explain_policy(
         tone = PLAIN
     else:
         headline = f"{summarize_policy(policy)} {headline}"
-    steps = [ExplanationStep(now, "network plugin", "interprets it as", tuple(describe_policy(policy)))]
+    steps = [
+        ExplanationStep(now, "network plugin", "interprets it as", tuple(describe_policy(policy)), decides=not selected)
+    ]
     found = [one for one in PolicyLinter(cluster).review([policy]) if one.rule != "plugin"]
     texts = [(one.rule, f"{capitalized(one.text)}. {one.remedy}".rstrip()) for one in found]
     warnings = tuple(text for rule, text in texts if rule != "elsewhere")

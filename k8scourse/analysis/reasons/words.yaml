@@ -454,7 +454,7 @@ adopted: {cause: "The {owner[0]} **{owner[2]}** takes over what matches its sele
 released_by_owner: {cause: "Its labels no longer match the selector of the {owner[0]} **{owner[2]}**."}
 
 ROLLOUTS: {lesson: concepts/rolling-updates, command: *describe}
-first_replica_set: {cause: No ReplicaSet has its Pod template., flags: [routine]}
+first_replica_set: {cause: The Deployment needed a first ReplicaSet for its Pod template., flags: [routine]}
 template_changed: {cause: "The Pod template differs from that of each existing ReplicaSet, so it needs new Pods."}
 replica_set_lost: {cause: "The Deployment no longer has its current ReplicaSet, and needs one for its Pod template."}
 deployment_resized: {cause: The Deployment's number of replicas has changed., flags: [routine]}

@@ -38,7 +38,7 @@ from k8scourse.kube.storage.matching import (
 )
 from k8scourse.kube.storage.provisioning import ProvisioningFailure, driver_of, provisioner_of
 from k8scourse.kube.storage.topology import can_access_volume
-from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, PROVISIONED_BY, VOLUMES
+from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, NO_PROVISIONER, PROVISIONED_BY, VOLUMES
 from k8scourse.simulation.journal import Decision, Occasion
 
 if TYPE_CHECKING:
@@ -47,6 +47,7 @@ if TYPE_CHECKING:
 MAX_VOLUMES = 30
 """The maximum number of volumes to list. The rest are only counted."""
 _MAX_PASSED_OVER = 3
+_NO_MATCHING_VOLUME = (Code.CLAIM_HAS_NO_CLASS, Code.CLASS_IS_STATIC, Code.STATIC_VOLUMES_UNFIT)
 BINDER = "persistentvolume-controller"
 _EXPANSIONS = {NODE_PENDING: "expansion_awaits_mount", CONTROLLER_INFEASIBLE: "expansion_infeasible"}
 
@@ -70,7 +71,10 @@ def explain_claim(
         state = f"{generic.subject} is {phase}."
     steps = list(_event_steps(cluster, claim))
     if phase == "Pending":
-        steps.append(_candidate_volumes_step(cluster, claim))
+        storage_class = cluster.view.informers.get(CLASSES, class_of(claim)) or {}
+        is_static = storage_class.get("provisioner") == NO_PROVISIONER
+        needs_existing_volume = is_static or any(finding.has(*_NO_MATCHING_VOLUME) for finding in findings)
+        steps.append(replace(_candidate_volumes_step(cluster, claim), decides=needs_existing_volume))
     dropped = tuple(_dropped_source_warnings(cluster, claim))
     return replace(
         generic,

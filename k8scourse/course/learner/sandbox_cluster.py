@@ -6,6 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.next_steps import Place
 from k8scourse.kube.shell.machine import ProgramResult
 
 if TYPE_CHECKING:
@@ -13,7 +14,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.terminal.session import TerminalSession
 
 SANDBOX_CLUSTER = {
-    "nodes": 3,
+    "nodes": [{"name": "n1", "labels": {"minikube.k8s.io/primary": "true"}}, "n2", "n3"],
     "addons": ["minikube", "aws-ebs-csi-driver", "ingress-nginx", "gateway-api", "keda"],
     "start_delays": True,
 }
@@ -29,7 +30,7 @@ _USAGE = f"""Usage:
 
 def sandbox_terminal(cluster: Cluster) -> TerminalSession:
     """Return the terminal of *cluster*, with `course status` and `course explain` installed."""
-    terminal = cluster.terminal(programs={"course": partial(_course, cluster)})
+    terminal = cluster.terminal(programs={"course": partial(_course, cluster)}, place=Place.SANDBOX)
     # A task's terminal cannot do this: a log that was handed in may end with a `sleep` that must run to its end.
     terminal.count_steps = lambda: cluster.view.steps
     return terminal
@@ -64,7 +65,7 @@ def explain_command(cluster: Cluster, words: list[str]) -> str:
         explanation = cluster.fork().explain(target, namespace=namespace)
     except (ApiError, LookupError, ValueError, OSError) as error:
         return f"Cannot explain {target}: {error}"
-    lines = [str(explanation)]
-    if not is_verbose and explanation.summary() != lines[0]:
-        lines = [explanation.summary(), "Add --verbose for the details."]
+    lines = [explanation.details() if is_verbose else explanation.summary()]
+    if not is_verbose and lines[0] != explanation.details():
+        lines.append("Add --verbose for the details.")
     return "\n".join([*lines, *lesson_notes(explanation.lessons)])

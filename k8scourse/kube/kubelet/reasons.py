@@ -150,7 +150,11 @@ def exit_reason(tools: Dependencies, target: Target, ending: ProcessExit) -> Rea
     log = "".join(text for _, text in tools.processes.log(*target, state.started_at, tools.now))
     lines = [line.strip() for line in log.splitlines() if line.strip()]
     line = next((line for line in lines if re.search("error|^fatal", line.lower())), lines[-1] if lines else "")
-    facts = {"container": name, "log": line[:_MAX_LINE_LENGTH], "obstacle": tools.processes.startup_cause(*target)}
+    # PostgreSQL, for example, gives the cause of an error on the next line.
+    following = lines[lines.index(line) + 1 :][:1] if line else []
+    quoted = [line, *(detail for detail in following if "detail:" in detail.lower())]
+    log = " ".join(part[:_MAX_LINE_LENGTH] for part in quoted)
+    facts = {"container": name, "log": log, "obstacle": tools.processes.startup_cause(*target)}
     if not ending.code:
         return reason_for(pod, Code.CONTAINER_FINISHED, **facts)
     request = _failing_request(tools, target)

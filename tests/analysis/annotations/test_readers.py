@@ -44,10 +44,10 @@ def test_the_explanation_knows_who_has_read_a_key_and_when(cluster: Cluster) -> 
     cluster.kubectl("scale deployment web --replicas=3")
     name = cluster.list("pods")[0]["metadata"]["name"]
     cluster.kubectl(f"annotate pod {name} {COST}=9 example.com/x=1")
-    assert "read the annotation" not in str(cluster.explain(f"pod/{name}"))
+    assert "read the annotation" not in cluster.explain(f"pod/{name}").details()
     cluster.run("90s")
     cluster.kubectl("scale deployment web --replicas=1")
-    story = str(cluster.explain(f"pod/{name}"))
+    story = cluster.explain(f"pod/{name}").details()
     assert f'00:01:30  replicaset-controller: read the annotation {COST}: "9"' in story
     assert f"Note: example.com/x: {UNKNOWN_READERS}" in story
 

@@ -20,7 +20,7 @@ def cluster() -> Cluster:
 def test_the_arithmetic_has_its_numbers_and_what_cut_them(cluster: Cluster) -> None:
     cluster.set_metric(kind="Deployment", name="web", resource="cpu", value="900m")
     cluster.run("1m")
-    text = str(cluster.explain("hpa/web"))
+    text = cluster.explain("hpa/web").details()
     assert "2 → 4 pods: cpu resource utilization (percentage of request) above target" in text
     assert "180 % of the requests, measured / target = 3.60; 3.60 × 2 ready pods = 7.20, rounded up: 8" in text
     assert "one step is limited to the larger of 4 and twice the replicas (2 × 2 = 4): 4" in text
@@ -31,7 +31,7 @@ def test_the_question_why_not_another_number_is_answered_by_trying(cluster: Clus
     cluster.run("5m")
     cluster.set_metric(kind="Deployment", name="web", resource="cpu", value="100m")
     cluster.run("15s")
-    revision, text = cluster.revision, str(cluster.explain("hpa/web"))
+    revision, text = cluster.revision, cluster.explain("hpa/web").details()
     assert "the highest recommendation in the 300 s stabilization window is used: 17" in text
     assert "Note: With behavior.scaleDown.stabilizationWindowSeconds: 0, the next replica count would be 4." in text
     assert cluster.revision == revision
@@ -50,7 +50,7 @@ def test_a_scaled_object_reports_which_loop_acts_next_and_when() -> None:
     cluster.run("10m")
     cluster.set_metric(kind="ScaledObject", name="web", value=35)
     cluster.run("50s")
-    text = str(cluster.explain("so/web"))
+    text = cluster.explain("so/web").details()
     assert "ScaledObject default/web is active: keda-hpa-web controls the replica count." in text
     assert "0 → 1 pod" in text
     assert "external metric s0-rabbitmq-orders: 35 total / 10 per pod = 3.50, rounded up: 4" in text
@@ -73,7 +73,7 @@ def explained(manifest: str, kind: str = "ScaledObject") -> str:
     cluster.set_metric(kind=kind, name="web", value=70)
     cluster.apply(f"{DEPLOYMENT}---{manifest}")
     cluster.run("1m")
-    return str(cluster.explain(f"{kind.lower()}/web"))
+    return cluster.explain(f"{kind.lower()}/web").details()
 
 
 def test_one_that_was_paused_from_the_start_is_no_sign_of_a_missing_operator() -> None:

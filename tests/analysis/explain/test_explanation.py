@@ -1,12 +1,41 @@
-"""The short form of an explanation."""
+"""The short and the long form of an explanation."""
+
+import re
 
 import pytest
 
+from k8scourse import Cluster
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
 
+CRASH = "kubectl run web --image=busybox -- sh -c 'echo no license; exit 1'; sleep 900"
+AUTOSCALED = """kubectl create deployment web --image=nginx --replicas=20
+kubectl set resources deployment web --requests=cpu=100m
+kubectl autoscale deployment web --max=30 --cpu=50%"""
 
-@pytest.mark.parametrize(("tone", "details"), [("bad", ["    b", "    c"]), ("good", [])])
-def test_a_summary_has_the_latest_details_of_an_error_and_three_new_notes(tone, details) -> None:
-    steps = tuple(ExplanationStep(0, "scheduler", "", tuple(lines)) for lines in ("x", "abcd", ""))
-    summary = Explanation("pod", "a", tone, steps=steps, notes=tuple("a1234")).summary()
-    assert summary.splitlines() == ["a", *details, "Note: 1", "Note: 2", "Note: 3"]
+
+def test_a_summary_has_the_step_that_decided_wherever_it_stands() -> None:
+    steps = tuple(ExplanationStep(0, "scheduler", text, (f"{text}1",), decides=text == "b") for text in "abc")
+    notes = ("timer", "state", "1", "2", "3", "warning")
+    explanation = Explanation("pod", "state", steps=steps, notes=notes, warnings=("warning",), background=("timer",))
+    assert str(explanation).splitlines() == ["state", "  scheduler: b", "    b1", "Note: warning", "Note: 1", "Note: 2"]
+    assert all(text in explanation.details() for text in ("a1", "c1", "timer", "3"))
+
+
+def test_a_crash_loop_is_told_once_and_its_scores_are_details() -> None:
+    cluster = Cluster()
+    cluster.shell(CRASH)
+    explanation = cluster.explain("pod/web")
+    assert "points" in explanation.details() and "points" not in str(explanation)
+    for text in (str(explanation), explanation.details()):
+        assert text.count("no license") == 1
+        assert len(re.findall(r"has had \d+ restarts", text)) <= 1
+
+
+@pytest.mark.slow
+def test_an_autoscaler_that_holds_still_names_its_tolerance_and_no_timer() -> None:
+    cluster = Cluster(addons="minikube")
+    cluster.set_metric(kind="Deployment", name="web", resource="cpu", value="53m")
+    cluster.shell(f"{AUTOSCALED}; sleep 120", check=True)
+    explanation = cluster.explain("hpa/web")
+    assert "within the tolerance" in str(explanation)
+    assert "next sync" in explanation.details() and "next sync" not in str(explanation)

@@ -104,7 +104,7 @@ def test_there_are_metrics_only_while_their_server_runs() -> None:
         assert str(runs) in cluster.kubectl("get apiservice v1beta1.metrics.k8s.io").stdout
         assert (entry(cluster, AUTOSCALER).standing is Standing.BROKEN) != runs
         assert ("metrics-server" in entry(cluster, AUTOSCALER).remark) != runs
-        assert ("earlier" in cluster.explain(AUTOSCALER).summary()) != runs
+        assert ("earlier" in cluster.explain(AUTOSCALER).details()) != runs
 
 
 @pytest.mark.parametrize(("port", "standing"), [(80, Standing.UNTESTED), (81, Standing.DOUBTFUL)])

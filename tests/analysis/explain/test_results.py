@@ -70,7 +70,7 @@ spec: {storageClassName: gp3, accessModes: [ReadWriteOnce], resources: {requests
 def test_result_and_cause(manifest: str, result: str, cause: str) -> None:
     found = explain_last(Cluster(addons=["minikube"]), WORKER + manifest, "1m")
     assert found.result == result
-    assert cause in str(found)
+    assert cause in found.details()
 
 
 def test_a_rejected_resize_is_explained_in_the_words_of_the_server() -> None:

@@ -6,7 +6,7 @@ DENY = "deny: {podSelector: {matchLabels: {app: db}}, policyTypes: [Ingress, Egr
 
 
 def test_a_policy_reports_whom_it_selects_and_what_it_means() -> None:
-    found = str(shop(DENY).explain("netpol/deny", namespace="shop"))
+    found = shop(DENY).explain("netpol/deny", namespace="shop").details()
     assert found.index("accept nothing") < found.index("NetworkPolicy shop/deny selects 1 pod: shop/db.")
     assert (
         "Pods in namespace shop with app=db accept nothing; traffic from their own node (but not its pods) is "

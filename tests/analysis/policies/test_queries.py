@@ -106,7 +106,7 @@ def test_a_policy_is_described_in_sentences() -> None:
         "{podSelector: {matchLabels: {app: db}}, ingress: [{from: [{podSelector: {matchLabels: {app: api}}},"
         " {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: test}}}], ports: [{port: 5432}]}]}"
     )
-    explanation = " ".join(str(shop(f"db: {spec}", DENY).explain("networkpolicy/db", namespace="shop")).split())
+    explanation = " ".join(shop(f"db: {spec}", DENY).explain("networkpolicy/db", namespace="shop").details().split())
     sentences = [
         "Pods in namespace shop with app=db accept TCP 5432 from pods with app=api in the same namespace or "
         "all pods in namespace test. Nothing else, unless another policy allows it; traffic from their own "

@@ -92,7 +92,7 @@ def test_what_the_driver_rejects_stays_pending_and_says_why(change, said: str, c
     cluster.run("1m")
     assert cluster.list("pv") == []
     assert said in cluster.kubectl("events --for pvc/data --types=Warning").stdout
-    assert cause in str(cluster.explain("pvc/data"))
+    assert cause in cluster.explain("pvc/data").details()
 
 
 def test_a_rejected_claim_is_tried_again_and_gets_whole_gibibytes() -> None:

@@ -204,7 +204,7 @@ def test_each_claim_that_names_a_missing_volume_waits_for_it_alone(world: World)
     for name in "de":
         world.claim(name, volumeName="on-a")
     world.kubectl("delete pvc e")
-    assert "on-b: is not on-a, which the claim requests by name" in str(world.cluster.explain("pvc/d"))
+    assert "on-b: is not on-a, which the claim requests by name" in world.cluster.explain("pvc/d").details()
     world.volume("a")
     assert "on-a matches" in world.why("pvc/d")
     world.run("16s")
@@ -319,7 +319,7 @@ def test_table_explanation_and_binder_agree_on_a_claim_that_names_its_volume(wor
     world.claim(volumeName="on-a", storageClassName="other")
     world.volume("a", {"local": {"path": "/v"}, "claimRef": {"namespace": "default", "name": "d"}})
     assert match_table(world.cluster.list("pvc"), world.cluster.list("pv"), frozenset()) == [[None, BindingRule.NAME]]
-    assert "on-a: fits" in str(world.cluster.explain("pvc/d"))
+    assert "on-a: fits" in world.cluster.explain("pvc/d").details()
     world.run("16s")
     assert world.cluster.get("pvc", "d")["status"]["phase"] == "Bound"
 
