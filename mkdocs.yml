@@ -49,6 +49,7 @@ nav:
   - Your first exercise: first-exercise.md
   - Experiments: experiments.md
   - Task reference: tasks.md
+  - Keywords of goals: keywords.md
   - Private exams: private-exams.md
   - Writing lessons: lessons.md
   - Scenario reference: scenarios.md

@@ -18,11 +18,11 @@ from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam, create_priva
 from k8scourse.course.on_call import pool
 from k8scourse.course.on_call.incident import find_incident
 from k8scourse.course.on_call.shop import Shop, needed_files
+from k8scourse.course.schema import consistency_violations, is_private_exam, key_violations, task_schema
 from k8scourse.course.tasks import project, shop_stage
 from k8scourse.course.tasks.earlier_versions import version_violations
 from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.policy import EXAM, POLICIES, type_problem
-from k8scourse.course.tasks.schema import consistency_violations, is_private_exam, key_violations, task_schema
+from k8scourse.course.tasks.policy import EXAM, POLICIES, current_type, type_problem
 from k8scourse.course.tasks.shop_stage import ShopStage, StageError
 from k8scourse.course.tasks.solution import SOLUTION_KEYS, Solution, parse_solution
 from k8scourse.course.tasks.variants import UnknownVariableError
@@ -219,7 +219,7 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
         _raise_violations(path, document, identity, violations)
     if content["type"] == EXAM and is_private_exam(content):
         return _load_private_exam(path, document, identity, strict=strict)
-    if POLICIES[content["type"]].continues_project:
+    if POLICIES[current_type(content["type"])].continues_project:
         content = _read_milestone(path, chapter)
     # Handouts are made from `raw`, so the answers are kept apart from it.
     raw = {key: value for key, value in content.items() if key not in SOLUTION_KEYS}
@@ -235,7 +235,7 @@ def _place_violations(path: FilePath, task_type: str) -> Iterator[Violation]:
     if path.name == EXERCISE_FILE:
         return
     folder = path.absolute().parent.name
-    expected = EXPERIMENTS_FOLDER if POLICIES[task_type].has_controls else LESSON_FOLDER
+    expected = EXPERIMENTS_FOLDER if POLICIES[current_type(task_type)].has_controls else LESSON_FOLDER
     if folder in (LESSON_FOLDER, EXPERIMENTS_FOLDER) and folder != expected:
         yield Violation(("type",), False, f"{task_type} does not belong in {folder}/; move the file to {expected}/")
     # The log of `task_2` or `task-Copy1` would look like a sync service's conflicting copy of the log of `task`.

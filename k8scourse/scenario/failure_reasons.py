@@ -13,6 +13,9 @@ from k8scourse.analysis.reasons.links import Finding
 from k8scourse.analysis.reasons.words import Severity, fill
 from k8scourse.simulation.journal import Reason
 
+DECLARED: dict[str, str | list[str]] = {}
+"""The words for the codes that the keywords of goals declare in their records."""
+
 
 class FailureReason(Reason):
     """How a result falls short of a goal. Its causes are further failure reasons, or the reasons that components gave.
@@ -23,7 +26,7 @@ class FailureReason(Reason):
     __slots__ = ()
 
     def __str__(self) -> str:
-        own = fill(templates()[self.code], self.facts)
+        own = fill(DECLARED[self.code] if self.code in DECLARED else templates()[self.code], self.facts)
         # The words of an expectation are a clause, which has to end before the sentences of its causes.
         parts = [f"{own}." if self.causes and own[-1:].isalnum() else own]
         parts += [str(cause) for cause in self.causes if isinstance(cause, FailureReason)]
@@ -39,6 +42,6 @@ def failure_reason(code: str, /, *causes: Reason | None, **facts: Any) -> Failur
 
 @cache
 def templates() -> Mapping[str, str | list[str]]:
-    """Return the words by code."""
+    """Return the words in failure_reasons.yaml by code."""
     text = resources.files("k8scourse.scenario").joinpath("failure_reasons.yaml").read_text(encoding="utf-8")
     return yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader))

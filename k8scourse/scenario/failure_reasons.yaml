@@ -43,64 +43,6 @@ raft_view_missing: Node {node} is down.
 raft_nodes_down: "{running} of {total} nodes are running, and an election needs {majority}."
 raft_partitioned: A partition divides the {running} running nodes into {sides:groups}. An election needs {majority} of {total}.
 
-# Expectations of tasks
-gallery_fails: visitors get an error instead of the gallery
-gallery_redirects: visitors are redirected, and do not get the gallery
-pictures_missing: visitors see {seen:count picture} instead of {expected}
-page_status: visitors get the status {status}
-page_unanswered: visitors get no response
-page_lacks_text: visitors get a page without `{text}`
-no_request_answered: no request of a visitor is answered
-requests_failed: "{failed} of the visitors' requests failed"
-promise_broken: "{text}"
-orders_waiting: "the queue still has {waiting:count order}"
-orders_unprinted: "{printed} of {ordered:count order} were printed"
-workers_cost: up to {workers:count worker} ran, for {minutes} minutes in all
-not_on_volume: no volume has the {holdings:all}
-text_in_layer: a layer of the image still has a confidential file
-claim_unbound: the claim `{claim}` has no volume
-volume_not_provisioned: no StorageClass has created the volume of the claim `{claim}`
-disk_parameter: "the disk of the claim `{claim}` was created with `{parameter}: {value}`"
-disk_lacks_parameter: the disk of the claim `{claim}` was created with no `{parameter}`
-probe_missing: the {title} has no {probe} probe
-probe_fails: the {probe} probe of the {title} succeeds in none of its Pods
-effect_differs: in the {title}, {effect}
-object_elsewhere: there is no {title} in the namespace `{wanted}`, but there is one in `{actual}`
-pods_not_ready: the {title} lacks ready Pods
-probe_blind: the {probe} probe of the {title} succeeds even if its program is stuck
-schedule_invalid: "the schedule is invalid: {error}"
-schedule_inactive: the {title} does not run
-schedule_too_rare: with the schedule `{schedule}`, up to {pause} pass between two runs
-schedule_too_frequent: with the schedule `{schedule}`, only {pause} pass between two runs
-original_gone: the original {title} is gone
-quorum_lost: only voting members count, and {left} of {voters} would be left, while the quorum is {quorum}
-write_uncommitted: no leader reaches {quorum} of the {voters} voting members, so the write is not committed
-never_cut_off: node {node} could always reach a majority
-ready_pods_out_of_bounds: the number of ready Pods was {count} at one point
-gateway_missing: there is no Gateway `{gateway}` with an address
-traffic_differs: of 100 requests for `{url}`, {outcomes}
-link_broken: some visitors get a page that links to `{url}`, and requests for that {outcome}
-probe_slower: the {probe} probe needs {seconds} seconds to give up, and it needed {before} before
-probe_late: the {probe} probe begins only {seconds} seconds after its container has started
-no_pod_selected: no Pod has the label `{selector}`
-shell_found: the image `{image}` has the shell `{shell}`
-token_found: a Pod has an API token
-root_allowed: "the container `{container}` may run as root, because `runAsNonRoot: true` does not apply to it"
-image_writable: the container `{container}` can write to the directories of its image
-path_writable: the container `{container}` can write `{path}`
-code_not_running: the container `{container}` does not run, so its files cannot be examined
-code_writable_by_root: the program runs as `root`, who may overwrite `{path}`
-code_writable_by_owner: the program's user owns `{path}`, and an owner can always change it
-code_writable_by_mode: the permissions of `{path}` let the program's user write to it
-toleration_broad: ["a toleration with `operator: Exists` accepts any value", "of the key `{key}`"]
-toleration_unneeded: the Pods tolerate `{taint}`, which is not a taint of `{node}`
-address_refused: the address {address} is refused, although it is in `{range}`
-address_admitted: the address {address} is let in, although it is not in `{range}`
-load_exceeds: the load results in {amount:.0f} {unit}
-
-# Drills, which the lessons call the incidents of the finale
-drill_failed: "" # Its causes are the drill's problems.
-
 # The finale
 takes_no_orders: "The shop takes no orders even before this incident: {cause}."
 takes_no_orders_without_pictures: "The shop takes no orders even before this incident: the gallery lacks the photographer's pictures."

@@ -29,6 +29,7 @@ from k8scourse.course.checking.starting_state import (
 )
 from k8scourse.course.checking.task_session import Checkpoint, TaskSession
 from k8scourse.course.checking.undecided import OwnAssumptions, is_about_settings
+from k8scourse.course.tasks.keywords import keyword_of
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, AnswerPart, Goal, Task, TaskInstance
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.kubelet.queries import AssumedPart
@@ -174,7 +175,7 @@ class GoalRunner:
             return None
         # A handout lacks the hidden goals, and its Check must agree with the grader.
         stated = [goal for goal in self.instance.goals if not goal.do and goal.id not in self.instance.hidden_goals]
-        for expectation in (one for goal in stated for one in goal.expect if one.value.keys() & {"field", "effects"}):
+        for expectation in (one for goal in stated for one in goal.expect if is_about_settings(one)):
             for failure in run_steps(self.task, self.instance, self.final_state, do=(), expect=[expectation]):
                 if _is_about(failure.found, part):
                     return failure
@@ -398,7 +399,7 @@ class GoalRunner:
 
     def _opening_load(self, goal: Goal, actions: Sequence[LocatedValue]) -> Sequence[LocatedValue]:
         """Return the first actions if they only send visitors and orders, and no later step checks a response."""
-        load = list(takewhile(lambda action: action.value.keys() <= {"start_visitors", "order_prints"}, actions))
+        load = list(takewhile(lambda action: keyword_of(action.value).is_customer, actions))
         if first_load(load) is None or any(map(is_answer, actions)):
             return ()
         scenario = Scenario(self.task.id, {}, self.task.file, do=tuple(actions), expect=goal.expect)

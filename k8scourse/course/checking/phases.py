@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from k8scourse.api import Cluster
+from k8scourse.course.tasks.keywords import keyword_of
 from k8scourse.kube.addons.keda.scaling_controller import ScalingController
 from k8scourse.kube.autoscaling.horizontal_controller import HorizontalController
 from k8scourse.scenario.model import LocatedValue
@@ -25,13 +26,11 @@ class PollingPhase(NamedTuple):
 PHASES = (PollingPhase(1, 1), PollingPhase(0.2, 0.5), PollingPhase(0.6, 0.1))
 """The first phase has the longest delay: both loops have just run."""
 
-_LOADS = ("metric", "generate_load", "enqueue", "order_prints")
-
 
 def first_load(actions: Sequence[LocatedValue]) -> int | None:
     """Return the index of the first action that generates load, or None."""
     for index, action in enumerate(actions):
-        if any(word in action.value for word in _LOADS):
+        if keyword_of(action.value).is_load:
             return index
     return None
 

@@ -14,19 +14,9 @@ from itertools import islice
 from typing import Any
 
 from k8scourse.api import Cluster
+from k8scourse.course.checking import keywords  # noqa: F401 (Importing it declares the keywords.)
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.answers import is_empty
-from k8scourse.course.checking.keywords import (  # noqa: F401 (Importing them registers their keywords.)
-    access_bounds,
-    behavior_steps,
-    bounds,
-    effect_steps,
-    load_steps,
-    readiness_history,
-    shop_steps,
-    traffic_shares,
-    visitor_steps,
-)
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
 from k8scourse.course.checking.rules.files import add_application_data
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Goal, Option, Task, TaskInstance

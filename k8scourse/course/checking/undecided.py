@@ -16,6 +16,7 @@ from k8scourse.analysis.pod_names import workload_name
 from k8scourse.api import Cluster
 from k8scourse.course.checking.result import AnswerProblem
 from k8scourse.course.checking.task_session import Checkpoint
+from k8scourse.course.tasks.keywords import applies, keyword_of
 from k8scourse.course.tasks.model import Task
 from k8scourse.kube.images.behavior import repository
 from k8scourse.kube.images.reference import ImageReferenceError, parse_image, short_name
@@ -26,13 +27,6 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.model import LocatedValue
 
 _WORD = re.compile(r"[\w./:@-]*\w")
-_ABOUT_SETTINGS = frozenset(
-    (
-        *("accepted", "rejected", "warning", "no_warning", "exists", "route", "schedule", "lint", "no_lint"),
-        *("can_i", "can_request", "permissions", "rules", "scheduled", "unschedulable", "not_in_layers"),
-    )
-)
-"""The expectations whose result is the same whatever a container does."""
 _SIMULATED = {
     "image": ("nginx:1.27", "busybox:1.37", "redis:8.0", "postgres:17", "curlimages/curl:8.11.1", "photo-shop:1.0"),
     "base image": (
@@ -108,11 +102,7 @@ class OwnAssumptions:
 
 def is_about_settings(expectation: LocatedValue) -> bool:
     """Return whether an expectation looks only at what was configured, and not at what runs."""
-    if "field" in expectation.value:
-        return not str(expectation.value["field"].get("path", "")).startswith("status")
-    if "effects" in expectation.value:
-        return "completed" not in expectation.value["effects"]["has"]
-    return not _ABOUT_SETTINGS.isdisjoint(expectation.value)
+    return applies(keyword_of(expectation.value).is_about_settings, expectation.value)
 
 
 def undecided_problem(part: AssumedPart) -> AnswerProblem:

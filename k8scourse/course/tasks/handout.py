@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.policy import EXAM, POLICIES
+from k8scourse.course.tasks.policy import EXAM, POLICIES, current_type
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.fieldpath import get_path
 
@@ -78,7 +78,7 @@ def parse_handout(text: str) -> Handout:
     if not isinstance(raw, dict) or not {"id", "variant", "task", "goals"} <= raw.keys():
         raise ValueError("required keys are missing")
     raw.setdefault("type", _type_before_declarations(raw))
-    policy = POLICIES.get(str(raw["type"]))
+    policy = POLICIES.get(str(current_type(raw["type"])))
     ships_program = bool(get_path(raw, "cluster.program"))
     if policy is None or policy.continues_project or policy.is_drawn or policy.ships_program != ships_program:
         raise ValueError("its type is invalid")

@@ -13,7 +13,8 @@ from typing import Any, Literal
 
 from k8scourse.course.tasks.digests import requirements_digest
 from k8scourse.course.tasks.faults import for_variant
-from k8scourse.course.tasks.policy import POLICIES, Policy
+from k8scourse.course.tasks.keywords import KEYWORDS, applies, keyword_of
+from k8scourse.course.tasks.policy import POLICIES, Policy, current_type
 from k8scourse.course.tasks.restrictions import DEFAULT_PENALTY, Restrictions, describe_restrictions
 from k8scourse.course.tasks.solution import Solution, goal_id, goal_ids
 from k8scourse.course.tasks.variants import (
@@ -151,13 +152,13 @@ class Goal:
     @property
     def counts_requests(self) -> bool:
         """Whether the goal looks at the visitors' past requests, even in a nested expectation."""
-        return "failed_requests" in repr((self.do, self.expect, self.causes))
+        steps = repr((self.do, self.expect, self.causes))
+        return any(word in steps for word, record in KEYWORDS.items() if record.counts_requests)
 
     @property
     def page_expectations(self) -> list[LocatedValue]:
         """The expectations that visitors get a working page."""
-        pages = [item for item in self.expect if item.value.keys() & {"gallery", "page"}]
-        return [item for item in pages if "status" not in item.value.get("page", ())]
+        return [item for item in self.expect if applies(keyword_of(item.value).is_page, item.value)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -256,7 +257,7 @@ class Task:
     @property
     def type(self) -> str:
         """The declared type, such as "practice". Ask `policy` for what follows from it."""
-        return self.raw["type"]
+        return current_type(self.raw["type"])
 
     @property
     def policy(self) -> Policy:

@@ -1,7 +1,7 @@
 """The types of task, and what follows from each: what is hidden, what blocks a solution, and what Check may say.
 
 A task declares its type with the key `type`. Other code asks the task's `Policy`, and never tests the type's name, so a
-new type needs only an entry in `POLICIES` and in task.schema.json.
+new type needs only an entry in `POLICIES`.
 """
 
 from __future__ import annotations
@@ -60,7 +60,6 @@ PRACTICE_EXAM = "practice exam"
 
 POLICIES = {
     "practice": Policy(shows_edits=True),
-    "discovery": Policy(shows_edits=True, hides_faults=True),
     "diagnosis": Policy(shows_edits=True, hides_faults=True),
     "milestone": Policy(shows_edits=True, continues_project=True),
     "finale": Policy(shows_edits=True, continues_project=True, plays_drills=True),
@@ -73,6 +72,13 @@ POLICIES = {
     PRACTICE_EXAM: Policy(is_from_pool=True, is_drawn=True, is_timed=True, has_independent_goals=True),
 }
 """The policy of each type."""
+EARLIER_TYPES = {"discovery": "diagnosis"}
+"""Other names of types. A task keeps the name in its file, because that is part of its version."""
+
+
+def current_type(declared: Any) -> Any:
+    """Return the type that the value of a task's key `type` stands for."""
+    return EARLIER_TYPES.get(str(declared), declared)
 
 
 def type_problem(content: Mapping[str, Any], *, has_notebook: bool, is_in_project: bool) -> str:
@@ -89,7 +95,7 @@ def type_problem(content: Mapping[str, Any], *, has_notebook: bool, is_in_projec
         needs = policy.has_notebook, policy.continues_project, policy.ships_program, policy.has_controls
         if needs == place and not policy.is_from_pool:
             fitting.append(name)
-    if content.get("type") in fitting:
+    if current_type(content.get("type")) in fitting:
         return ""
     if not fitting and "controls" in content:
         return "cannot have `controls` here; expected an experiment in a file of its own"

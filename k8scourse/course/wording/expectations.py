@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Mapping
 
+from k8scourse.course.tasks.keywords import keyword
 from k8scourse.course.wording import etcd, images, network, objects, permissions, responses
 from k8scourse.course.wording.fields import Argument, field_name, listed, plain
 from k8scourse.kube.machinery.fieldpath import MISSING, all_fields
@@ -44,7 +44,7 @@ def describe_expected(expected: object, command: str = "") -> str:
     elif expected.word == "output":
         sentence = responses.output(expected.argument, command)
     else:
-        sentence = _FORMATTERS[expected.word](expected.argument) if expected.word in _FORMATTERS else ""
+        sentence = keyword(expected.word).words(expected.argument)
     return sentence if sentence and len(sentence) <= _MAX_LENGTH else ""
 
 
@@ -172,87 +172,3 @@ def _describe_observed(found: Observed, word: str) -> str:
         reused, rebuilt = (", ".join(map(str, value[key])) or "none" for key in ("reused", "rebuilt"))
         return f"lines from the cache: {reused}; lines that ran again: {rebuilt}"
     return found.prefix + ("none" if value == [] else plain(value))
-
-
-def _load_report(argument: Argument) -> str | None:
-    bounds = {
-        "pod_minutes_at_most": "costs at most {} pod-minutes",
-        "mean_wait_at_most": "has a mean request wait time of at most {} seconds",
-        "queue_at_most": "never has more than {} requests queued",
-        "interrupted_at_most": "interrupts at most {} requests",
-    }
-    clauses = [text.format(argument[name]) for name, text in bounds.items() if name in argument]
-    return f"{argument['target']} {' and '.join(clauses)}" if clauses else None
-
-
-def _traffic(argument: Argument) -> str:
-    headers = "".join(f" with the header `{name}: {value}`" for name, value in argument.get("headers", {}).items())
-    result = f"get status {argument.get('status', 200)}"
-    if "pods" in argument:
-        result += f" from Pods with the labels `{argument['pods']}`"
-    if "workload" in argument:
-        result += f" from the Pods of `{argument['workload']}`"
-    if "location" in argument:
-        result += f" and go to `{argument['location']}`"
-    return f"{argument.get('percent', 100)} of 100 requests for `{argument['url']}`{headers} {result}"
-
-
-def _dns(argument: Argument) -> str:
-    wanted, host = argument["resolves"], argument["host"]
-    if wanted == "nxdomain":
-        return f"the name {host} does not resolve"
-    [(how, target)] = wanted.items()
-    return (
-        f"the name {host} resolves to "
-        f"{_DNS_TARGET_PREFIXES[how]}{', '.join(target) if isinstance(target, list) else target}"
-    )
-
-
-_DNS_TARGET_PREFIXES = {"cname": "", "cluster_ip_of": "the Service ", "pod_ips_of": "the Pods "}
-
-_FORMATTERS: dict[str, Callable[[Any], str | None]] = {
-    "scheduled": objects.scheduled,
-    "unschedulable": objects.unschedulable,
-    "exists": lambda argument: f"the {objects.title(argument)} exists",
-    "absent": lambda argument: f"there is no {objects.title(argument)}",
-    "count": objects.count,
-    "names": objects.names,
-    "ready_pods": objects.ready_pods,
-    "field": objects.field,
-    "condition": objects.condition,
-    "event": objects.event,
-    "replicas": objects.replicas,
-    "dns": _dns,
-    "traffic": _traffic,
-    "failed_requests": lambda argument: (
-        f"at most {argument['at_most']} of the visitors' requests fail"
-        if argument["at_most"]
-        else "no request of a visitor fails"
-    ),
-    "load_report": _load_report,
-    "can_i": permissions.can_i,
-    "can_request": permissions.can_request,
-    "rules": permissions.rules,
-    "response": responses.response,
-    "accepted": responses.accepted,
-    "rejected": responses.rejected,
-    "warning": responses.warning,
-    "no_warning": responses.no_warning,
-    "connect": network.connect,
-    "connect_matrix": network.connect_matrix,
-    "connections": lambda _: "the policies allow the required connections and no others",
-    "permissions": lambda _: "RBAC grants the required permissions and no others",
-    "container": images.container,
-    "image": images.image,
-    "image_file": images.image_file,
-    "not_pulled": lambda reference: None if "*" in reference else f"the build does not pull {reference}",
-    "image_run": images.image_run,
-    "layer_bytes": images.layer_bytes,
-    "etcd.ok": etcd.ok,
-    "etcd.response": etcd.response,
-    "etcd.members": etcd.members,
-    "watched": etcd.watched,
-    "raft.committed": etcd.committed,
-    "raft.not_committed": etcd.not_committed,
-    "raft.same_log": etcd.same_log,
-}

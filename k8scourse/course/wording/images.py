@@ -66,3 +66,8 @@ def image_run(argument: Argument) -> str | None:
     if argument.keys() != {"starts"}:
         return None
     return f"a container of the image {'starts' if argument['starts'] else 'does not start'}"
+
+
+def not_pulled(reference: str) -> str | None:
+    """Describe an image that a build must not pull."""
+    return None if "*" in reference else f"the build does not pull {reference}"

@@ -81,3 +81,32 @@ def _describe_endpoint(target: str) -> str:
 def _port(argument: Argument) -> str:
     protocol = argument.get("protocol", "TCP")
     return f" on port {argument['port']}{'' if protocol == 'TCP' else f'/{protocol}'}" if "port" in argument else ""
+
+
+def traffic(argument: Argument) -> str:
+    """Describe what a share of the external requests gets."""
+    headers = "".join(f" with the header `{name}: {value}`" for name, value in argument.get("headers", {}).items())
+    result = f"get status {argument.get('status', 200)}"
+    if "pods" in argument:
+        result += f" from Pods with the labels `{argument['pods']}`"
+    if "workload" in argument:
+        result += f" from the Pods of `{argument['workload']}`"
+    if "location" in argument:
+        result += f" and go to `{argument['location']}`"
+    return f"{argument.get('percent', 100)} of 100 requests for `{argument['url']}`{headers} {result}"
+
+
+def failed_requests(argument: Argument) -> str:
+    """Describe a limit on the failed requests of visitors."""
+    limit = argument["at_most"]
+    return f"at most {limit} of the visitors' requests fail" if limit else "no request of a visitor fails"
+
+
+def dns(argument: Argument) -> str:
+    """Describe what a name resolves to."""
+    wanted, host = argument["resolves"], argument["host"]
+    if wanted == "nxdomain":
+        return f"the name {host} does not resolve"
+    [(how, target)] = wanted.items()
+    prefix = {"cname": "", "cluster_ip_of": "the Service ", "pod_ips_of": "the Pods "}[how]
+    return f"the name {host} resolves to {prefix}{', '.join(target) if isinstance(target, list) else target}"

@@ -149,3 +149,15 @@ def replicas(argument: Argument) -> str | None:
     if argument.keys() - {"kind", "name", "namespace", "apiVersion"} != {"equals"}:
         return None
     return f"the {title(argument)} is scaled to {pluralize(argument['equals'], 'replica')}"
+
+
+def load_report(argument: Argument) -> str | None:
+    """Describe the limits on the cost and the latency of a load."""
+    bounds = {
+        "pod_minutes_at_most": "costs at most {} pod-minutes",
+        "mean_wait_at_most": "has a mean request wait time of at most {} seconds",
+        "queue_at_most": "never has more than {} requests queued",
+        "interrupted_at_most": "interrupts at most {} requests",
+    }
+    clauses = [text.format(argument[name]) for name, text in bounds.items() if name in argument]
+    return f"{argument['target']} {' and '.join(clauses)}" if clauses else None

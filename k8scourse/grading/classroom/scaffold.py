@@ -12,8 +12,8 @@ from pathlib import Path
 
 from k8scourse.course.content import content_dir
 from k8scourse.course.loader import EXERCISE_FILE
+from k8scourse.course.schema import task_schema
 from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.schema import task_schema
 from k8scourse.grading.classroom.course import COURSE_FILE, course_schema
 from k8scourse.host.output import OutputConflictError, check_replaceable
 from k8scourse.scenario import grammar

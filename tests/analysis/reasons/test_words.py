@@ -13,8 +13,9 @@ from typing import Any, NamedTuple
 
 import k8scourse
 from k8scourse.analysis.reasons.words import table
+from k8scourse.course.checking import keywords as _keywords  # noqa: F401 (Importing it declares the keywords.)
 from k8scourse.kube.machinery.reasons import Code
-from k8scourse.scenario.failure_reasons import templates
+from k8scourse.scenario.failure_reasons import DECLARED, templates
 
 PACKAGE = Path(k8scourse.__file__).parent
 PRODUCERS = ("kube", "cluster", "analysis/access/denials.py")
@@ -123,5 +124,7 @@ def test_the_facts_of_any_other_reason_are_named_where_it_is_produced() -> None:
 
 def test_each_failure_reason_is_produced_with_exactly_the_facts_of_its_words() -> None:
     sources = list(calls_of("failure_reason"))
-    assert {source.code for source in sources} == set(templates())
-    assert [source for source in sources if source.facts != fields_of(templates()[source.code])] == []
+    words = {**templates(), **DECLARED}
+    assert len(words) == len(templates()) + len(DECLARED)
+    assert {source.code for source in sources} == set(words)
+    assert [source for source in sources if source.facts != fields_of(words[source.code])] == []

@@ -18,8 +18,8 @@ from k8scourse.course.exam.operators import OPERATORS
 from k8scourse.course.exam.private import PrivateExam, with_faults
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.loader import load_task
+from k8scourse.course.schema import task_schema
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
-from k8scourse.course.tasks.schema import task_schema
 from k8scourse.course.tasks.variants import Variant, substitute_variables
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from tests.support.effort import long_except

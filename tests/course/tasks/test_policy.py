@@ -6,9 +6,9 @@ from dataclasses import replace
 import pytest
 
 from k8scourse.course.loader import find_task
+from k8scourse.course.schema import task_schema
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from k8scourse.course.tasks.policy import POLICIES
-from k8scourse.course.tasks.schema import task_schema
 from k8scourse.course.tasks.variants import SELF_STUDY
 from tests.support.exams import example_exam
 
@@ -20,7 +20,7 @@ def handout_content(name: str) -> dict[str, object]:
 
 def test_the_schema_offers_every_type_that_has_a_file() -> None:
     types = [name for name, policy in POLICIES.items() if not policy.is_from_pool]
-    assert task_schema()["properties"]["type"]["enum"] == types
+    assert task_schema()["properties"]["type"]["anyOf"][0]["enum"] == types
 
 
 def test_the_finale_plays_its_drills_with_any_pictures() -> None:

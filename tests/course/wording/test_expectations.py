@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from k8scourse.course.checking import keywords  # noqa: F401 (Importing it declares the keywords.)
 from k8scourse.course.wording.expectations import describe_actual, describe_expected
 from k8scourse.course.wording.responses import output
 from k8scourse.kube.machinery.yaml import read_documents

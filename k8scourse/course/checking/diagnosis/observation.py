@@ -10,23 +10,21 @@ from typing import Any
 from k8scourse.course.checking.diagnosis.changes import scalars
 from k8scourse.course.checking.diagnosis.command_lines import only_reads, overwritten_file
 from k8scourse.course.checking.diagnosis.snapshot import Case, expectation_of
-from k8scourse.course.checking.diagnosis.statements import SHOP_EXPECTATIONS
 from k8scourse.course.checking.diagnosis.wording import code, sentence, shorten
 from k8scourse.course.checking.goal_runner import TIMING_NOTE
 from k8scourse.course.checking.keywords.access_bounds import Counterexample
 from k8scourse.course.checking.objects import WORKLOADS
+from k8scourse.course.tasks.keywords import keyword
 from k8scourse.course.wording import network
 from k8scourse.course.wording.expectations import describe_observation
 from k8scourse.course.wording.responses import contrast, describe_response, describe_run
 from k8scourse.scenario.backend import ConnectionResult
-from k8scourse.scenario.findings import CommandOutput, FailedAction
+from k8scourse.scenario.findings import CommandOutput, FailedAction, FailedExpectation
 from k8scourse.scenario.model import show_path
 from k8scourse.scenario.outcome import Failure
 from k8scourse.scenario.response import ActionResponse
 
 _MAX_LENGTH = 330
-_REVEALING = ("field", "connect", "connections", "permissions", "provisioned")
-"""The expectations whose result may be a planted fault itself, and not only its symptom."""
 
 
 def observation(case: Case, *, is_own_mistake: bool = False) -> str:
@@ -37,7 +35,7 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
         return saved
     if case.failure is None:
         return ""
-    if _would_reveal_fault(case) and not is_own_mistake:
+    if _would_reveal_fault(case, case.failure) and not is_own_mistake:
         return _symptom(case.failure)
     kind = case.expectation.argument.get("kind")
     if kind in WORKLOADS and kind not in case.visible_text and case.result.source not in case.stored:
@@ -51,17 +49,22 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     return sentence(where_observed(case) + text)
 
 
-def _would_reveal_fault(case: Case) -> bool:
+def _is_symptom(failure: Failure) -> bool:
+    """Return whether what has failed is an action, or an expectation that never finds a planted fault itself."""
+    return not isinstance(failure.expected, FailedExpectation) or keyword(failure.expected.word).is_symptom
+
+
+def _would_reveal_fault(case: Case, failure: Failure) -> bool:
     """Return whether what was found may be a planted fault itself, which the learner is to find."""
     argument = case.expectation.argument
     is_symptom = str(argument.get("path")).startswith("status.") or argument.get("equals") in case.stated_words
     is_given = not case.written(case.result.source).is_new
-    return case.hides_faults and case.expectation.word in _REVEALING and is_given and not is_symptom
+    return case.hides_faults and is_given and not (is_symptom or _is_symptom(failure))
 
 
 def _gives_away(case: Case, text: str) -> bool:
     """Return whether an observation has a value that the learner is to find out."""
-    if case.expectation.word not in SHOP_EXPECTATIONS:
+    if not keyword(case.expectation.word).visits_shop:
         return case.reveals(text)
     # What happens to visitors is a symptom, apart from the text that their page should have.
     wanted = [str(value) for _, value in scalars(case.expectation.argument.get("contains", ""))]
@@ -92,7 +95,7 @@ def _symptom(failure: Failure) -> str:
 
 def discreet_caption(failure: Failure, caption: str) -> str:
     """Return the last caption of a failed test, for a learner who is to find the cause."""
-    return _symptom(failure) or ("The test fails." if expectation_of(failure).word in _REVEALING else caption)
+    return _symptom(failure) or (caption if _is_symptom(failure) else "The test fails.")
 
 
 def where_observed(case: Case) -> str:

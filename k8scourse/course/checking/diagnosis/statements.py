@@ -24,6 +24,7 @@ from k8scourse.course.checking.keywords.effect_steps import differing_effect
 from k8scourse.course.checking.object_health import brief
 from k8scourse.course.checking.objects import RBAC_KINDS, WORKLOADS, object_id, pod_spec, stored_objects
 from k8scourse.course.checking.starting_state import run_steps
+from k8scourse.course.tasks.keywords import keyword
 from k8scourse.course.tasks.model import Cause
 from k8scourse.course.wording.permissions import describe_request
 from k8scourse.kube.apiserver.authorization.rbac import find_grant
@@ -37,17 +38,6 @@ from k8scourse.scenario.response import ActionResponse
 from k8scourse.simulation.journal import Occasion, Reason
 
 _MAX_OBJECTS = 10
-SHOP_EXPECTATIONS = ("gallery", "page", "printed", "failed_requests")
-"""These depend on all workloads and Services of the shop."""
-_MOMENTARY_EXPECTATIONS = ("field", "replicas", "condition", "count", "names")
-"""These look only at the end of a test, so a wait that is over by then does not explain them."""
-_DECIDING_KINDS = {
-    "can_i can_request permissions": RBAC_KINDS,
-    "connect connections": ("NetworkPolicy",),
-    "traffic route dns": ("Service", "Ingress", "HTTPRoute", "Gateway"),
-    "replicas load_report": ("HorizontalPodAutoscaler", "ScaledObject"),
-}
-"""The kinds on which an expectation depends without naming an object."""
 _GENERATED = re.compile(r"(-[bcdfghjklmnpqrstvwxz2456789]{5,10})+\b|\b\d+(\.\d+){3}\b(?!/)")
 """The end of a generated name, or an address. These differ between two runs that have the same problem."""
 
@@ -308,7 +298,7 @@ def _reviewed_request(case: Case) -> tuple[UserInfo, RequestInfo] | None:
 def _dependencies(case: Case, correction: Correction | None, stored: Mapping[str, Object]) -> list[str]:
     """Return the IDs of the objects that the correction changes, that the test names, and that decide its result."""
     named = set(re.findall(r"[\w-]+", " ".join(case.goal_words)))
-    kinds = next((kinds for words, kinds in _DECIDING_KINDS.items() if case.expectation.word in words.split()), ())
+    kinds = keyword(case.expectation.word).depends_on
     keys = [*(_corrected_objects(correction) if correction else ()), case.result.source]
     for key, written in case.objects.items():
         obj = written.latest
@@ -333,7 +323,7 @@ def _serves_the_test(case: Case, obj: Object, named: Container[str]) -> bool:
     name = obj["metadata"]["name"]
     if name in named and (obj["kind"] == "Service" or pod_spec(obj)):
         return True
-    return case.expectation.word in SHOP_EXPECTATIONS and obj["kind"] in (*WORKLOADS, "Service") and not is_system(obj)
+    return keyword(case.expectation.word).visits_shop and obj["kind"] in (*WORKLOADS, "Service") and not is_system(obj)
 
 
 def _decisions(case: Case, correction: Correction, keys: list[str]) -> Iterator[Statement]:
@@ -357,7 +347,7 @@ def _decisions(case: Case, correction: Correction, keys: list[str]) -> Iterator[
     waits_from = 0 if is_new else case.answer.cluster.now
     if case.answer.task.project:
         waits_from = case.cluster.now  # While the files are being deployed, everything waits for something.
-    if case.expectation.word in _MOMENTARY_EXPECTATIONS:
+    if keyword(case.expectation.word).is_momentary:
         waits_from = case.end.now
     reasons = []
     for reason in _reasons(case.end, start, waits_from):

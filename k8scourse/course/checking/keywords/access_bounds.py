@@ -15,6 +15,17 @@ from k8scourse.analysis.policies.bounds import PolicyComparison, TooComplexError
 from k8scourse.analysis.reasons.words import policies_phrase
 from k8scourse.course.checking.answer_cluster import AnswerBackend, answer_backend
 from k8scourse.course.checking.clients import client_policies, exact_selectors, reference_policies
+from k8scourse.course.checking.objects import RBAC_KINDS
+from k8scourse.course.tasks.keywords import (
+    LABELS,
+    MAPPING,
+    TEXTS,
+    choice,
+    expectation,
+    fields,
+    list_of,
+    matching,
+)
 from k8scourse.course.wording.fields import Argument, ordinal
 from k8scourse.course.wording.network import describe_connection
 from k8scourse.course.wording.permissions import describe_request
@@ -24,8 +35,24 @@ from k8scourse.kube.networking.policies.policy_index import PolicyIndex
 from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS, INGRESS
 from k8scourse.kube.networking.policies.verdict import Connection, evaluate_connection
 from k8scourse.scenario.context import ScenarioContext
-from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
+from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation
 
+_POLICIES = list_of(
+    fields("podSelector", "namespace", podSelector=MAPPING, **dict.fromkeys(DIRECTIONS, list_of(MAPPING)))
+)
+_PEERS = {"to": LABELS, "only_from": list_of(LABELS), "namespaces": TEXTS, "from": LABELS, "only_to": TEXTS}
+_CONNECTIONS = fields("", "namespace", required=_POLICIES, permitted=_POLICIES, direction=choice(*DIRECTIONS), **_PEERS)
+_NEEDED_KEYS = {
+    "to": ["only_from"],
+    "only_from": ["to"],
+    "namespaces": ["to"],
+    "from": ["only_to"],
+    "only_to": ["from"],
+}
+_RULE = fields("verbs", verbs=TEXTS, apiGroups=TEXTS, resources=TEXTS, resourceNames=TEXTS, nonResourceURLs=TEXTS)
+_RULES = list_of({**_RULE, "dependentRequired": {"resources": ["apiGroups"], "apiGroups": ["resources"]}})
+_SUBJECT = matching("^(user .+|group .+|service account .+/.+)$")
+_GRANT = fields("subject", "cluster_role", subject=_SUBJECT, namespaces=TEXTS, rules=_RULES)
 _ROLES = {"egress": "source", "ingress": "destination"}
 
 
@@ -49,9 +76,15 @@ class Counterexample:
         return self.found
 
 
-@expectation("connections")
+@expectation(
+    "connections",
+    "{to: {app: db}, only_from: [{app: api}]}",
+    {**_CONNECTIONS, "dependentRequired": _NEEDED_KEYS, "minProperties": 1},
+    depends_on=("NetworkPolicy",),
+    words=lambda _: "the policies allow the required connections and no others",
+)
 def connections(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Compare the allowed connections with those that reference policies allow, or with a list of peers."""
+    """The NetworkPolicies allow these connections and no others. [More](tasks.md#networkpolicy-connections)."""
     cluster = answer_backend(context).cluster
     network = cluster.view.network
     if "to" in argument:
@@ -115,9 +148,16 @@ def _missing_connection(network: ClusterNetwork, connection: Connection, directi
     return Counterexample(expected, "it is denied", observed=f"{traffic} is denied")
 
 
-@expectation("permissions")
+@expectation(
+    "permissions",
+    "{required: [{subject: user kim, cluster_role: view}]}",
+    {**fields(required=list_of(_GRANT), permitted=list_of(_GRANT)), "minProperties": 1},
+    is_about_settings=True,
+    depends_on=RBAC_KINDS,
+    words=lambda _: "RBAC grants the required permissions and no others",
+)
 def permissions(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Compare what RBAC grants with the required and the permitted rules."""
+    """RBAC grants what is `required`, and no more than is `permitted`. [More](tasks.md#rbac-permissions)."""
     backend = answer_backend(context)
     policy = backend.cluster.view.policy
     rows = all_rows(backend.cluster.view.registry)

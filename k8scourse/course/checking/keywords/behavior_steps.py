@@ -1,4 +1,4 @@
-"""Expectations that judge a setting by what it does, and a result by how it came about (see docs/tasks.md)."""
+"""Expectations that judge a setting by what it does, and a result by how it came about."""
 
 from __future__ import annotations
 
@@ -7,7 +7,15 @@ from typing import Any
 
 from k8scourse.course.checking.answer_cluster import answer_backend
 from k8scourse.course.checking.behavior import blind_probes, pauses
-from k8scourse.course.checking.objects import is_gone, is_ready, pod_spec, selects
+from k8scourse.course.checking.objects import WORKLOADS, is_gone, is_ready, pod_spec, selects
+from k8scourse.course.tasks.keywords import (
+    COUNT,
+    FLAG,
+    choice,
+    expectation,
+    fields,
+    matching,
+)
 from k8scourse.course.wording.objects import title
 from k8scourse.kube.machinery.cron import CronError, parse_schedule
 from k8scourse.kube.machinery.duration import format_duration, parse_duration
@@ -16,12 +24,30 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import ObjectMissing
-from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.keywords import UnmetExpectation
+
+_PROBE = choice("readiness", "liveness", "startup")
+_PAUSE = matching("^([0-9]+[hms])+$")
 
 
-@expectation("probe")
+@expectation(
+    "probe",
+    "{kind: Deployment, name: web, type: liveness}",
+    fields("kind name type", "namespace", type=_PROBE, succeeds=FLAG, no_slower=FLAG, begins_within=COUNT),
+    findings={
+        "probe_missing": "the {title} has no {probe} probe",
+        "probe_blind": "the {probe} probe of the {title} succeeds even if its program is stuck",
+        "probe_fails": "the {probe} probe of the {title} succeeds in none of its Pods",
+        "probe_late": "the {probe} probe begins only {seconds} seconds after its container has started",
+        "probe_slower": "the {probe} probe needs {seconds} seconds to give up, and it needed {before} before",
+    },
+)
 def probe(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check that the first container of a workload has a probe, and that it fails when the program is stuck."""
+    """The first container has this probe, and it fails when the program is stuck.
+
+    With `succeeds: true`, it also succeeds in a running Pod. With `no_slower: true`, it gives up as quickly as in the
+    starting state. `begins_within` limits its initial delay, in seconds.
+    """
     workload = context.find(argument)
     if workload is None:
         return UnmetExpectation(ObjectMissing(argument["kind"], argument["name"]))
@@ -74,9 +100,15 @@ def _seconds_to_fail(settings: Mapping[str, Any]) -> int:
     return max(settings["periodSeconds"], settings["timeoutSeconds"]) * settings["failureThreshold"]
 
 
-@expectation("all_ready")
+@expectation(
+    "all_ready",
+    "{kind: Deployment, name: web}",
+    fields("kind name", "namespace", kind=choice(*WORKLOADS)),
+    is_symptom=True,
+    findings={"pods_not_ready": "the {title} lacks ready Pods"},
+)
 def all_ready(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check that a workload has Pods, and that all are ready, however many it asks for."""
+    """The workload has Pods, and all are ready, whatever its `replicas`."""
     workload = context.find(argument)
     if workload is None:
         return UnmetExpectation(ObjectMissing(argument["kind"], argument["name"]))
@@ -86,9 +118,20 @@ def all_ready(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExp
     return UnmetExpectation(failure_reason("pods_not_ready", title=title(argument)))
 
 
-@expectation("schedule")
+@expectation(
+    "schedule",
+    "{kind: CronJob, name: sync, at_least_every: 1h}",
+    fields("kind name at_least_every", "namespace", at_least_every=_PAUSE, at_most_every=_PAUSE),
+    is_about_settings=True,
+    findings={
+        "schedule_invalid": "the schedule is invalid: {error}",
+        "schedule_inactive": "the {title} does not run",
+        "schedule_too_rare": "with the schedule `{schedule}`, up to {pause} pass between two runs",
+        "schedule_too_frequent": "with the schedule `{schedule}`, only {pause} pass between two runs",
+    },
+)
 def schedule(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check the time between the runs of a CronJob or a backup schedule, over a whole year."""
+    """No pause between two runs in a whole year is longer. `at_most_every` limits the shortest."""
     obj = context.find(argument)
     if obj is None:
         return UnmetExpectation(ObjectMissing(argument["kind"], argument["name"]))
@@ -107,9 +150,15 @@ def schedule(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpe
     return None
 
 
-@expectation("kept")
+@expectation(
+    "kept",
+    "{kind: Pod, selector: app=web}",
+    fields("kind selector", "namespace"),
+    is_symptom=True,
+    findings={"original_gone": "the original {title} is gone"},
+)
 def kept(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check that objects of the starting state still exist, and have not been replaced by copies."""
+    """These objects of the starting state still exist, and are not copies."""
     present = {obj["metadata"]["uid"] for obj in context.items(argument) if not is_gone(obj)}
     start = answer_backend(context).start.fork()
     for obj in start.list(
@@ -122,18 +171,29 @@ def kept(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectat
     return None
 
 
-@expectation("was_cut_off")
+@expectation(
+    "was_cut_off", "1", COUNT, is_symptom=True, findings={"never_cut_off": "node {node} could always reach a majority"}
+)
 def was_cut_off(context: ScenarioContext, node: int) -> UnmetExpectation | None:
-    """Check that the network has separated a Raft node from the majority at some time."""
+    """This Raft node has been separated from the majority at some time."""
     group = context.backend.raft
     return (
         None if group and node in group.ever_cut_off else UnmetExpectation(failure_reason("never_cut_off", node=node))
     )
 
 
-@expectation("commits_despite")
+@expectation(
+    "commits_despite",
+    "{failures: 2, value: x}",
+    fields("failures value", failures=COUNT),
+    is_symptom=True,
+    findings={
+        "quorum_lost": "only voting members count, and {left} of {voters} would be left, while the quorum is {quorum}",
+        "write_uncommitted": "no leader reaches {quorum} of the {voters} voting members, so the write is not committed",
+    },
+)
 def commits_despite(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check that a Raft group has committed a value, and has a quorum whichever of its voters fail."""
+    """The Raft group has committed this value, and has a quorum without any two of its voters."""
     members = list(context.backend.raft.members.values()) if context.backend.raft else []
     having = [member for member in members if argument["value"] in member.values]
     voters = max((len(member.conf_state.voters) for member in having or members), default=0)

@@ -1,4 +1,4 @@
-"""Expectations about every container, toleration or address, where a few examples would miss one (docs/tasks.md)."""
+"""Expectations about every container, toleration or address, where a few examples would miss one."""
 
 from __future__ import annotations
 
@@ -13,6 +13,13 @@ from k8scourse.analysis.images.writable_code import WritableCode, writable_code
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import answer_backend, simulated
 from k8scourse.course.checking.objects import has_api_token
+from k8scourse.course.tasks.keywords import (
+    choice,
+    expectation,
+    fields,
+    list_of,
+    matching,
+)
 from k8scourse.kube.images.starting import find_shell
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.fieldpath import get_path
@@ -20,15 +27,39 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
-from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.keywords import UnmetExpectation
 
+_OPENING = choice("shell", "token", "root", "writable image", "writable code")
+_RANGE = matching(r"^[0-9]+(\.[0-9]+){3}/[0-9]+$")
 _ADDRESS_RANGE = re.compile(r"\d+\.\d+\.\d+\.\d+(?:/\d+)?")
 _LAST_ADDRESS = 2**32 - 1
 
 
-@expectation("intruder")
+@expectation(
+    "intruder",
+    "{selector: app=web, finds_no: [shell, token], cannot_write: /tmp/x}",
+    fields("selector", "namespace cannot_write", finds_no=list_of(_OPENING)),
+    is_symptom=True,
+    findings={
+        "no_pod_selected": "no Pod has the label `{selector}`",
+        "shell_found": "the image `{image}` has the shell `{shell}`",
+        "token_found": "a Pod has an API token",
+        "root_allowed": "the container `{container}` may run as root, "
+        "because `runAsNonRoot: true` does not apply to it",
+        "image_writable": "the container `{container}` can write to the directories of its image",
+        "path_writable": "the container `{container}` can write `{path}`",
+        "code_not_running": "the container `{container}` does not run, so its files cannot be examined",
+        "code_writable_by_root": "the program runs as `root`, who may overwrite `{path}`",
+        "code_writable_by_owner": "the program's user owns `{path}`, and an owner can always change it",
+        "code_writable_by_mode": "the permissions of `{path}` let the program's user write to it",
+    },
+)
 def intruder(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check what someone finds who can run code in any container of the selected Pods."""
+    """This holds in every container of these Pods.
+
+    `root` requires `runAsNonRoot`, and `writable image` a read-only root filesystem. `writable code` is any file or
+    folder of the program or its libraries that the container can write or owns.
+    """
     cluster = answer_backend(context).cluster
     pods = []
     for pod in cluster.list("pods", namespace=argument.get("namespace", "default"), selector=argument["selector"]):
@@ -77,9 +108,17 @@ def _code_reason(found: WritableCode) -> FailureReason:
     return failure_reason("code_writable_by_mode", path=found.path)
 
 
-@expectation("tolerates_only")
+@expectation(
+    "tolerates_only",
+    "{deployment: worker, node: gpu-1}",
+    fields("deployment node"),
+    findings={
+        "toleration_broad": ["a toleration with `operator: Exists` accepts any value", "of the key `{key}`"],
+        "toleration_unneeded": "the Pods tolerate `{taint}`, which is not a taint of `{node}`",
+    },
+)
 def tolerates_only(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check that each toleration of a Deployment names the key and the value of one of a node's taints."""
+    """Each toleration of the Deployment names the key and the value of one of that node's taints."""
     node = context.find({"kind": "Node", "name": argument["node"]})
     taints = {(taint["key"], taint.get("value", "")) for taint in get_path(node, "spec.taints") or ()}
     deployment = context.find({"kind": "Deployment", "name": argument["deployment"]})
@@ -95,9 +134,21 @@ def tolerates_only(context: ScenarioContext, argument: Mapping[str, Any]) -> Unm
     return None
 
 
-@expectation("admits")
+@expectation(
+    "admits",
+    '{url: "http://shop.example/staff", only: 192.0.2.0/24}',
+    {**fields("url", only=_RANGE, at_least=_RANGE, at_most=_RANGE), "minProperties": 2, "maxProperties": 2},
+    is_symptom=True,
+    findings={
+        "address_refused": "the address {address} is refused, although it is in `{range}`",
+        "address_admitted": "the address {address} is let in, although it is not in `{range}`",
+    },
+)
 def admits(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Compare the addresses on the internet that get past the Ingresses to a URL with a range."""
+    """Every address in the range gets past the Ingresses, and no other.
+
+    `at_least` or `at_most` in place of `only` tests one half.
+    """
     cluster = answer_backend(context).cluster
     [bound] = argument.keys() - {"url"}
     permitted = IPv4Network(argument[bound])

@@ -1,4 +1,4 @@
-"""The expectation `effects`: what an object does, however it is written (see docs/tasks.md)."""
+"""The expectation `effects`: what an object does, however it is written."""
 
 from __future__ import annotations
 
@@ -11,12 +11,38 @@ from k8scourse.course.checking.effects.design import Design
 from k8scourse.course.checking.effects.facts import Fact, Facts, facts_of, meets_fact
 from k8scourse.course.checking.effects.jobs import self_deleting_jobs
 from k8scourse.course.checking.objects import containers_of, is_gone, object_id, stored_objects
+from k8scourse.course.tasks.keywords import (
+    COUNT,
+    FLAG,
+    MAPPING,
+    TEXT,
+    choice,
+    expectation,
+    fields,
+    list_of,
+)
 from k8scourse.course.wording.effects import describe_fact
 from k8scourse.course.wording.objects import title
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.findings import ObjectMissing
-from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.keywords import UnmetExpectation
+
+_BY_NAME = """writable variable variable_source file file_source volume shared_with capacity probe resource protection
+    scheduling label own_label annotation port target_port route data only_in_secret setting"""
+_LIST_OR_NULL = {"type": ["array", "null"], "items": TEXT}
+_HAS = fields(
+    "",
+    "image command account listed_in",
+    **dict.fromkeys(("containers", "node_count", "init_order"), COUNT),
+    **dict.fromkeys(("completed", "drained"), FLAG),
+    **dict.fromkeys(("container_ports", "earlier_images"), list_of(TEXT)),
+    **dict.fromkeys(("taints", "backends"), _LIST_OR_NULL),
+    **dict.fromkeys(_BY_NAME.split(), MAPPING),
+    selector={"type": ["string", "null"]},
+    enabled={**MAPPING, "propertyNames": choice("restarts", "schedule", "scale_up", "cluster_ip")},
+) | {"minProperties": 1}
+_LISTED = ("port", "route", "data", "variable", "file", "volume")
 
 
 @dataclass(frozen=True)
@@ -30,9 +56,18 @@ class FoundEffect:
         return describe_fact(self.fact.aspect, self.fact.name, self.value)
 
 
-@expectation("effects")
+@expectation(
+    "effects",
+    "{kind: Deployment, name: api, has: {variable: {MODE: live}}}",
+    fields("kind name has", "namespace container", has=_HAS, no_other=list_of(choice(*_LISTED))),
+    is_about_settings=lambda argument: "completed" not in argument["has"],
+    findings={
+        "effect_differs": "in the {title}, {effect}",
+        "object_elsewhere": "there is no {title} in the namespace `{wanted}`, but there is one in `{actual}`",
+    },
+)
 def effects(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check the stated effects of an object, and of one of its containers."""
+    """The object does this, however it is written. [More](tasks.md#what-an-object-does-effects)."""
     obj = context.find(argument)
     if is_gone(obj):
         key = object_id({"kind": argument["kind"], "metadata": argument})

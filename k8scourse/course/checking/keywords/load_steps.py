@@ -1,4 +1,4 @@
-"""The actions that generate load, and the expectation `load_report`, which checks its cost (see docs/tasks.md)."""
+"""The actions that generate load, and the expectation `load_report`, which checks its cost."""
 
 from __future__ import annotations
 
@@ -6,10 +6,23 @@ from collections.abc import Mapping
 from typing import Any
 
 from k8scourse.course.checking.answer_cluster import AnswerBackend, answer_backend
+from k8scourse.course.checking.keywords.borrowed import AUTOSCALERS
+from k8scourse.course.tasks.keywords import (
+    COUNT,
+    FLAG,
+    MAPPING,
+    NUMBER,
+    POSITIVE,
+    action,
+    expectation,
+    fields,
+)
+from k8scourse.course.wording import objects
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
-from k8scourse.scenario.keywords import UnmetExpectation, action, expectation
+from k8scourse.scenario.keywords import UnmetExpectation
 
+_BOUNDS = ("pod_minutes_at_most", "mean_wait_at_most", "queue_at_most", "interrupted_at_most")
 _LOAD_PARAMETERS = {"rate": "orders", "service_time": "service"}
 
 
@@ -20,22 +33,47 @@ def _prepare_for_load(context: ScenarioContext) -> AnswerBackend:
     return backend
 
 
-@action("generate_load")
+@action(
+    "generate_load",
+    '{target: deployment/shop, rate: "00:05 2/s"}',
+    fields(
+        "target rate",
+        "namespace service_time cpu",
+        queue=MAPPING,
+        count_unacknowledged=FLAG,
+        prefetch=POSITIVE,
+        auto_ack=FLAG,
+    ),
+    is_load=True,
+)
 def generate(context: ScenarioContext, argument: Mapping[str, Any]) -> None:
-    """Generate requests for a workload's pods."""
+    """Sends requests to a workload, as `Cluster.load.generate` does."""
     options = {_LOAD_PARAMETERS.get(key, key): value for key, value in argument.items()}
     _prepare_for_load(context).cluster.load.generate(**options)
 
 
-@action("enqueue")
+@action(
+    "enqueue",
+    "{scaled_job: invoices, messages: 3}",
+    fields("scaled_job messages", "namespace", messages=POSITIVE, trigger=COUNT),
+    is_load=True,
+)
 def deliver(context: ScenarioContext, argument: Mapping[str, Any]) -> None:
-    """Enqueue messages for the Jobs of a ScaledJob."""
+    """Adds messages to the queue of a ScaledJob."""
     _prepare_for_load(context).cluster.load.deliver(**argument)
 
 
-@expectation("load_report")
+@expectation(
+    "load_report",
+    "{target: deployment/shop, pod_minutes_at_most: 70}",
+    {**fields("target", "namespace", **dict.fromkeys(_BOUNDS, NUMBER)), "minProperties": 2},
+    is_symptom=True,
+    depends_on=AUTOSCALERS,
+    words=objects.load_report,
+    findings={"load_exceeds": "the load results in {amount:.0f} {unit}"},
+)
 def load_report(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check a workload's cost and request wait times."""
+    """The load stays within this cost, or within `mean_wait_at_most`, `queue_at_most` or `interrupted_at_most`."""
     load = answer_backend(context).cluster.load
     statistics = load.statistics(argument["target"], namespace=argument.get("namespace", "default"))
     measured = {

@@ -1,9 +1,4 @@
-"""An expectation about the number of ready pods over time.
-
-Example: ``ready_pods: {selector: app=db, at_least: 2}``. It also accepts `at_most` and `namespace`.
-
-Every revision since the answer started is checked, so a temporary outage also fails.
-"""
+"""An expectation about the number of ready pods over time."""
 
 from __future__ import annotations
 
@@ -12,18 +7,31 @@ from typing import Any
 
 from k8scourse.course.checking.answer_cluster import AnswerBackend, answer_backend
 from k8scourse.course.checking.objects import is_gone
+from k8scourse.course.tasks.keywords import (
+    COUNT,
+    expectation,
+    fields,
+)
+from k8scourse.course.wording import objects
 from k8scourse.kube.apiserver.storage import key_prefix
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.machinery.labels import Selector, parse_selector
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
-from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.keywords import UnmetExpectation
 
 
-@expectation("ready_pods")
+@expectation(
+    "ready_pods",
+    "{selector: app=db, at_least: 2}",
+    fields("selector", "namespace", at_least=COUNT, at_most=COUNT),
+    is_symptom=True,
+    words=objects.ready_pods,
+    findings={"ready_pods_out_of_bounds": "the number of ready Pods was {count} at one point"},
+)
 def ready_pods(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check the number of ready Pods at every revision."""
+    """The number of ready Pods was `at_least` and `at_most` this at every moment since the answer began."""
     selector = parse_selector(argument["selector"])
     for count in _ready_counts(answer_backend(context), argument.get("namespace", "default"), selector):
         if not argument.get("at_least", 0) <= count <= argument.get("at_most", count):

@@ -1,4 +1,4 @@
-"""The keywords that check what the photo shop's customers get, and what it has stored (see docs/tasks.md)."""
+"""The keywords that check what the photo shop's customers get, and what it has stored."""
 
 from __future__ import annotations
 
@@ -9,6 +9,17 @@ from typing import Any
 
 from k8scourse.course.checking.answer_cluster import Moment, answer_backend, send_order, simulated
 from k8scourse.course.checking.pod_time import HOUR_SECONDS, PodMeter
+from k8scourse.course.tasks.keywords import (
+    COUNT,
+    MAPPING,
+    POSITIVE,
+    TEXT,
+    TEXTS,
+    action,
+    expectation,
+    fields,
+    list_of,
+)
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.text import pluralize
@@ -16,7 +27,7 @@ from k8scourse.kube.shell.tree import File, walk
 from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, VOLUMES
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
-from k8scourse.scenario.keywords import EXPECTATIONS, UnmetExpectation, action, expectation
+from k8scourse.scenario.keywords import EXPECTATIONS, UnmetExpectation
 from k8scourse.scenario.response import ActionResponse
 from k8scourse.views.live.shop import count_orders
 from k8scourse.views.live.storage import stores_of
@@ -24,17 +35,17 @@ from k8scourse.views.live.storage import stores_of
 _PICTURE = re.compile(r"<img alt=")
 
 
-@action("show")
+@action("show", "The Pod is deleted.", {**TEXT, "minLength": 1})
 def show(context: ScenarioContext, caption: str) -> None:
-    """Keep the present state for the picture, if the test is being recorded."""
+    """Keeps this moment for the picture, with a caption."""
     backend = answer_backend(context)
     if backend.moments is not None:
         backend.moments.append(Moment(caption, backend.cluster.fork()))
 
 
-@action("order_prints", has_response=True)
+@action("order_prints", "5", {**POSITIVE, "maximum": 100}, has_response=True, is_load=True, is_customer=True)
 def order_prints(context: ScenarioContext, count: int) -> ActionResponse:
-    """Let the visitors order prints. The action fails if the shop refuses one."""
+    """The visitors order five prints. The action fails if the shop refuses one."""
     backend = answer_backend(context)
     backend.apply_pending_phase()
     cluster = backend.cluster
@@ -47,9 +58,15 @@ def order_prints(context: ScenarioContext, count: int) -> ActionResponse:
     return ActionResponse(ok=True, exit_code=0)
 
 
-@expectation("promise")
+@expectation(
+    "promise",
+    "",
+    fields("that otherwise", that=list_of(MAPPING)),
+    is_symptom=True,
+    findings={"promise_broken": "{text}"},
+)
 def promise(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check the expectations under `that`, and report a failure in the words of the shop, which `otherwise` has."""
+    """In an incident: the expectations under `that` hold. `otherwise` has the words of the shop for a failure."""
     for nested in argument["that"]:
         [(word, inner)] = nested.items()
         if (unmet := EXPECTATIONS[word].evaluate(context, inner)) is not None:
@@ -57,16 +74,28 @@ def promise(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpec
     return None
 
 
-@expectation("succeeds")
+@expectation("succeeds", "", TEXT, is_symptom=True)
 def succeeds(context: ScenarioContext, script: str) -> UnmetExpectation | None:
-    """Check that each command of a script succeeds on a copy. The enclosing `promise` says what a failure means."""
+    """In a `promise`: each command of this script succeeds on a copy of the cluster."""
     response = answer_backend(context).fork().shell(f"set -e\n{script}")
     return None if response.ok else UnmetExpectation(failure_reason("promise_broken", text=response.stderr))
 
 
-@expectation("gallery")
+@expectation(
+    "gallery",
+    "6",
+    POSITIVE,
+    is_symptom=True,
+    visits_shop=True,
+    is_page=True,
+    findings={
+        "gallery_fails": "visitors get an error instead of the gallery",
+        "gallery_redirects": "visitors are redirected, and do not get the gallery",
+        "pictures_missing": "visitors see {seen:count picture} instead of {expected}",
+    },
+)
 def gallery(context: ScenarioContext, count: int) -> UnmetExpectation | None:
-    """Check that each of the next visitors sees the pictures, whichever Pods serve them."""
+    """Each of the next visitors sees at least six pictures, whichever Pods serve them."""
     cluster = answer_backend(context).cluster
     visits = simulated(cluster.view.visits(cluster.now))
     codes = [visit.code for visit in visits]
@@ -79,9 +108,21 @@ def gallery(context: ScenarioContext, count: int) -> UnmetExpectation | None:
     return UnmetExpectation(failure_reason("pictures_missing", seen=seen, expected=count)) if seen < count else None
 
 
-@expectation("page")
+@expectation(
+    "page",
+    "{contains: Sale}",
+    fields("", "contains", status={**list_of(COUNT), "type": ["integer", "array"]}),
+    is_symptom=True,
+    visits_shop=True,
+    is_page=lambda argument: "status" not in argument,
+    findings={
+        "page_status": "visitors get the status {status}",
+        "page_unanswered": "visitors get no response",
+        "page_lacks_text": "visitors get a page without `{text}`",
+    },
+)
 def page(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check the status or the text of the page that each of the next visitors gets."""
+    """Each of the next visitors gets a page with this text. `status` is 200 by default, and may be a list."""
     cluster = answer_backend(context).cluster
     status = argument.get("status", HTTPStatus.OK)
     statuses = status if isinstance(status, list) else [status]
@@ -97,24 +138,39 @@ def page(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectat
     return None
 
 
-@expectation("printed")
+@expectation(
+    "printed",
+    "5",
+    POSITIVE,
+    is_symptom=True,
+    visits_shop=True,
+    findings={"orders_unprinted": "{printed} of {ordered:count order} were printed"},
+)
 def printed(context: ScenarioContext, count: int) -> UnmetExpectation | None:
-    """Check how many orders Redis has recorded as printed."""
+    """Redis has recorded at least five orders as printed."""
     cluster = answer_backend(context).cluster
     found = count_orders(cluster).printed
     return UnmetExpectation(failure_reason("orders_unprinted", printed=found, ordered=count)) if found < count else None
 
 
-@expectation("waiting")
+@expectation(
+    "waiting", "0", COUNT, is_symptom=True, findings={"orders_waiting": "the queue still has {waiting:count order}"}
+)
 def waiting(context: ScenarioContext, limit: int) -> UnmetExpectation | None:
-    """Check how many orders wait in Redis, at most."""
+    """No more orders wait in Redis."""
     found = count_orders(answer_backend(context).cluster).waiting
     return UnmetExpectation(failure_reason("orders_waiting", waiting=found)) if found > limit else None
 
 
-@expectation("worker_minutes")
+@expectation(
+    "worker_minutes",
+    "10",
+    COUNT,
+    is_symptom=True,
+    findings={"workers_cost": "up to {workers:count worker} ran, for {minutes} minutes in all"},
+)
 def worker_minutes(context: ScenarioContext, limit: int) -> UnmetExpectation | None:
-    """Check for how long all workers together run during the next hour."""
+    """In the next hour, all Pods with the label `app=worker` together run for at most ten minutes."""
     backend = answer_backend(context)
     cluster = backend.cluster
     if backend.moments is None:  # A recorded test has a copy of its own, on which the picture shows the hour.
@@ -132,9 +188,15 @@ def worker_minutes(context: ScenarioContext, limit: int) -> UnmetExpectation | N
     return UnmetExpectation(failure_reason("workers_cost", workers=meter.most, minutes=minutes))
 
 
-@expectation("on_volume")
+@expectation(
+    "on_volume",
+    "{pictures: 6}",
+    {**fields(pictures=POSITIVE, orders=POSITIVE), "minProperties": 1},
+    is_symptom=True,
+    findings={"not_on_volume": "no volume has the {holdings:all}"},
+)
 def on_volume(context: ScenarioContext, counts: Mapping[str, int]) -> UnmetExpectation | None:
-    """Check that one PersistentVolume, bound or not, has the pictures or the orders."""
+    """One PersistentVolume, bound or not, holds six pictures. `orders` counts waiting and printed orders."""
     for owner, holdings, _ in stores_of(answer_backend(context).cluster).values():
         has_all = all(getattr(holdings, name) >= count for name, count in counts.items())
         if has_all and owner["kind"] == "PersistentVolume":
@@ -142,11 +204,17 @@ def on_volume(context: ScenarioContext, counts: Mapping[str, int]) -> UnmetExpec
     return UnmetExpectation(failure_reason("not_on_volume", holdings=tuple(counts)))
 
 
-@expectation("not_in_layers")
+@expectation(
+    "not_in_layers",
+    "tulip-42",
+    {**TEXT, "minLength": 1},
+    is_symptom=True,
+    is_about_settings=True,
+    findings={"text_in_layer": "a layer of the image still has a confidential file"},
+)
 def not_in_layers(context: ScenarioContext, text: str) -> UnmetExpectation | None:
-    """Check that no layer has a file with the text, even one that a later layer hides.
-
-    It looks at the learner's images that Pods use, or else at the last one.
+    """No layer of the learner's images that Pods use, or else of the last one, has a file with this text, not even
+    one that a later layer hides.
     """
     backend = answer_backend(context)
     given = backend.start.control.image_builder
@@ -164,9 +232,19 @@ def not_in_layers(context: ScenarioContext, text: str) -> UnmetExpectation | Non
     return None
 
 
-@expectation("provisioned")
+@expectation(
+    "provisioned",
+    "{claim: orders, parameter: type, one_of: [gp3]}",
+    fields("claim parameter one_of", "namespace default", one_of=TEXTS),
+    findings={
+        "claim_unbound": "the claim `{claim}` has no volume",
+        "volume_not_provisioned": "no StorageClass has created the volume of the claim `{claim}`",
+        "disk_parameter": "the disk of the claim `{claim}` was created with `{parameter}: {value}`",
+        "disk_lacks_parameter": "the disk of the claim `{claim}` was created with no `{parameter}`",
+    },
+)
 def provisioned(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check a parameter of a claim's disk. Its class may have been replaced since, which does not change the disk."""
+    """The StorageClass had such a parameter when it created the claim's disk. `default` is the driver's value."""
     view = answer_backend(context).cluster.view
     name, parameter = argument["claim"], argument["parameter"]
     claim = view.informers.get(CLAIMS, name, argument.get("namespace", "default"))

@@ -1,4 +1,4 @@
-"""The expectation `traffic`, which counts what happens to a series of requests (see docs/tasks.md)."""
+"""The expectation `traffic`, which counts what happens to a series of requests."""
 
 from __future__ import annotations
 
@@ -11,17 +11,41 @@ from k8scourse.analysis.traffic import Probe, destination, send
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import answer_backend, simulated
 from k8scourse.course.checking.behavior import linked_urls
+from k8scourse.course.checking.keywords.borrowed import ROUTERS
+from k8scourse.course.tasks.keywords import (
+    COUNT,
+    LABELS,
+    expectation,
+    fields,
+)
+from k8scourse.course.wording import network
 from k8scourse.kube.kubelet.pod_network import reply_of
 from k8scourse.kube.machinery.labels import parse_selector
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
-from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.keywords import UnmetExpectation
 
 
-@expectation("traffic")
+@expectation(
+    "traffic",
+    '{url: "http://shop.example/", pods: track=canary, percent: 10}',
+    fields("url", "gateway pods workload location", headers=LABELS, status=COUNT, percent={**COUNT, "maximum": 100}),
+    is_symptom=True,
+    depends_on=ROUTERS,
+    words=network.traffic,
+    findings={
+        "gateway_missing": "there is no Gateway `{gateway}` with an address",
+        "traffic_differs": "of 100 requests for `{url}`, {outcomes}",
+        "link_broken": "some visitors get a page that links to `{url}`, and requests for that {outcome}",
+    },
+)
 def traffic(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check how many of 100 requests get the expected response."""
+    """These Pods answer 10 of 100 external requests, and the page's links reach a server too.
+
+    `workload` selects Pods by their owner, `status` and `location` count other responses, and `gateway: NAMESPACE/NAME`
+    sends the requests to that Gateway's address.
+    """
     probe = Probe(argument["url"], argument.get("headers", {}), argument.get("gateway", ""))
     cluster = answer_backend(context).cluster
     traces = simulated(send(cluster, probe))

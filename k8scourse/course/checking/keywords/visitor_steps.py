@@ -1,4 +1,4 @@
-"""The keywords that check what visitors experience (see docs/tasks.md)."""
+"""The keywords that check what visitors experience."""
 
 from __future__ import annotations
 
@@ -8,16 +8,40 @@ from typing import Any
 
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.course.checking.answer_cluster import UNKNOWN_RESPONSE, answer_backend, cut_power
+from k8scourse.course.tasks.keywords import (
+    COUNT,
+    FLAG,
+    NUMBER,
+    action,
+    choice,
+    expectation,
+    fields,
+    matching,
+)
 from k8scourse.course.tasks.shop_stage import visitors_of
+from k8scourse.course.wording import network
 from k8scourse.kube.networking.connectivity import OUTSIDE
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
-from k8scourse.scenario.keywords import NotSimulatedError, UnmetExpectation, action, expectation
+from k8scourse.scenario.keywords import NotSimulatedError, UnmetExpectation
+
+_URL = matching("^https?://[^/]")
+_DRILLS = ("Node failure", "Releases", "Intruder", "Launch", "Data", "Password", "Break-in", "Release")
+_SALE = fields("incident", incident=choice("Sale"), mean_wait_at_most=NUMBER, pod_hours_at_most=NUMBER)
 
 
-@action("start_visitors")
+@action(
+    "start_visitors",
+    "http://web",
+    {**fields("url", "from", url=_URL, needs_pictures=FLAG), **_URL, "type": ["string", "object"]},
+    is_customer=True,
+)
 def start_visitors(context: ScenarioContext, argument: str | Mapping[str, Any]) -> None:
-    """Send requests from now on, in place of any earlier visitors."""
+    """Starts new visitors, so that only later requests count.
+
+    Those of a host under `.example` come from the internet, and `{url: URL, from: ADDRESS}` gives them an address
+    there. With `needs_pictures: true`, a page without pictures is an outage.
+    """
     options = {"url": argument} if isinstance(argument, str) else argument
     if "from" in options:
         config = VisitorsConfig(options["url"], f"{OUTSIDE}/{options['from']}")
@@ -31,9 +55,9 @@ def start_visitors(context: ScenarioContext, argument: str | Mapping[str, Any]) 
     backend.cluster.control.set_visitors(config)
 
 
-@action("fail_node")
+@action("fail_node", "{of: app=web}", fields("of", "silent_for"))
 def fail_node(context: ScenarioContext, argument: Mapping[str, str]) -> None:
-    """Cut the power of the node with the selected Pod, or interrupt only its heartbeats for a while."""
+    """Cuts the power of that Pod's node. With `silent_for: 1m`, it only interrupts the node's heartbeats."""
     cluster = answer_backend(context).cluster
     nodes = [pod["spec"].get("nodeName") for pod in cluster.list("pods", selector=argument["of"])]
     node = next(filter(None, nodes), None)
@@ -47,9 +71,21 @@ def fail_node(context: ScenarioContext, argument: Mapping[str, str]) -> None:
     cluster.start_kubelet(node)
 
 
-@expectation("failed_requests")
+@expectation(
+    "failed_requests",
+    "{at_most: 0}",
+    fields("at_most", at_most=COUNT),
+    is_symptom=True,
+    visits_shop=True,
+    counts_requests=True,
+    words=network.failed_requests,
+    findings={
+        "no_request_answered": "no request of a visitor is answered",
+        "requests_failed": "{failed} of the visitors' requests failed",
+    },
+)
 def failed_requests(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Check how many of the visitors' requests have failed since the starting state."""
+    """No more of the visitors' requests have failed since the starting state."""
     backend = answer_backend(context)
     visitors = backend.cluster.view.visitors
     answered, failed = visitors.counts(backend.cluster.now) if visitors else (0, 0)
@@ -65,9 +101,11 @@ def failed_requests(context: ScenarioContext, argument: Mapping[str, Any]) -> Un
     return UnmetExpectation(failure_reason("requests_failed", failed=failed), reason=reason)
 
 
-@expectation("survives")
+@expectation(
+    "survives", "Releases", {"anyOf": [choice(*_DRILLS), _SALE]}, is_symptom=True, findings={"drill_failed": ""}
+)
 def survives(context: ScenarioContext, argument: str | Mapping[str, Any]) -> UnmetExpectation | None:
-    """Play a drill of the project's finale, or of a program that the learner ships."""
+    """The answer passes this incident of the finale, or of a program that the learner ships."""
     from k8scourse.course.checking.finale import drill, scripts, shipping  # Only two tasks need these.
 
     backend = answer_backend(context)

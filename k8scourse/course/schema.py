@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from importlib import resources
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.course.tasks.faults import fault_names
+from k8scourse.course.tasks.keywords import KEYWORDS, fields, scenario_schema
 from k8scourse.course.tasks.model import DEFAULT_PARTS
-from k8scourse.course.tasks.policy import EXAM, POLICIES
+from k8scourse.course.tasks.policy import EARLIER_TYPES, EXAM, POLICIES, current_type
 from k8scourse.course.tasks.solution import SOLUTION_KEYS, as_text, goal_id, has_files
 from k8scourse.course.tasks.variants import FAULT, UnknownVariableError, choose_variant, substitute_variables
 from k8scourse.kube.machinery.fieldpath import all_fields
@@ -29,8 +31,31 @@ _PRIVATE_GOAL_KEYS = ("id", "title", "points", "goal", "manifest", "do", "expect
 
 @cache
 def task_schema() -> dict[str, Any]:
-    """Return the JSON Schema of a task's file."""
-    return json.loads(resources.files("k8scourse.course.tasks").joinpath("task.schema.json").read_text("utf-8"))
+    """Return the JSON Schema of a task's file: task.schema.json, with the types and the keywords."""
+    from k8scourse.course.checking import keywords  # noqa: F401 (It declares them. Listing tasks needs none.)
+
+    schema = json.loads(resources.files("k8scourse.course.tasks").joinpath("task.schema.json").read_text("utf-8"))
+    types = [name for name, policy in POLICIES.items() if not policy.is_from_pool]
+    schema["properties"]["type"]["anyOf"] = [{"enum": types}, {"pattern": f"^({'|'.join(EARLIER_TYPES)})$"}]
+    schema["$defs"] |= {"action": _step_schema(is_action=True), "expectation": _step_schema(is_action=False)}
+    answer = {**fields(part={"$ref": "#/$defs/id"}), "description": "Runs a part of the learner's answer again."}
+    schema["$defs"]["action"]["properties"] |= {"answer": answer, "check": {"$ref": "#/$defs/expectations"}}
+    return schema
+
+
+def _step_schema(*, is_action: bool) -> dict[str, Any]:
+    """Return the schema of an entry of `do` or `expect`.
+
+    Words without a record are patterns, so that they stay valid although no editor and no error suggests them.
+    """
+    offered = {}
+    for word, record in KEYWORDS.items():
+        if record.is_action == is_action:
+            offered[word] = {**record.schema, "description": record.meaning or "See docs/scenarios.md."}
+    of_scenarios = grammar.schema()["$defs"]["action" if is_action else "expectation"]["properties"]
+    others = [word for word in of_scenarios if word not in offered and word != "check"]
+    patterns = {f"^{re.escape(word)}$": scenario_schema(word, is_action=is_action) for word in others}
+    return {**fields(**offered), "patternProperties": patterns, "minProperties": 1, "maxProperties": 1}
 
 
 def is_private_exam(content: Content) -> bool:
@@ -47,7 +72,7 @@ def key_violations(content: Content) -> list[Violation]:
 
 def consistency_violations(content: Content) -> list[Violation]:
     """Return the errors between the keys of a task, each of which is valid. Its stage must be written out."""
-    policy = POLICIES[content["type"]]
+    policy = POLICIES[current_type(content["type"])]
     violations = []
     if content["type"] != EXAM and is_private_exam(content):
         return [Violation(("type",), False, f"does not generate faults from `manifest`; expected {EXAM}")]
@@ -175,7 +200,7 @@ def _goal_violations(content: Content) -> Iterator[Violation]:
         is_explained_later = goal.get("hidden") and "explanation" in goal
         if not ("goal" in goal or "question" in goal or is_explained_later):
             yield Violation(path, False, "has no `goal`; expected the requirement as the learner reads it")
-        if POLICIES[content["type"]].is_timed and "title" not in goal:
+        if POLICIES[current_type(content["type"])].is_timed and "title" not in goal:
             yield Violation(path, False, "has no `title`; expected one for each goal of an exam")
         earlier.append(name)
 

@@ -1,0 +1,40 @@
+"""Writes docs/keywords.md, the reference of the actions and expectations of goals, from their records."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from k8scourse.course.checking import keywords  # noqa: F401 (Importing it declares the keywords.)
+from k8scourse.course.tasks.keywords import KEYWORDS
+
+PAGE = Path(__file__).parents[2] / "docs" / "keywords.md"
+_OPENING = """\
+<!-- Written by `python -m tools.generate.keywords`. Edit the records in k8scourse/course/checking/keywords. -->
+# Keywords of goals
+
+A [goal](tasks.md#goals) performs the **actions** in its `do`. It is met if its **expectations** then hold."""
+
+
+def page() -> str:
+    """Return the text of the page."""
+    return (
+        "\n\n".join([_OPENING, _section("Expectations", is_action=False), _section("Actions", is_action=True)]) + "\n"
+    )
+
+
+def _section(title: str, *, is_action: bool) -> str:
+    rows = ["| Example | Meaning |", "|---|---|"]
+    borrowed = []
+    for word, record in sorted(KEYWORDS.items()):
+        if record.is_action != is_action:
+            continue
+        if record.example:
+            rows.append(f"| `{word}: {record.example}` | {' '.join(record.meaning.split())} |")
+        elif "$ref" in record.schema:
+            borrowed.append(f"`{word}`")
+    others = f"These are the same as in [scenarios](scenarios.md#{title.lower()}): {', '.join(borrowed)}."
+    return "\n\n".join([f"## {title}", "\n".join(rows), others])
+
+
+if __name__ == "__main__":
+    PAGE.write_text(page(), encoding="utf-8")
