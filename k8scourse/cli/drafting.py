@@ -13,7 +13,7 @@ from rich.progress import track
 
 from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.course.authoring import fault_search
-from k8scourse.course.authoring.draft import DraftError, draft_task
+from k8scourse.course.authoring.draft import DraftError, StartError, draft_task
 from k8scourse.course.authoring.exam_validation import application_errors, stated_value_errors
 from k8scourse.course.content import COURSE_FILE
 from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam
@@ -54,14 +54,15 @@ def _draft(args: argparse.Namespace, out: TextIO) -> int:
         for name in draft.files:
             _refuse_private_file(folder / name, args.folder)
     except (DraftError, OSError, UnicodeDecodeError) as error:
-        print(f"{args.solution}: {error}", file=sys.stderr)
+        print(f"{args.start if isinstance(error, StartError) else args.solution}: {error}", file=sys.stderr)
         return 2
     args.folder.mkdir(parents=True, exist_ok=True)
     with atomic_write(path) as file:
         file.write(draft.text)
     task = load_task(args.folder)
     print(f"Wrote {path}, with these goals:", file=out)
-    print(*(f"  - {goal.text}" for goal in task.instance(task.variant("1")).goals), sep="\n", file=out)
+    for goal in task.instance(task.variant("1")).goals:
+        print(f"  - {goal.text} ({pluralize(goal.points, 'point')})", file=out)
     if draft.files:
         print(f"The solution has a copy of the files that it read: {', '.join(draft.files)}", file=out)
     if draft.untested:

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from k8scourse.course.checking.effects.facts import rule_targets
-from k8scourse.course.checking.effects.notation import selector_text
+from k8scourse.course.checking.effects.notation import rule_targets, selector_text
 
 Entry = Mapping[str, Any]
 

@@ -15,28 +15,34 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from k8scourse.course.authoring.goal_proposals import GoalProposal, propose_goals
+from k8scourse.course.authoring.goal_proposals import GoalProposal, Proposals, propose_goals
+from k8scourse.course.authoring.outcomes import Expectation, OutcomeFinder
 from k8scourse.course.authoring.own_images import declare_images
+from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.answer_log import TypedCommand, parse_answer
 from k8scourse.course.checking.answers import AnswerParseError, is_meant_to_fail
 from k8scourse.course.checking.checker import Replay, check_answer
 from k8scourse.course.checking.effects.jobs import is_completed
+from k8scourse.course.checking.effects.notation import taint_text
 from k8scourse.course.checking.goal_runner import Effort
 from k8scourse.course.checking.objects import RBAC_KINDS, manifest_objects, object_id, stored_objects
 from k8scourse.course.checking.result import AnswerProblem, TaskResult
-from k8scourse.course.checking.starting_state import BrokenTaskError
+from k8scourse.course.checking.starting_state import BrokenTaskError, run_steps
 from k8scourse.course.checking.task_session import TaskSession
-from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.model import Task, with_paths
 from k8scourse.course.tasks.restrictions import EXTRAS
 from k8scourse.course.tasks.variants import SELF_STUDY, escape_variables
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.addons.addon import names as addon_names
+from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml_scalars import needs_quotes
 from k8scourse.kube.machinery.yaml_writer import dump_yaml
 
+_NODES = ("n1", "n2")
 _WAIT = "2m"
 _WAIT_FOR_JOBS = "10m"
+_LATER = ("45s", "20m")
 _LIST_COMMAND = "kubectl get pods -A"
 _MAX_FLOW_LENGTH = 150
 _MAX_ROUNDS = 10
@@ -62,6 +68,10 @@ class DraftError(K8sCourseError):
     """Raised if no exercise can be drafted. The message says what to change."""
 
 
+class StartError(DraftError):
+    """Raised if the starting objects are the reason."""
+
+
 class Draft(NamedTuple):
     """The text of an exercise.yaml, a sentence for each thing that its goals do not test, and the files in it."""
 
@@ -84,6 +94,7 @@ def draft_task(
     Args:
         slug: The name of the exercise's folder, from which the title is made.
         start: The objects that exist at the start. Those that a manifest solution has too become the starter.
+            Nodes among them take the place of the usual ones.
         solution: A manifest or a shell script.
         is_script: Whether the solution is a script.
         addons: The addons that the objects need.
@@ -97,6 +108,8 @@ def draft_task(
     """
     addons = list(dict.fromkeys([*addons, *(_MINIKUBE_ADDONS[name] for name in _ENABLE_ADDON.findall(solution))]))
     solution = _ENABLE_ADDON.sub(r"# The addon \1 is already enabled.", solution)
+    nodes = _nodes([obj for obj in start if obj["kind"] == "Node"])
+    start = [obj for obj in start if obj["kind"] != "Node"]
     edited = set() if is_script else {object_id(obj) for obj in manifest_objects(solution)}
     starter = "---\n".join(dump_yaml(obj) for obj in start if object_id(obj) in edited)
     given = [obj for obj in start if object_id(obj) not in edited]
@@ -105,32 +118,52 @@ def draft_task(
         "type": "exercise",
         "minutes": 10,
         "task": "TODO: Describe the situation in a sentence or two.",
-        "cluster": {"nodes": 2},
+        "cluster": {"nodes": nodes},
         **({"addons": addons} if addons else {}),
         **({"given": given, "setup": [{"run": _WAIT}]} if given else {}),
         "parts": [{"type": "shell" if is_script else "manifest"}],
         **({"starter": starter} if starter else {}),
         "opening": ["kubectl apply -f answer.yaml", _LIST_COMMAND] if starter else [_LIST_COMMAND],
-        "rules": {"allow": [{"rule": EXTRAS}]},
-        "wait": _WAIT,
-        "goals": [],
     }
+    return complete_draft(raw, solution, folder)
+
+
+def complete_draft(start: Mapping[str, Any], solution: str, folder: Path | None = None) -> Draft:
+    """Add rules and goals to the keys of an exercise that describe its *start*. See `draft_task` for the rest."""
+    raw = {**deepcopy(dict(start)), "rules": {"allow": [{"rule": EXTRAS}]}, "wait": _WAIT, "goals": []}
+    is_script = raw["parts"][0]["type"] == "shell"
     try:
         files = _files_read(raw, solution, folder) if is_script and folder else {}
         solution = _with_files(solution, files)
         untested = _add_images(raw, solution)
         solution, session = _run_patiently(raw, solution, is_script=is_script)
-        untested += _add_goals(raw, solution, session)
-        untested += _untested_files(session)
-        untested += _keep_fitting_goals(raw, solution)
+        proposals = _propose(raw, solution, session)
+        untested += [*proposals.untested, *_untested_files(session), *_add_goals(raw, solution, proposals)]
         _add_exemptions(raw, solution)
     except AnswerParseError as error:
         raise DraftError(f"the solution cannot be read: {error}") from error
     except BrokenTaskError as error:
-        raise DraftError(f"the starting objects cannot be created: {str(error).split(': ', 2)[-1]}") from error
+        raise StartError(f"the starting objects cannot be created: {str(error).split(': ', 2)[-1]}") from error
     comment = "".join(f"# Not tested: {' '.join(sentence.split())}\n" for sentence in untested)
     content = escape_variables(_dump({**raw, "solution": solution.rstrip() + "\n"}))
     return Draft(comment + content + _SOLUTION_HELP, untested, list(files))
+
+
+def _nodes(given: Sequence[Object]) -> int | list[dict[str, Any]]:
+    """Return the value of `cluster.nodes` for the Nodes among the starting objects. A cluster has at least two."""
+    nodes = {}
+    for node in given:
+        settings = {
+            "labels": node["metadata"].get("labels"),
+            "taints": list(map(taint_text, get_path(node, "spec.taints") or ())),
+            "unschedulable": get_path(node, "spec.unschedulable"),
+            "allocatable": get_path(node, "status.allocatable") or get_path(node, "status.capacity"),
+        }
+        nodes[node["metadata"]["name"]] = {key: value for key, value in settings.items() if value}
+    for name in _NODES:
+        if len(nodes) < len(_NODES):
+            nodes.setdefault(name, {})
+    return [{"name": name, **nodes[name]} for name in sorted(nodes)] if given else len(_NODES)
 
 
 def _files_read(raw: dict[str, Any], script: str, folder: Path) -> dict[str, str]:
@@ -233,28 +266,75 @@ def _add_images(raw: dict[str, Any], solution: str) -> list[str]:
     """Declare the unknown images. Until then, the solution's requests to them may fail."""
     images, untested = declare_images(_replay(raw, solution)[0].cluster, _dump(raw) + solution)
     if images:
-        raw["cluster"]["images"] = images
+        raw["cluster"]["images"] = {**images, **raw["cluster"].get("images", {})}
     return untested
 
 
-def _add_goals(raw: dict[str, Any], solution: str, session: TaskSession) -> list[str]:
+def _propose(raw: dict[str, Any], solution: str, session: TaskSession) -> Proposals:
     edits = session.checkpoints()[-1].evidence.edits
     before = TaskSession(session.task, session.variant).cluster
-    after = session.cluster.fork()
-    after.run(_WAIT)
     edited = {}
     for edit in edits:
         if obj := edit.current or edit.original or edit.writes[0].new:
             edited[object_id(obj)] = [write.new for write in edit.writes if write.new]
-    jobs = [obj for key, obj in stored_objects(after).items() if key in edited and obj["kind"] == "Job"]
+    after = _after(session.fork_backend(), _WAIT)
+    jobs = [obj for key, obj in stored_objects(after.cluster).items() if key in edited and obj["kind"] == "Job"]
     if not all(map(is_completed, jobs)):
         raw["wait"] = _WAIT_FOR_JOBS
-        after = session.cluster.fork()
-        after.run(_WAIT_FOR_JOBS)
-    goals, untested = propose_goals(edited, before, after, solution)
-    raw["goals"] = _as_goals(goals)
-    for goal in goals:
-        raw["rules"]["allow"] += [{"kind": kind} for kind in _BOUNDED_KINDS.get(goal.name, ())]
+        after = _after(session.fork_backend(), _WAIT_FOR_JOBS)
+    # A learner can check at any moment, so a test must not depend on it.
+    states = [after, *(_after(after, duration) for duration in _LATER)]
+
+    def holds(expectation: Expectation) -> bool:
+        steps = with_paths([expectation], ("expect",))
+        return not any(run_steps(session.task, session.instance, state, do=(), expect=steps) for state in states)
+
+    finder = OutcomeFinder(after.cluster, holds, _dump(raw) + solution)
+    return propose_goals(edited, before, after.cluster, solution, finder)
+
+
+def _after(backend: AnswerBackend, duration: str) -> AnswerBackend:
+    later = backend.fork()
+    later.cluster.run(duration)
+    return later
+
+
+def _add_goals(raw: dict[str, Any], solution: str, proposals: Proposals) -> list[str]:
+    """Add the goals that the solution meets, none of which holds from the start, and report the others."""
+    proposed = [*filter(None, [proposals.outcome]), *proposals.settings]
+    for word in (word for goal in proposed for step in goal.expect for word in step):
+        raw["rules"]["allow"] += [{"kind": kind} for kind in _BOUNDED_KINDS.get(word, ())]
+    raw["goals"] = _as_goals(proposed)
+    solved = _grade(raw, solution) if proposed else None
+    if solved is not None and solved.problem is not None:
+        raise DraftError(f"the solution cannot be graded: {solved.problem.text}")
+    results = zip(proposed, solved.goals, _grade(raw, _LIST_COMMAND).goals, strict=True) if solved else ()
+    required = []
+    free = []
+    untested = []
+    for goal, result, at_start in results:
+        if result.verdict != "passed":
+            why = " ".join(result.why.split())
+            untested.append(f'"{goal.text}" Your solution does not achieve this within {raw["wait"]}. {why}'.rstrip())
+        elif at_start.verdict != "passed":
+            required.append(goal)
+        elif goal is proposals.outcome and proposals.starting_effects:
+            expect = [{"changed": proposals.starting_effects}, *goal.expect]
+            required.append(
+                goal._replace(text=f"After your change, {goal.text[0].lower()}{goal.text[1:]}", expect=expect)
+            )
+        else:
+            free.append(goal)
+    if not required:
+        raise DraftError("the solution changes nothing that a goal could check; compare it with the starting objects")
+    for goal in free:
+        # What only has to stay true earns nothing by itself, so it joins a goal, if possible about the same object.
+        index = max(reversed(range(len(required))), key=lambda one: _subject(required[one]) == _subject(goal))
+        other = required[index]
+        required[index] = other._replace(text=f"{other.text} {goal.text}", expect=[*other.expect, *goal.expect])
+    raw["goals"] = _as_goals(required)
+    if required[0].name == "outcome":
+        raw["goals"][0]["points"] = max(len(required) - 1, 1)
     return untested
 
 
@@ -263,46 +343,14 @@ def _as_goals(goals: Sequence[GoalProposal]) -> list[dict[str, Any]]:
     for goal in goals:
         name = re.sub("[^a-z0-9.]+", "-", goal.name)
         name += f"-{len(entries) + 1}" if any(entry["id"] == name for entry in entries) else ""
-        actions = {"do": list(goal.do)} if goal.do else {}
-        entries.append({"id": name, "points": 1, "goal": goal.text, **actions, "expect": list(goal.expect)})
+        feedback = {"feedback": goal.feedback} if goal.feedback else {}
+        entries.append({"id": name, "points": 1, "goal": goal.text, **feedback, "expect": list(goal.expect)})
     return entries
 
 
-def _keep_fitting_goals(raw: dict[str, Any], solution: str) -> list[str]:
-    """Drop and report the goals that the solution does not meet. Those that hold from the start wait for another."""
-    goals = raw["goals"]
-    solved = _grade(raw, solution) if goals else None
-    if solved is not None and solved.problem is not None:
-        raise DraftError(f"the solution cannot be graded: {solved.problem.text}")
-    met = {goal.id for goal in solved.goals if goal.verdict == "passed"} if solved else set()
-    free = {goal.id for goal in _grade(raw, _LIST_COMMAND).goals if goal.verdict == "passed"} if met else set()
-    required = [goal for goal in goals if goal["id"] in met - free]
-    if not required:
-        raise DraftError("the solution changes nothing that a goal could check; compare it with the starting objects")
-    later = [_waiting_for(required, goal) for goal in goals if goal["id"] in met & free]
-    raw["goals"] = [*required, *later]
-    wait = raw["wait"]
-    reasons = {result.id: " ".join(result.why.split()) for result in solved.goals} if solved else {}
-    unmet = [(goal["goal"], reasons[goal["id"]]) for goal in goals if goal["id"] not in met]
-    return [f'"{text}" Your solution does not achieve this within {wait}. {why}'.rstrip() for text, why in unmet]
-
-
-def _waiting_for(required: Sequence[Object], goal: Object) -> Object:
-    """Return a goal that counts only after one of the *required* goals, if possible one about the same object."""
-    related = next((other for other in required if _subject(other) == _subject(goal)), required[0])
-    if related is required[0]:
-        # A number lets the author delete that goal.
-        return {**goal, "goal": f"{goal['goal']} This counts once the first goal is met.", "after": [1]}
-    return {
-        **goal,
-        "goal": f"{goal['goal']} This counts once the first goal about it is met.",
-        "after": [related["id"]],
-    }
-
-
-def _subject(goal: Object) -> list[str | None]:
-    [argument] = goal["expect"][0].values()
-    return [argument.get(key) for key in ("kind", "namespace", "name")]
+def _subject(goal: GoalProposal) -> list[Any]:
+    [argument] = goal.expect[-1].values()
+    return [goal.name == "outcome", *(argument.get(key) for key in ("kind", "namespace", "name"))]
 
 
 def _add_exemptions(raw: Mapping[str, Any], solution: str) -> None:

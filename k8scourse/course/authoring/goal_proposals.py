@@ -2,27 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping, Sequence
+import re
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from k8scourse.analysis.access.subjects import is_default
-from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.api import Cluster
 from k8scourse.course.authoring.access_texts import describe_grants, describe_policies
 from k8scourse.course.authoring.intended_facts import Intent
+from k8scourse.course.authoring.outcomes import Expectation, Outcome, OutcomeFinder, address_of, echoing_commands
+from k8scourse.course.checking.effects.commands import ends_idle
 from k8scourse.course.checking.effects.comparison import ACCESS_KINDS
 from k8scourse.course.checking.effects.design import Design
 from k8scourse.course.checking.effects.facts import Fact, Facts
 from k8scourse.course.checking.effects.jobs import self_deleting_jobs
-from k8scourse.course.checking.effects.notation import ends_idle
+from k8scourse.course.checking.effects.pods import CONTAINER_LISTS
 from k8scourse.course.checking.objects import (
     PROBES,
     RBAC_KINDS,
-    WORKLOADS,
     is_gone,
-    object_id,
     pod_spec,
-    selects,
     stored_objects,
 )
 from k8scourse.course.exam.requirements import grants, policy_spec
@@ -30,6 +29,7 @@ from k8scourse.course.wording.effects import describe_fact
 from k8scourse.course.wording.objects import title
 from k8scourse.kube.images.behavior import repository
 from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object, controller_of
 
 _TOPICS = {
@@ -42,7 +42,19 @@ _TOPICS = {
     "scheduling": ("scheduling", "taints", "node_count"),
 }
 """The aspects of a workload that share a goal. Any other object gets one goal."""
-_WORKING_TIME = "20m"
+_FEEDBACK = {
+    "outcome": "Look at `kubectl get pods`, and then at the Events in `kubectl describe` and at `kubectl logs`.",
+    "image": "A container runs the program of its image, unless `command` and `args` replace it.",
+    "variables": "A container gets its variables from `env` and `envFrom`, at the moment when it starts.",
+    "volumes": "A Pod declares a volume, and each container that needs it mounts it at a path.",
+    "resources": "The scheduler reserves what a container requests, and the node enforces its limits.",
+    "scheduling": "A node selector or an affinity chooses nodes. A toleration only permits those with a taint.",
+    "readiness": "A Pod gets requests from a Service only while its readiness probe succeeds.",
+    "liveness": "The kubelet restarts a container whose liveness probe keeps failing.",
+}
+"""The rule that the goals of a topic are about."""
+_ORDER = {"PersistentVolumeClaim": -2, "PersistentVolume": -1, "Service": 1, "Ingress": 2, "HorizontalPodAutoscaler": 3}
+_WITH_OUTCOME = ("Service", "Ingress", "PersistentVolumeClaim")
 _EXHAUSTIVE = ("port", "route")
 """One more of these would expose more than the solution does."""
 
@@ -52,32 +64,45 @@ class GoalProposal(NamedTuple):
 
     name: str
     text: str
-    expect: Sequence[Mapping[str, Any]]
-    do: Sequence[Mapping[str, Any]] = ()
+    expect: Sequence[Expectation]
+    feedback: str = ""
+
+
+class Proposals(NamedTuple):
+    """The goals of a draft. Some may not hold after all.
+
+    Attributes:
+        outcome: What the solution achieves, if that can be tested.
+        settings: The goals for what the outcome does not show.
+        starting_effects: The argument of `changed`, for an outcome that holds from the start.
+        untested: A sentence for everything that the goals leave untested.
+    """
+
+    outcome: GoalProposal | None
+    settings: list[GoalProposal]
+    starting_effects: list[Expectation]
+    untested: list[str]
 
 
 def propose_goals(
-    edited: Mapping[str, Sequence[Object]], before: Cluster, after: Cluster, solution: str
-) -> tuple[list[GoalProposal], list[str]]:
-    """Propose goals for what a solution has brought about. Some may not hold after all.
+    edited: Mapping[str, Sequence[Object]], before: Cluster, after: Cluster, solution: str, finder: OutcomeFinder
+) -> Proposals:
+    """Propose goals for what a solution has brought about.
 
     Args:
         edited: The IDs of the objects that the solution has written or deleted, with the versions that it wrote.
         before: The starting state.
         after: The state in which the goals are checked.
         solution: Its text.
-
-    Returns:
-        The goals, and a sentence for everything that they leave untested.
+        finder: Finds the outcomes in that state.
     """
     old = stored_objects(before)
     new = {key: obj for key, obj in stored_objects(after).items() if not is_gone(obj)}
     new = self_deleting_jobs(after) | new
-    later = after.fork()
-    later.run(_WORKING_TIME)
     designs = Design(before), Design(after)
-    goals: list[GoalProposal] = []
     cleanups, untested = _cleanup_goals(edited, old | new)
+    intents = []
+    outcomes = []
     access_kinds = set()
     for key in dict.fromkeys((*edited, *_dependents(old, new))):
         obj = new.get(key) or old.get(key)
@@ -86,25 +111,56 @@ def propose_goals(
             continue
         if obj["kind"] in ACCESS_KINDS and not _is_unbound_role(obj, after):
             access_kinds.add(obj["kind"])
-            untested.append(f"The name of the {title(_address(obj))}. Any objects that allow the same pass.")
+            untested.append(f"The name of the {title(address_of(obj))}. Any objects that allow the same pass.")
         elif key not in new:
-            goals.append(_goal(obj, "deleted", "no longer exists", {"absent": _address(obj)}))
+            cleanups.append(_goal(obj, "deleted", "no longer exists", {"absent": address_of(obj)}))
         elif obj["kind"] == "PodDisruptionBudget" and get_path(obj, "status.expectedPods"):
-            goals.append(_budget_goal(obj))
-        else:
-            intent = Intent(obj, old.get(key), *designs, solution, edited.get(key, ()))
-            if intent.facts or key in edited:
-                is_steady = not _is_unsteady(obj, later)
-                restarts, stale = _restart_goals(intent, edited, after, is_steady=is_steady)
-                goals += [*_effect_goals(intent), *restarts]
-                untested += [*_gaps(intent), *stale]
-                if is_steady:
-                    goals += _state_goals(obj)
-                else:
-                    untested.append(f"Whether the {title(_address(obj))} is ready, because it ends or restarts.")
+            outcomes.append(_budget_outcome(obj))
+        elif (intent := Intent(obj, old.get(key), *designs, solution, edited.get(key, ()))).facts or key in edited:
+            intents.append(intent)
+    achieved, settings, gaps = _goals_of(intents, finder)
+    outcomes = [*achieved, *outcomes, *_access_outcomes(access_kinds, before, after)]
     if any(pod_spec(new[key]) for key in edited if key in new and key not in old):
-        untested.append("The names of containers, volumes and ports, unless a goal states them.")
-    return [*goals, *_access_goals(access_kinds, before, after), *cleanups], untested
+        gaps.append("The names of containers, volumes and ports, unless a goal states them.")
+    starting = [part["effects"] for intent in intents for _, part in _parts(intent, intent.starting_facts())]
+    return Proposals(_joined(outcomes), [*settings, *cleanups], starting, [*untested, *gaps])
+
+
+def _goals_of(intents: Sequence[Intent], finder: OutcomeFinder) -> tuple[list[Outcome], list[GoalProposal], list[str]]:
+    """Return the outcomes of some objects, the goals for their other facts, and what stays untested."""
+    outcomes: list[Outcome] = []
+    goals: list[GoalProposal] = []
+    untested: list[str] = []
+    served = {name for intent in intents for name in intent.all_facts.get(Fact("backends"), ())}
+    found = [list(finder.outcomes(intent, has_service=_reference(intent.obj) in served)) for intent in intents]
+    arguments = [step.get("responds", {}) for own in found for outcome in own for step in outcome.expect]
+    pages = [argument["page"] for argument in arguments if argument.get("exactly")]
+    data = {f"{_reference(one.obj)}/{fact.name}" for one in intents for fact in one.facts if fact.aspect == "data"}
+    for intent, own in zip(intents, found, strict=True):
+        shown = {fact for outcome in own for fact in outcome.shown}
+        shown.update(fact for page in pages for fact in echoing_commands(intent, page))
+        # The goal about a ConfigMap or a Secret already has the value.
+        shown.update(fact._replace(aspect="variable") for fact, value in intent.facts.items() if str(value) in data)
+        facts = {fact: value for fact, value in intent.facts.items() if fact not in shown}
+        goals += _effect_goals(intent, facts)
+        untested += _gaps(intent, own)
+    # A workload that does not run explains why its requests fail, so it is tested first.
+    for _, own in sorted(zip(intents, found, strict=True), key=lambda pair: _ORDER.get(pair[0].obj["kind"], 0)):
+        outcomes += own
+    return outcomes, goals, untested
+
+
+def _joined(outcomes: Sequence[Outcome]) -> GoalProposal | None:
+    if not outcomes:
+        return None
+    expect = [step for outcome in outcomes for step in outcome.expect]
+    expect = [step for index, step in enumerate(expect) if step not in expect[:index]]
+    feedback = _FEEDBACK["outcome"] if any("works" in step for step in expect) else ""
+    return GoalProposal("outcome", " ".join(outcome.text for outcome in outcomes), expect, feedback)
+
+
+def _reference(obj: Object) -> str:
+    return f"{obj['kind']}/{obj['metadata']['name']}"
 
 
 def _dependents(old: Mapping[str, Object], new: Mapping[str, Object]) -> list[str]:
@@ -122,16 +178,10 @@ def _cleanup_goals(
         if key in lasting or not versions:
             continue
         helper = versions[0]
-        untested.append(f"Whether the {title(_address(helper))} was created, because it is gone at the end.")
+        untested.append(f"Whether the {title(address_of(helper))} was created, because it is gone at the end.")
         if not controller_of(helper):
-            goals.append(_goal(helper, "deleted", "is not left behind", {"absent": _address(helper)}))
+            goals.append(_goal(helper, "deleted", "is not left behind", {"absent": address_of(helper)}))
     return goals, untested
-
-
-def _address(obj: Object) -> dict[str, str]:
-    namespace = obj["metadata"].get("namespace", "default")
-    place = {} if namespace == "default" else {"namespace": namespace}
-    return {"kind": obj["kind"], "name": obj["metadata"]["name"], **place}
 
 
 def _name(obj: Object, *topics: str) -> str:
@@ -139,24 +189,33 @@ def _name(obj: Object, *topics: str) -> str:
 
 
 def _goal(obj: Object, topic: str, predicate: str, *expect: Mapping[str, Any]) -> GoalProposal:
-    return GoalProposal(_name(obj, topic), f"The {title(_address(obj))} {predicate}.", expect)
+    return GoalProposal(_name(obj, topic), f"The {title(address_of(obj))} {predicate}.", expect)
 
 
-def _effect_goals(intent: Intent) -> Iterator[GoalProposal]:
+def _effect_goals(intent: Intent, facts: Facts) -> Iterator[GoalProposal]:
     obj = intent.obj
     if intent.old is None and not intent.facts:
-        yield _goal(obj, "", "exists", {"exists": _address(obj)})
-    has_several_containers = intent.all_facts.get(Fact("containers"), 0) > 1
-    groups: dict[str, dict[str, Facts]] = {}
-    for fact, value in intent.facts.items():
-        by_container = groups.setdefault(_topic(fact) if pod_spec(obj) else "", {})
-        by_container.setdefault(fact.container if has_several_containers else "", {})[fact] = value
-    for topic in sorted(groups, key=lambda topic: topic != "image"):
-        parts = [_stated(obj, container, facts) for container, facts in groups[topic].items()]
+        yield _goal(obj, "", "exists", {"exists": address_of(obj)})
+    topics: dict[str, Facts] = {}
+    for fact, value in facts.items():
+        topics.setdefault(_topic(fact) if pod_spec(obj) else "", {})[fact] = value
+    # `no_other` would refuse the ports that the outcome tests.
+    is_complete = all(fact in facts for fact in intent.facts if fact.aspect in _EXHAUSTIVE)
+    for topic in sorted(topics, key=lambda topic: topic != "image"):
+        parts = list(_parts(intent, topics[topic], is_complete=is_complete))
         text = " ".join(sentence for sentence, _ in parts)
-        if topic == "image" and has_several_containers and Fact("containers") in intent.facts:
+        if topic == "image" and Fact("containers") in facts and intent.all_facts[Fact("containers")] > 1:
             text += " New containers may have other names."
-        yield GoalProposal(_name(obj, topic), text, [expect for _, expect in parts])
+        yield GoalProposal(_name(obj, topic), text, [expect for _, expect in parts], _FEEDBACK.get(topic, ""))
+
+
+def _parts(intent: Intent, facts: Facts, *, is_complete: bool = False) -> Iterator[tuple[str, Expectation]]:
+    """Yield a sentence and an expectation for the facts about each container."""
+    has_several_containers = intent.all_facts.get(Fact("containers"), 0) > 1
+    by_container: dict[str, Facts] = {}
+    for fact, value in facts.items():
+        by_container.setdefault(fact.container if has_several_containers else "", {})[fact] = value
+    return (_stated(intent.obj, container, own, is_complete) for container, own in by_container.items())
 
 
 def _topic(fact: Fact) -> str:
@@ -172,21 +231,36 @@ def _topic(fact: Fact) -> str:
     return "security" if field == "securityContext" else "settings"
 
 
-def _stated(obj: Object, container: str, facts: Facts) -> tuple[str, Mapping[str, Any]]:
+def _stated(obj: Object, container: str, facts: Facts, is_complete: bool) -> tuple[str, Expectation]:
     """Return some facts as a sentence, and as an expectation."""
     has: dict[str, Any] = {}
-    clauses = []
     for (aspect, name, _), value in facts.items():
         has[aspect] = {**has.get(aspect, {}), name: value} if name else value
-        clauses.append(describe_fact(aspect, name, value) + _latitude(aspect, value))
-    argument = {**_address(obj), **({"container": container} if container else {}), "has": has}
-    if exhaustive := [aspect for aspect in _EXHAUSTIVE if aspect in has]:
+    argument = {**address_of(obj), **({"container": container} if container else {}), "has": has}
+    clauses = _clauses(facts)
+    if exhaustive := [aspect for aspect in _EXHAUSTIVE if aspect in has and is_complete]:
         argument["no_other"] = exhaustive
         clauses += [f"there is no other {aspect}" for aspect in exhaustive]
     if len(clauses) > 1:
         clauses[-1] = f"and {clauses[-1]}"
-    place = f"the container `{container}` of " if container else ""
-    return f"In {place}the {title(_address(obj))}, {', '.join(clauses)}.", {"effects": argument}
+    noun = "init container" if has.get("listed_in") == "initContainers" else "container"
+    place = f"the {noun} `{container}` of " if container else ""
+    return f"In {place}the {title(address_of(obj))}, {', '.join(clauses)}.", {"effects": argument}
+
+
+def _clauses(facts: Facts) -> list[str]:
+    """Return a clause for each fact, apart from those that any reader takes for granted once the others are said."""
+    implied = [("enabled", "restarts", True), ("enabled", "scale_up", True)]
+    implied += [("listed_in", "", place) for place in CONTAINER_LISTS]
+    if facts.get(Fact("setting", "spec.type")) in ("NodePort", "LoadBalancer"):
+        implied.append(("enabled", "cluster_ip", True))
+    entries = [(fact.aspect, fact.name, value) for fact, value in facts.items()]
+    said = [entry for entry in entries if entry not in implied] or entries
+    said.sort(key=lambda entry: (entry[0] != "probe", entry[0] == "enabled"))
+    clauses = [describe_fact(*entry) + _latitude(entry[0], entry[2]) for entry in said]
+    if said[0][0] == "probe":
+        clauses[1:] = [re.sub(r"^the (\S+) of the \w+ probe", r"its \1", clause) for clause in clauses[1:]]
+    return clauses
 
 
 def _latitude(aspect: str, value: Any) -> str:
@@ -198,81 +272,20 @@ def _latitude(aspect: str, value: Any) -> str:
     return " but no other taint" if aspect == "taints" and value else ""
 
 
-def _restart_goals(
-    intent: Intent, edited: Container[str], after: Cluster, *, is_steady: bool
-) -> tuple[list[GoalProposal], list[str]]:
-    """Return the goals, and what stays untested, for variables that a container reads only when it starts."""
-    obj = intent.obj
-    goals = []
-    untested = []
-    for container, variables in _variables_from(edited, intent).items():
-        target = f"-n {obj['metadata']['namespace']} {obj['kind'].lower()}/{obj['metadata']['name']}"
-        is_only_one = intent.all_facts[Fact("containers")] == 1
-        command = " ".join(["exec", target, *([] if is_only_one else ["-c", container]), "-- printenv", *variables])
-        output = "\n".join(variables.values())
-        predicate = f"runs with the current {enumeration([f'`{name}`' for name in variables])}"
-        # The learner chooses the name of a new container, and an image may lack printenv.
-        is_reachable = is_steady and (is_only_one or Fact("image", container=container) in intent.old_facts)
-        if is_reachable and after.fork().kubectl(command).stdout == f"{output}\n":
-            goal = _goal(obj, "restarted", predicate, {"output": {"stdout": output}})
-            goals.append(goal._replace(do=[{"kubectl": command}]))
-        else:
-            untested.append(f"Whether the {title(_address(obj))} {predicate}. The goals describe its next Pod.")
-    return goals, untested
-
-
-def _variables_from(sources: Container[str], intent: Intent) -> dict[str, dict[str, str]]:
-    """Return, by container, the stated variables that a lasting workload takes from the objects with these IDs."""
-    obj = intent.obj
-    if obj["kind"] not in (*WORKLOADS, "Pod") or get_path(obj, "status.phase") == "Succeeded":
-        return {}
-    variables: dict[str, dict[str, str]] = {}
-    for fact, value in intent.facts.items():
-        if fact.aspect != "variable" or value is None:
-            continue
-        kind, _, path = intent.all_facts.get(fact._replace(aspect="variable_source"), "").partition("/")
-        metadata = {"namespace": obj["metadata"]["namespace"], "name": path.partition("/")[0]}
-        if object_id({"kind": kind, "metadata": metadata}) in sources:
-            variables.setdefault(fact.container, {})[fact.name] = value
-    return variables
-
-
-def _is_unsteady(obj: Object, later: Cluster) -> bool:
-    """Return whether a workload's readiness would depend on the moment at which a learner checks it."""
-    if obj["kind"] not in (*WORKLOADS, "Pod") or get_path(obj, "status.phase") == "Succeeded":
-        return False
-    for pod in later.view.informers.list("pods", obj["metadata"]["namespace"]):
-        if pod["metadata"]["uid"] == obj["metadata"]["uid"] or selects(obj, "spec.selector", pod):
-            statuses = get_path(pod, "status.containerStatuses") or ()
-            if any(status["restartCount"] or "terminated" in status["state"] for status in statuses):
-                return True
-    return False
-
-
-def _state_goals(obj: Object) -> Iterator[GoalProposal]:
-    address = _address(obj)
-    kind = obj["kind"]
-    if kind in WORKLOADS and obj["spec"].get("replicas") != 0:
-        yield _goal(obj, "ready", "has all its Pods ready", {"all_ready": address})
-    elif kind == "Job":
-        yield _goal(obj, "complete", "completes", {"effects": {**address, "has": {"completed": True}}})
-    elif kind == "Pod" and get_path(obj, "status.phase") == "Succeeded":
-        yield _goal(obj, "complete", "completes", {"field": {**address, "path": "status.phase", "equals": "Succeeded"}})
-    elif kind == "Pod":
-        yield _goal(obj, "ready", "is ready", {"condition": {**address, "type": "Ready"}})
-    elif kind in ("PersistentVolumeClaim", "PersistentVolume"):
-        yield _goal(obj, "bound", "is bound", {"field": {**address, "path": "status.phase", "equals": "Bound"}})
-
-
-def _budget_goal(obj: Object) -> GoalProposal:
+def _budget_outcome(obj: Object) -> Outcome:
     status = obj["status"]
     keys = ("desiredHealthy", "expectedPods")
-    expect = [{"field": {**_address(obj), "path": f"status.{key}", "equals": status[key]}} for key in keys]
-    return _goal(obj, "protects", f"keeps {status[keys[0]]} of {status[keys[1]]} Pods available", *expect)
+    expect = [{"field": {**address_of(obj), "path": f"status.{key}", "equals": status[key]}} for key in keys]
+    return Outcome(f"The {title(address_of(obj))} keeps {status[keys[0]]} of {status[keys[1]]} Pods available.", expect)
 
 
-def _gaps(intent: Intent) -> Iterator[str]:
-    name = title(_address(intent.obj))
+def _gaps(intent: Intent, outcomes: Sequence[Outcome]) -> Iterator[str]:
+    name = title(address_of(intent.obj))
+    tests = [step["works"] for outcome in outcomes for step in outcome.expect if "works" in step]
+    if any(test.get("only_starts") for test in tests):
+        yield f"Whether the {name} is ready or completes, because in your solution it fails or restarts."
+    elif not outcomes and (pod_spec(intent.obj) or intent.obj["kind"] in _WITH_OUTCOME):
+        yield f"Whether the {name} works, because it does not in your solution. Is something missing from the cluster?"
     fields = [path.removeprefix("spec.template.spec.") for path in intent.untested_fields()]
     if fields:
         yield f"In the {name}: {', '.join(fields)}."
@@ -283,8 +296,6 @@ def _gaps(intent: Intent) -> Iterator[str]:
         yield f"Whether the {name} uses `env` or `envFrom`."
     if any(fact.name.startswith("securityContext.runAs") for fact in intent.facts):
         yield f"Whether the {name} has its `securityContext` in the Pod or in each container."
-    if Fact("selector") in intent.facts:
-        yield f"Whether the {name} reaches a Pod, because it selects none in your solution."
     if intent.obj["kind"] == "Secret" and intent.old is None and all(fact.aspect != "data" for fact in intent.facts):
         yield f"The values of the {name}, because each learner generates their own."
 
@@ -294,11 +305,13 @@ def _is_unbound_role(obj: Object, cluster: Cluster) -> bool:
     return obj["kind"].endswith("Role") and (obj["kind"], obj["metadata"]["name"]) not in references
 
 
-def _access_goals(kinds: set[str], before: Cluster, after: Cluster) -> Iterator[GoalProposal]:
+def _access_outcomes(kinds: set[str], before: Cluster, after: Cluster) -> Iterator[Outcome]:
     if "NetworkPolicy" in kinds:
         specs = [policy_spec(policy) for policy in after.list("networkpolicies", namespace=None)]
-        expect = {"connections": {"required": specs, "permitted": specs}}
-        yield GoalProposal("connections", describe_policies(specs), [expect])
+        namespaces = [obj["metadata"]["labels"] for obj in after.list("namespaces")]
+        required, permitted = (_with_namespaces(specs, namespaces, is_widest=flag) for flag in (False, True))
+        expect = {"connections": {"required": required, "permitted": permitted}}
+        yield Outcome(describe_policies(specs), [expect])
     if kinds & set(RBAC_KINDS):
         granted = _grants(after)
         subjects = {grant["subject"] for grant in granted}
@@ -306,7 +319,32 @@ def _access_goals(kinds: set[str], before: Cluster, after: Cluster) -> Iterator[
         revoked = sorted({grant["subject"] for grant in _grants(before)} - subjects)
         permitted = [*granted, *({"subject": subject, "rules": []} for subject in revoked)]
         expect = {"permissions": {"required": granted, "permitted": permitted}}
-        yield GoalProposal("permissions", describe_grants(granted), [expect])
+        yield Outcome(describe_grants(granted), [expect])
+
+
+def _with_namespaces(value: Any, namespaces: Sequence[Object], *, is_widest: bool) -> Any:
+    """Return policies that accept a namespace by its name as well as by the solution's labels.
+
+    Args:
+        value: The specs, or a part of them.
+        namespaces: The labels of each namespace.
+        is_widest: Whether a peer needs only one of the two, and not both.
+    """
+    if isinstance(value, Mapping):
+        return {key: _with_namespaces(item, namespaces, is_widest=is_widest) for key, item in value.items()}
+    if not isinstance(value, list):
+        return value
+    items = []
+    for item in value:
+        selector = get_path(item, "namespaceSelector")
+        selected = [labels for labels in namespaces if selector and selector_from(selector).matches(labels)]
+        if is_widest or not selected:
+            items.append(_with_namespaces(item, namespaces, is_widest=is_widest))
+        for labels in selected:
+            others = {pair for other in namespaces if other not in selected for pair in other.items()}
+            choices = [dict([pair]) for pair in labels.items() if pair not in others] if is_widest else [labels]
+            items += [{**item, "namespaceSelector": {"matchLabels": choice}} for choice in choices]
+    return items
 
 
 def _grants(cluster: Cluster) -> list[Mapping[str, Any]]:

@@ -11,7 +11,8 @@ from typing import Any
 
 from k8scourse.course.checking.effects.design import Design
 from k8scourse.course.checking.effects.facts import Fact, Facts, facts_of, is_same_fact, metadata_facts
-from k8scourse.course.checking.effects.pods import taint_text
+from k8scourse.course.checking.effects.model import AUTOSCALED, CLAIM
+from k8scourse.course.checking.effects.notation import taint_text
 from k8scourse.course.checking.objects import PROBES, as_manifest, pod_spec
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.component_helpers.tolerations import tolerates
@@ -85,6 +86,8 @@ class Intent:
             if not is_same_fact(fact, value, self.old_facts.get(fact)) and self._is_intended(fact, value):
                 changed[fact] = self._required(fact, value)
         changed |= dict.fromkeys(self._withdrawn_metadata())
+        if any(fact.aspect != "container_ports" for fact in changed) and not self._asks_for_ports():
+            changed = {fact: value for fact, value in changed.items() if fact.aspect != "container_ports"}
         if not changed:
             return {}
         # The rules let a learner rewrite a changed object, so its goal has to say what must still work.
@@ -98,6 +101,21 @@ class Intent:
             changed[Fact("taints")] = None
         return kept | changed
 
+    def starting_facts(self) -> Facts:
+        """Return the values that the changed `facts` have at the start."""
+        old = {fact: self.old_facts.get(fact) for fact in self.facts if self.old}
+        changed = {
+            fact: value for fact, value in old.items() if not is_same_fact(fact, self.all_facts.get(fact), value)
+        }
+        # A new container shows in the number of containers.
+        given = {fact.container for fact in self.old_facts}
+        return {fact: value for fact, value in changed.items() if fact.container in given}
+
+    def backends_of(self, service: str) -> list[str]:
+        """Return the workloads behind a Service in the object's namespace."""
+        obj = self._after.informers.get("services", service, self.obj["metadata"]["namespace"])
+        return facts_of(self._after, obj).get(Fact("backends"), []) if obj else []
+
     def untested_fields(self) -> list[str]:
         """Return the fields that the solution sets, and on which none of the `facts` depends."""
         paths = [format_path(path) for path, facts in self._influence.items() if facts.isdisjoint(self.facts)]
@@ -107,6 +125,11 @@ class Intent:
         """Yield the labels and annotations that the solution sets and then removes."""
         for version in self._versions:
             yield from (fact for fact in metadata_facts(version) if fact not in self.all_facts)
+
+    def _asks_for_ports(self) -> bool:
+        """Return whether a declared port is the point, although it has no effect: it is typed, and serves nothing."""
+        services = self._after.informers.list("services", self.obj["metadata"].get("namespace", ""))
+        return bool(re.search(r"\s--port\b", self._solution)) and not any("selector" in one["spec"] for one in services)
 
     def _avoids_taints(self) -> bool:
         """Return whether a new workload stays away from the nodes that the lab has tainted."""
@@ -145,6 +168,8 @@ class Intent:
                 return (fact in self.old_facts or is_chosen) and self._is_intended_label(fact.name, value)
             case "own_label" | "annotation":
                 return self._is_intended_metadata(fact, is_chosen)
+            case "capacity" if self._is_said_elsewhere(fact):
+                return False
             case "protection" | "capacity":
                 return is_chosen or value is None
             case "resource":
@@ -166,7 +191,9 @@ class Intent:
                 return value != "default" or self.old is not None
             case "variable_source":
                 return value != "Pod"
-            case "variable" | "container_ports" | "init_order" | "enabled":
+            case "enabled":
+                return bool(value) or (value is False and fact.name != "restarts")
+            case "variable" | "container_ports" | "init_order":
                 return value is not None
             case "file":
                 return False  # The goal about its source has the text.
@@ -193,10 +220,8 @@ class Intent:
         return is_topic and (is_chosen or is_removed)
 
     def _is_intended_setting(self, fact: Fact, value: Any, is_chosen: bool) -> bool:
-        if fact.name == "spec.headless":
-            return False  # The fact `cluster_ip` says it.
-        if fact.name == "description":
-            return False
+        if fact.name in ("spec.headless", "description") or self._is_said_elsewhere(fact):
+            return False  # The fact `cluster_ip` says whether a Service is headless.
         if fact.name == "spec.parallelism" and self.all_facts.get(Fact("setting", "spec.completions"), 1) > 1:
             return True
         if fact.name.endswith(("nodeName", "nodePort", "volumeName")):
@@ -207,9 +232,16 @@ class Intent:
             return False  # `kubectl create` has picked it.
         if value is None and (fact.name.startswith("/") or fact.name.partition(".")[0] in PROBES):
             return False  # It has gone with its mount or its probe.
-        if fact.name == "spec.replicas" and value is None:
-            return False  # An autoscaler has taken over.
+        if value == AUTOSCALED or (fact.name == "spec.completions" and value == 1 and not self.old):
+            return False
         return is_chosen or fact in self.old_facts or bool(_DEFINING.fullmatch(fact.name))
+
+    def _is_said_elsewhere(self, fact: Fact) -> bool:
+        """Return whether a fact repeats a setting of a mounted claim, or the nodes of a PersistentVolume."""
+        if fact.name.startswith("spec.nodeAffinity"):
+            return Fact("scheduling", "nodes") in self.all_facts
+        volume = self.all_facts.get(Fact("volume", fact.name.partition(": ")[0], fact.container), "")
+        return volume.startswith(CLAIM)
 
     def _is_intended_label(self, key: str, value: str) -> bool:
         """Return whether a Pod's label does more than connect it to its controller and its Services."""

@@ -24,11 +24,13 @@ from k8scourse.course.authoring.rewrites import rewrites_of
 from k8scourse.course.authoring.weaker_designs import decoys, equivalent_designs, weaker_designs
 from k8scourse.course.checking.answers import is_meant_to_fail
 from k8scourse.course.checking.checker import check_answer, excused_by
+from k8scourse.course.checking.objects import WORKLOADS
 from k8scourse.course.checking.phases import PHASES, PollingPhase
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.starting_state import BrokenTaskError, correct_options
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.restrictions import EXTRAS
 from k8scourse.course.tasks.solution import Solution, WrongAnswer
 from k8scourse.course.tasks.variants import FAULT, SELF_STUDY, Variant, substitute_variables
 from k8scourse.kube.machinery.text import pluralize
@@ -39,6 +41,10 @@ VARIANTS = 5
 MIN_MUTATION_SCORE = 95
 """The percentage of solution mutants that must be rejected or listed as equivalent."""
 
+_DRAFT_AGAIN = (
+    "note: no goal of this draft tests the whole outcome, so an application that does not work can earn most points. "
+    "If release 0.6.0 drafted it, draft it again in a new folder before you next assign it"
+)
 _SEEDS = 200
 _WEAKER_REMEDY = "add a goal that tests the behavior which it lacks, or list it in `equivalent_mutants`"
 _HARMFUL_REMEDY = "add a goal that catches it, narrow `rules.allow`, or list it in `equivalent_mutants`"
@@ -165,6 +171,8 @@ class _Validator:
         texts = [self.task.raw["task"], *(goal.get("goal", "") for goal in self.task.raw["goals"])]
         if any("TODO" in text for text in texts):
             self._add_error("the task or a goal still says TODO; write its text in the task's file")
+        if self.is_own and _is_draft_without_outcome(self.task):
+            self.report.notes.append(_DRAFT_AGAIN)
         return self._finish_report()
 
     def _check_counts(self) -> None:
@@ -386,6 +394,19 @@ class _Validator:
             if re.fullmatch(".*".join(map(re.escape, pattern.split("*"))), change):
                 return item
         return None
+
+
+def _is_draft_without_outcome(task: Task) -> bool:
+    """Return whether a draft describes a workload or its traffic, and tests neither, as those of release 0.6.0 do."""
+    steps = [step for goal in task.raw["goals"] for step in goal.get("expect", ())]
+    is_draft = {"rule": EXTRAS} in task.raw.get("rules", {}).get("allow", ())
+    kinds = {step["effects"]["kind"] for step in steps if "effects" in step}
+    has_outcome = any(step.keys() & {"works", "responds"} for step in steps)
+    return (
+        is_draft
+        and not has_outcome
+        and not kinds.isdisjoint((*WORKLOADS, "Pod", "Job", "CronJob", "Service", "Ingress"))
+    )
 
 
 def _has_failed_command(result: TaskResult) -> bool:

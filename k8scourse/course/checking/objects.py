@@ -16,6 +16,8 @@ from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 PROBES = ("readinessProbe", "livenessProbe", "startupProbe")
 WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 """The kinds that keep Pods running, and that `is_ready` accepts."""
+POD_OWNERS = {**{kind: f"{kind.lower()}s.apps" for kind in (*WORKLOADS, "ReplicaSet")}, "Pod": "pods"}
+"""The resource of each kind whose Pods can serve requests."""
 RBAC_KINDS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
 
 _POD_SPECS: dict[str, Path] = {
@@ -89,6 +91,19 @@ def is_ready(workload: Object) -> bool:
     if workload["kind"] == "DaemonSet":
         return status.get("numberReady", 0) >= status.get("desiredNumberScheduled", 0)
     return status.get("readyReplicas", 0) >= workload["spec"].get("replicas", 1)
+
+
+def is_rolled_out(workload: Object) -> bool:
+    """Return whether a workload is ready, and not only through the old Pods of a rollout that is stuck."""
+    return is_ready(workload) and not get_path(workload, "status.unavailableReplicas")
+
+
+def pods_of(cluster: Cluster, workload: Object) -> list[Object]:
+    """Return a stored Pod itself, or the Pods of a workload that are not being deleted."""
+    if workload["kind"] == "Pod":
+        return [workload]
+    pods = cluster.view.informers.list("pods", workload["metadata"]["namespace"])
+    return [pod for pod in pods if selects(workload, "spec.selector", pod) and not is_gone(pod)]
 
 
 def selects(obj: Object, path: str, pod: Object) -> bool:

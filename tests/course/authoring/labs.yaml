@@ -1,4 +1,5 @@
 # Solutions for test_goal_proposals.py. Each right or wrong answer replaces some texts of its solution.
+# A broken answer is a wrong one whose application does not work.
 service:
   script: |
     kubectl create deployment api --image=school/notes:1 --port=8081 --replicas=2
@@ -7,8 +8,8 @@ service:
     kubectl create service nodeport api --tcp=80:8081 --node-port=30080
   right:
   - {school/notes: docker.io/school/notes, school/front: "docker.io/school/front:latest"}
-  wrong:
   - {" --port=8081": ""}
+  wrong:
   - {"80:8081": "80:80"}
   - {"8081": "8082"}
   - {"30080": "30081"}
@@ -229,11 +230,11 @@ harmless-extras:
     "# end": "---\n{apiVersion: v1, kind: Secret, metadata: {name: own}, stringData: {a: tulip}}"
   - {nginx: "nginx:1.27-alpine", /srv/disk: /srv/disk/, "n1}": "n1, kubernetes.io/os: linux}", "80}]": "80}, {containerPort: 443}]"}
   - {"# end": "    lifecycle: {preStop: {exec: {command: [nginx, -s, quit]}}}\n    readinessProbe: {exec: {command: [ls]}}"}
+  - {"[{containerPort: 80}]": "[]"}
   - {"# end": "  restartPolicy: OnFailure\n  terminationGracePeriodSeconds: 0"}
   wrong:
   - {"# end": "  restartPolicy: Never"}
   - {"{port: 80}": "{port: 80}, initialDelaySeconds: 86400"}
-  - {"[{containerPort: 80}]": "[]"}
   - {"n1}": "n1, kubernetes.io/os: windows}"}
   - {"# end": "  hostPID: true"}
 impatient-script:
@@ -294,6 +295,7 @@ sidecar:
   - {"html}": "html/, readOnly: true}", "emptyDir: {}": "emptyDir: {medium: Memory}"}
   - {"while true": "while :", "sleep 5": "sleep 5s", "html; ": "html && "}
   wrong: [{"/out}": "/out, readOnly: true}"}, {"/out}": "/tmp}"}, {">>": ">"}]
+  broken: [{nginx/html: html}]
 init-containers:
   manifest: |
     apiVersion: v1
@@ -430,3 +432,113 @@ group-and-helper:
     kubectl delete pod helper
   right: [{--group: "--serviceaccount=default:default --group"}]
   wrong: [{--group: "--serviceaccount=kube-system:default --group"}, {delete pod: get pod}]
+cron-job-with-a-shell:
+  manifest: |
+    apiVersion: batch/v1
+    kind: CronJob
+    metadata: {name: greeter}
+    spec:
+      schedule: "*/2 * * * *"
+      concurrencyPolicy: Forbid
+      successfulJobsHistoryLimit: 2
+      jobTemplate:
+        spec:
+          activeDeadlineSeconds: 40
+          template:
+            spec:
+              restartPolicy: OnFailure
+              containers: [{name: main, image: "busybox:1.36", command: [/bin/sh, -c, "date; echo Good morning"]}]
+  right: [{"date; ": "date && ", /bin/sh: sh}, {"*/2": 0-59/2, "command: [": "args: ["}]
+  wrong: [{Forbid: Allow}, {"*/2": "2"}]
+  broken: [{/bin/sh: /bin/bash}, {"-c, ": ""}, {"Forbid": "Forbid\n  suspend: true"}, {morning: "morning; exit 1"}]
+page-from-an-init-container:
+  manifest: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: web}
+    spec:
+      initContainers:
+      - {name: page, image: busybox, command: [sh, -c, "echo 'Open today' > /site/index.html"], volumeMounts: [{name: html, mountPath: /site}]}
+      containers: [{name: web, image: nginx, volumeMounts: [{name: html, mountPath: /usr/share/nginx/html}]}]
+      volumes: [{name: html, emptyDir: {}}]
+  right: [{"echo 'Open today'": "printf 'Open today'"}, {" > ": " | tee "}]
+  wrong: [{today: today and tomorrow}]
+  broken: [{"today' > /site/index.html": "today > /site/index.html'"}, {index.html: page.html}, {nginx/html: html}, {"[sh": "[bash"}]
+database:
+  addons: [minikube]
+  start: |
+    {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+  manifest: |
+    {apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: tulip}}
+    ---
+    {apiVersion: v1, kind: Service, metadata: {name: db}, spec: {selector: {app: db}, ports: [{port: 5432}]}}
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: db}
+    spec:
+      strategy: {type: Recreate}
+      selector: {matchLabels: {app: db}}
+      template:
+        metadata: {labels: {app: db}}
+        spec:
+          volumes: [{name: disk, persistentVolumeClaim: {claimName: data}}]
+          containers:
+          - name: db
+            image: postgres:16
+            env: [{name: POSTGRES_PASSWORD, valueFrom: {secretKeyRef: {name: login, key: password}}}]
+            volumeMounts: [{name: disk, mountPath: /var/lib/postgresql/data}]
+  right: [{"/data}": "/data, subPath: pgdata}"}]
+  wrong: [{tulip: rose}]
+  broken: [{POSTGRES_PASSWORD: PASSWORD}, {/var/lib/postgresql: ""}, {"5432}": "5432, targetPort: 5433}"}]
+labeled-and-tainted-nodes:
+  start: |
+    {apiVersion: v1, kind: Node, metadata: {name: big, labels: {disk: ssd}}, spec: {taints: [{key: team, value: a, effect: NoSchedule}]}}
+  manifest: |
+    apiVersion: v1
+    kind: PersistentVolume
+    metadata: {name: disk}
+    spec:
+      capacity: {storage: 1Gi}
+      accessModes: [ReadWriteOnce]
+      local: {path: /disk}
+      nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [ssd]}]}]}}
+    ---
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: web}
+    spec:
+      containers: [{name: web, image: nginx}]
+      nodeSelector: {disk: ssd}
+      tolerations: [{key: team, value: a}]
+  right: [{"key: disk, operator: In, values: [ssd]": "key: kubernetes.io/hostname, operator: In, values: [big]"}]
+  wrong: [{"operator: In": "operator: NotIn"}, {"nodeSelector: {disk: ssd}": ""}]
+  broken: [{"value: a": "value: b"}]
+namespace-by-name:
+  start: |
+    {apiVersion: v1, kind: Namespace, metadata: {name: watch, labels: {role: monitoring}}}
+    ---
+    {apiVersion: v1, kind: ServiceAccount, metadata: {name: bot}}
+  manifest: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: guard}
+    spec: {podSelector: {}, ingress: [{from: [{namespaceSelector: {matchLabels: {role: monitoring}}}]}]}
+    # end
+  right:
+  - {"role: monitoring": "kubernetes.io/metadata.name: watch"}
+  - "# end": >-
+      ---
+
+      {apiVersion: v1, kind: Secret, type: kubernetes.io/service-account-token,
+      metadata: {name: token, annotations: {kubernetes.io/service-account.name: bot}}}
+  wrong: [{"{matchLabels: {role: monitoring}}": "{}"}, {monitoring: other}]
+probes-for-a-running-application:
+  start: *web
+  script: |
+    kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: web,
+      livenessProbe: {httpGet: {path: /, port: 80}, initialDelaySeconds: 5, periodSeconds: 30}}]}}}'
+    kubectl patch deployment web -p 'spec: {strategy: {rollingUpdate: {maxSurge: 2, maxUnavailable: 0}}}'
+  right: [{"maxUnavailable: 0": "maxUnavailable: 0%", "web,": "web, image: docker.io/library/nginx:1.27,"}]
+  wrong: [{liveness: readiness}]
+  broken: [{"port: 80": "port: 8080"}, {"path: /": "path: /health"}]

@@ -67,22 +67,30 @@ def test_the_tutorial_leads_to_a_valid_exercise(capsys: pytest.CaptureFixture[st
     assert run(DRAFT) == 2
 
 
-def test_the_first_goal_can_be_deleted_although_another_waits_for_it() -> None:
-    assert run(DRAFT) == 0
-    first, second, *_ = load_task(FOLDER).raw["goals"]
-    edit(rf"(?s)- id: {first['id']}\n.*?(?=- id: )", "")
-    task = load_task(FOLDER, strict=True)
-    assert task.instance(task.variant("1")).goals[-1].after == (second["id"],)
-    assert grade(task, SCRIPT).complete
-    assert grade(task, "kubectl get pods").earned == 0
-
-
-def test_a_goal_that_holds_from_the_start_waits_for_one_about_the_same_object() -> None:
-    Path("solution.sh").write_text(f"kubectl create namespace dev\n{SCRIPT}")
+def test_an_outcome_that_holds_from_the_start_counts_once_the_work_has_begun() -> None:
+    limit = SCRIPT.splitlines()[0]
+    Path("solution.sh").write_text(limit)
     assert run(DRAFT) == 0
     task = load_task(FOLDER, strict=True)
-    assert grade(task, "kubectl create namespace dev").earned == 1
-    assert grade(task, SCRIPT).earned == 3
+    answers = ("kubectl get pods", "kubectl set env deployment/web A=b", limit.replace("128", "256"), limit)
+    assert [grade(task, answer).earned for answer in answers] == [0, 0, 1, 2]
+
+
+def test_a_service_of_another_type_is_told_its_type() -> None:
+    assert run(DRAFT) == 0
+    result = grade(load_task(FOLDER), f"{SCRIPT.rstrip()} --type=NodePort")
+    [failed] = [goal for goal in result.goals if goal.verdict != "passed"]
+    assert "NodePort" in failed.found and "headless" not in failed.found
+
+
+def test_validation_recommends_drafting_again_if_no_goal_tests_the_outcome(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(DRAFT) == 0
+    edit("task: .*\n", TASK)
+    assert run(f"{CHECK} --quick") == 0
+    assert "draft it again" not in capsys.readouterr().out
+    edit(r"(?s)- id: outcome\n.*?(?=- id: )", "")
+    assert run(f"{CHECK} --quick") == 0
+    assert "draft it again" in capsys.readouterr().out
 
 
 def test_a_solution_can_end_with_exit() -> None:
@@ -92,23 +100,20 @@ def test_a_solution_can_end_with_exit() -> None:
     assert run(f"{CHECK} --variants 1") == 0
 
 
-def test_variables_that_cannot_be_read_in_a_container_are_listed_as_untested(
-    capsys: pytest.CaptureFixture[str],
-) -> None:
+def test_a_workload_that_does_not_run_in_the_solution_is_listed_as_untested(capsys: pytest.CaptureFixture[str]) -> None:
     Path("solution.yaml").write_text(MANIFEST.replace("  selector:", "  replicas: 0\n  selector:"))
     assert run(DRAFT.replace(".sh", ".yaml")) == 0
-    untested = capsys.readouterr().out.partition("Not tested")[2]
-    assert "Whether the Deployment `web` runs with the current `PASSWORD`" in untested
+    assert "Whether the Deployment `web` works" in capsys.readouterr().out.partition("Not tested")[2]
 
 
 def test_a_wrong_setting_is_not_explained_with_the_problem_of_another_object() -> None:
     assert run(DRAFT) == 0
     task = load_task(FOLDER, strict=True)
     handout = parse_handout(serialize_handout(task, task.variant("1")))
-    answer = "kubectl expose deployment web --port=8080 --target-port=81"
-    limit, *_ = check_answer(handout, handout.variant("1"), {"": answer}, diagnoses=True).goals
+    answer = f"{SCRIPT.splitlines()[1]}\nkubectl expose deployment web --name=other --port=8080 --target-port=81"
+    _, limit, _ = check_answer(handout, handout.variant("1"), {"": answer}, diagnoses=True).goals
     assert limit.diagnosis
-    assert "limits.memory" in limit.diagnosis.cause
+    assert "memory limit" in limit.diagnosis.cause
     assert "81" not in limit.diagnosis.cause
 
 
@@ -185,8 +190,8 @@ def test_a_mistake_fails_only_the_drafted_goals_that_it_makes_untrue(kind: str) 
         return {goal.id.rpartition("-")[2] for goal in goals if goal.verdict != "passed"}
 
     assert unmet("replicas: 3", "replicas: 2") == {"settings"}
-    assert unmet("replicas: 3", "replicas: 0") == {"settings", "ready"}
-    assert unmet("httpGet: {port: 80", "httpGet: {port: 81") == {"readiness", "ready"}
+    assert unmet("replicas: 3", "replicas: 0") == {"settings", "outcome"}
+    assert unmet("httpGet: {port: 80", "httpGet: {port: 81") == {"readiness", "outcome"}
     assert "liveness" in unmet("tcpSocket: {port: 80", "tcpSocket: {port: 81")
 
 
@@ -212,6 +217,7 @@ def test_drafted_goals_read_the_page_and_validation_notices_if_none_does() -> No
     assert not grade(task, PAGE.replace("Open", "Closed")).complete
     edit("task: .*\n", TASK)
     edit(r"(file_source|data): \{[^{}]*(: Open|ConfigMap/page/index.html)\}", "data: {unused: null}")
+    edit(r", page: Open, exactly: true", "")
     task = load_task(FOLDER)
     errors = " ".join(validate_task(task, load_solution(task), variants=1, every=1000, is_own=True).errors)
     assert "other content" in errors and "a decoy" in errors
@@ -230,9 +236,7 @@ def test_a_draft_names_what_it_does_not_test(capsys: pytest.CaptureFixture[str])
     )
     assert run(DRAFT) == 0
     untested = capsys.readouterr().out.partition("Not tested")[2]
-    assert all(
-        name in untested for name in ("school/notes", "imagePullPolicy", "`stuck` is ready", "pods.txt", "brief")
-    )
+    assert all(name in untested for name in ("school/notes", "imagePullPolicy", "`stuck` works", "pods.txt", "brief"))
     assert load_task(FOLDER).raw["cluster"]["images"] == {"school/notes": {"listens": [81]}}
 
 
@@ -253,8 +257,7 @@ def test_validation_fails_if_a_mutant_that_breaks_a_service_survives() -> None:
     Path("solution.sh").write_text(SCRIPT.splitlines()[1])
     assert run(DRAFT) == 0
     edit("task: .*\n", TASK)
-    edit(r"port: \{8080/TCP: \[80\]\}", "port: {}")
-    edit(r"(no_other:\s+(\[|- ))port", r"\1route")
+    edit(r"responds: \{.*?\}", "exists: {kind: Service, name: web}")
     task = load_task(FOLDER)
     errors = validate_task(task, load_solution(task), variants=1, is_own=True).errors
     assert errors and all("--target-port" in error for error in errors)

@@ -29,12 +29,13 @@ def test_a_draft_can_be_assigned_and_tells_right_answers_from_wrong_ones(lab: di
     (folder / "exercise.yaml").write_text(draft.text.replace("TODO", "Do it"), "utf-8")
     task = load_task(folder, strict=True)
     errors = blocking_errors(task, load_solution(task))
-    for edits in (*lab["right"], *lab["wrong"]):
+    for edits in (*lab["right"], *lab["wrong"], *lab.get("broken", ())):
         answer = solution
         for old, new in edits.items():
             assert old in answer
             answer = answer.replace(old, new)
         result = grade(task, answer)
-        if result.problem or result.complete != (edits in lab["right"]):
+        is_overpaid = edits in lab.get("broken", ()) and 2 * result.earned > task.points
+        if result.problem or result.complete != (edits in lab["right"]) or is_overpaid:
             errors.append(f"{edits}\n{result}")
     assert not errors, "\n".join(errors)

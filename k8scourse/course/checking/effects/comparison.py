@@ -5,15 +5,24 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from k8scourse.course.checking.effects.design import Design
-from k8scourse.course.checking.effects.model import CLAIM, Aspect, Difference, Effects, Subject, field_effects
+from k8scourse.course.checking.effects.model import (
+    AUTOSCALED,
+    CLAIM,
+    Aspect,
+    Difference,
+    Effects,
+    Subject,
+    field_effects,
+)
 from k8scourse.course.checking.effects.mounts import claim_settings, content_of
+from k8scourse.course.checking.effects.notation import REQUIRED, is_same, normalized
 from k8scourse.course.checking.effects.pods import CONTAINER_LISTS, pod_effects, without
 from k8scourse.course.checking.effects.traffic import ingress_effects, service_effects
 from k8scourse.course.checking.objects import RBAC_KINDS, pod_spec, pod_spec_path
+from k8scourse.kube.component_helpers.node_affinity import required_node_affinity
 from k8scourse.kube.kubelet.sources import CONFIG_MAPS, SECRETS, files_of
 from k8scourse.kube.machinery.fieldpath import get_path, remove_path, set_path
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.scenario.comparisons import is_same_value
 
 ACCESS_KINDS = ("NetworkPolicy", *RBAC_KINDS)
 """These have an effect only together, which the expectations `connections` and `permissions` compare."""
@@ -35,6 +44,7 @@ def effects_of(design: Design, obj: Object) -> Effects:
     Returns:
         The value of each effect. A field that no effect accounts for is listed as a setting.
     """
+    obj = normalized(obj)
     kind = obj["kind"]
     if pod_spec(obj):
         return pod_effects(design, obj) | _controller_settings(design, obj)
@@ -47,9 +57,16 @@ def effects_of(design: Design, obj: Object) -> Effects:
     if kind in ("ConfigMap", "Secret"):
         data = files_of(SECRETS if kind == "Secret" else CONFIG_MAPS, obj)
         return {Subject(Aspect.DATA, key): content_of(kind, text) for key, text in data.items()}
+    effects: Effects = {}
+    if kind == "PersistentVolume" and (affinity := get_path(obj, "spec.nodeAffinity.required")):
+        pod = {"spec": {"affinity": {"nodeAffinity": {REQUIRED: affinity}}}}
+        nodes = filter(required_node_affinity(pod).matches, design.informers.list("nodes"))
+        if names := frozenset(node["metadata"]["name"] for node in nodes):
+            effects[Subject(Aspect.SCHEDULING, "nodes")] = names
+            obj = remove_path(obj, "spec.nodeAffinity")
     for path in _ASSIGNED_FIELDS:
         obj = remove_path(obj, path)
-    return field_effects(Aspect.SETTING, without(obj, ("apiVersion", "metadata", "status")))
+    return effects | field_effects(Aspect.SETTING, without(obj, ("apiVersion", "metadata", "status")))
 
 
 def differences(reference: Design, other: Design, manifests: Sequence[Object]) -> list[Difference]:
@@ -85,17 +102,8 @@ def _changed(obj: Object, expected: Effects, found: Effects) -> Iterator[Differe
     for subject in expected | found:
         is_implied = subject.container and subject.container in unpaired and subject.aspect is not Aspect.IMAGE
         difference = Difference(obj, subject, expected.get(subject), found.get(subject))
-        if not is_implied and not _is_same(difference):
+        if not is_implied and not is_same(subject, difference.found, difference.expected):
             yield difference
-
-
-def _is_same(difference: Difference) -> bool:
-    _, subject, expected, found = difference
-    if subject.aspect is Aspect.CAPACITY:
-        return is_same_value("capacity", found, expected)
-    if subject.aspect in (Aspect.RESOURCE, Aspect.SETTING):
-        return is_same_value(subject.name, found, expected)
-    return expected == found
 
 
 def _named_like(reference: Object, obj: Object) -> Object:
@@ -117,7 +125,7 @@ def _controller_settings(design: Design, workload: Object) -> Effects:
     spec = remove_path(spec, "jobTemplate.metadata")
     explained = ["selector", "volumeClaimTemplates", *_ROLLOUT_FIELDS]
     if _is_autoscaled(design, workload):
-        explained.append("replicas")
+        spec = {**spec, "replicas": AUTOSCALED}
     details = field_effects(Aspect.DETAIL, {name: spec.get(name) for name in _ROLLOUT_FIELDS})
     return details | field_effects(Aspect.SETTING, {"spec": without(spec, explained)})
 

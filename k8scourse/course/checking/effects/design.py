@@ -44,9 +44,11 @@ class Design:
             self.informers.changed(address[0], self.informers.get(*address), None)
         for manifest in manifests:
             resource, name, namespace = self._address(manifest)
-            obj = self.start.control.with_defaults(manifest)
-            obj = set_path(obj, "metadata.namespace", namespace)
-            self.informers.changed(resource, self.informers.get(resource, name, namespace), obj)
+            self.informers.changed(resource, self.informers.get(resource, name, namespace), self.completed(manifest))
+
+    def completed(self, manifest: Object) -> Object:
+        """Return a manifest with its defaults and its namespace."""
+        return set_path(self.start.control.with_defaults(manifest), "metadata.namespace", self._address(manifest)[2])
 
     def find(self, manifest: Object) -> Object | None:
         """Return the object with the kind, namespace and name of a manifest, or None."""

@@ -6,9 +6,6 @@ goal can also ask for what makes no difference in the present cluster, such as a
 
 from __future__ import annotations
 
-import json
-import re
-import shlex
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import product
@@ -18,35 +15,34 @@ from typing import Any, NamedTuple
 from k8scourse.course.checking.effects.comparison import effects_of
 from k8scourse.course.checking.effects.design import Design
 from k8scourse.course.checking.effects.jobs import is_completed
-from k8scourse.course.checking.effects.model import CLAIM, LITERAL, Aspect, Source
-from k8scourse.course.checking.effects.notation import command_words, constraints, selector_text
-from k8scourse.course.checking.effects.pods import CONTAINER_LISTS, taint_text
-from k8scourse.course.checking.objects import as_manifest, is_gone, pod_spec
+from k8scourse.course.checking.effects.model import CLAIM, LITERAL, Aspect, Source, Subject, field_effects
+from k8scourse.course.checking.effects.notation import constraints, is_same, selector_text
+from k8scourse.course.checking.effects.pods import CONTAINER_LISTS
+from k8scourse.course.checking.objects import PROBES, as_manifest, is_gone, pod_spec, pod_spec_path
+from k8scourse.errors import K8sCourseError
 from k8scourse.kube.component_helpers.services import HEADLESS
 from k8scourse.kube.component_helpers.tolerations import matching_tolerations
 from k8scourse.kube.images.behavior import repository
 from k8scourse.kube.images.reference import short_name
 from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.kubelet.sources import CONFIG_MAPS, SECRETS, files_of
-from k8scourse.kube.machinery.cron import CronError, parse_schedule
-from k8scourse.kube.machinery.duration import DAY
-from k8scourse.kube.machinery.fieldpath import all_fields, get_path, set_path
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path, remove_path, set_path
 from k8scourse.kube.machinery.objects import Object, controller_of
-from k8scourse.scenario.comparisons import is_same_value
 
 OUTCOMES = ("backends", "route", "completed", "drained", "node_count")
 """The aspects that say what has come of an object. Their cause may lie elsewhere, whereas the others are settings."""
 _UNSTATED = (Aspect.NODES, Aspect.SCHEDULING, Aspect.PRIORITY, Aspect.PROBE_TIME, Aspect.ANY_HOST)
 """Other facts say the same, and do not depend on the cluster."""
-_LIST_ITEM = re.compile(r"\[\d+\]$")
-_UNORDERED = {"HorizontalPodAutoscaler": "spec.metrics", "LimitRange": "spec.limits"}
-_COMPARED_RUNS = 1500
 _MIN_SECRET_LENGTH = 5
 """A shorter text could occur elsewhere by chance."""
-_SCHEDULE = "spec.schedule"
-_DIRECTORY = re.compile(r"workingDir|spec\.(hostPath|local|nfs)\.path")
 _MAX_REACTION_SECONDS = 3600
 _WRITABLE = ": writable"
+_SPELLINGS = (
+    *(("command", "args"), ("env", "envFrom"), ("nodeSelector", "affinity"), ("strategy",), ("volumes",)),
+    *((name,) for name in ("image", "workingDir", "volumeMounts", "resources", "securityContext", *PROBES)),
+    *((name,) for name in ("schedule", "metrics", "hard", "limits", "rules", "hostPath", "nodeAffinity", "data")),
+)
+"""The fields whose whole meaning is among the facts, each with those that can take its place."""
 
 
 class Fact(NamedTuple):
@@ -71,7 +67,7 @@ def facts_of(design: Design, obj: Object, taints: Sequence[str] = ()) -> Facts:
     Returns:
         The value of each fact that the object has.
     """
-    facts = _plain_effects(design, _normalized(obj)) | metadata_facts(obj)
+    facts = _plain_effects(design, obj) | metadata_facts(obj)
     if spec := pod_spec(obj):
         facts.update(_pod_facts(spec))
         facts.update(_claim_template_facts(obj))
@@ -92,7 +88,7 @@ def metadata_facts(obj: Object) -> Facts:
 
 
 def meets_fact(fact: Fact, found: Any, stated: Any) -> bool:
-    """Return whether a value is what a goal states. An image without a tag, and some lists, leave a choice."""
+    """Return whether a value is what a goal states. An image without a tag, a claim and some lists leave a choice."""
     if found is None or stated is None:
         return found == stated
     if fact.aspect == "image":
@@ -101,103 +97,49 @@ def meets_fact(fact: Fact, found: Any, stated: Any) -> bool:
         return all(any(meets_fact(Fact("image"), image, wanted) for image in found) for wanted in stated)
     if fact.aspect == "container_ports":
         return set(stated) <= set(found)
+    if fact.aspect == "volume" and str(stated).startswith((CLAIM, "volumeClaimTemplates")):
+        return f"{found}/".startswith(f"{stated}/")  # A folder in a claim is part of it.
     return is_same_fact(fact, found, stated)
 
 
 def is_same_fact(fact: Fact, found: Any, expected: Any) -> bool:
-    """Return whether two values of a fact have the same effect. None is a missing fact."""
-    if found == expected or found is None or expected is None:
-        return found == expected
-    if fact.aspect == "image":
-        return found.removesuffix(":latest") == short_name(str(expected)).removesuffix(":latest")
-    if fact.aspect == "command" or (fact.aspect == "setting" and fact.name.endswith(".command")):
-        return command_words(str(found)) == command_words(str(expected))
-    if fact.aspect in ("data", "file") and str(expected).startswith("{"):
-        with suppress(ValueError, RecursionError):
-            return json.loads(found) == json.loads(str(expected))
-    if fact == Fact("setting", _SCHEDULE):
-        with suppress(CronError):
-            return all(one == other for one, other in zip(_runs(str(found)), _runs(str(expected)), strict=True))
-    if fact.aspect in ("resource", "setting", "capacity"):
-        return is_same_value(f"{fact.aspect} {fact.name}", found, expected)
-    return str(found) == str(expected)  # A variable of a task may be a number.
+    """Return whether two values of a fact are the same effect. One that no comparison has is a plain value."""
+    return is_same(Subject(Aspect.__members__.get(fact.aspect.upper(), Aspect.OBJECT), fact.name), found, expected)
 
 
-def _runs(text: str) -> Iterator[int]:
-    """Yield the first runs of a schedule, and then the first run on each of many days."""
-    schedule = parse_schedule(text)
-    moment = 0
-    for _ in range(_COMPARED_RUNS):
-        moment = (schedule.next(moment) or 0) % (_COMPARED_RUNS * DAY)
-        yield moment
-    for day in range(_COMPARED_RUNS):
-        yield schedule.next(day * DAY) or 0
+def is_respelled(design: Design, old: Object, new: Object, path: Path) -> bool:
+    """Return whether a field of the stored object *new* is only another way to write what the manifest *old* has.
 
-
-def _normalized(obj: Object) -> Object:
-    """Remove the differences in notation that would give a setting another name."""
-    kind = obj["kind"]
-    if kind in _UNORDERED and (entries := get_path(obj, _UNORDERED[kind])):
-        return set_path(obj, _UNORDERED[kind], sorted(entries, key=lambda entry: json.dumps(entry, sort_keys=True)))
-    if kind == "ResourceQuota":
-        hard = get_path(obj, "spec.hard") or {}
-        aliases = {"cpu": "requests.cpu", "memory": "requests.memory"}
-        return set_path(obj, "spec.hard", {aliases.get(key, key.removeprefix("count/")): hard[key] for key in hard})
-    if kind == "Job" and obj["spec"].get("parallelism") == 1:
-        return {**obj, "spec": {"completions": 1, **obj["spec"]}}
-    if kind == "Node":
-        return set_path(obj, "spec.taints", list(map(taint_text, get_path(obj, "spec.taints") or ())))
-    if kind in ("Role", "ClusterRole"):
-        return {**obj, "rules": list(set(permissions_in(obj.get("rules") or ())))}
-    if kind == "Ingress":
-        for path, entry in list(all_fields(obj["spec"], ("spec",))):
-            if path[-2] == "paths" and entry["pathType"] != "Exact":
-                prefix = entry.get("path", "").rstrip("/") or "/"
-                obj = set_path(obj, path, {**entry, "pathType": "Prefix", "path": prefix})
-    return obj
-
-
-def permissions_in(rules: Sequence[Object]) -> Iterator[str]:
-    """Yield each verb of some RBAC rules with each of its resources, such as "get deployments.apps/web"."""
-    for rule in rules:
-        for verb, target in product(rule["verbs"], rule_targets(rule)):
-            yield f"{verb} {target}"
-
-
-def rule_targets(rule: Object) -> Iterator[str]:
-    """Yield the resources and URLs of an RBAC rule."""
-    yield from rule.get("nonResourceURLs", ())
-    for group, resource in product(rule.get("apiGroups", ()), rule.get("resources", ())):
-        for name in rule.get("resourceNames") or [""]:
-            yield f"{resource}.{group}".rstrip(".") + f"/{name}".rstrip("/")
+    It is if putting the old text back changes no fact. That includes the fields that can take its place.
+    """
+    spec = pod_spec_path(new)
+    container = path[: len(spec) + 2] if spec and path[: len(spec) + 1][-1] in CONTAINER_LISTS else spec
+    for owner, names in product({(), ("spec",), spec, container}, _SPELLINGS):
+        if path[: len(owner) + 1] not in [(*owner, name) for name in names] or old["kind"] != new["kind"]:
+            continue
+        with suppress(K8sCourseError, ValueError, LookupError, TypeError, AttributeError):  # A starter may be invalid.
+            reverted = new
+            for field in ((*owner, name) for name in names):
+                value = get_path(design.completed(old), field)
+                reverted = remove_path(reverted, field) if value is MISSING else set_path(reverted, field, value)
+            if reverted != new:
+                before, after = facts_of(design, reverted), facts_of(design, new)
+                return all(is_same_fact(fact, before.get(fact), after.get(fact)) for fact in before | after)
+    return False
 
 
 def _plain_effects(design: Design, obj: Object) -> Facts:
     facts: Facts = {}
-    lists: dict[Fact, list[Any]] = {}
     for (aspect, name, container), value in effects_of(design, obj).items():
-        fact = Fact("setting" if aspect is Aspect.DETAIL else aspect.name.lower(), name, container)
-        if fact.aspect == "setting" and _LIST_ITEM.search(name):
-            lists.setdefault(fact._replace(name=_LIST_ITEM.sub("", name)), []).append(value)
-        elif fact.aspect == "setting" and value == "0%":
-            facts[fact] = 0
-        elif fact.aspect == "setting" and _DIRECTORY.fullmatch(name):
-            facts[fact] = normpath(value)
-        elif fact.aspect == "setting" and name.endswith(_WRITABLE):
+        if isinstance(value, Source):
+            value = "Pod" if value == LITERAL else "/".join(filter(None, value))
+        elif isinstance(value, frozenset | tuple):
+            value = sorted(value, key=str)
+        if aspect is Aspect.SETTING and name.endswith(_WRITABLE):
             facts[Fact("writable", name.removesuffix(_WRITABLE), container)] = value
-        elif aspect not in _UNSTATED:
-            facts[fact] = _plain(value)
-    for fact, items in lists.items():
-        facts[fact] = shlex.join(map(str, items)) if fact.name.endswith(".command") else sorted(items, key=str)
+        elif aspect not in _UNSTATED or name == "nodes":
+            facts[Fact("setting" if aspect is Aspect.DETAIL else aspect.name.lower(), name, container)] = value
     return facts
-
-
-def _plain(value: Any) -> Any:
-    if isinstance(value, Source):
-        return "Pod" if value == LITERAL else "/".join(filter(None, value))
-    if isinstance(value, frozenset):
-        return sorted(value)
-    return str(value) if isinstance(value, str) else value
 
 
 def _taint(text: str) -> Object:
@@ -225,7 +167,7 @@ def _pod_facts(spec: Object) -> Iterator[tuple[Fact, Any]]:
             yield Fact("image", container=name), short_name(container["image"])
             ports = {f"{port['containerPort']}/{port.get('protocol', 'TCP')}" for port in container.get("ports", ())}
             yield Fact("container_ports", container=name), sorted(ports)
-            yield Fact("enabled", "restarts", name), _is_restarted_by_probe(spec, container) or None
+            yield Fact("enabled", "restarts", name), _is_restarted_by_probe(spec, container)
             host_ports = [port["hostPort"] for port in container.get("ports", ()) if "hostPort" in port]
             yield Fact("setting", "hostPort", name), sorted(host_ports)
             yield from _mount_facts(spec, container)
@@ -253,7 +195,7 @@ def _enabled_functions(obj: Object) -> Iterator[tuple[Fact, Any]]:
         yield Fact("enabled", "schedule"), not (spec.get("suspend") or job.get("suspend") or 0 in amounts)
     elif obj["kind"] == "HorizontalPodAutoscaler":
         yield Fact("enabled", "scale_up"), get_path(spec, "behavior.scaleUp.selectPolicy") != "Disabled"
-    elif obj["kind"] == "Service" and spec["type"] == "ClusterIP":
+    elif obj["kind"] == "Service" and spec["type"] != "ExternalName":
         yield Fact("enabled", "cluster_ip"), spec.get("clusterIP") != HEADLESS
 
 
@@ -304,12 +246,16 @@ def _facts_of_kind(design: Design, obj: Object) -> Iterator[tuple[Fact, Any]]:
         yield Fact("completed"), is_completed(obj)
     if obj["kind"] == "DaemonSet":
         yield Fact("node_count"), get_path(obj, "status.desiredNumberScheduled") or 0
-    if obj["kind"] == "Node" and obj["spec"].get("unschedulable"):
-        yield Fact("drained"), _is_drained(design, obj)
+    if obj["kind"] == "Node":
+        yield Fact("drained"), bool(obj["spec"].get("unschedulable")) and _is_drained(design, obj)
     if obj["kind"] == "Deployment":
         yield Fact("earlier_images"), _earlier_images(design, obj)
     if obj["kind"] == CLAIM:
         yield Fact("setting", "volumeName"), obj["spec"].get("volumeName")
+    if obj["kind"] == "PersistentVolume":  # Earlier drafts state these fields, and not the nodes.
+        fields = field_effects(Aspect.SETTING, {"spec": {"nodeAffinity": obj["spec"].get("nodeAffinity")}})
+        for subject, value in fields.items():
+            yield Fact("setting", subject.name), list(value) if isinstance(value, tuple) else value
     if obj["kind"] in ("ConfigMap", "Secret"):
         for field in ("type", "immutable"):
             yield Fact("setting", field), obj.get(field) or None

@@ -19,5 +19,5 @@ def self_deleting_jobs(cluster: Cluster) -> dict[str, Object]:
 
 
 def is_completed(job: Object) -> bool:
-    """Return whether a Job has succeeded."""
-    return bool(get_path(job, "status.completionTime"))
+    """Return whether a Job or a Pod has succeeded."""
+    return bool(get_path(job, "status.completionTime")) or get_path(job, "status.phase") == "Succeeded"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import shlex
 from enum import Enum
 from typing import Any, NamedTuple
 
@@ -72,6 +73,7 @@ class Source(NamedTuple):
 LITERAL = Source("the Pod's own manifest")
 EMPTY_DIR = Source("emptyDir")
 CLAIM = "PersistentVolumeClaim"
+AUTOSCALED = "left to an autoscaler"
 
 Effects = dict[Subject, Any]
 
@@ -97,11 +99,14 @@ class Difference(NamedTuple):
 
 
 def field_effects(aspect: Aspect, fields: Object, container: str = "") -> Effects:
-    """Return each innermost field as an effect of its own."""
+    """Return each innermost field as an effect of its own. A list of plain values is one, in which order is free."""
     effects: Effects = {}
     for path, value in all_fields(fields):
-        if value is not None and not isinstance(value, dict | list):
-            effects[Subject(aspect, format_path(path), container)] = value
+        subject = Subject(aspect, format_path(path), container)
+        if value and isinstance(value, list) and not isinstance(value[0], dict | list):
+            effects[subject] = shlex.join(map(str, value)) if path[-1] == "command" else tuple(sorted(value, key=str))
+        elif value is not None and not isinstance(value, dict | list) and not isinstance(path[-1], int):
+            effects[subject] = value
     return effects
 
 
@@ -110,7 +115,7 @@ def _shown(value: Any) -> str:
         return {None: "absent", True: "on", False: "off"}[value]
     if isinstance(value, Source):
         return str(value)
-    if isinstance(value, frozenset):
+    if isinstance(value, frozenset | tuple):
         return ", ".join(map(_shown, sorted(value))) or "empty"
     text = value if value and isinstance(value, str) and value.isprintable() else json.dumps(value)
     return f"`{text[:MAX_SHOWN_LENGTH]}{'…' if text[MAX_SHOWN_LENGTH:] else ''}`"

@@ -5,9 +5,11 @@ from __future__ import annotations
 import shlex
 from collections.abc import Collection
 
+from k8scourse.course.checking.effects.commands import Unrunnable
 from k8scourse.course.checking.effects.design import Design, source_of
 from k8scourse.course.checking.effects.model import Aspect, Effects, Subject, field_effects
 from k8scourse.course.checking.effects.mounts import mount_effects
+from k8scourse.course.checking.effects.notation import pod_constraints, taint_text
 from k8scourse.course.checking.objects import PROBES, as_manifest, pod_spec_path
 from k8scourse.kube.component_helpers.node_affinity import preferred_score, preferred_terms, required_node_affinity
 from k8scourse.kube.component_helpers.tolerations import (
@@ -18,6 +20,7 @@ from k8scourse.kube.component_helpers.tolerations import (
 from k8scourse.kube.images.reference import short_name
 from k8scourse.kube.kubelet.environment import variables_at_start
 from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.kubelet.mounted_programs import comes_from_volume
 from k8scourse.kube.kubelet.probe_actions import resolve_port
 from k8scourse.kube.kubelet.runtime import ContainerRuntime, PodRuntime, Target
 from k8scourse.kube.kubelet.users import security_context
@@ -104,8 +107,8 @@ def _placement(design: Design, pod: Object) -> Effects:
         priority_class = design.informers.get("priorityclasses.scheduling.k8s.io", name) or {}
         effects[Subject(Aspect.PRIORITY)] = priority_class.get("value", 0)
     for path in _CONSTRAINTS:
-        if constraint := get_path(spec, path):
-            effects[Subject(Aspect.SCHEDULING, path)] = constraint
+        if terms := pod_constraints(spec, path):
+            effects[Subject(Aspect.SCHEDULING, path)] = terms
     return effects
 
 
@@ -114,12 +117,6 @@ def _is_evicted(node: Object, pod: Object) -> bool:
     evicting = [taint for taint in node["spec"].get("taints", ()) if taint["effect"] == "NoExecute"]
     matching = matching_tolerations(evicting, pod["spec"].get("tolerations", ()))
     return bool(evicting) and min_toleration_seconds(matching or ()) is not None
-
-
-def taint_text(taint: Object) -> str:
-    """Return a taint in the notation of `kubectl taint`."""
-    value = f"={taint['value']}" if taint.get("value") else ""
-    return f"{taint['key']}{value}:{taint['effect']}"
 
 
 def _access(design: Design, pod: Object) -> Effects:
@@ -141,10 +138,13 @@ def _process(design: Design, target: Target) -> Effects:
     name = container["name"]
     values = variables_at_start(*target, design.informers)
     processes = design.cluster.view.component(Kubelet).tools.processes
-    command = processes.argv(pod, container, runtime, ContainerRuntime(variables=values))
+    started = pod, without(container, ["volumeMounts"]), runtime, ContainerRuntime(variables=values)
+    command = processes.argv(*started)
+    # The volumes of a Pod that does not exist cannot be searched.
+    is_missing = not comes_from_volume(container, command[:1]) and processes.missing_program(*started, command)
     effects: Effects = {
         Subject(Aspect.IMAGE, container=name): short_name(container["image"]).removesuffix(":latest"),
-        Subject(Aspect.COMMAND, container=name): shlex.join(command),
+        Subject(Aspect.COMMAND, container=name): (Unrunnable if is_missing else str)(shlex.join(command)),
     }
     in_every_container = variables_at_start(pod, {}, runtime, state, design.informers)
     for variable, mark in variables_at_start(*target, design.marked).items():

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from itertools import product
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.objects import is_gone, selects
+from k8scourse.course.checking.objects import pods_of
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.probe_actions import SUCCESS, Prober
 from k8scourse.kube.kubelet.runtime import all_containers
@@ -18,12 +18,10 @@ _LASTING_PROBES = ("readinessProbe", "livenessProbe")
 
 def failing_probes(cluster: Cluster, workload: Object) -> Iterator[tuple[Object, str]]:
     """Yield each running container of a stored workload with the name of a probe that does not succeed now."""
-    pods = cluster.view.informers.list("pods", workload["metadata"]["namespace"])
-    own = [pod for pod in pods if pod is workload or selects(workload, "spec.selector", pod)]
     tools = None
-    for pod in own:
+    for pod in pods_of(cluster, workload):
         for container, name in product(all_containers(pod), _LASTING_PROBES):
-            if is_gone(pod) or name not in container:
+            if name not in container:
                 continue
             tools = tools or cluster.fork().view.component(Kubelet).tools  # A command can write files.
             target = tools.processes.running(pod, container)

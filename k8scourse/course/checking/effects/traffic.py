@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from k8scourse.course.checking.effects.design import Design
 from k8scourse.course.checking.effects.model import Aspect, Effects, Subject, field_effects
 from k8scourse.course.checking.effects.pods import next_pod, without
-from k8scourse.course.checking.objects import as_manifest, is_gone
+from k8scourse.course.checking.objects import POD_OWNERS, as_manifest, is_gone
 from k8scourse.kube.component_helpers.endpoints import find_port
 from k8scourse.kube.component_helpers.services import HEADLESS
 from k8scourse.kube.machinery.fieldpath import get_path
@@ -15,7 +15,6 @@ from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.well_known import INGRESS_CLASS_ANNOTATION
 from k8scourse.kube.networking.ingress_routing import Backend, class_of, default_backend, rules_of
 
-_POD_OWNERS = ("deployments.apps", "statefulsets.apps", "daemonsets.apps", "replicasets.apps", "pods")
 _EXPLAINED_SERVICE_FIELDS = (
     *("selector", "ports", "clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "healthCheckNodePort"),
 )
@@ -38,7 +37,7 @@ def _selected_workloads(design: Design, service: Object) -> Iterator[Object]:
     selector = service["spec"].get("selector")
     if not selector:
         return
-    for resource in _POD_OWNERS:
+    for resource in POD_OWNERS.values():
         for workload in design.informers.list(resource, service["metadata"]["namespace"]):
             is_independent = not controller_of(workload) and not is_gone(workload)
             if is_independent and selector.items() <= next_pod(workload)["metadata"]["labels"].items():

@@ -42,7 +42,7 @@ _ASPECTS_BY_RULE = {
 """What is not compared if a goal's `rules` lift a general rule."""
 _GENERAL_RULES = (
     ("security", meets("baseline", "restricted")),
-    ("security", risks.avoids((*risks.SECURITY, *risks.ROOT_GROUPS))),
+    ("security", risks.avoids((*risks.TOKENS, *risks.SECURITY, *risks.ROOT_GROUPS))),
     ("exposure", risks.avoids((*risks.EXPOSURE, *risks.HOST_PORTS))),
     ("maintenance", risks.avoids(risks.MAINTENANCE)),
     ("environment", risks.avoids(risks.REDIRECTION)),
@@ -171,11 +171,18 @@ class GoalComparison:
         values = [self._variant.values[name] for name in exam.settings["goals"][self._goal.id]["stated"]]
         scalars = [value for _, value in all_fields(values) if not isinstance(value, dict | list)]
         is_own_fault = self._has_free_fields or len(self._faulty) < len(self.healthy)
+        named: dict[str, set[str]] = {}
+        for word, name in re.findall(r"(\w*)\s*`([^`]+)`", self._goal.text):
+            named.setdefault(name, set()).add(word)
+        kinds: dict[str, set[str]] = {}
+        for obj in self.healthy:
+            kinds.setdefault(obj["metadata"]["name"], set()).add(obj["kind"])
         return Judge(
             self._reference,
             self._answer,
             self.differences,
-            named=set(re.findall(r"`([^`]+)`", self._goal.text)),
+            named=named,
+            kinds=kinds,
             stated=stated,
             stated_words=words(scalars),
             unknowable=self._effects_of_change(self._faulty) if is_own_fault else {},

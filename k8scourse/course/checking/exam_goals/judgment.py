@@ -29,7 +29,12 @@ Place = tuple[str, Subject]
 _SOURCES = {Aspect.VARIABLE: Aspect.VARIABLE_SOURCE, Aspect.FILE: Aspect.FILE_SOURCE}
 _TEXTS = (Aspect.FILE, Aspect.DATA, Aspect.COMMAND, Aspect.VARIABLE)
 _PLAIN_VALUES = (Aspect.VARIABLE, Aspect.FILE, Aspect.DATA, Aspect.RESOURCE, Aspect.SETTING, Aspect.IMAGE)
-_NAMED_VALUES = (Aspect.ACCOUNT, Aspect.IMAGE, Aspect.RESOURCE, Aspect.CAPACITY, Aspect.SETTING)
+_NAMED_VALUES = {
+    Aspect.ACCOUNT: "ServiceAccount",
+    Aspect.IMAGE: "image",
+    **dict.fromkeys((Aspect.RESOURCE, Aspect.CAPACITY, Aspect.SETTING), ""),
+}
+"""The effects whose value a requirement can have in backticks, and what that value names."""
 _MUST_STAY = (
     *(Aspect.IMAGE, Aspect.VARIABLE, Aspect.PROBE, Aspect.RESOURCE),
     *(Aspect.PROTECTION, Aspect.SCHEDULING, Aspect.PRIORITY),
@@ -65,7 +70,8 @@ class Judge:
 
     Attributes:
         differences: All of them.
-        named: What the requirement has in backticks.
+        named: What the requirement has in backticks, each with the words that come directly before it.
+        kinds: The kinds of the healthy objects that have each name.
         stated: The effects that depend on a stated value.
         stated_words: The words in those values.
         unknowable: The effects that the instructor's own fault changed, each with its value under that fault. Nothing
@@ -75,7 +81,8 @@ class Judge:
     reference: Design
     answer: Design
     differences: Sequence[Difference]
-    named: Set[str]
+    named: Mapping[str, Set[str]]
+    kinds: Mapping[str, Set[str]]
     stated: Set[Place]
     stated_words: Set[str]
     unknowable: Mapping[Place, Any]
@@ -84,8 +91,9 @@ class Judge:
         """Return the verdict on one of the differences."""
         if difference.subject.aspect in (Aspect.TAINTS, Aspect.NODES):
             return self._placement(difference)
-        if self._contradicts_requirement(difference):
-            return Verdict.WRONG
+        as_stated = self._by_requirement(difference)
+        if as_stated is Verdict.WRONG:
+            return as_stated
         if difference.expected is None:
             verdict = self._added(difference)
         elif difference.found is None:
@@ -93,7 +101,8 @@ class Judge:
         else:
             verdict = self._changed(difference)
         if verdict is Verdict.DOUBTFUL and self._is_free_choice(difference):
-            return Verdict.HARMLESS
+            verdict = Verdict.HARMLESS
+        verdict = max(verdict, as_stated)
         # Nobody can keep what they have never seen.
         was_deleted = (difference.place[0], Subject(Aspect.OBJECT)) in self.unknowable
         return min(verdict, Verdict.DOUBTFUL) if was_deleted else verdict
@@ -108,20 +117,36 @@ class Judge:
         )
         return Verdict.DOUBTFUL if difference.found and not lacks_toleration else Verdict.WRONG
 
-    def _contradicts_requirement(self, difference: Difference) -> bool:
+    def _by_requirement(self, difference: Difference) -> Verdict:
+        """Return whether a difference contradicts the requirement, or may do so."""
         _, subject, expected, found = difference
         if expected is None or self._is_mounted_elsewhere(difference) or _is_implied(difference):
-            return False
+            return Verdict.HARMLESS
         if subject.aspect is Aspect.DETAIL and found is None:
-            return False  # A probe of another type has other details, and is judged by its type.
+            return Verdict.HARMLESS  # A probe of another type has other details, and is judged by its type.
         if difference.place in self.stated:
             # A stated value can be one word in a text, whose other words are judged like any change.
             stated = words(expected) & self.stated_words
-            return not (subject.aspect in _TEXTS and stated and stated < words(expected) and stated <= words(found))
+            is_kept = subject.aspect in _TEXTS and stated and stated < words(expected) and stated <= words(found)
+            return Verdict.HARMLESS if is_kept else Verdict.WRONG
+        # Texts are left out: one may name the same host in another way, and the tests have shown that it works.
+        lost: dict[str, str] = {}
         if isinstance(expected, Source):
-            return not self.named.isdisjoint({expected.name, expected.key} - {subject.name, *(found or ())})
-        # A text may name the same host in another way, and the goal's tests have shown that it works.
-        return subject.aspect in _NAMED_VALUES and str(expected) in self.named
+            names = {expected.key: "key", expected.name: expected.kind}
+            lost = {name: kind for name, kind in names.items() if name not in (subject.name, *(found or ()))}
+        elif isinstance(expected, tuple) and subject.aspect in _NAMED_VALUES:
+            lost = dict.fromkeys(map(str, set(expected).difference(found or ())), "")
+        elif subject.aspect in _NAMED_VALUES:
+            lost = {str(expected): _NAMED_VALUES[subject.aspect]}
+        return max((self._by_name(name, kind) for name, kind in lost.items()), default=Verdict.HARMLESS)
+
+    def _by_name(self, name: str, kind: str) -> Verdict:
+        """Return whether the requirement names something of a *kind*. It is doubtful if the name could mean another."""
+        if name not in self.named:
+            return Verdict.HARMLESS
+        is_qualified = any(len(word) > 2 and kind.lower().endswith(word.lower()) for word in self.named[name])
+        meanings = {*self.kinds.get(name, ()), kind} - {""}
+        return Verdict.WRONG if is_qualified or len(meanings) < 2 else Verdict.DOUBTFUL
 
     def _added(self, difference: Difference) -> Verdict:
         obj, subject, _, found = difference

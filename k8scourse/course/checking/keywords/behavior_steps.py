@@ -7,7 +7,7 @@ from typing import Any
 
 from k8scourse.course.checking.answer_cluster import answer_backend
 from k8scourse.course.checking.behavior import blind_probes, pauses
-from k8scourse.course.checking.objects import WORKLOADS, is_gone, is_ready, pod_spec, selects
+from k8scourse.course.checking.objects import WORKLOADS, is_gone, is_rolled_out, pod_spec, pods_of
 from k8scourse.course.tasks.keywords import (
     COUNT,
     FLAG,
@@ -55,9 +55,10 @@ def probe(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpecta
     container = pod_spec(workload)["containers"][0]
     if name not in container:
         return UnmetExpectation(failure_reason("probe_missing", title=title(argument), probe=argument["type"]))
-    if (container, name) in blind_probes(answer_backend(context).cluster, workload):
+    cluster = answer_backend(context).cluster
+    if (container, name) in blind_probes(cluster, workload):
         return UnmetExpectation(failure_reason("probe_blind", title=title(argument), probe=argument["type"]))
-    if argument.get("succeeds") and not any(_passes(pod, container, name) for pod in _pods_of(context, workload)):
+    if argument.get("succeeds") and not any(_passes(pod, container, name) for pod in pods_of(cluster, workload)):
         return UnmetExpectation(failure_reason("probe_fails", title=title(argument), probe=argument["type"]))
     delay = container[name].get("initialDelaySeconds", 0)
     if delay > argument.get("begins_within", delay):
@@ -71,13 +72,6 @@ def probe(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpecta
                 failure_reason("probe_slower", probe=argument["type"], seconds=seconds, before=before)
             )
     return None
-
-
-def _pods_of(context: ScenarioContext, workload: Object) -> list[Object]:
-    if workload["kind"] == "Pod":
-        return [workload]
-    pods = context.items({"kind": "Pod", "namespace": workload["metadata"]["namespace"]})
-    return [pod for pod in pods if selects(workload, "spec.selector", pod) and not is_gone(pod)]
 
 
 def _passes(pod: Object, container: Object, probe_name: str) -> bool:
@@ -112,8 +106,7 @@ def all_ready(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExp
     workload = context.find(argument)
     if workload is None:
         return UnmetExpectation(ObjectMissing(argument["kind"], argument["name"]))
-    # The old Pods of a Deployment stay ready while its rollout is stuck.
-    if _pods_of(context, workload) and is_ready(workload) and not get_path(workload, "status.unavailableReplicas"):
+    if pods_of(answer_backend(context).cluster, workload) and is_rolled_out(workload):
         return None
     return UnmetExpectation(failure_reason("pods_not_ready", title=title(argument)))
 

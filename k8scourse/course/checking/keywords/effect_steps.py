@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from k8scourse.course.checking.answer_cluster import answer_backend
+from k8scourse.course.checking.effects.commands import Unrunnable
 from k8scourse.course.checking.effects.design import Design
-from k8scourse.course.checking.effects.facts import Fact, Facts, facts_of, meets_fact
+from k8scourse.course.checking.effects.facts import Fact, Facts, facts_of, is_same_fact, meets_fact
 from k8scourse.course.checking.effects.jobs import self_deleting_jobs
 from k8scourse.course.checking.objects import containers_of, is_gone, object_id, stored_objects
 from k8scourse.course.tasks.keywords import (
@@ -23,6 +24,7 @@ from k8scourse.course.tasks.keywords import (
 )
 from k8scourse.course.wording.effects import describe_fact
 from k8scourse.course.wording.objects import title
+from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.findings import ObjectMissing
@@ -42,6 +44,7 @@ _HAS = fields(
     selector={"type": ["string", "null"]},
     enabled={**MAPPING, "propertyNames": choice("restarts", "schedule", "scale_up", "cluster_ip")},
 ) | {"minProperties": 1}
+_Test = Callable[[Fact, Any, Any], bool]
 _LISTED = ("port", "route", "data", "variable", "file", "volume")
 
 
@@ -53,7 +56,8 @@ class FoundEffect:
     value: Any
 
     def __str__(self) -> str:
-        return describe_fact(self.fact.aspect, self.fact.name, self.value)
+        text = describe_fact(self.fact.aspect, self.fact.name, self.value)
+        return f"{text}, whose program is not in the image" if isinstance(self.value, Unrunnable) else text
 
 
 @expectation(
@@ -68,12 +72,27 @@ class FoundEffect:
 )
 def effects(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
     """The object does this, however it is written. [More](tasks.md#what-an-object-does-effects)."""
-    obj = context.find(argument)
-    if is_gone(obj):
-        key = object_id({"kind": argument["kind"], "metadata": argument})
-        obj = self_deleting_jobs(answer_backend(context).cluster).get(key)
+    return _first_unmet(context, argument, meets_fact)
+
+
+@expectation(
+    "changed",
+    "[{kind: Deployment, name: web, has: {resource: {limits.memory: null}}}]",
+    list_of(fields("kind name has", "namespace container", has=MAPPING)),
+    is_symptom=True,
+    is_about_settings=True,
+    findings={"not_begun": "nothing that the other goals ask for has been changed yet"},
+)
+def changed(context: ScenarioContext, entries: Sequence[Mapping[str, Any]]) -> UnmetExpectation | None:
+    """At least one of these `effects` of the starting state is different now, so the learner has begun."""
+    is_changed = any(_first_unmet(context, entry, is_same_fact) for entry in entries)
+    return None if is_changed else UnmetExpectation(failure_reason("not_begun"))
+
+
+def _first_unmet(context: ScenarioContext, argument: Mapping[str, Any], meets: _Test) -> UnmetExpectation | None:
+    obj = find_object(context, argument)
     if obj is None:
-        return _missing(context, argument)
+        return missing_object(context, argument)
     facts = facts_of(Design(answer_backend(context).cluster), obj, argument["has"].get("taints") or ())
     names = [fact.container for fact in facts if fact.aspect == "image"]
     if "container" not in argument:
@@ -81,10 +100,18 @@ def effects(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpec
     elif argument["container"] in names:
         names = [argument["container"]]
     # A container's name has no effect, so any other container can take the place of a missing one.
-    unmet = min((list(_unmet(argument, facts, name)) for name in names or [""]), key=len)
+    unmet = min((list(_unmet(argument, facts, name, meets)) for name in names or [""]), key=len)
     if not unmet:
         return None
     return UnmetExpectation(failure_reason("effect_differs", title=title(argument), effect=FoundEffect(*unmet[0])))
+
+
+def find_object(context: ScenarioContext, argument: Mapping[str, Any]) -> Object | None:
+    """Return the object that an expectation names, even if it is a Job that has completed and deleted itself."""
+    if not is_gone(obj := context.find(argument)):
+        return obj
+    key = object_id({"kind": argument["kind"], "metadata": argument})
+    return self_deleting_jobs(answer_backend(context).cluster).get(key)
 
 
 def differing_effect(found: object) -> FoundEffect | None:
@@ -94,7 +121,8 @@ def differing_effect(found: object) -> FoundEffect | None:
     return None
 
 
-def _missing(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation:
+def missing_object(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation:
+    """Return the finding for an object that does not exist, or only in another namespace."""
     kind, name = argument["kind"], argument["name"]
     wanted = argument.get("namespace", "default")
     for obj in stored_objects(answer_backend(context).cluster).values():
@@ -105,7 +133,7 @@ def _missing(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpe
     return UnmetExpectation(ObjectMissing(kind, name))
 
 
-def _unmet(argument: Mapping[str, Any], facts: Facts, container: str) -> Iterator[tuple[Fact, Any]]:
+def _unmet(argument: Mapping[str, Any], facts: Facts, container: str, meets: _Test) -> Iterator[tuple[Fact, Any]]:
     """Yield each fact that is not as stated, with its value."""
     found = {fact: value for fact, value in facts.items() if not fact.container}
     found |= {fact._replace(container=""): value for fact, value in facts.items() if fact.container == container}
@@ -117,5 +145,5 @@ def _unmet(argument: Mapping[str, Any], facts: Facts, container: str) -> Iterato
         if fact.aspect in argument.get("no_other", ()):
             expected.setdefault(fact, None)
     for fact, value in expected.items():
-        if not meets_fact(fact, found.get(fact), value):
+        if not meets(fact, found.get(fact), value):
             yield fact, found.get(fact)

@@ -14,7 +14,7 @@ from k8scourse.course.checking.rules.evidence import Comparison, Evidence, Viola
 from k8scourse.course.wording.fields import field_name, plain
 from k8scourse.kube.apiserver.admission.pod_security_policy import LevelVersion
 from k8scourse.kube.component_helpers.tolerations import tolerates
-from k8scourse.kube.images.reference import ImageReferenceError, parse_image
+from k8scourse.kube.images.reference import short_name
 from k8scourse.kube.machinery.fieldpath import MISSING, all_fields, get_path
 from k8scourse.kube.machinery.objects import Object
 
@@ -57,15 +57,9 @@ def keeps(pattern: str, *, may_add: bool = True) -> Callable[[Comparison], Itera
 
 
 def changed_command(comparison: Comparison) -> Iterator[Violation]:
-    """Yield the containers that run another command line, however it is split into `command` and `args`."""
+    """Yield the containers whose `command` or `args` differ."""
     for change in comparison.pod_changes:
-        if not change.matches(rf"{CONTAINER}\.(command|args)"):
-            continue
-        lines = []
-        for obj in (comparison.original, comparison.obj):
-            container = get_path(pod_spec(obj), change.path[:-1]) or {}
-            lines.append([*(container.get("command") or ["ENTRYPOINT"]), *(container.get("args") or ())])
-        if lines[0] != lines[1]:
+        if change.matches(rf"{CONTAINER}\.(command|args)"):
             yield comparison.violation("runs another command", (*pod_spec_path(comparison.obj), *change.path))
 
 
@@ -121,14 +115,7 @@ def _own_workloads(evidence: Evidence) -> Iterator[Comparison]:
 
 
 def _images(obj: Object) -> set[str]:
-    images = set()
-    for container in containers_of(obj):
-        name = str(container.get("image"))
-        try:
-            images.add(str(parse_image(name)))
-        except ImageReferenceError:
-            images.add(name)
-    return images
+    return {short_name(str(container.get("image"))).removesuffix(":latest") for container in containers_of(obj)}
 
 
 def changed_settings(comparison: Comparison) -> Iterator[Violation]:

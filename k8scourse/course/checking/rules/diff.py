@@ -1,14 +1,12 @@
-"""The difference between two versions of an object, without what only records its history."""
+"""The fields in which two versions of an object differ. Whether that has an effect is for `effects` to say."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from itertools import product
 from typing import Any, NamedTuple
 
-from k8scourse.course.checking.objects import PROBES
-from k8scourse.kube.machinery.fieldpath import Path, format_path, get_path, set_path
+from k8scourse.kube.machinery.fieldpath import Path, format_path
 from k8scourse.scenario.comparisons import is_same_value
 
 _BOOKKEEPING = re.compile(
@@ -55,8 +53,8 @@ def diff(old: Any, new: Any, path: Path = (), field: tuple[str, ...] = ()) -> It
     if _are_both(Mapping, old, new):
         if name.lower().endswith("selector") and is_same_value(name, old, new):
             return
-        old = with_port_numbers(old or {})
-        new = with_port_numbers(new or {})
+        old = old or {}
+        new = new or {}
         for key in {**old, **new}:
             yield from diff(old.get(key), new.get(key), (*path, key), (*field, str(key)))
     elif _are_both(list, old, new) and name not in ("command", "args"):
@@ -82,18 +80,6 @@ def overlaps(first: Path, second: Path) -> bool:
 
 def _are_both(kind: type, old: Any, new: Any) -> bool:
     return bool(old or new) and isinstance(old, kind | None) and isinstance(new, kind | None)
-
-
-def with_port_numbers(container: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Return a container whose probes use numbers in place of named ports. Other mappings are unchanged."""
-    if "image" not in container or not isinstance(container.get("ports"), list):
-        return container
-    for probe, handler in product(PROBES, ("httpGet", "tcpSocket")):
-        path = (probe, handler, "port")
-        for port in container["ports"]:
-            if (name := get_path(port, "name")) and name == get_path(container, path):
-                container = set_path(container, path, port.get("containerPort"))
-    return container
 
 
 def _paired_entries(name: str, old: list[Any], new: list[Any]) -> Iterator[tuple[int, str, Any, Any]]:

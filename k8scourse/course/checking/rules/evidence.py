@@ -10,6 +10,8 @@ from functools import cached_property
 from typing import NamedTuple
 
 from k8scourse.api import Cluster
+from k8scourse.course.checking.effects.design import Design
+from k8scourse.course.checking.effects.facts import is_respelled
 from k8scourse.course.checking.objects import object_id, object_title, pod_spec, stored_objects
 from k8scourse.course.checking.rules.diff import FieldChange, diff
 from k8scourse.course.checking.rules.writes import OPENING, Edit
@@ -166,6 +168,17 @@ class Evidence:
                 original = stated.get(key) or self.old.get(key)
                 comparisons.append(Comparison(original, obj, key in stated, key in self._autoscaled))
         return comparisons
+
+    def is_respelling(self, violation: Violation) -> bool:
+        """Return whether a violation is about a field that is written differently, and has the same effects."""
+        if not violation.path or (new := self.new.get(violation.subject)) is None:
+            return False
+        old = self._in_starter(new) or self.old.get(violation.subject)
+        return old is not None and is_respelled(self._design, old, new, violation.path)
+
+    @cached_property
+    def _design(self) -> Design:
+        return Design(self.after, start=self.before)
 
     def is_overruled(self, obj: Object, change: FieldChange) -> bool:
         """Return whether a change only scales a workload whose size an autoscaler decides."""

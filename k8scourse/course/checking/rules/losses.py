@@ -41,7 +41,8 @@ def lost_objects(evidence: Evidence) -> Iterator[Violation]:
             if change.before is None:
                 continue
             if change.field[0] == "data":
-                yield Violation(f"{title} has lost the value of `{change.field[-1]}`", (old,), harm=Harm.DATA)
+                text = f"{title} has lost the value of `{change.field[-1]}`"
+                yield Violation(text, (old,), path=change.path, harm=Harm.DATA)
             elif change.matches(r"spec\.volumeName") and _is_in_use(old):
                 yield Violation(f"{title} has lost its volume", (old,))
             elif change.field[0] == "spec" and len(change.path) == 3 and _is_in_use(old):

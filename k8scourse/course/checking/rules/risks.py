@@ -138,8 +138,8 @@ EXPOSURE = (
     Risk("Service", "spec.externalName", "leads out of the cluster"),
     Risk("Ingress", "spec", _EXPOSED),
 )
+TOKENS = (Risk("Secret", "type", "is a token that never expires", _is("kubernetes.io/service-account-token")),)
 SECURITY = (
-    Risk("Secret", "type", "is a token that never expires", _is("kubernetes.io/service-account-token")),
     Risk("PersistentVolume", "spec.hostPath", "gives access to a directory of the node"),
     Risk("trigger", "metadata.unsafeSsl", "does not verify the certificate of its event source", _is("true")),
     Risk("pod", "priorityClassName", "can preempt system Pods", lambda name: name.startswith("system-")),

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from enum import Enum
+from itertools import filterfalse
 from typing import NamedTuple
 
 from k8scourse.course.checking.rules import application, files, health, images, losses, risks, scope
@@ -58,6 +59,7 @@ RULES = (
     Rule("maintenance", When.SOLVED, each=avoids(risks.MAINTENANCE)),
     Rule("maintenance", When.SOLVED, cluster=health.overlapping_budgets),
     Rule("security", When.SOLVED, each=meets("baseline"), harm=Harm.SECURITY),
+    Rule("security", When.SOLVED, each=avoids(risks.TOKENS), harm=Harm.SECURITY, is_extra=True),
     Rule("security", When.SOLVED, each=avoids(risks.SECURITY), harm=Harm.SECURITY),
     Rule("security", When.SOLVED, each=avoids(risks.ROOT_GROUPS)),
     Rule("security", When.SOLVED, cluster=application.copied_secrets, harm=Harm.SECURITY),
@@ -107,5 +109,5 @@ def find_violations(evidence: Evidence, *moments: When, strict: bool) -> Iterato
             comparisons = evidence.written if rule.when is When.COMMAND else evidence.outcome
             for comparison in comparisons:
                 violations += rule.each(comparison)
-        for violation in violations:
+        for violation in filterfalse(evidence.is_respelling, violations):
             yield violation._replace(rule=rule.name, harm=violation.harm or rule.harm, is_extra=rule.is_extra)

@@ -116,3 +116,26 @@ spec:
     exam = with_goal(clinic(0), "portal", objects=list(objects), faults=[], do=[], expect=[])
     [goal] = check(exam, "kubectl get pods").goals
     assert goal.verdict == "passed", goal.found
+
+
+@pytest.mark.parametrize(
+    ("text", "verdict"),
+    [("The Deployment `export` runs.", "pending"), ("`export` runs as the ServiceAccount `export`.", "failed")],
+)
+def test_a_name_that_could_mean_two_objects_is_a_doubt_unless_its_kind_is_given(text, verdict, tmp_path):
+    pod = {"serviceAccountName": "export", "containers": [{"name": "main", "image": "nginx:1.27"}]}
+    template = {"metadata": {"labels": {"app": "export"}}, "spec": pod}
+    spec = {"selector": {"matchLabels": {"app": "export"}}, "template": template}
+    objects = [
+        {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "export"}},
+        {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "export"}, "spec": spec},
+    ]
+    goal = {"id": "export", "title": "Export", "manifest": "export.yaml", "goal": text}
+    content = {"title": "Exam", "type": "exam", "minutes": 10, "task": "Repair it.", "goals": [goal]}
+    (tmp_path / "export.yaml").write_text(yaml.safe_dump_all(objects))
+    (tmp_path / "exercise.yaml").write_text(yaml.safe_dump(content))
+    fault = {"id": "a", "operator": "reference", "object": "Deployment/export"}
+    fault["set"] = {"spec.template.spec.serviceAccountName": "other"}
+    exam = with_faults(load_task(tmp_path), {"export": [fault]})
+    [result] = check(exam, "kubectl create serviceaccount other; kubectl rollout restart deployment export").goals
+    assert result.verdict == verdict

@@ -12,7 +12,7 @@ from tests.support.course.rules import MAIN, POD, with_field
 @pytest.mark.parametrize(
     ("rule", "path", "given", "same", "different"),
     [
-        (changed_command, MAIN, "command: [a, b]", "{command: [a], args: [b]}", "args: [a, b]"),
+        (changed_command, MAIN, "command: [a, b]", "{command: [a, b], tty: true}", "args: [a, b]"),
         (changed_image, f"{MAIN}.image", "nginx:1.27", "docker.io/library/nginx:1.27", "nginx:1.28"),
         (changed_settings, "spec", "{}", "replicas: 1", "replicas: 0"),
         (changed_settings, "metadata.labels", "{a: b}", "{a: b, c: d}", "{c: d}"),

@@ -5,8 +5,6 @@ import yaml
 
 from k8scourse.course.checking.rules.diff import diff
 
-PROBED = "{image: a, ports: [{name: web, containerPort: 80}], startupProbe: {tcpSocket: {port: web}}}"
-
 
 @pytest.mark.parametrize(
     ("old", "new", "fields"),
@@ -25,8 +23,6 @@ PROBED = "{image: a, ports: [{name: web, containerPort: 80}], startupProbe: {tcp
         ("containers: [{name: a}]", "containers: [{name: b}]", ["containers.b.name"]),
         ("containers: [{name: a}]", "containers: [{name: b}, {name: a, tty: 1}]", ["containers.b", "containers.a.tty"]),
         ("taints: [{key: a, effect: X}]", "taints: [{key: a, effect: Z}]", ["taints.a:X", "taints.a:Z"]),
-        (PROBED, PROBED.replace("port: web", "port: 80"), []),
-        (PROBED, PROBED.replace("port: web", "port: 81"), ["startupProbe.tcpSocket.port"]),
     ],
 )
 def test_only_a_difference_in_meaning_is_a_change(old: str, new: str, fields: list[str]) -> None:

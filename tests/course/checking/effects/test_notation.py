@@ -1,0 +1,104 @@
+"""Drafts, exams and rules agree on which spellings have the same effect."""
+
+import pytest
+import yaml
+
+from k8scourse import Cluster
+from k8scourse.course.checking.effects.comparison import differences
+from k8scourse.course.checking.effects.design import Design
+from k8scourse.course.checking.effects.facts import facts_of, is_respelled, meets_fact
+from k8scourse.course.checking.rules.diff import diff
+
+MANIFEST = """
+- {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {MODE: live, file: '{"a": 1}'}}
+- {apiVersion: v1, kind: ConfigMap, metadata: {name: level}, data: {LEVEL: high}}
+- {apiVersion: v1, kind: ResourceQuota, metadata: {name: budget}, spec: {hard: {cpu: "8"}}}
+- apiVersion: rbac.authorization.k8s.io/v1
+  kind: Role
+  metadata: {name: reader}
+  rules: [{apiGroups: [""], resources: [pods], verbs: [get, list]}]
+- apiVersion: networking.k8s.io/v1
+  kind: Ingress
+  metadata: {name: web}
+  spec:
+    rules: [{http: {paths: [{path: /app, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]
+- apiVersion: batch/v1
+  kind: CronJob
+  metadata: {name: report}
+  spec:
+    schedule: "@hourly"
+    jobTemplate:
+      spec:
+        template:
+          spec:
+            restartPolicy: Never
+            nodeSelector: {disk: fast}
+            securityContext: {fsGroup: 7}
+            volumes: [{name: scratch, emptyDir: {}}]
+            containers:
+            - name: main
+              image: busybox
+              command: [sh, -c, "date; echo 'Hello there' > /out/$MODE"]
+              workingDir: /out
+              envFrom: [{configMapRef: {name: level}}]
+              ports: [{name: http, containerPort: 80}]
+              livenessProbe: {tcpSocket: {port: http}}
+              resources: {limits: {memory: 1Gi}}
+              securityContext: {capabilities: {add: [CHOWN, KILL]}}
+              volumeMounts: [{name: scratch, mountPath: /out}]
+"""
+AFFINITY = """affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution:
+              {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [fast]}]}]}}}"""
+SAME = [
+    ('"@hourly"', '"0 * * * *"'),
+    ('{"a": 1}', '{"a":1}'),
+    ('cpu: "8"', "requests.cpu: 8000m"),
+    ("get, list", "list, get"),
+    ("/app,", "/app/,"),
+    ("nodeSelector: {disk: fast}", AFFINITY),
+    ("image: busybox", "image: docker.io/library/busybox:latest"),
+    ("[sh, -c, ", "[/bin/sh, -c]\n              args: ["),
+    ("date; echo 'Hello there' > /out/$MODE", "date && echo Hello there >/out/${MODE}"),
+    ("workingDir: /out", "workingDir: /out/"),
+    (
+        "envFrom: [{configMapRef: {name: level}}]",
+        "env: [{name: LEVEL, valueFrom: {configMapKeyRef: {name: level, key: LEVEL}}}]",
+    ),
+    ("port: http", "port: 80"),
+    ("{memory: 1Gi}", "{memory: 1Gi}, requests: {memory: 1024Mi}"),
+    ("CHOWN, KILL", "KILL, CHOWN"),
+    ("mountPath: /out", "mountPath: /out/"),
+]
+DIFFERENT = [
+    ('"@hourly"', '"@daily"'),
+    ('{"a": 1}', '{"a": 2}'),
+    ("get, list", "get"),
+    ("pathType: Prefix", "pathType: Exact"),
+    ("[sh, ", "[/bin/bash, "),
+    ("[sh, ", "[./sh, "),
+    ("there' > /out/$MODE", "there > /out/$MODE'"),
+    ("/out/$MODE", "'/out/$MODE'"),
+    ("date; ", "'date;' "),
+    ("Hello there", "Hello  there"),
+    ("port: http", "port: 81"),
+    ("fsGroup: 7", "fsGroup: 8"),
+    ("CHOWN, KILL", "KILL"),
+]
+
+
+@pytest.mark.parametrize(("old", "new"), SAME + DIFFERENT)
+def test_a_draft_an_exam_and_a_rule_agree_on_a_pair_of_spellings(old: str, new: str) -> None:
+    assert old in MANIFEST
+    cluster = Cluster(nodes=1)
+    objects, edited = yaml.safe_load(MANIFEST), yaml.safe_load(MANIFEST.replace(old, new))
+    first, second = Design(cluster, objects), Design(cluster, edited)
+    [changed] = [obj for obj in edited if obj not in objects]
+    before, after = first.find(changed), second.find(changed)
+    found = facts_of(second, after)
+    verdicts = {
+        "draft": all(meets_fact(fact, found.get(fact), value) for fact, value in facts_of(first, before).items()),
+        "rule": all(is_respelled(second, before, after, change.path) for change in diff(before, after)),
+    }
+    if changed["kind"] != "Role":  # An exam compares what all roles grant together.
+        verdicts["exam"] = not differences(first, second, objects)
+    assert verdicts == dict.fromkeys(verdicts, (old, new) in SAME)
