@@ -17,7 +17,7 @@ from rich.progress import track
 
 from k8scourse.cli import autograder, grade, review
 from k8scourse.cli.grade import GradingJob, UsageError
-from k8scourse.cli.subparsers import SubParsers, add_verb
+from k8scourse.cli.subparsers import SubParsers, add_verb, group_help
 from k8scourse.course.checking.starting_state import BrokenTaskError
 from k8scourse.course.content import FILES_FOLDER, content_dir, using_course
 from k8scourse.course.exam.model import Exam
@@ -110,6 +110,11 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     notebooks = experiments.add_mutually_exclusive_group()
     notebooks.add_argument("--site-url", default="", metavar="URL", help="link to the notebooks on this static site")
     notebooks.add_argument("--lab-url", default="", metavar="URL", help="link to the notebooks in this JupyterLab")
+    groups = {
+        "To teach a class": "init assign grade review total",
+        "To adapt the course": "copy add preview check build",
+    }
+    group_help(parser, verbs, {**groups, "For other uses": ""})
     parser.set_defaults(run_command=main)
     return parser
 

@@ -17,6 +17,7 @@ from importlib import import_module
 from typing import NamedTuple
 
 from k8scourse import __version__
+from k8scourse.cli.subparsers import group_help
 from k8scourse.course.content import ContentNotFoundError
 from k8scourse.host.build import build_id
 from k8scourse.host.installation import install_hint
@@ -47,6 +48,12 @@ COMMANDS: Mapping[str, Subcommand] = {
     "scenario": Subcommand("k8scourse.cli.scenario", "run or check scenarios", "grading"),
     "serve": Subcommand("k8scourse.cli.serve", "serve a simulated cluster to kubectl and other clients", "server"),
     "shell": Subcommand("k8scourse.cli.shell", "open a shell on a simulated cluster", "notebook"),
+}
+
+_ROLES = {
+    "To learn": "lab work progress shell",
+    "To teach": "course task gradebook",
+    "To use or maintain the simulator": "",
 }
 
 OPTION_EXTRAS: Mapping[str, str] = {"dask": "dask", "distributed": "dask"}
@@ -100,6 +107,8 @@ def _run(words: list[str]) -> int:
             subparsers.add_parser(name, help=command.help)
             continue
         import_module(command.module).add_parser(subparsers)
+    if chosen not in COMMANDS:
+        group_help(parser, subparsers, _ROLES)
     parsed = _parse(parser, words)
     return parsed.run_command(parsed)
 

@@ -12,7 +12,7 @@ from tempfile import TemporaryDirectory
 from typing import Any, TextIO
 
 from k8scourse.cli import drafting
-from k8scourse.cli.subparsers import SubParsers, add_verb
+from k8scourse.cli.subparsers import SubParsers, add_verb, group_help
 from k8scourse.course.authoring.exam_validation import private_exam_errors
 from k8scourse.course.authoring.experiment_validation import validate_experiment
 from k8scourse.course.authoring.validation import VARIANTS, ValidationReport, validate_task, variants_of
@@ -75,6 +75,7 @@ def _add_subcommands(parser: argparse.ArgumentParser) -> None:
         verb.add_argument(
             "paths", nargs="*", type=Path, metavar="PATH", help=f"task files or folders (default: all){notebooks}"
         )
+    group_help(parser, verbs, {"To write an exercise or an exam": "draft check faults list", "For maintainers": ""})
 
 
 def main(args: argparse.Namespace, *, out: TextIO | None = None) -> int:

@@ -43,11 +43,6 @@ NAME = re.compile(r"[a-z0-9][a-z0-9-]{0,62}")
 NAME_RULE = "use lowercase letters, digits and hyphens"
 _REPLACED_FILE = "replaced.yaml"
 _START_KEYS = ("stage", "about", "changes", "prepare", "url", "cluster", "addons", "panels", "hides_causes")
-_TOPICS_REMOVED = (
-    "is no longer supported, because incidents have replaced the built-in exam; delete this exercise, and write "
-    "`incidents: {count: 3, chapters: 1-6}` in its assignment. If it was handed out, grade it with release 0.3.0"
-    " (commit 3058f0b9)"
-)
 
 
 class TaskNotFoundError(K8sCourseError, LookupError):
@@ -201,11 +196,6 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
     identity = f"{chapter.name}/{folder.absolute().name if has_notebook else path.stem}"
     text, document = _read(path)
     content = document.value
-    if content.get("kind") == EXAM:
-        # Up to release 0.3.0, this was how an instructor declared an exam.
-        content = {"type": EXAM, **{key: value for key, value in content.items() if key != "kind"}}
-    if "topics" in content:
-        _raise_violations(path, document, identity, [Violation(("topics",), True, _TOPICS_REMOVED)])
     is_in_project = not has_notebook and (chapter / project.FILE).is_file()
     if problem := type_problem(content, has_notebook=has_notebook, is_in_project=is_in_project):
         _raise_violations(path, document, identity, [Violation(("type",), False, problem)])

@@ -38,6 +38,7 @@ ESSENTIALS = "Essentials"
 _TASK = re.compile(r"^%task +(\S+)", re.M)
 _EXPERIMENT = re.compile(r"^%experiment +(\S+)", re.M)
 _EXERCISE_LINK = re.compile(r"\]\((?:\.\./)+exercises/([\w-]+/[\w-]+)/")
+_FENCE = re.compile(r"^ *(`{3,}|~{3,}).*?(^ *\1|\Z)", re.M | re.S)
 _HEADING = re.compile(r"^# +(.+)$", re.M)
 _LESSON_FIELDS = (
     ("minutes", int, "15"),
@@ -74,11 +75,14 @@ class Page:
     """The ID of the experiment with which it opens."""
     incidents: tuple[str, ...] = ()
     """They count as the learner's progress. Unlike `tasks`, no assignment includes them, and no lesson needs them."""
+    keeps_number: bool = False
+    """Whether its ID includes the number of its file, which alone tells it from another lesson."""
 
     @property
     def name(self) -> str:
         """Its ID, as in its `%lesson` line: concepts/services. That stays the same if the files are renumbered."""
-        slug = re.sub(r"^(.*/)?(\d+-)?|\.ipynb$", "", self.file)
+        stem = Path(self.file).stem
+        slug = stem if self.keeps_number else re.sub(r"^\d+-", "", stem)
         return f"{self.chapter}/{slug}" if self.chapter else slug
 
     @property
@@ -253,7 +257,7 @@ def read_outline(notebooks: Path, exercises: Path, syllabus: Syllabus | None = N
     chapters: list[Chapter] = []
     reference: list[Page] = []
     for name, group in groups.items():
-        pages = tuple(page for page, _ in group)
+        pages = _with_distinct_names([page for page, _ in group])
         metadata = group[0][1]
         if syllabus and (notebooks / name / OVERVIEW_PAGE).is_file():  # The teacher may have replaced this page.
             metadata = _read_page(notebooks / name / OVERVIEW_PAGE, name)[1]
@@ -292,6 +296,12 @@ def notebook_files(notebooks: Path, syllabus: Syllabus | None) -> dict[str, Path
 def _reading_order(file: str) -> list[str]:
     """Sort lab-2 before lab-10."""
     return re.sub(r"\d+", lambda number: number[0].zfill(9), file).split("/")
+
+
+def _with_distinct_names(pages: Sequence[Page]) -> tuple[Page, ...]:
+    """Let a page keep its number in its ID if an earlier page of the folder has the same ID without it."""
+    names = [page.name for page in pages]
+    return tuple(replace(page, keeps_number=page.name in names[:index]) for index, page in enumerate(pages))
 
 
 def _chapter_name(folder: str) -> str:
@@ -363,7 +373,7 @@ def _read_page(path: Path, file: str) -> tuple[Page, Mapping[str, Any]]:
             raise OutlineError(f"{file}: metadata.k8scourse.lesson.{key} {problem}")
     if not all(isinstance(name, str) for name in lesson.get("needs", ())):
         raise OutlineError(f'{file}: metadata.k8scourse.lesson.needs must list names, such as "concepts/services"')
-    heading = _HEADING.search(_text(notebook, "markdown"))
+    heading = _HEADING.search(_FENCE.sub("", _text(notebook, "markdown")))
     opened = dict.fromkeys(_TASK.findall(_text(notebook, "code")))
     tasks = tuple(task for task in opened if not is_incident_id(task))
     incidents = tuple(filter(is_personal_incident, opened))

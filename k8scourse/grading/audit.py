@@ -20,7 +20,7 @@ from k8scourse.grading.classroom.course import Assignment
 from k8scourse.grading.classroom.policy import apply_extension, end_of_period, extension_of
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.lms.layout import SubmissionTime
-from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride, is_withdrawn
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 
 FAILED_GOAL = "a goal that the learner saw fail"
@@ -127,7 +127,7 @@ class GradeAudit:
             raise _UnexplainedError(f"the attempt that counts has a maximum of {mark.points} points; {_REVIEW}")
         elif lost <= 0:
             return
-        elif is_withdrawn(grade, decision.withdrawn):
+        elif grade.fingerprint in decision.withdrawn:
             reasons = {DECISION: lost}
         else:
             reasons = self._reasons(learner, grade, mark, due, compares_all=not decision.withdrawn)

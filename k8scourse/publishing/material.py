@@ -166,6 +166,8 @@ class _Collector:
             return
         part, _, rest = name.partition("/")
         path = self._folder / name
+        if path.is_dir():
+            raise _LineError(f"the link leads to {name}, which is a folder; link to a file in it")
         if not path.is_file():
             if part not in ("notebooks", "exercises") or not (content_dir(part) / rest).is_file():
                 raise _LineError(f"the link leads to {name}, which does not exist; correct or remove it")

@@ -49,6 +49,7 @@ def test_help_lists_every_command_without_importing_it(capsys: pytest.CaptureFix
         cli.main(["--help"])
     said = capsys.readouterr().out
     assert all(re.search(rf"^\s+{name}\s", said, re.MULTILINE) for name in cli.COMMANDS)
+    assert said.index(" lab ") < said.index("To teach") < said.index(" gradebook ") < said.index(" scenario ")
 
 
 def test_no_command_and_an_unknown_one_are_exit_code_2() -> None:

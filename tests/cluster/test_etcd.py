@@ -29,7 +29,7 @@ def test_without_a_majority_writes_stop_and_pods_run_on() -> None:
     (pod,) = cluster.list("pods")
     assert pod["status"]["phase"] == "Running"
     assert not pod["metadata"].get("deletionTimestamp")
-    assert str(cluster.kubectl("get nodes")).count("Ready") == 1
+    assert str(cluster.kubectl("get nodes")).split().count("Ready") == 1
 
 
 def test_a_fork_of_a_failed_cluster_can_be_repaired_alone() -> None:

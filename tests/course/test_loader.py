@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 from pathlib import Path
 
 import pytest
@@ -19,7 +18,6 @@ from k8scourse.course.tasks.handout import serialize_handout
 from k8scourse.course.tasks.model import Task
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from tests.support.course.exercises import EXERCISE, POD, SOLUTION, grade, write_exercise
-from tests.support.exams import EXAMPLE
 
 
 def faults(folder: Path, text: str) -> str:
@@ -95,7 +93,6 @@ def test_a_key_that_stands_twice_is_a_fault(tmp_path: Path) -> None:
         ("type: exercise\n", "", "type: is missing; expected exercise or exam"),
         ("type: exercise", "type: milestone", "type: is invalid for this file"),
         ("type: exercise", "type: [exam]", "type: is invalid for this file"),
-        ("type: exercise", "type: exam\ntopics: {rbac: easy}", "topics: is no longer supported"),
         ("parts:", "parts:\n- type: shell", "parts[0]: has a missing or duplicate name"),
         ("wait: 0s", "rules: {penalty: 50}", "rules.penalty: "),
         ("wait: 0s", "rules: {allow: [{rule: probe}]}", "rules.allow[0].rule: "),
@@ -106,13 +103,6 @@ def test_a_key_that_stands_twice_is_a_fault(tmp_path: Path) -> None:
 def test_what_does_not_fit_together_is_a_fault(tmp_path: Path, old: str, new: str, fault: str) -> None:
     assert old in EXERCISE
     assert fault in faults(tmp_path, EXERCISE.replace(old, new, 1))
-
-
-def test_an_exam_that_an_earlier_release_declared_still_loads(tmp_path: Path) -> None:
-    folder = shutil.copytree(EXAMPLE, tmp_path / "exams/library")
-    file = folder / "exercise.yaml"
-    file.write_text(file.read_text("utf-8").replace("type: exam", "kind: exam"), "utf-8")
-    assert load_task(folder, strict=True).policy.is_timed
 
 
 def test_text_that_is_not_yaml_is_one_fault(tmp_path: Path) -> None:

@@ -84,3 +84,12 @@ def test_the_menu_counts_each_chapters_incident_but_no_practice_exam() -> None:
     pages = [page for chapter in outline_data(outline)["chapters"] for page in chapter["pages"] if page["core"]]
     counted = [task["id"] for page in pages for task in page["tasks"] if task["id"].startswith("on-call/")]
     assert counted == [f"on-call/chapter-{number}" for number in outline.incident_chapters]
+
+
+def test_a_comment_in_code_is_no_title_and_lessons_that_differ_only_in_their_number_get_two_ids(tmp_path: Path) -> None:
+    write(tmp_path / "01-basics/00-overview.ipynb", "Basics", chapter=CHAPTER)
+    write(tmp_path / "01-basics/02-lab.ipynb", "Lab")
+    cell = {"cell_type": "markdown", "source": "```yaml\n# pod.yaml\n```\n\n# Pods"}
+    (tmp_path / "01-basics/03-lab.ipynb").write_text(json.dumps({"cells": [cell]}), encoding="utf-8")
+    lessons = read_outline(tmp_path, tmp_path).chapters[0].lessons
+    assert [(page.name, page.title) for page in lessons] == [("basics/lab", "Lab"), ("basics/03-lab", "Pods")]

@@ -75,6 +75,7 @@ def test_incidents_come_only_from_the_listed_chapters(course: Path) -> None:
         (LESSON, f"%task {EXERCISE}", f"%%answer {EXERCISE}", f"{LESSON}: cell 7, line 1:", "%task"),
         (LESSON, "%lesson", "# lesson", f"{LESSON}: cell 3, line 1:", "%lesson labs/first-lesson"),
         (LESSON, "Each new", "![a](gone.png)", f"{LESSON}: cell 1, line 3:", "gone.png"),
+        (LESSON, "Each new", "[a](../labs)", f"{LESSON}: cell 1, line 3:", "is a folder"),
         (LESSON, "Each new", "[a](../../secret.txt)", f"{LESSON}: cell 1, line 3:", "secret.txt"),
         (LESSON, "Each new", "<img src='link.png'>", f"{LESSON}: cell 1, line 3:", "secret.txt"),
         (TASK_FILE, "opening:", "openning:", f"{TASK_FILE}:11:", "opening"),

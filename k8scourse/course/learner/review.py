@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import random
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
@@ -89,7 +89,7 @@ def todays_review(progress: Progress, today: date | None = None) -> Review:
     """Return what the page offers to a learner."""
     numbers = finished_chapters(progress.read())
     with suppress(OSError):
-        _retire_removed_items(progress, numbers, today)
+        _retire_removed_items(progress, today)
     due = _due_predictions(progress, today)
     entries = progress.read()
     finished = [chapter for chapter in course_outline().chapters if chapter.number in numbers]
@@ -112,22 +112,10 @@ def _next_id(prefix: str, entries: Mapping[str, Entry], is_done: Callable[[Entry
     return f"{prefix}-{unopened}" if is_done(entries.get(last, {})) else last
 
 
-def _retire_removed_items(progress: Progress, finished: Sequence[int], today: date | None) -> None:
-    """End the schedule of what an update has removed, which the menu would count as due forever. Raises OSError.
-
-    Releases up to 0.3.0 scheduled tasks. If a task's chapter is *finished*, its topic returns in its place.
-    """
-    entries = progress.read()
-    chapters = {topic_key(topic.name): number for number, topic in topics().items()}
-    changes: dict[str, Entry] = {}
-    for key, entry in due_items(progress, today).items():
-        if key in chapters or key in course_predictions():
-            continue
-        changes[key] = {"due": date.max.isoformat()}
-        topic = topic_key(key.partition("/")[0])
-        if chapters.get(topic) in finished and topic not in entries:
-            changes.setdefault(topic, {"due": entry["due"]})
-    progress.merge(changes)
+def _retire_removed_items(progress: Progress, today: date | None) -> None:
+    """End the schedule of what an update has removed, which the menu would count as due forever. Raises OSError."""
+    known = {*course_predictions(), *(topic_key(topic.name) for topic in topics().values())}
+    progress.merge({key: {"due": date.max.isoformat()} for key in due_items(progress, today) if key not in known})
 
 
 def _due_predictions(progress: Progress, today: date | None) -> list[tuple[Prediction, str]]:

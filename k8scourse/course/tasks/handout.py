@@ -89,7 +89,7 @@ def parse_handout(text: str) -> Handout:
 
 
 def _type_before_declarations(raw: Mapping[str, Any]) -> str:
-    """Return the type of a handout from release 0.3.0 or earlier, which learners may still have."""
+    """Return the type of a handout from release 0.3.0 or earlier, which a later download of work may still contain."""
     if raw.get("timed"):
         return EXAM
     return "capstone" if get_path(raw, "cluster.program") else "exercise"

@@ -31,7 +31,7 @@ from k8scourse.grading.reports.output_folder import HAND_INS, RUN_ATTENTION
 from k8scourse.grading.reports.sanity_checks import SIMILAR, Attention, grading_warnings
 from k8scourse.grading.reports.similarity import IdenticalLogs
 from k8scourse.grading.sanitize import printable
-from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride, is_withdrawn
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.scores.repairs import (
     GoalData,
@@ -248,7 +248,7 @@ class AssignmentReview:
             one.fingerprint: one.notebook for one in (*record.earlier, *record.grades) if one.exercise == place.task
         }
         return [
-            Attempt(number, replace(grade, notebook=files.get(grade.fingerprint, "")), is_withdrawn(grade, withdrawn))
+            Attempt(number, replace(grade, notebook=files.get(grade.fingerprint, "")), grade.fingerprint in withdrawn)
             for number, grade in attempts.items()
         ]
 

@@ -230,7 +230,7 @@ def _counted_attempt(
 ) -> FinalGrade:
     """Return the grade of the attempt that counts, after its late penalty."""
     current = attempts[-1]
-    counted = [grade for grade in attempts if grade.status != "missing" and not is_withdrawn(grade, withdrawn)]
+    counted = [grade for grade in attempts if grade.status != "missing" and grade.fingerprint not in withdrawn]
     mark = FinalGrade(current.exercise, 0, current.points)
     if counted:
         scored = [_score(grade, attempts, deadline) for grade in counted]
@@ -239,7 +239,7 @@ def _counted_attempt(
         mark = _with_better_late_attempt(mark, scored)
         if (flagged := _flag_vanished_attempts(mark, scored, current, rules)) is not None:
             return flagged
-    if current.status != "missing" and is_withdrawn(current, withdrawn):
+    if current.status != "missing" and current.fingerprint in withdrawn:
         attention = "the submitted answer is withdrawn; remove its file, or run `k8scourse gradebook withdraw --clear`"
         notes = (*mark.notes, "the latest attempt was withdrawn")
         return replace(mark, notes=notes, attention=mark.attention or attention)
@@ -295,11 +295,6 @@ def _with_earliest_time(grade: Grade, attempts: Sequence[Grade], deadline: Deadl
     dated = [other for other in same if _penalty(other, deadline)[0] is not None]
     first = min(dated, key=lambda other: other.at, default=grade)
     return replace(grade, at=first.at, late=first.late)
-
-
-def is_withdrawn(grade: Grade, withdrawn: Sequence[str]) -> bool:
-    """Return whether an attempt is withdrawn. Releases up to 0.3.0 named its time too."""
-    return grade.fingerprint in withdrawn or f"{grade.fingerprint}@{grade.at}" in withdrawn
 
 
 def _pending(mark: FinalGrade, note: str, attention: str) -> FinalGrade:

@@ -25,7 +25,7 @@ from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.project_files import carried_files, read_files, updated_files
 from k8scourse.course.learner.replies import restore_reply
 from k8scourse.course.learner.review import todays_review
-from k8scourse.course.learner.review_schedule import due_items, topic_key
+from k8scourse.course.learner.review_schedule import due_items
 from k8scourse.course.learner.sandbox import open_sandbox
 from k8scourse.course.loader import TaskNotFoundError, exercise_ids, find_task, replaced_tasks, task_ids
 from tests.support.earlier_work import download_of
@@ -148,11 +148,10 @@ def test_the_sandbox_keeps_its_files_and_objects_and_says_once_that_it_was_repla
 
 
 @from_0_3_0
-def test_a_task_that_was_due_for_review_returns_as_its_topic(work: Path) -> None:
+def test_a_removed_item_is_no_longer_due_for_review(work: Path) -> None:
     progress = Progress(work)
     assert todays_review(progress, LATER).predictions
-    others = due_items(progress, LATER).keys() - course_predictions().keys()
-    assert others == {topic_key("concepts"), topic_key("taints")}
+    assert due_items(progress, LATER).keys() <= course_predictions().keys()
 
 
 @pytest.mark.slow

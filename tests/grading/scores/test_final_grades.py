@@ -294,7 +294,6 @@ def test_hidden_goals_make_the_last_attempt_count_only_for_their_task(rules, hid
         (GradeOverride(2, deductions={"Wrong.": 3}), 0),
         (GradeOverride(comment="Good."), 8),
         (GradeOverride(withdrawn=("a",)), 0),
-        (GradeOverride(withdrawn=(f"a@{ON_TIME}",)), 0),  # as 0.3.0 wrote it
         (GradeOverride(withdrawn=("b",)), 8),
     ],
 )
