@@ -23,15 +23,17 @@ def group_help(parser: argparse.ArgumentParser, verbs: SubParsers, groups: Mappi
         verbs: Its verbs.
         groups: The names under each heading, separated by spaces. The heading with "" gets all others.
     """
-    summaries = {action.dest: action.help for action in verbs._choices_actions}
+    summaries = {action.dest: action.help or "" for action in verbs._choices_actions}
     placed = " ".join(groups.values()).split()
     column = max(map(len, summaries)) + 2
     sections = [textwrap.fill(parser.description or "", _WIDTH)]
     for heading, names in groups.items():
         rows = [f"{heading}:"]
         for name in names.split() or [name for name in summaries if name not in placed]:
-            indents = {"initial_indent": f"    {name:<{column}}", "subsequent_indent": " " * (column + 4)}
-            rows.append(textwrap.fill(summaries[name], _WIDTH, **indents))
+            start = f"    {name:<{column}}"
+            rows.append(
+                textwrap.fill(summaries[name], _WIDTH, initial_indent=start, subsequent_indent=" " * len(start))
+            )
         sections.append("\n".join(rows))
     parser.usage = f"%(prog)s [options] {verbs.metavar} ..."
     parser.description = "\n\n".join(sections)

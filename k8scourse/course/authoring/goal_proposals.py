@@ -53,7 +53,16 @@ _FEEDBACK = {
     "liveness": "The kubelet restarts a container whose liveness probe keeps failing.",
 }
 """The rule that the goals of a topic are about."""
-_ORDER = {"PersistentVolumeClaim": -2, "PersistentVolume": -1, "Service": 1, "Ingress": 2, "HorizontalPodAutoscaler": 3}
+_HELM_RELEASE = "helm.sh/release.v1"
+_RESTART = "spec.template.metadata.annotations['kubectl.kubernetes.io/restartedAt']"
+_ORDER = {
+    "PersistentVolumeClaim": -2,
+    "PersistentVolume": -1,
+    "Service": 1,
+    "Ingress": 2,
+    "HorizontalPodAutoscaler": 3,
+    "ScaledObject": 3,
+}
 _WITH_OUTCOME = ("Service", "Ingress", "PersistentVolumeClaim")
 _EXHAUSTIVE = ("port", "route")
 """One more of these would expose more than the solution does."""
@@ -108,8 +117,12 @@ def propose_goals(
         obj = new.get(key) or old.get(key)
         # A Pod that a controller replaces has no name that a goal could use.
         if obj is None or (controller_of(obj) and obj["kind"] != "Job"):
+            if key in new and key in edited:
+                untested.append(f"Changes to a {new[key]['kind']} that has a controller.")
             continue
-        if obj["kind"] in ACCESS_KINDS and not _is_unbound_role(obj, after):
+        if obj.get("type") == _HELM_RELEASE:
+            untested.append("Whether Helm has made the changes.")
+        elif obj["kind"] in ACCESS_KINDS and not _is_unbound_role(obj, after):
             access_kinds.add(obj["kind"])
             untested.append(f"The name of the {title(address_of(obj))}. Any objects that allow the same pass.")
         elif key not in new:
@@ -123,7 +136,7 @@ def propose_goals(
     if any(pod_spec(new[key]) for key in edited if key in new and key not in old):
         gaps.append("The names of containers, volumes and ports, unless a goal states them.")
     starting = [part["effects"] for intent in intents for _, part in _parts(intent, intent.starting_facts())]
-    return Proposals(_joined(outcomes), [*settings, *cleanups], starting, [*untested, *gaps])
+    return Proposals(_joined(outcomes), [*settings, *cleanups], starting, list(dict.fromkeys([*untested, *gaps])))
 
 
 def _goals_of(intents: Sequence[Intent], finder: OutcomeFinder) -> tuple[list[Outcome], list[GoalProposal], list[str]]:
@@ -250,7 +263,8 @@ def _stated(obj: Object, container: str, facts: Facts, is_complete: bool) -> tup
 
 def _clauses(facts: Facts) -> list[str]:
     """Return a clause for each fact, apart from those that any reader takes for granted once the others are said."""
-    implied = [("enabled", "restarts", True), ("enabled", "scale_up", True)]
+    implied: list[tuple[str, str, Any]] = [("enabled", "restarts", True), ("enabled", "scale_up", True)]
+    implied.append(("setting", "spec.scaleTargetRef.apiVersion", "apps/v1"))
     implied += [("listed_in", "", place) for place in CONTAINER_LISTS]
     if facts.get(Fact("setting", "spec.type")) in ("NodePort", "LoadBalancer"):
         implied.append(("enabled", "cluster_ip", True))
@@ -287,6 +301,11 @@ def _gaps(intent: Intent, outcomes: Sequence[Outcome]) -> Iterator[str]:
     elif not outcomes and (pod_spec(intent.obj) or intent.obj["kind"] in _WITH_OUTCOME):
         yield f"Whether the {name} works, because it does not in your solution. Is something missing from the cluster?"
     fields = [path.removeprefix("spec.template.spec.") for path in intent.untested_fields()]
+    if intent.obj["metadata"].get("ownerReferences") != (get_path(intent.old, "metadata.ownerReferences") or None):
+        fields.append("metadata.ownerReferences")
+    is_restarted = intent.old and get_path(intent.obj, _RESTART) != get_path(intent.old, _RESTART)
+    if is_restarted and not any(test.get("restarted") for test in tests):
+        yield f"Whether the {name} was restarted."
     if fields:
         yield f"In the {name}: {', '.join(fields)}."
     if Fact("scheduling", "required node labels") in intent.facts:

@@ -230,8 +230,10 @@ class Intent:
             return self.old is not None  # `kubectl run --restart=Never` is a habit.
         if fact == Fact("setting", "restartPolicy") and "restart" not in self._solution:
             return False  # `kubectl create` has picked it.
-        if value is None and (fact.name.startswith("/") or fact.name.partition(".")[0] in PROBES):
-            return False  # It has gone with its mount or its probe.
+        if value is None and (fact.name.startswith("/") or fact.name.partition(".")[0] in (*PROBES, "strategy")):
+            return False  # It has gone with its mount, its probe or its type of strategy.
+        if fact.name.startswith("spec.behavior.") and re.findall(r"[A-Za-z]+", fact.name)[3] not in self._solution:
+            return False  # The API server fills in the rest of an autoscaler's behavior.
         if value == AUTOSCALED or (fact.name == "spec.completions" and value == 1 and not self.old):
             return False
         return is_chosen or fact in self.old_facts or bool(_DEFINING.fullmatch(fact.name))

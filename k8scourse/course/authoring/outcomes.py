@@ -25,6 +25,7 @@ Expectation = Mapping[str, Any]
 
 _MIN_LETTERS = 2
 _MAX_WORDS = 16
+_MAX_LENGTH = 100
 _MAX_LINES = 50
 _SHOWN_BY_A_DRAIN = (Fact("drained"), Fact("setting", "spec.unschedulable"))
 _CLAIMS = ("PersistentVolumeClaim/", "volumeClaimTemplates/")
@@ -68,6 +69,7 @@ class OutcomeFinder:
             "PersistentVolumeClaim": ("is bound to a volume", bound),
             "PersistentVolume": ("is bound to a claim", bound),
             "HorizontalPodAutoscaler": ("gets its metrics", {"condition": {**address, "type": "ScalingActive"}}),
+            "ScaledObject": ("can read its triggers", {"condition": {**address, "type": "Ready"}}),
             "Node": ("is drained", {"effects": {**address, "has": {"drained": True}}}),
         }
         if obj["kind"] in (*WORKLOADS, "Pod", "Job", "CronJob"):
@@ -127,13 +129,16 @@ class OutcomeFinder:
                 yield clause, {"keeps": fact.name}, [fact._replace(aspect="writable")]
 
     def _own_port(self, intent: Intent) -> Iterator[Outcome]:
-        """Yield a request to a workload without a Service, if it is a web server."""
+        """Yield a request to a server that has no Service."""
         obj = intent.obj
         target = _target(obj, [f"{obj['kind']}/{obj['metadata']['name']}"])
         ports = [port for container in containers_of(obj) for port in self._after.view.servers.ports(container) or ()]
         for port in sorted(ports)[:1]:
-            if (argument := self._response({"url": f"http://POD:{port}", **target})) and "status" in argument:
+            argument = self._response({"url": f"http://POD:{port}", **target})
+            if argument and "status" in argument:
                 yield Outcome(f"A request to its port {port} {_result(argument)}.", [{"responds": argument}])
+            elif self._holds(expectation := {"responds": {"url": f"tcp://POD:{port}", **target}}):
+                yield Outcome(f"It accepts connections on port {port}.", [expectation])
 
     def _service(self, intent: Intent) -> Iterator[Outcome]:
         obj = intent.obj
@@ -173,6 +178,8 @@ class OutcomeFinder:
         requests = []
         sentences = []
         for rule in rules_of(obj):
+            if re.search(r"[*(\[$]", rule.host + rule.path):
+                return  # A pattern is no URL.
             url = f"{'https' if obj['spec'].get('tls') else 'http'}://{rule.host or address}{rule.path or '/'}"
             workloads = intent.backends_of(rule.backend.service) if rule.backend else []
             if not workloads or not (
@@ -220,7 +227,7 @@ class OutcomeFinder:
                     is_telling = sum(map(str.isalpha, text)) >= _MIN_LETTERS and (
                         text == line.strip() or end - start > 1
                     )
-                    if is_telling and text in self._own_text and "`" not in text:
+                    if is_telling and text in self._own_text and "`" not in text and len(text) <= _MAX_LENGTH:
                         texts[text] = text == output.strip()
         for text in sorted(texts, key=len, reverse=True)[:2]:
             if texts[text]:

@@ -80,6 +80,8 @@ _SETTINGS = {
     r"annotations(?:\.|\[')([^']+).*": r"annotation `\1`",
     r"securityContext\.capabilities\.add": "added capability",
     r"(\w+)Probe\.(path|port|command)": r"\2 of the \1 probe",
+    r"spec\.triggers\[\d+\]\.(?:metadata\.)?(\w+)": r"`\1` of the trigger",
+    r"spec\.behavior\.(\w+)\.(?:policies\[\d+\]\.)?(\w+)": r"`\2` for `\1`",
     r"rules": "list of permissions",
     r"spec\.taints": "list of taints",
 }
