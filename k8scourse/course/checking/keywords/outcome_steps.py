@@ -20,7 +20,6 @@ from k8scourse.course.checking.objects import (
     is_rolled_out,
     object_id,
     pods_of,
-    stored_objects,
 )
 from k8scourse.course.tasks.keywords import COUNT, FLAG, TEXTS, expectation, fields
 from k8scourse.course.wording.objects import title
@@ -60,6 +59,7 @@ _CANNOT_START = (126, 127, 128)
         "not_completed": ["the {title} does not complete", "({state})"],
         "not_started": ["the {title} does not start its program", "({state})"],
         "keeps_restarting": "a container of the {title} keeps restarting",
+        "probe_unsuccessful": "the {probe} probe of the {title} fails",
         "variable_stale": "a Pod of the {title} still runs with an earlier value of `{variable}`",
         "text_not_printed": "the {title} does not print what the goal asks for",
         "path_not_writable": "the {title} cannot write to `{path}`",
@@ -92,8 +92,11 @@ def _shortfalls(backend: AnswerBackend, obj: Object, argument: Argument) -> Iter
             yield failure_reason("not_completed", title=name, state=_state(pods) or _failure(obj))
     elif not pods or not (is_pod_ready(obj) if obj["kind"] == "Pod" else is_rolled_out(obj)):
         yield failure_reason("not_ready", title=name, state=_state(pods))
-    elif any(_has_just_ended(status, cluster.now) for status in statuses) or any(failing_probes(cluster, obj)):
+    elif any(_has_just_ended(status, cluster.now) for status in statuses):
         yield failure_reason("keeps_restarting", title=name)
+    else:
+        for _, probe in failing_probes(cluster, obj):
+            yield failure_reason("probe_unsuccessful", title=name, probe=probe.removesuffix("Probe"))
     for variable in _stale_variables(cluster, pods) if argument.get("restarted") else ():
         yield failure_reason("variable_stale", title=name, variable=variable)
     if "prints" in argument and not any(_has_text(log, argument["prints"], argument) for log in logs_of(cluster, obj)):
@@ -189,22 +192,26 @@ def _lost_file(backend: AnswerBackend, obj: Object, path: str, name: str) -> Ite
     pods = pods_of(cluster, obj)
 
     def succeeds(program: str, pod: Object) -> bool:
-        place = f"-n {pod['metadata']['namespace']} {pod['metadata']['name']}"
-        commands = (
-            f"exec {place} -c {one['name']} -- {program} '{path}/{_TEST_NAME}'" for one in pod["spec"]["containers"]
-        )
-        return any([not cluster.kubectl(command).exit_code for command in commands])  # noqa: C419 (Each one runs.)
+        """Run a program on the file in each container of a Pod, and return whether one has succeeded."""
+        exit_codes = []
+        for container in pod["spec"]["containers"]:
+            place = f"-n {pod['metadata']['namespace']} {pod['metadata']['name']} -c {container['name']}"
+            exit_codes.append(cluster.kubectl(f"exec {place} -- {program} '{path}/{_TEST_NAME}'").exit_code)
+        return 0 in exit_codes
 
     if not all(succeeds("touch", pod) for pod in pods):
         yield failure_reason("path_not_writable", title=name, path=path)
-    for node in {node["metadata"]["name"] for node in cluster.list("nodes")} - {
-        pod["spec"]["nodeName"] for pod in pods
-    }:
-        cluster.kubectl(f"cordon {node}")
+    used_nodes = {pod["spec"].get("nodeName") for pod in pods}
+    for node in cluster.list("nodes"):
+        if node["metadata"]["name"] not in used_nodes:
+            cluster.kubectl(f"cordon {node['metadata']['name']}")
     for pod in pods:
-        backend.recreate_pod(pod, pod) if obj["kind"] == "Pod" else backend.delete_now(pod)
+        if obj["kind"] == "Pod":
+            backend.recreate_pod(pod, pod)
+        else:
+            backend.delete_now(pod)
     cluster.run("2m")
-    if not any(succeeds("ls", pod) for pod in pods_of(cluster, stored_objects(cluster).get(object_id(obj), obj))):
+    if not any(succeeds("ls", pod) for pod in pods_of(cluster, obj)):
         yield failure_reason("file_not_kept", title=name, path=path)
 
 
