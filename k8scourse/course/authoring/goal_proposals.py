@@ -106,8 +106,7 @@ def propose_goals(
         finder: Finds the outcomes in that state.
     """
     old = stored_objects(before)
-    new = {key: obj for key, obj in stored_objects(after).items() if not is_gone(obj)}
-    new = self_deleting_jobs(after) | new
+    new = _lasting_objects(after)
     designs = Design(before), Design(after)
     cleanups, untested = _cleanup_goals(edited, old | new)
     intents = []
@@ -135,7 +134,7 @@ def propose_goals(
     outcomes = [*achieved, *outcomes, *_access_outcomes(access_kinds, before, after)]
     if any(pod_spec(new[key]) for key in edited if key in new and key not in old):
         gaps.append("The names of containers, volumes and ports, unless a goal states them.")
-    starting = [part["effects"] for intent in intents for _, part in _parts(intent, intent.starting_facts())]
+    starting = _starting_effects(intents)
     return Proposals(_joined(outcomes), [*settings, *cleanups], starting, list(dict.fromkeys([*untested, *gaps])))
 
 
@@ -146,8 +145,7 @@ def _goals_of(intents: Sequence[Intent], finder: OutcomeFinder) -> tuple[list[Ou
     untested: list[str] = []
     served = {name for intent in intents for name in intent.all_facts.get(Fact("backends"), ())}
     found = [list(finder.outcomes(intent, has_service=_reference(intent.obj) in served)) for intent in intents]
-    arguments = [step.get("responds", {}) for own in found for outcome in own for step in outcome.expect]
-    pages = [argument["page"] for argument in arguments if argument.get("exactly")]
+    pages = _whole_pages([outcome for own in found for outcome in own])
     data = {f"{_reference(one.obj)}/{fact.name}" for one in intents for fact in one.facts if fact.aspect == "data"}
     for intent, own in zip(intents, found, strict=True):
         shown = {fact for outcome in own for fact in outcome.shown}
@@ -156,11 +154,25 @@ def _goals_of(intents: Sequence[Intent], finder: OutcomeFinder) -> tuple[list[Ou
         shown.update(fact._replace(aspect="variable") for fact, value in intent.facts.items() if str(value) in data)
         facts = {fact: value for fact, value in intent.facts.items() if fact not in shown}
         goals += _effect_goals(intent, facts)
-        untested += _gaps(intent, own)
+        untested += [*_untested_outcomes(intent, own), *_gaps(intent)]
     # A workload that does not run explains why its requests fail, so it is tested first.
     for _, own in sorted(zip(intents, found, strict=True), key=lambda pair: _ORDER.get(pair[0].obj["kind"], 0)):
         outcomes += own
     return outcomes, goals, untested
+
+
+def _whole_pages(outcomes: Sequence[Outcome]) -> list[str]:
+    arguments = [step.get("responds", {}) for outcome in outcomes for step in outcome.expect]
+    return [argument["page"] for argument in arguments if argument.get("exactly")]
+
+
+def _starting_effects(intents: Sequence[Intent]) -> list[Expectation]:
+    return [part["effects"] for intent in intents for _, part in _parts(intent, intent.starting_facts())]
+
+
+def _lasting_objects(cluster: Cluster) -> dict[str, Object]:
+    present = {key: obj for key, obj in stored_objects(cluster).items() if not is_gone(obj)}
+    return self_deleting_jobs(cluster) | present
 
 
 def _joined(outcomes: Sequence[Outcome]) -> GoalProposal | None:
@@ -293,19 +305,23 @@ def _budget_outcome(obj: Object) -> Outcome:
     return Outcome(f"The {title(address_of(obj))} keeps {status[keys[0]]} of {status[keys[1]]} Pods available.", expect)
 
 
-def _gaps(intent: Intent, outcomes: Sequence[Outcome]) -> Iterator[str]:
+def _untested_outcomes(intent: Intent, outcomes: Sequence[Outcome]) -> Iterator[str]:
     name = title(address_of(intent.obj))
     tests = [step["works"] for outcome in outcomes for step in outcome.expect if "works" in step]
     if any(test.get("only_starts") for test in tests):
         yield f"Whether the {name} is ready or completes, because in your solution it fails or restarts."
     elif not outcomes and (pod_spec(intent.obj) or intent.obj["kind"] in _WITH_OUTCOME):
         yield f"Whether the {name} works, because it does not in your solution. Is something missing from the cluster?"
-    fields = [path.removeprefix("spec.template.spec.") for path in intent.untested_fields()]
-    if intent.obj["metadata"].get("ownerReferences") != (get_path(intent.old, "metadata.ownerReferences") or None):
-        fields.append("metadata.ownerReferences")
     is_restarted = intent.old and get_path(intent.obj, _RESTART) != get_path(intent.old, _RESTART)
     if is_restarted and not any(test.get("restarted") for test in tests):
         yield f"Whether the {name} was restarted."
+
+
+def _gaps(intent: Intent) -> Iterator[str]:
+    name = title(address_of(intent.obj))
+    fields = [path.removeprefix("spec.template.spec.") for path in intent.untested_fields()]
+    if intent.obj["metadata"].get("ownerReferences") != (get_path(intent.old, "metadata.ownerReferences") or None):
+        fields.append("metadata.ownerReferences")
     if fields:
         yield f"In the {name}: {', '.join(fields)}."
     if Fact("scheduling", "required node labels") in intent.facts:

@@ -232,11 +232,15 @@ class Intent:
             return False  # `kubectl create` has picked it.
         if value is None and (fact.name.startswith("/") or fact.name.partition(".")[0] in (*PROBES, "strategy")):
             return False  # It has gone with its mount, its probe or its type of strategy.
-        if fact.name.startswith("spec.behavior.") and re.findall(r"[A-Za-z]+", fact.name)[3] not in self._solution:
-            return False  # The API server fills in the rest of an autoscaler's behavior.
-        if value == AUTOSCALED or (fact.name == "spec.completions" and value == 1 and not self.old):
+        if self._is_filled_in(fact, value):
             return False
         return is_chosen or fact in self.old_facts or bool(_DEFINING.fullmatch(fact.name))
+
+    def _is_filled_in(self, fact: Fact, value: Any) -> bool:
+        """Return whether the cluster has chosen a setting of an autoscaler, of its workload, or of a Job."""
+        if fact.name.startswith("spec.behavior."):
+            return re.findall(r"[A-Za-z]+", fact.name)[3] not in self._solution
+        return value == AUTOSCALED or (fact.name == "spec.completions" and value == 1 and not self.old)
 
     def _is_said_elsewhere(self, fact: Fact) -> bool:
         """Return whether a fact repeats a setting of a mounted claim, or the nodes of a PersistentVolume."""

@@ -74,6 +74,7 @@ def facts_of(design: Design, obj: Object, taints: Sequence[str] = ()) -> Facts:
         tolerated = [text for text in taints if matching_tolerations([_taint(text)], spec.get("tolerations", ()))]
         facts[Fact("taints")] = sorted({*facts[Fact("taints")], *tolerated})
     facts.update(_facts_of_kind(design, obj))
+    facts.update(_storage_facts(design, obj))
     facts.update(_enabled_functions(obj))
     return {fact: value for fact, value in facts.items() if value not in (None, [])}
 
@@ -250,6 +251,9 @@ def _facts_of_kind(design: Design, obj: Object) -> Iterator[tuple[Fact, Any]]:
         yield Fact("drained"), bool(obj["spec"].get("unschedulable")) and _is_drained(design, obj)
     if obj["kind"] == "Deployment":
         yield Fact("earlier_images"), _earlier_images(design, obj)
+
+
+def _storage_facts(design: Design, obj: Object) -> Iterator[tuple[Fact, Any]]:
     if obj["kind"] == CLAIM:
         yield Fact("setting", "volumeName"), obj["spec"].get("volumeName")
     if obj["kind"] == "PersistentVolume":  # Earlier drafts state these fields, and not the nodes.

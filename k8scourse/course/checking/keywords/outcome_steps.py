@@ -83,6 +83,17 @@ def _shortfalls(backend: AnswerBackend, obj: Object, argument: Argument) -> Iter
     name = ("Job of the " if obj["kind"] == "CronJob" else "") + title(argument)
     cluster, obj = latest_run(backend.cluster, obj)
     pods = pods_of(cluster, obj)
+    yield from _state_shortfalls(cluster, obj, argument, name)
+    for variable in _stale_variables(cluster, pods) if argument.get("restarted") else ():
+        yield failure_reason("variable_stale", title=name, variable=variable)
+    if "prints" in argument and not any(_has_text(log, argument["prints"], argument) for log in logs_of(cluster, obj)):
+        yield failure_reason("text_not_printed", title=name)
+    if path := argument.get("keeps"):
+        yield from _lost_file(backend.fork(), obj, path, name)
+
+
+def _state_shortfalls(cluster: Cluster, obj: Object, argument: Argument, name: str) -> Iterator[FailureReason]:
+    pods = pods_of(cluster, obj)
     statuses = [status for pod in pods for status in _statuses(pod)]
     if argument.get("only_starts"):
         if not statuses or not all(map(_has_started, statuses)):
@@ -97,12 +108,6 @@ def _shortfalls(backend: AnswerBackend, obj: Object, argument: Argument) -> Iter
     else:
         for _, probe in failing_probes(cluster, obj):
             yield failure_reason("probe_unsuccessful", title=name, probe=probe.removesuffix("Probe"))
-    for variable in _stale_variables(cluster, pods) if argument.get("restarted") else ():
-        yield failure_reason("variable_stale", title=name, variable=variable)
-    if "prints" in argument and not any(_has_text(log, argument["prints"], argument) for log in logs_of(cluster, obj)):
-        yield failure_reason("text_not_printed", title=name)
-    if path := argument.get("keeps"):
-        yield from _lost_file(backend.fork(), obj, path, name)
 
 
 def latest_run(cluster: Cluster, obj: Object) -> tuple[Cluster, Object]:
