@@ -55,8 +55,9 @@ The task is about what happens on the way, and a draft describes the end:
   taints/drain-while-open: [wrong 2]
   taints/finish-a-drain: [wrong 1]
 
-The task is about the values of a Helm release, which the draft lists as not tested:
+The task is about the values or the history of a Helm release, which the draft lists as not tested:
   releasing/install-a-chart: [wrong 1, wrong 2]
+  releasing/upgrade-a-release: [wrong 2]
 
 No fact describes owners, which the draft lists as not tested:
   garbage-collection/self-cleaning-campaign: [wrong 2]
