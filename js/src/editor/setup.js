@@ -40,10 +40,11 @@ function tabPassesThrough() {
 /**
  * The extensions of an editor that is not a notebook cell.
  * @param {string} label the accessible name
+ * @param {string} language
  * @param {(text: string) => void} onChange
  * @param {() => void} onSubmit called for Ctrl+Enter and Cmd+Enter
  */
-export function editorSetup(label, onChange, onSubmit) {
+export function editorSetup(label, language, onChange, onSubmit) {
   return [
     lineNumbers(),
     history(),
@@ -57,7 +58,7 @@ export function editorSetup(label, onChange, onSubmit) {
     closeBrackets(),
     search({ top: true }),
     theme,
-    wrapping,
+    wrapping(language),
     tabPassesThrough(),
     // Accessibility checkers require an explicit tabindex in a scrollable region.
     EditorView.contentAttributes.of({ "aria-label": label, spellcheck: "false", tabindex: "0" }),

@@ -1,4 +1,4 @@
-// Wraps long lines of commands and manifests so that a continuation does not look like a line of its own.
+// Wraps long lines so that a continuation does not look like a line of its own.
 import { Decoration, EditorView } from "@codemirror/view";
 
 /** @import {EditorState} from "@codemirror/state" */
@@ -41,8 +41,14 @@ function wholeWords({ doc }) {
   return Decoration.set(words);
 }
 
-export const wrapping = [
+const wrapped = [
   EditorView.lineWrapping,
   EditorView.decorations.compute(["doc"], hangingIndents),
   EditorView.outerDecorations.compute(["doc"], wholeWords),
 ];
+
+/**
+ * YAML scrolls sideways instead, because the rest of a line would look like another field, however it is indented.
+ * @param {string | null} language
+ */
+export const wrapping = (language) => (language === "yaml" ? [] : wrapped);

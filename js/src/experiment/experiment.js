@@ -57,7 +57,7 @@ class Experiment {
     const ask = async (kind, request) =>
       this.editor.hidden ? null : this.channel.ask(kind, withFields(request, { path }));
     const extensions = [
-      editorSetup(`File ${path}`, playSoon, playSoon),
+      editorSetup(`File ${path}`, language, playSoon, playSoon),
       LANGUAGES[language],
       assistance(ask, language),
     ];

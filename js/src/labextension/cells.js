@@ -84,11 +84,10 @@ function completeOnTab(view) {
 }
 
 /**
- * @param {keyof typeof CELL_LANGUAGES | null} language
+ * @param {keyof typeof CELL_LANGUAGES} language
  * @param {CellService} service
  */
 function extensions(language, { send, preview, findChanges }) {
-  if (!language) return [];
   // A preview of the lesson's own manifest would give away what the reader is asked to predict.
   let isEdited = false;
   /** @type {AskLanguage} */
@@ -124,7 +123,7 @@ function extensions(language, { send, preview, findChanges }) {
       return path ? (await findChanges({ path, text: maskMagic(text) }))?.lines : [];
     }),
     theme,
-    wrapping,
+    wrapping(language),
   ]);
 }
 
@@ -136,15 +135,18 @@ function extensions(language, { send, preview, findChanges }) {
 export function magicCell(model, service) {
   const compartment = new Compartment();
   const { notebook } = model.sharedModel;
+  // In Python too, the first line must avoid the cell's buttons.
+  const python = notebook && isLesson(notebook) ? wrapping(null) : [];
+  /** @param {keyof typeof CELL_LANGUAGES | null} language */
+  const extensionsFor = (language) => (language ? extensions(language, service) : python);
   return [
-    notebook && isLesson(notebook) ? wrapping : [], // In Python too, the first line must avoid the cell's buttons.
     EditorView.contentAttributes.of({ "aria-label": "Code of the cell" }),
-    compartment.of(extensions(cellLanguage(model.sharedModel.source, model), service)),
+    compartment.of(extensionsFor(cellLanguage(model.sharedModel.source, model))),
     EditorState.transactionExtender.of(({ docChanged, newDoc, startState }) => {
       if (!docChanged) return null;
       const language = cellLanguage(newDoc.toString(), model);
       if (language === cellLanguage(startState.doc.toString(), model)) return null;
-      return { effects: compartment.reconfigure(extensions(language, service)) };
+      return { effects: compartment.reconfigure(extensionsFor(language)) };
     }),
   ];
 }

@@ -25,6 +25,8 @@ export class Docks {
   #goals;
   /** Whether to scroll to the task's card when its goals have arrived. */
   #revealsGoals = false;
+  /** Whether the dock in front is there only because the reader has scrolled to its task. */
+  #followsCard = false;
   /** @type {Dock | undefined} */
   #selected;
   /**
@@ -53,10 +55,14 @@ export class Docks {
     });
     this.reader = new Reader(
       page.panel.content,
-      (hasMoved) => this.#followReader(hasMoved),
+      (hasMoved) => {
+        this.rememberPlace(); // A tab that crashes, or that the browser discards, gets no last event.
+        this.#followReader(hasMoved);
+      },
       () => this.placeGoals(),
     );
     page.panel.disposed.connect(() => {
+      remember(`place ${page.path}`, null);
       this.#goals.hide();
       for (const dock of this.all) dock.dispose();
     });
@@ -95,6 +101,11 @@ export class Docks {
     if (!this.#revealsGoals || !this.task?.isReady || !this.#page.panel.isVisible) return;
     this.#revealsGoals = false;
     if (!this.#page.exercise) this.#card?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** Records how far the lesson is scrolled, for a reload. A hidden lesson has no positions, and keeps its record. */
+  rememberPlace() {
+    if (this.#page.panel.isVisible) remember(`place ${this.#page.path}`, this.reader.place);
   }
 
   /** Shows the goals of the task, if its dock is in front: in the lesson or, if that is hidden, in the dock. */
@@ -194,14 +205,27 @@ export class Docks {
     this.#declined = this.#declined.filter((target) => tasks.includes(target));
     const [target] = tasks;
     const isOccupied = dock.isTyping || this.#isUnderway(dock) || this.reader.hasCellToRun;
-    if (!target || tasks.includes(dock.target)) {
+    const mayOpen = hasMoved && !isOccupied && !this.#declined.includes(target);
+    if (hasMoved && this.#hasGoneBack(dock)) {
+      this.openCluster();
+    } else if (!target || tasks.includes(dock.target)) {
       dock.offer(null);
-    } else if (hasMoved && !isOccupied && !this.#declined.includes(target)) {
+    } else if (mayOpen && this.reader.hasReached(this.#page.taskCell(target))) {
       this.openTask(target);
+      this.#followsCard = true;
     } else {
-      this.reader.hold();
+      if (!mayOpen) this.reader.hold();
       dock.offer({ target, title: this.#titleOf(target) ?? target, start: (text) => this.startTask(target, text) });
     }
+  }
+
+  /**
+   * Whether a dock has a task that the reader has only scrolled to, and has left for the text above its card.
+   * @param {Dock} dock
+   */
+  #hasGoneBack(dock) {
+    if (!this.#followsCard || !this.cluster || dock.hasWork || dock.isTyping) return false;
+    return !this.reader.tasksInView.includes(dock.target) && !this.reader.hasReached(this.#page.taskCell(dock.target));
   }
 
   /**
@@ -221,6 +245,7 @@ export class Docks {
     };
     dock.chosen.connect(() => {
       this.#selected = dock;
+      this.#followsCard = false;
       respectChoice();
       this.#host.showDocks();
     });
@@ -252,6 +277,7 @@ export class Docks {
     dock.node.dataset.k8sOwner = ownerOf(this.#page.path, target);
     dock.title.label = label;
     this.#selected = dock;
+    this.#followsCard = false;
     this.#host.showDocks();
     this.#host.connect(dock, isCurrent);
     if (hadFocus && !dock.hasFocus) dock.focus();

@@ -6,7 +6,7 @@ import { Docks } from "./docks.js";
 import { taskIcon } from "./elements.js";
 import { protocolOf } from "./kernel.js";
 import { preventLateFocus } from "./keyboard.js";
-import { recall, remember } from "./memory.js";
+import { recall } from "./memory.js";
 import { suppressCrashDialog } from "./notice.js";
 import { OtherTabs } from "./other-tabs.js";
 import { Page } from "./page.js";
@@ -165,16 +165,9 @@ export class Lesson {
     this.panel.toolbar.insertItem(0, "k8scourse-dock", button);
   }
 
-  /** Records how far the lesson is scrolled, before the page is reloaded or closed. */
-  rememberPlace() {
-    remember(`place ${this.path}`, this.docks.reader.place);
-  }
-
   #returnToPlace() {
     const place = recall(`place ${this.path}`);
-    if (!place) return;
-    remember(`place ${this.path}`, null);
-    this.docks.reader.returnTo(place);
+    if (place) this.docks.reader.returnTo(place);
   }
 
   get path() {
@@ -501,7 +494,8 @@ export class Lesson {
  */
 function applySettings(notebook) {
   const { editorConfig, notebookConfig } = notebook;
-  notebook.editorConfig = { ...editorConfig, code: { ...editorConfig.code, lineWrap: true } };
+  // Each cell wraps as its language allows.
+  notebook.editorConfig = { ...editorConfig, code: { ...editorConfig.code, lineWrap: false } };
   // This mode, the default of older versions, takes cells off the page, and with them the goals in a task's card.
   if (notebookConfig.windowingMode === "full") notebook.notebookConfig = { ...notebookConfig, windowingMode: "none" };
 }

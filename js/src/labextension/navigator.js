@@ -91,7 +91,7 @@ export class Navigator {
     this.#app.shell.currentChanged?.connect(this.#followDocuments, this);
     pageEdits().addEventListener("change", () => this.#reportSave());
     addEventListener("pagehide", () => {
-      for (const lesson of this.lessons) lesson.rememberPlace();
+      for (const lesson of this.lessons) lesson.docks.rememberPlace();
     });
     // JupyterLab opens a linked notebook only after asking the server, so this comes first.
     this.#app.commands.commandExecuted.connect((_, { id, args }) => {

@@ -4,10 +4,14 @@ import { sourceOf, taskOf } from "./sources.js";
 /** @import {Cell} from "@jupyterlab/cells" */
 /** @import {Listen} from "../types.js" */
 
+/** @typedef {{id: string, top: number}} Place */
+
 /** How long scrolling must rest, so that passing a card does not open its task. */
 const REST_MS = 150;
-/** A card is being read if this share of it is visible, or if it fills half of the view. */
+/** A card is in view if this share of it is visible, or if it fills half of the view. */
 const VISIBLE_SHARE = 0.75;
+/** Until a card has risen to this share of the view's height, the reader may still be in the text above it. */
+const READING_LINE = 0.4;
 /** A cell of which fewer pixels remain at the top has been read. */
 const MARGIN = 40;
 const SETTLE_MS = 3000;
@@ -19,6 +23,8 @@ export class Reader {
   #onChange;
   #timer = 0;
   #returning = new AbortController();
+  /** The place that is being returned to, before which the text is not laid out yet. @type {Place | null} */
+  #destination = null;
   #isSteering = false;
   /**
    * The first cell in view, its distance from the top, and the window's width when the reader last rested.
@@ -49,7 +55,8 @@ export class Reader {
       const isScrollbar = target === notebook.outerNode;
       if (isScrollbar || target.closest(".k8s-task-cell")) steer();
     });
-    listen("keydown", ({ key, shiftKey }) => {
+    listen("keydown", ({ key, shiftKey, target }) => {
+      if (target instanceof HTMLTextAreaElement) return;
       const advances = key === "Enter" && shiftKey;
       if (notebook.mode === "command" && (advances || SCROLL_KEYS.includes(key))) steer();
     });
@@ -66,7 +73,7 @@ export class Reader {
     });
   }
 
-  /** The tasks whose cards are being read, from the top. */
+  /** The tasks whose cards are in view, from the top. */
   get tasksInView() {
     const view = this.#notebook.node.getBoundingClientRect();
     const tasks = [];
@@ -78,6 +85,15 @@ export class Reader {
       if (visible > Math.min(VISIBLE_SHARE * card.height, view.height / 2)) tasks.push(task);
     }
     return tasks;
+  }
+
+  /**
+   * Whether the reader has left the text above a cell behind.
+   * @param {Cell | undefined} cell
+   */
+  hasReached(cell) {
+    const { top, height } = this.#notebook.node.getBoundingClientRect();
+    return cell !== undefined && cell.node.getBoundingClientRect().top <= top + READING_LINE * height;
   }
 
   /** Whether a cell that has not run is in view above the first card. The reader has then not reached that card. */
@@ -101,13 +117,14 @@ export class Reader {
 
   /** The cell in the middle of the view and its position in the window, or null if the notebook is not scrolled. */
   get place() {
+    if (this.#destination) return this.#destination;
     const cell = this.#middleCell;
     return cell ? { id: cell.model.id, top: cell.node.getBoundingClientRect().top } : null;
   }
 
   /**
    * Scrolls to an earlier `place`. The cells above it grow as they are rendered, so it is kept until the first input.
-   * @param {{id: string, top: number}} place
+   * @param {Place} place
    */
   returnTo({ id, top }) {
     const { widgets, outerNode, viewportNode } = this.#notebook;
@@ -115,6 +132,7 @@ export class Reader {
     if (!cell) return;
     this.#returning.abort();
     this.#returning = new AbortController();
+    this.#destination = { id, top };
     this.#notebook.activeCellIndex = widgets.indexOf(cell);
     const align = () => {
       const box = cell.node.getBoundingClientRect();
@@ -127,7 +145,10 @@ export class Reader {
     });
     for (const node of [viewportNode, ...widgets.map((widget) => widget.node)]) observer.observe(node);
     const { signal } = this.#returning;
-    signal.addEventListener("abort", () => observer.disconnect());
+    signal.addEventListener("abort", () => {
+      observer.disconnect();
+      this.#destination = null;
+    });
     // JupyterLab scrolls while it renders. Later, it is somebody who needs no keys or pointer, such as a screen reader.
     const onScroll = () => (Date.now() - resizedAt < SETTLE_MS ? align() : this.#returning.abort());
     outerNode.addEventListener("scroll", onScroll, { signal });

@@ -323,7 +323,7 @@ export class FileEditor {
       doc: file.text,
       extensions: [
         file.is_vi ? vim({ status: true }) : [],
-        editorSetup(`File ${file.path}`, onChange, () => this.#submit()),
+        editorSetup(`File ${file.path}`, language, onChange, () => this.#submit()),
         LANGUAGES[language],
         this.#readOnly.of([]),
         this.#marksReplacements ? replacedLines : [],

@@ -16,7 +16,7 @@ function openEditor(text, responses = {}, language = "yaml") {
     requests[kind] = request;
     return responses[kind];
   };
-  const extensions = [editorSetup("File", () => {}), assistance(send, language)];
+  const extensions = [editorSetup("File", language, () => {}), assistance(send, language)];
   const view = new EditorView({
     doc: text.replace("^", ""),
     selection: { anchor: text.indexOf("^") },
@@ -138,10 +138,17 @@ test("marks stay within their line and the text, and plain files have none", asy
   }
 });
 
+test("a manifest does not wrap", () => {
+  openEditor("^kubernetes.io/metadata.name: keda");
+  assert.equal(visible(".cm-lineWrapping").length, 0);
+});
+
 test("a wrapped line hangs below its start or its comment, and keeps short hyphenated words whole", () => {
   const longest = "-".repeat(34);
   openEditor(
     ["^ls --all a#b", "  a: 1", "a: 1 # note", `${"a".repeat(30)} # note`, `${longest} ${longest}x`].join("\n"),
+    {},
+    "shell",
   );
   assert.deepEqual(
     visible(".cm-line").map(({ style }) => style.textIndent),

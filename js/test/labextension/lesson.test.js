@@ -274,6 +274,28 @@ describe("following the reader", () => {
     });
   }
 
+  test("a card below the text that is being read only offers its task, and opens it when it has risen", async () => {
+    const { lesson, docks } = await openLesson();
+    await scrollCard(lesson, { top: 241 });
+    assert.deepEqual([docks.selected.target, offers(docks)], ["", ["create"]]);
+    await scrollCard(lesson, { top: 240, event: "scroll" });
+    assert.equal(docks.selected.target, "pods/create");
+  });
+
+  for (const [rule, begin, target] of [
+    ["shows the lesson's cluster again", () => {}, ""],
+    ["keeps a task that has work", (docks) => startWorkbench(docks.task, { hasWork: true }), "pods/create"],
+    ["keeps a task that the learner has started", (docks) => docks.startTask("pods/create"), "pods/create"],
+  ]) {
+    test(`going back to the text above a card ${rule}`, async () => {
+      const { lesson, docks } = await openLesson();
+      await scrollCard(lesson);
+      begin(docks);
+      await scrollCard(lesson, { top: 900 });
+      assert.equal(docks.selected.target, target);
+    });
+  }
+
   test("a closed task opens again only after its card has left the view", async () => {
     const { lesson, docks } = await openLesson();
     await scrollCard(lesson);
