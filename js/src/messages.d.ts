@@ -1128,7 +1128,7 @@ export interface TargetEditRequest {
 export interface PredictionRequest {
   question: string;
   options: string[];
-  isRight: boolean;
+  choice: string;
 }
 /**
  * The arguments of the next notebook's `%lesson`, or "".

@@ -91,7 +91,7 @@ class PredictionRequest(TypedDict):
 
     question: str
     options: Sequence[str]
-    isRight: bool
+    choice: str
 
 
 class WarmUpRequest(TypedDict):

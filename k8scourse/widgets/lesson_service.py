@@ -271,7 +271,7 @@ class LessonService:
         return Cluster.from_config({"nodes": 1, "addons": ["keda"]})
 
     def _record_prediction(self, request: PredictionRequest) -> Empty:
-        self._course.record_prediction(request["question"], request["options"], is_right=request["isRight"] is True)
+        self._course.record_prediction(request["question"], request["options"], request["choice"])
         return {}
 
     def _warm_up(self, request: WarmUpRequest) -> Empty:

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 import k8scourse
 from k8scourse.cli.main import COMMANDS
 from k8scourse.course.outline import START_PAGE, Page, course_notebooks, course_outline
+from k8scourse.course.questions import INTERVIEW_PAGE, course_questions, questions_on_path
 from tools import ROOT
 from tools.build.chapter_pages import chapter_page
 
@@ -53,7 +54,24 @@ def _page_of(notebook: Path) -> str:
 def lesson_page(notebook: Path) -> str:
     """Return the read-only page of a notebook. On the static site, it leads to the runnable one."""
     title, _, body = chapter_page(notebook).partition("\n")
+    if notebook.name == INTERVIEW_PAGE:
+        body += _all_questions()
     return f"{title}\n\n{_run_button(notebook, 'Run this lesson', page=_page_of(notebook))}\n{body}"
+
+
+def _all_questions() -> str:
+    """Return the list that the extension adds to the interview page in JupyterLab."""
+    questions = course_questions().values()
+    blocks = []
+    for chapter in course_outline().chapters:
+        on_path = questions_on_path(chapter, questions)
+        if on_path:
+            blocks.append(f"## {chapter.title}")
+        for question in on_path:
+            lesson = f"From the lesson [{question.page.title}]({question.page.file.removesuffix('.ipynb')}.md)"
+            summary = '<details markdown="1"><summary>A good answer</summary>'
+            blocks += [question.text, summary, question.good_answer, lesson, "</details>"]
+    return "\n" + "\n\n".join(blocks) + "\n"
 
 
 def _run_button(notebook: Path, label: str, page: str) -> str:

@@ -14,6 +14,8 @@ CODE_WORDS_PER_MINUTE = 100
 MINUTES_PER_CELL = 0.5
 """For running it, watching the picture, and reading the output."""
 MINUTES_PER_PREDICTION = 0.5
+MINUTES_PER_QUESTION = 1
+"""For writing a sentence or two."""
 MINUTES_PER_TASK = 3
 MINUTES_PER_GOAL = 3
 ROUNDING = 5
@@ -43,7 +45,9 @@ def _reading_minutes(text: str) -> float:
     if _NOT_READ.match(text):
         return 0
     words = re.findall(r"\w\S*", re.sub(r"---\n\nPrevious: .*|\]\([^)]*\)|<[^>]*>", " ", text))
-    return len(words) / PROSE_WORDS_PER_MINUTE + MINUTES_PER_PREDICTION * text.count("**Predict:**")
+    predicting = MINUTES_PER_PREDICTION * text.count("**Predict:**")
+    explaining = MINUTES_PER_QUESTION * text.count("**Explain it:**")
+    return len(words) / PROSE_WORDS_PER_MINUTE + predicting + explaining
 
 
 def _task_minutes(name: str, exercises: Path) -> int:

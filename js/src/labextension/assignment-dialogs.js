@@ -6,7 +6,7 @@ import { messageOf } from "../errors.js";
 import { dueText } from "./assignment.js";
 import { itemMark, pointsText } from "./assignment-views.js";
 import { actions, showModal } from "./dialog.js";
-import { button, mainButton } from "./elements.js";
+import { button, mainButton, showText } from "./elements.js";
 
 /** @import {OpenedAssignment, PackedSubmission} from "../messages.js" */
 /** @import {AssignedItem, Assignment} from "./assignment.js" */
@@ -56,18 +56,6 @@ export function askForId(fileName, suggestion, open) {
     }
   });
   return closing(dialog).then(() => result);
-}
-
-/**
- * Replaces the content of a text area if it differs, without moving the cursor.
- * @param {HTMLTextAreaElement} editor
- * @param {string} text
- */
-function showText(editor, text) {
-  if (editor.value === text) return;
-  const { selectionStart, selectionEnd } = editor;
-  editor.value = text;
-  editor.setSelectionRange(selectionStart, selectionEnd);
 }
 
 /**

@@ -17,11 +17,14 @@ const PREFERENCES = "preferences.json";
 const ASSIGNMENTS = "assignments";
 /** @type {{type: "file", format: "text"}} */
 const TEXT_FILE = { type: "file", format: "text" };
+const QUESTION_PATHS = /** @type {const} */ (["lesson", "answer_file", "later_answer_file", "returns_in"]);
 export const PATH_NAMES = { core: "Core path", complete: "Complete course" };
 
 /** The course outline and the learner's progress. A step is a page or an exercise. */
 export class Course {
   changed = new Signal(this);
+  /** Emitted when any file may have changed, as after a restore. */
+  reloaded = new Signal(this);
   /** @type {Record<string, {best?: number, points?: number, solved?: boolean, helped?: boolean, answered?: boolean, opened?: string, due?: string}>} */
   progress = {};
   /** The content of course.json. @type {Outline | null} */
@@ -36,6 +39,8 @@ export class Course {
   answers = new WrittenAnswers({
     read: async (path) => (await this.#get(path, TEXT_FILE)) ?? "",
     write: async (path, content) => {
+      const folder = PathExt.dirname(path);
+      if (!(await this.#find(folder))) await this.#contents.save(folder, { type: "directory" });
       await this.#contents.save(path, { ...TEXT_FILE, content });
     },
   });
@@ -84,6 +89,9 @@ export class Course {
     this.steps = outline.start ? [outline.start, ...lessons] : lessons;
     const pages = [...this.steps, ...outline.reference, ...(outline.hidden ?? [])];
     for (const page of pages) page.path = PathExt.join(root, page.path);
+    for (const question of outline.questions ?? []) {
+      for (const key of QUESTION_PATHS) question[key] &&= PathExt.join(root, question[key]);
+    }
     if (root !== this.root) this.progress = {};
     this.root = root;
     this.outline = outline;
@@ -108,6 +116,7 @@ export class Course {
       .filter((found) => found !== null)
       .sort((first, second) => second.due.localeCompare(first.due));
     await this.refresh();
+    this.reloaded.emit(undefined);
   }
 
   /** @param {string} folder */

@@ -41,6 +41,18 @@ export function observe(widget, node, onChange) {
 }
 
 /**
+ * Replaces the content of a text area if it differs, without moving the cursor.
+ * @param {HTMLTextAreaElement} editor
+ * @param {string} text
+ */
+export function showText(editor, text) {
+  if (editor.value === text) return;
+  const { selectionStart, selectionEnd } = editor;
+  editor.value = text;
+  editor.setSelectionRange(selectionStart, selectionEnd);
+}
+
+/**
  * A button for one of JupyterLab's commands.
  * @param {CommandRegistry} commands
  * @param {string} id

@@ -31,6 +31,17 @@ export interface Chapter {
   exercises: (Step & { id: string })[];
 }
 
+/** A question to explain, which `questions_data` describes. Its two texts are Markdown. */
+export interface Question {
+  lesson: string;
+  text: string;
+  good_answer: string;
+  answer_file: string;
+  later_answer_file: string;
+  /** The page that asks it again, or "". */
+  returns_in: string;
+}
+
 /** course.json, which `outline_data` describes. */
 export interface Outline {
   start: Step | null;
@@ -40,6 +51,7 @@ export interface Outline {
   title?: string;
   /** What a teacher has left out. Only links and assignments lead there. */
   hidden?: (Step & { chapter?: number })[];
+  questions?: Question[];
   glossary?: Record<string, string>;
   replaced?: Record<string, string>;
   versions?: Record<string, string>;

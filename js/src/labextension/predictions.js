@@ -60,18 +60,24 @@ function present(cell, paragraph, onAnswer) {
   paragraph.before(card);
   card.append(paragraph, ...options);
   let chosen = cell.model.getMetadata(CHOICES)?.[question];
+  /** After a wrong choice, the right option explains itself too. */
+  const showChoice = () => {
+    for (const [index, option] of options.entries()) {
+      option.toggleAttribute("data-chosen", index === chosen);
+      option.open = index === chosen || (chosen !== undefined && isRight(option));
+    }
+  };
+  showChoice();
   for (const [index, option] of options.entries()) {
     option.removeAttribute("style");
     option.dataset.right = String(isRight(option));
-    option.toggleAttribute("data-chosen", index === chosen);
-    option.open = index === chosen;
     option.addEventListener("toggle", () => {
       if (chosen !== undefined) return;
       chosen = index;
-      option.toggleAttribute("data-chosen", true);
+      showChoice();
       // The review asks again on another day.
       if (asks(cell)) cell.model.setMetadata(CHOICES, { ...cell.model.getMetadata(CHOICES), [question]: index });
-      onAnswer({ question, options: options.map(optionText), isRight: isRight(option) });
+      onAnswer({ question, options: options.map(optionText), choice: optionText(option) });
     });
   }
 }

@@ -1,10 +1,11 @@
 import { CodeCell, MarkdownCell } from "@jupyterlab/cells";
-import { element } from "../dom.js";
+import { element, findAll } from "../dom.js";
 import { redraw } from "../redraw.js";
 import { addCellButtons } from "./cell-buttons.js";
 import { mainButton, observe } from "./elements.js";
 import { ExperimentHost, isWon } from "./experiment.js";
 import { coverExplanations, presentPredictions } from "./predictions.js";
+import { Questions } from "./questions.js";
 import { foldRecap } from "./recap.js";
 import { isCard, isOnly, SANDBOX_LINE, sourceOf, stillOf, taskOf } from "./sources.js";
 
@@ -21,11 +22,24 @@ const WIDGET_VIEW = "application/vnd.jupyter.widget-view+json";
  */
 const taskButton = (target, label) => mainButton(label, { "data-k8s-task": target });
 
-/** Shows a notebook's cells as a lesson: with buttons, cards, predictions and an ending, and without its set-up. */
+/**
+ * Lets the keyboard scroll the manifests in a text sideways.
+ * @param {MarkdownCell} cell
+ */
+function focusListings(cell) {
+  const addTabStops = () => {
+    for (const listing of findAll(cell.node, "pre:has(> .language-yaml)")) listing.tabIndex = 0;
+  };
+  observe(cell, cell.node, addTabStops);
+  addTabStops();
+}
+
+/** Shows a notebook's cells as a lesson: with buttons, cards, questions and an ending, and without its set-up. */
 export class Presenter {
   #page;
   #course;
   #host;
+  #questions;
   #ending = element("section", { className: "k8s-ending", "aria-label": "Your progress" });
   #decorated = new WeakSet();
   /** @type {Map<string, unknown>} */
@@ -44,6 +58,7 @@ export class Presenter {
     this.#course = course;
     this.#host = host;
     this.experiment = new ExperimentHost(page, course);
+    this.#questions = new Questions(page, course);
     const { panel } = page;
     panel.addClass("k8s-lesson");
     panel.context.model.contentChanged.connect(() => coverExplanations(page.cells));
@@ -185,7 +200,9 @@ export class Presenter {
         this.#course.glossary?.watch(cell, this.#firstUsesOfTerms);
       if (cell instanceof MarkdownCell && (this.#course.stepAt(path) || this.experiment.cell))
         cell.toggleClass("k8s-still-cell", Boolean(stillOf(cell)));
+      if (cell instanceof MarkdownCell && cell.model.sharedModel.source.includes("```yaml")) focusListings(cell);
       presentPredictions(cell, this.#host.predicted);
+      this.#questions.present(cell);
     }
     coverExplanations(cells);
     void this.experiment.place();
@@ -195,10 +212,12 @@ export class Presenter {
   /** The card replaces the links to the neighboring pages, which do not know the learner's path. */
   async #placeEnding() {
     const last = this.#page.cells.findLast((cell) => cell.model.sharedModel.source.trim());
-    if (!last || !this.#course.stepAt(this.#page.path)) return;
-    last.toggleClass("k8s-navigation-cell", last.model.sharedModel.source.startsWith("---\n\nPrevious: "));
+    if (!last) return;
+    const parts = [this.#questions.fromOtherLessons, this.#course.stepAt(this.#page.path) && this.#ending];
+    const hasLinks = last.model.sharedModel.source.startsWith("---\n\nPrevious: ");
+    last.toggleClass("k8s-navigation-cell", hasLinks && parts.includes(this.#ending));
     await last.ready;
-    if (!last.isDisposed && this.#ending.parentNode !== last.node) last.node.append(this.#ending);
+    for (const part of parts) if (part && !last.isDisposed && part.parentNode !== last.node) last.node.append(part);
   }
 
   /** Running the invisible cell by accident would replace the cluster. */

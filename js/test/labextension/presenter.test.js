@@ -26,14 +26,14 @@ import { loadCourse, solved } from "./support/sample-course.js";
 const cellsWith = (name, cells) => [...cells.keys()].filter((index) => cells[index].hasClass(name));
 
 async function present(sources, options) {
-  const { course, setProgress } = await loadCourse();
+  const { course, contents, setProgress } = await loadCourse();
   const panel = newPanel(sources, options);
   document.body.append(panel.node);
   const predictions = [];
   const host = { ending: (step) => [`End of ${step.title}`], predicted: (answer) => predictions.push(answer) };
   const presenter = new Presenter(new Page(panel), course, host);
   await elapse();
-  return { panel, presenter, cells: panel.content.widgets, predictions, setProgress };
+  return { panel, presenter, cells: panel.content.widgets, predictions, course, contents, setProgress };
 }
 
 function render(cell, html) {
@@ -180,6 +180,52 @@ describe("a lesson's cells", () => {
   });
 });
 
+describe("a question to explain", () => {
+  const FILE = "work/explanations/run.md";
+  const shown = () => texts(".k8s-question > :not([hidden])");
+
+  async function presentQuestion(text = "Why?") {
+    const lesson = await present([markdown(`**Explain it:** ${text}`)]);
+    const answer = "<details><summary>A good answer</summary><ul><li>Because.</li></ul></details>";
+    await render(lesson.cells[0], `<p><strong>Explain it:</strong> ${text}</p>${answer}`);
+    return { ...lesson, editor: document.querySelector("textarea") };
+  }
+
+  function type(editor, text) {
+    editor.value = text;
+    emit(editor, "input");
+    return elapse();
+  }
+
+  test("the answer is saved as it is typed, and Compare shows it as text above the good answer", async () => {
+    const { editor, contents } = await presentQuestion();
+    await type(editor, "<b>No idea</b>");
+    assert.equal(contents.files[FILE], "<b>No idea</b>");
+    assert.doesNotMatch(shown().join(), /Because/);
+    await press("Compare");
+    assert.equal(shown().at(-1), "Your answer:|<b>No idea</b>|A good answer says:|Because.|Change my answer");
+  });
+
+  test("a restored answer appears in the open lesson", async () => {
+    const { editor, contents, course } = await presentQuestion();
+    contents.files[FILE] = "From home";
+    await course.reload();
+    await elapse();
+    assert.equal(editor.value, "From home");
+  });
+
+  test("an answer that cannot be written stays, and the card says so", async () => {
+    const { editor, contents } = await presentQuestion();
+    contents.error = new Error("disk full");
+    await type(editor, "Mine");
+    assert.deepEqual([editor.value, texts("[data-failed]")], ["Mine", ["Your answer cannot be written: disk full"]]);
+  });
+
+  test("one that the course does not have stays plain Markdown", async () => {
+    assert.equal((await presentQuestion("How?")).editor, null);
+  });
+});
+
 describe("predictions", () => {
   const option = (label, verdict) =>
     `<details><summary>${label}</summary><blockquote><strong>${verdict}</strong></blockquote></details>`;
@@ -195,10 +241,11 @@ describe("predictions", () => {
     await render(cells[0], html);
     choose(1);
     assert.deepEqual(predictions, [
-      { question: "Pods?", options: ["One", "Two"], isRight: false },
-      { question: "Nodes?", options: ["One", "Two"], isRight: true },
+      { question: "Pods?", options: ["One", "Two"], choice: "One" },
+      { question: "Nodes?", options: ["One", "Two"], choice: "Two" },
     ]);
     assert.deepEqual(texts("[data-chosen][open] summary"), ["A. One", "B. Two"]);
+    assert.deepEqual(texts("[open]:not([data-chosen]) summary"), ["B. Two"]); // The right one, after the wrong choice
   });
 
   test("the review asks a question again", async () => {
@@ -208,8 +255,8 @@ describe("predictions", () => {
       choose(index);
     }
     assert.deepEqual(
-      predictions.map(({ isRight }) => isRight),
-      [false, true],
+      predictions.map(({ choice }) => choice),
+      ["One", "Two"],
     );
   });
 

@@ -5,6 +5,7 @@ An archive of work has the paths of the working folder. A submission is the part
     my-work/           progress, and the log and files of each attempt
     notebooks/files/   the files of the lessons, and in own-files/ the learner's other files
     *.ipynb            notebooks that the learner changed or added, without outputs
+    explanations/      the answers to the lessons' questions
     *.md               notes and written answers
     assignments/       the assignments that the learner has opened
     preferences.json   the path that they chose through the course
@@ -68,6 +69,7 @@ from k8scourse.course.learner.work_folder import (
     copied_version,
     plain_notebook,
 )
+from k8scourse.course.questions import EXPLANATIONS_FOLDER
 from k8scourse.course.tasks.assignment_file import FOLDER as ASSIGNMENTS_FOLDER
 from k8scourse.course.tasks.assignment_file import (
     MANIFEST,
@@ -551,7 +553,7 @@ class _Merge:
             if name not in self._files or item.kind in ("task", "chapter"):
                 continue
             if item.kind == "question":
-                self._add_written_answer(name, item)
+                self._add_written_answer(name, f'Your answer to "{item.title}"')
             else:
                 self._add_handout(name, item, present_items.get(item.id, item))
             merged.append(name)
@@ -563,7 +565,7 @@ class _Merge:
         self.add_assignment(restored if is_same_learner and restored.issued > present.issued else present)
         return merged
 
-    def _add_written_answer(self, name: str, item: Item) -> None:
+    def _add_written_answer(self, name: str, subject: str) -> None:
         local = (self.local(name) or b"").strip()
         other = self._files[name].strip()
         if other in (b"", local):
@@ -574,12 +576,10 @@ class _Merge:
             # A text has no action log, so the shorter one may be the later one.
             if local in other:
                 self.writes[name] = self._files[name]
-            self.notes.append(f'Your answer to "{item.title}" is the longer of two versions. Read it again.')
+            self.notes.append(f"{subject} is the longer of two versions. Read it again.")
         else:
             self.writes[name] = local + b"\n\n" + other
-            self.notes.append(
-                f'Your answer to "{item.title}" now has both versions. Delete the one that you do not want.'
-            )
+            self.notes.append(f"{subject} now has both versions. Delete the one that you do not want.")
 
     def _add_handout(self, name: str, restored: Item, present: Item) -> None:
         local = self.local(name)
@@ -609,6 +609,8 @@ class _Merge:
             self._write(name, b"".join(line + b"\n" for line in dict.fromkeys([*local.split(), *other.split()])))
         elif kind == "lesson file":
             self._add_lesson_file(name, local, other)
+        elif kind == "text" and name.startswith(f"{EXPLANATIONS_FOLDER}/"):
+            self._add_written_answer(name, f"Your answer in {name}")
         elif kind == "text":
             self._keep_both(name, other, f"{name.removesuffix('.md')}.restored", ".md", "it is different here")
         elif kind is None:  # One of the learner's own files.

@@ -19,6 +19,7 @@ from k8scourse.course.learner.course_source import course_of
 from k8scourse.course.learner.jupyter_profile import separate_profile
 from k8scourse.course.learner.work_folder import OUTLINE_FILE, copy_course, fingerprint
 from k8scourse.course.outline import START_PAGE, notebook_files, outline_data, read_outline
+from k8scourse.course.questions import questions_data
 from k8scourse.course.syllabus import course_syllabus
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
@@ -131,6 +132,7 @@ def _sync(folder: Path) -> list[str]:
             lines.append(
                 f"{folder / part / name} was not updated because you changed it; the latest version is {latest}"
             )
+    outline["questions"] = questions_data(pages)
     # A problem report needs these even if no kernel responds.
     outline["version"] = __version__
     outline["build"] = build_id()

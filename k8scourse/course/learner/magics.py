@@ -179,14 +179,17 @@ class CourseMagics(Magics):
 
         return todays_review(Progress(self._folder))
 
-    def record_prediction(self, question: str, options: Sequence[str], *, is_right: bool) -> None:
-        """Record the learner's answer to one of the course's predictions, for the review."""
-        from k8scourse.course.learner.predictions import course_predictions, prediction_key
+    def record_prediction(self, question: str, options: Sequence[str], choice: str) -> None:
+        """Record which of a prediction's *options* the learner has chosen. All texts are as the page shows them."""
         from k8scourse.course.learner.progress import Progress
         from k8scourse.course.learner.review_schedule import record_answer
+        from k8scourse.course.questions import course_predictions, option_key, prediction_key
 
-        if (key := prediction_key(question, options)) in course_predictions():
-            record_answer(Progress(self._folder), key, is_right=is_right)
+        key = prediction_key(question, options)
+        if prediction := course_predictions().get(key):
+            options_by_id = {option.id: option for option in prediction.options}
+            if option := options_by_id.get(option_key(choice)):
+                record_answer(Progress(self._folder), key, option)
 
 
 def register_course_magics(shell: Any, folder: Path | None = None) -> CourseMagics:

@@ -30,6 +30,7 @@ _FIELDS: Mapping[str, type] = {
     "due": str,
     "passes": int,
     "reviews": int,
+    "choice": str,
 }
 
 Entry = dict[str, Any]
@@ -61,7 +62,7 @@ class Progress:
 
     What is to be reviewed also has the date on which it is `due`, and its number of `passes`. No value ever decreases,
     so a solved task stays solved when the course is updated. Only a topic's schedule does, as its `reviews` increase.
-    A handout is `answered` after the first action.
+    A handout is `answered` after the first action. A prediction has the learner's first `choice`, which never changes.
 
     Args:
         folder: The working folder. The default is the one that contains the current directory.
@@ -81,7 +82,7 @@ class Progress:
     def _read(self) -> dict[str, Entry]:
         """Raise OSError for a file that is there and cannot be read, so that it is not replaced as if it were empty."""
         try:
-            return _valid_entries(json.loads(retry_if_locked(self.path.read_bytes)))
+            return valid_entries(json.loads(retry_if_locked(self.path.read_bytes)))
         except (FileNotFoundError, ValueError, RecursionError):
             return {}
 
@@ -94,7 +95,7 @@ class Progress:
         """Add entries, which may be hostile, keeping the higher of each value. Raises OSError."""
         before = self._read()
         after = dict(before)
-        for key, entry in _valid_entries(entries).items():
+        for key, entry in valid_entries(entries).items():
             after[key] = _merged(before.get(key, {}), entry)
         if after != before:
             self.folder.mkdir(parents=True, exist_ok=True)
@@ -104,13 +105,16 @@ class Progress:
 
 def _merged(known: Entry, entry: Entry) -> Entry:
     merged = {**known, **{name: max(value, known.get(name, value)) for name, value in entry.items()}}
+    if "choice" in known:
+        merged["choice"] = known["choice"]
     if known.get("reviews", 0) != entry.get("reviews", 0):
         latest = max(known, entry, key=lambda one: one.get("reviews", 0))
         merged |= {name: latest[name] for name in ("due", "passes") if name in latest}
     return merged
 
 
-def _valid_entries(entries: object) -> dict[str, Entry]:
+def valid_entries(entries: object) -> dict[str, Entry]:
+    """Return the entries of a parsed file, without what has another type or size than it should."""
     if not isinstance(entries, dict):
         return {}
     return {

@@ -11,7 +11,6 @@ from itertools import count, zip_longest
 from string import ascii_uppercase
 
 from k8scourse.course.learner.on_call import finished_chapters
-from k8scourse.course.learner.predictions import Prediction, course_predictions
 from k8scourse.course.learner.progress import Entry, Progress
 from k8scourse.course.learner.review_schedule import due_items, is_due, topic_key
 from k8scourse.course.learner.task_card import TaskCard, task_button
@@ -19,6 +18,7 @@ from k8scourse.course.loader import find_task
 from k8scourse.course.on_call.incident import FOLDER
 from k8scourse.course.on_call.pool import topics
 from k8scourse.course.outline import course_outline
+from k8scourse.course.questions import Prediction, course_predictions
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.views.drawing.markup import Html, element, fragment, prose
 

@@ -11,6 +11,7 @@ from datetime import date, datetime, timedelta
 from k8scourse.course.learner.progress import Entry, Progress
 from k8scourse.course.on_call.incident import FOLDER
 from k8scourse.course.on_call.pool import ShopFault
+from k8scourse.course.questions import Option
 
 INTERVALS = (3, 7, 21)
 """The days until a prediction returns after its first, second and third success. After the fourth, it does not."""
@@ -42,12 +43,13 @@ def due_items(progress: Progress, today: date | None = None) -> dict[str, Entry]
     return dict(sorted(due.items(), key=lambda item: item[1]["due"]))
 
 
-def record_answer(progress: Progress, key: str, *, is_right: bool, today: date | None = None) -> None:
+def record_answer(progress: Progress, key: str, option: Option, today: date | None = None) -> None:
     """Record an answer to a prediction. Only the first counts, and the first on which it is due. Raises OSError."""
     entry = progress.read().get(key)
     if entry is None:
-        progress.merge({key: {"solved": is_right, **({} if is_right else {"due": _in_days(1, today)})}})
-    elif is_due(entry, today) and not is_right:
+        schedule = {} if option.is_correct else {"due": _in_days(1, today)}
+        progress.merge({key: {"solved": option.is_correct, "choice": option.id, **schedule}})
+    elif is_due(entry, today) and not option.is_correct:
         progress.merge({key: {"due": _in_days(1, today)}})
     elif is_due(entry, today):
         passes = entry.get("passes", 0)

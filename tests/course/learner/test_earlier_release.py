@@ -20,7 +20,6 @@ import pytest
 
 from k8scourse.course import Attempt
 from k8scourse.course.learner.archive import hand_in, restore_work
-from k8scourse.course.learner.predictions import course_predictions
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.project_files import carried_files, read_files, updated_files
 from k8scourse.course.learner.replies import restore_reply
@@ -28,6 +27,7 @@ from k8scourse.course.learner.review import todays_review
 from k8scourse.course.learner.review_schedule import due_items
 from k8scourse.course.learner.sandbox import open_sandbox
 from k8scourse.course.loader import TaskNotFoundError, exercise_ids, find_task, replaced_tasks, task_ids
+from k8scourse.course.questions import course_predictions
 from tests.support.earlier_work import download_of
 from tests.support.grading.downloads import open_attempt
 

@@ -7,14 +7,16 @@ from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 
-from k8scourse.course.learner.predictions import Option, course_predictions
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.review import todays_review
 from k8scourse.course.learner.review_schedule import due_items, record_answer, record_incident, topic_key
 from k8scourse.course.on_call.pool import all_faults, topics
+from k8scourse.course.questions import Option, course_predictions
 
 DAY_0 = date(2026, 3, 1)
 LATER = date(9000, 1, 1)
+RIGHT = Option("Yes", True, "")
+WRONG = Option("No", False, "")
 
 
 def days_until_due(progress: Progress, today: date) -> int | None:
@@ -25,8 +27,8 @@ def test_intervals_grow_with_each_success_and_a_miss_comes_back_the_next_day(tmp
     progress, today = Progress(tmp_path), DAY_0
     intervals = []
     for is_right in (False, True, False, True, True, True):
-        record_answer(progress, "prediction/a", is_right=is_right, today=today)
-        record_answer(progress, "prediction/a", is_right=not is_right, today=today)  # Reading the other options
+        record_answer(progress, "prediction/a", RIGHT if is_right else WRONG, today=today)
+        record_answer(progress, "prediction/a", WRONG if is_right else RIGHT, today=today)  # Reading the other options
         intervals.append(days_until_due(progress, today))
         today += timedelta(intervals[-1] or 0)
     assert intervals == [1, 3, 1, 7, 21, None]
@@ -34,8 +36,8 @@ def test_intervals_grow_with_each_success_and_a_miss_comes_back_the_next_day(tmp
 
 def test_a_prediction_that_was_right_does_not_come_back(tmp_path: Path) -> None:
     progress = Progress(tmp_path)
-    record_answer(progress, "prediction/a", is_right=True)
-    record_answer(progress, "prediction/a", is_right=False)
+    record_answer(progress, "prediction/a", RIGHT)
+    record_answer(progress, "prediction/a", WRONG)
     assert due_items(progress, LATER) == {}
 
 
@@ -62,7 +64,7 @@ def test_a_miss_before_the_due_date_shortens_the_interval_also_after_restoring_o
 def test_the_page_mixes_the_chapters_of_predictions_and_skips_what_no_longer_exists(tmp_path: Path) -> None:
     progress = Progress(tmp_path)
     for key in (*course_predictions(), "prediction/removed", "concepts/first-pod"):
-        record_answer(progress, key, is_right=False, today=DAY_0)
+        record_answer(progress, key, WRONG, today=DAY_0)
     review = todays_review(progress, LATER)
     assert len({prediction.page.chapter for prediction, _ in review.predictions}) == len(review.predictions) == 5
     assert review.left == len(course_predictions()) - 5

@@ -43,6 +43,16 @@ const OUTLINE = {
     },
   ],
   reference: [page("glossary"), page("review"), page("sandbox")],
+  questions: [
+    {
+      lesson: "notebooks/01-run.ipynb",
+      text: "Why?",
+      good_answer: "- Because.",
+      answer_file: "explanations/run.md",
+      later_answer_file: "explanations/run.again.md",
+      returns_in: "",
+    },
+  ],
   replaced: { "pods/old": "Old", "pods/older": "Older" },
   glossary: { Pod: "A group of containers." },
 };
@@ -92,9 +102,9 @@ export class Contents {
     return { content: [...names].map(entryOf) };
   }
 
-  async save(path, { content }) {
+  async save(path, { type, content }) {
     if (this.error) throw this.error;
-    this.files[path] = content;
+    if (type !== "directory") this.files[path] = content;
   }
 }
 

@@ -1,0 +1,224 @@
+"""Reads what lessons ask: predictions, and questions to explain. Both are Markdown, so that they need no kernel.
+
+docs/lessons.md describes their form. `learner/lesson_answers.py` reads what a learner has answered.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import html
+import json
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
+from itertools import count
+from typing import Any, NamedTuple
+
+from k8scourse.course.content import OwnCourse, content_file, own_course
+from k8scourse.course.outline import Chapter, Outline, Page, course_outline
+
+EXPLANATIONS_FOLDER = "explanations"
+"""The folder, inside the working folder, that has a file for each answer to a question."""
+INTERVIEW_PAGE = "interview.ipynb"
+
+_PREDICTION = re.compile(r"\*\*Predict:\*\* (.*?)\n\n((?:<details[^>]*><summary>[A-Z]\. .*?</details>\s*)+)", re.S)
+_OPTION = re.compile(r"<summary>[A-Z]\. (.*?)</summary>\s*> \*\*(Correct|Incorrect)\.\*\* (.*?)\s*</details>", re.S)
+_QUESTION = re.compile(r"(?ms)^\*\*Explain it:\*\*\s+(.*?)\s*<details([^>]*)>.*?</summary>\s*(.*?)\s*</details>")
+_OWN_ID = re.compile(r"""\sid=["']([^"']+)""")
+_LINK = re.compile(r"\[([^\]]*)\]\([^)]*\)")
+_CONTEXT_CELLS = 2
+
+
+class Option(NamedTuple):
+    """A possible answer, and the explanation that the learner reads after choosing it."""
+
+    text: str
+    is_correct: bool
+    reply: str
+
+    @property
+    def id(self) -> str:
+        """What is recorded when it is chosen. It stays the same if the options are put into another order."""
+        return option_key(self.text)
+
+
+class Prediction(NamedTuple):
+    """A question, with the commands and manifests that come just `before` it and the ones that it is about."""
+
+    page: Page
+    question: str
+    options: tuple[Option, ...]
+    before: tuple[str, ...]
+    after: str
+
+    @property
+    def id(self) -> str:
+        """Its key in the progress. Rewording makes it another prediction, to which no earlier choice applies."""
+        return prediction_key(self.question, (option.text for option in self.options))
+
+
+class Question(NamedTuple):
+    """A question to answer in one's own words. Its `text` and its `good_answer` are Markdown."""
+
+    page: Page
+    id: str
+    """The name of its lesson, as in taints/dedicated-nodes, or else its chapter's and the `id` of its `<details>`."""
+    text: str
+    good_answer: str
+
+    @property
+    def answer_file(self) -> str:
+        """The file, relative to the working folder, with what the learner wrote in the lesson."""
+        return f"{EXPLANATIONS_FOLDER}/{self.id.replace('/', '.')}.md"
+
+    @property
+    def later_answer_file(self) -> str:
+        """The file with what they wrote when a later chapter asked again."""
+        return f"{self.answer_file.removesuffix('.md')}.again.md"
+
+
+def prediction_key(question: str, options: Iterable[str]) -> str:
+    """Return the key under which a prediction is recorded. Its Markdown and its rendered text have the same key."""
+    letters = re.sub(r"[\W_]", "", "".join([question, *sorted(re.sub(r"[\W_]", "", option) for option in options)]))
+    return f"prediction/{_digest(letters)}"
+
+
+def option_key(text: str) -> str:
+    """Return the same for an option. Signs count here, because they may be all that tells two options apart."""
+    return _digest(re.sub(r"[\s`*_]", "", text))
+
+
+def course_predictions() -> Mapping[str, Prediction]:
+    """Return the predictions of the course that is in use, by ID and in reading order.
+
+    Lessons that a teacher has left out are included, because links and assignments can lead to them.
+
+    Raises:
+        K8sCourseError: If `course_outline` cannot read the course.
+    """
+    return _course_predictions(own_course())
+
+
+@lru_cache(maxsize=2)
+def _course_predictions(_use: OwnCourse | None) -> Mapping[str, Prediction]:
+    predictions = {}
+    for page in _all_pages(course_outline()):
+        predictions |= {prediction.id: prediction for prediction in _read_predictions(page)}
+    return predictions
+
+
+def course_questions(outline: Outline | None = None) -> Mapping[str, Question]:
+    """Return the questions to explain, by ID. Like `course_predictions`, this includes lessons that are left out.
+
+    Args:
+        outline: The outline of the course that is in use, if the caller has read it.
+
+    Raises:
+        K8sCourseError: If `course_outline` cannot read the course.
+    """
+    questions: dict[str, Question] = {}
+    for page in _all_pages(outline or course_outline()):
+        for question in _read_questions(page):
+            numbered = (question.id if number == 1 else f"{question.id}-{number}" for number in count(1))
+            free_id = next(name for name in numbered if name not in questions)
+            questions[free_id] = question._replace(id=free_id)
+    return questions
+
+
+def questions_on_path(chapter: Chapter, questions: Iterable[Question]) -> list[Question]:
+    """Return those of *questions* that are in a chapter's core lessons, in the order of these."""
+    files = [page.file for page in chapter.pages if page.core]
+    in_chapter = [question for question in questions if question.page.file in files]
+    return sorted(in_chapter, key=lambda question: files.index(question.page.file))
+
+
+def returning_questions(outline: Outline, questions: Mapping[str, Question]) -> dict[str, list[Question]]:
+    """Return the two questions from earlier chapters with which each chapter ends, by the file of its last lesson.
+
+    One is from the chapter before, and one from halfway back to the start. No question returns twice.
+    """
+    returning = {}
+    waiting: list[list[Question]] = []
+    for chapter in outline.chapters:
+        chosen = []
+        if waiting := [earlier for earlier in waiting if earlier]:
+            chosen.append(_take(waiting[-1]))
+        if waiting := [earlier for earlier in waiting if earlier]:
+            chosen.append(_take(waiting[(len(waiting) - 1) // 2]))
+        lessons = [page for page in chapter.lessons if page.core] or chapter.pages
+        returning[lessons[-1].file] = chosen
+        waiting.append(questions_on_path(chapter, questions.values()))
+    return returning
+
+
+def _take(questions: list[Question]) -> Question:
+    """Remove and return the middle question. A chapter's main idea is rarely in its first lesson."""
+    return questions.pop(len(questions) // 2)
+
+
+def questions_data(outline: Outline) -> list[dict[str, Any]]:
+    """Return the questions as JSON data for the extension, with paths relative to the working folder."""
+    questions = course_questions(outline)
+    returns_in = {}
+    for file, returning in returning_questions(outline, questions).items():
+        returns_in |= {question.id: f"notebooks/{file}" for question in returning}
+    return [
+        {
+            "lesson": f"notebooks/{question.page.file}",
+            "text": question.text,
+            "good_answer": question.good_answer,
+            "answer_file": question.answer_file,
+            "later_answer_file": question.later_answer_file,
+            "returns_in": returns_in.get(question.id, ""),
+        }
+        for question in questions.values()
+    ]
+
+
+def _all_pages(outline: Outline) -> list[Page]:
+    return [page for chapter in outline.all_chapters for page in chapter.pages]
+
+
+def _cells(page: Page) -> Sequence[Mapping[str, Any]]:
+    return json.loads(content_file("notebooks", page.file).read_bytes()).get("cells", ())
+
+
+def _read_predictions(page: Page) -> Iterator[Prediction]:
+    sources = ["".join(cell["source"]) for cell in _cells(page)]
+    shown = [index for index, source in enumerate(sources) if source.startswith(("%%shell", "%%manifest"))]
+    for index, source in enumerate(sources):
+        for question, block in _PREDICTION.findall(source):
+            options = tuple(
+                Option(html.unescape(re.sub("</?code>", "`", text)), verdict == "Correct", _plain(reply))
+                for text, verdict, reply in _OPTION.findall(block)
+            )
+            before = [_listing(sources[at]) for at in shown if at < index][-_CONTEXT_CELLS:]
+            after = _listing(sources[index + 1]) if index + 1 in shown else ""
+            yield Prediction(page, _plain(question), options, tuple(before), after)
+
+
+def _read_questions(page: Page) -> Iterator[Question]:
+    chapter, _, lesson = page.name.partition("/")
+    for cell in _cells(page):
+        if cell["cell_type"] != "markdown":
+            continue
+        for text, attributes, good_answer in _QUESTION.findall("".join(cell["source"])):
+            own_id = _OWN_ID.search(attributes)
+            yield Question(page, f"{_slug(chapter)}/{_slug(own_id[1] if own_id else lesson)}", text, good_answer)
+
+
+def _slug(name: str) -> str:
+    """Return a name that can be part of a file name on every system."""
+    return re.sub(r"[^\w-]+", "-", name.lower())
+
+
+def _digest(text: str) -> str:
+    return hashlib.sha256(text.encode()).hexdigest()[:12]
+
+
+def _plain(markdown: str) -> str:
+    return _LINK.sub(r"\1", markdown).replace("**", "")
+
+
+def _listing(source: str) -> str:
+    return source.removeprefix("%%shell\n").replace("%%manifest", "# File:", 1)
