@@ -384,4 +384,4 @@ distractions:
     story: The Deployment `newsletter` in `default` cannot pull its image, but the shop does not depend on it.
 
 # Core tasks that are newer than their chapter. It counts as finished without them, so that an update takes nothing away.
-added_tasks: [concepts/port-on-every-node, rbac/read-the-logs, storage/mount-a-configmap]
+added_tasks: [concepts/port-on-every-node, garbage-collection/remove-one-finalizer, rbac/read-the-logs, storage/mount-a-configmap]

@@ -28,8 +28,9 @@ def test_the_finale_builds_on_exactly_the_milestones_of_the_core_path() -> None:
 
 
 def test_each_of_the_ten_chapters_ends_its_core_path_with_a_milestone() -> None:
+    follows_its_milestone = "garbage-collection/finalizers"  # It became core later, and its path has to stay valid.
     for chapter in course_outline().chapters[:10]:
-        last = [page for page in chapter.pages if page.core and page.tasks][-1]
+        last = [page for page in chapter.pages if page.core and page.tasks and page.name != follows_its_milestone][-1]
         assert last.tasks[-1].startswith("project/"), chapter.title
 
 
