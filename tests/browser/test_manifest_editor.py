@@ -117,10 +117,12 @@ def test_the_key_for_saving_also_saves_the_notebook(lab: Lab, page: Page) -> Non
     assert "<ManifestEditor gpu-pod.yaml" in (lab.work / "saved.ipynb").read_text(encoding="utf-8")
 
 
-def test_no_line_is_clipped(editor: Editor) -> None:
+def test_a_long_line_scrolls_sideways_and_does_not_wrap(editor: Editor) -> None:
     editor.content.press("Control+End")
     editor.page.keyboard.insert_text(f"    args: [{'--a-long-flag-that-does-not-fit, ' * 3}{'x' * 200}]")
-    assert editor.root.locator(".cm-scroller").evaluate("(node) => node.scrollWidth <= node.clientWidth")
+    scroller = editor.root.locator(".cm-scroller")
+    expect(scroller).not_to_have_js_property("scrollLeft", 0)
+    assert scroller.evaluate("(node) => node.getBoundingClientRect().right <= innerWidth")
 
 
 def test_the_keyboard_is_never_trapped(editor: Editor) -> None:

@@ -8,6 +8,7 @@ import pytest
 import yaml
 
 import k8scourse
+from k8scourse.course.questions import INTERVIEW_PAGE, course_questions
 from tools.build.docs_pages import api_page, lesson_page
 
 ROOT = Path(__file__).parent.parent.parent
@@ -32,3 +33,10 @@ def test_every_document_is_on_the_site() -> None:
     listed = re.findall(r"[\w-]+\.md", str(yaml.safe_load((ROOT / "mkdocs.yml").read_text(encoding="utf-8"))["nav"]))
     made = {"api.md", "commands.md", "security.md"}
     assert sorted(set(listed) - made) == sorted(path.name for path in (ROOT / "docs").glob("*.md"))
+
+
+def test_the_interview_page_has_every_question_with_its_good_answer() -> None:
+    page = lesson_page(ROOT / "notebooks" / INTERVIEW_PAGE)
+    for question in course_questions().values():
+        assert question.text in page
+        assert question.good_answer in page
