@@ -12,6 +12,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
 from itertools import count
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from k8scourse.course.content import OwnCourse, content_file, own_course
@@ -107,18 +108,20 @@ def _course_predictions(_use: OwnCourse | None) -> Mapping[str, Prediction]:
     return predictions
 
 
-def course_questions(outline: Outline | None = None) -> Mapping[str, Question]:
+def course_questions() -> Mapping[str, Question]:
     """Return the questions to explain, by ID. Like `course_predictions`, this includes lessons that are left out.
-
-    Args:
-        outline: The outline of the course that is in use, if the caller has read it.
 
     Raises:
         K8sCourseError: If `course_outline` cannot read the course.
     """
+    outline = course_outline()
+    return _questions(outline, {page.file: content_file("notebooks", page.file) for page in _all_pages(outline)})
+
+
+def _questions(outline: Outline, notebooks: Mapping[str, Path]) -> dict[str, Question]:
     questions: dict[str, Question] = {}
-    for page in _all_pages(outline or course_outline()):
-        for question in _read_questions(page):
+    for page in _all_pages(outline):
+        for question in _read_questions(page, notebooks[page.file]):
             numbered = (question.id if number == 1 else f"{question.id}-{number}" for number in count(1))
             free_id = next(name for name in numbered if name not in questions)
             questions[free_id] = question._replace(id=free_id)
@@ -156,9 +159,14 @@ def _take(questions: list[Question]) -> Question:
     return questions.pop(len(questions) // 2)
 
 
-def questions_data(outline: Outline) -> list[dict[str, Any]]:
-    """Return the questions as JSON data for the extension, with paths relative to the working folder."""
-    questions = course_questions(outline)
+def questions_data(outline: Outline, notebooks: Mapping[str, Path]) -> list[dict[str, Any]]:
+    """Return the questions as JSON data for the extension, with paths relative to the working folder.
+
+    Args:
+        outline: The outline.
+        notebooks: The files from which it was read, as `notebook_files` returns them.
+    """
+    questions = _questions(outline, notebooks)
     returns_in = {}
     for file, returning in returning_questions(outline, questions).items():
         returns_in |= {question.id: f"notebooks/{file}" for question in returning}
@@ -179,12 +187,12 @@ def _all_pages(outline: Outline) -> list[Page]:
     return [page for chapter in outline.all_chapters for page in chapter.pages]
 
 
-def _cells(page: Page) -> Sequence[Mapping[str, Any]]:
-    return json.loads(content_file("notebooks", page.file).read_bytes()).get("cells", ())
+def _cells(notebook: Path) -> Sequence[Mapping[str, Any]]:
+    return json.loads(notebook.read_bytes()).get("cells", ())
 
 
 def _read_predictions(page: Page) -> Iterator[Prediction]:
-    sources = ["".join(cell["source"]) for cell in _cells(page)]
+    sources = ["".join(cell["source"]) for cell in _cells(content_file("notebooks", page.file))]
     shown = [index for index, source in enumerate(sources) if source.startswith(("%%shell", "%%manifest"))]
     for index, source in enumerate(sources):
         for question, block in _PREDICTION.findall(source):
@@ -197,9 +205,9 @@ def _read_predictions(page: Page) -> Iterator[Prediction]:
             yield Prediction(page, _plain(question), options, tuple(before), after)
 
 
-def _read_questions(page: Page) -> Iterator[Question]:
+def _read_questions(page: Page, notebook: Path) -> Iterator[Question]:
     chapter, _, lesson = page.name.partition("/")
-    for cell in _cells(page):
+    for cell in _cells(notebook):
         if cell["cell_type"] != "markdown":
             continue
         for text, attributes, good_answer in _QUESTION.findall("".join(cell["source"])):

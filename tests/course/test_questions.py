@@ -4,8 +4,8 @@ import json
 from types import SimpleNamespace
 
 from k8scourse.course import questions
-from k8scourse.course.content import using_course
-from k8scourse.course.outline import course_outline
+from k8scourse.course.content import content_dir, using_course
+from k8scourse.course.outline import course_outline, notebook_files
 from k8scourse.course.questions import (
     course_predictions,
     course_questions,
@@ -14,6 +14,7 @@ from k8scourse.course.questions import (
     questions_data,
     returning_questions,
 )
+from k8scourse.course.syllabus import course_syllabus
 
 QUESTION = """**Predict:** is the [Pod](https://example.com) **ready**?
 
@@ -96,7 +97,7 @@ def test_each_later_chapter_asks_two_earlier_questions_and_none_returns_twice():
 def test_questions_return_only_from_the_lessons_that_a_teacher_has_chosen_in_their_order(tmp_path):
     write_course(tmp_path, "[{name: rbac, lessons: [cluster-roles]}, ours, taints]", explain("Why?"))
     with using_course(tmp_path):
-        data = questions_data(course_outline())
+        data = questions_data(course_outline(), notebook_files(content_dir("notebooks"), course_syllabus()))
     assert {question["answer_file"]: question["returns_in"] for question in data if question["returns_in"]} == {
         "explanations/rbac.cluster-roles.md": "notebooks/ours/01-Lab one.ipynb",
         "explanations/ours.lab-one.md": "notebooks/03-taints-and-tolerations/04-project.ipynb",

@@ -132,7 +132,7 @@ def _sync(folder: Path) -> list[str]:
             lines.append(
                 f"{folder / part / name} was not updated because you changed it; the latest version is {latest}"
             )
-    outline["questions"] = questions_data(pages)
+    outline["questions"] = questions_data(pages, notebook_files(content_dir("notebooks"), course_syllabus()))
     # A problem report needs these even if no kernel responds.
     outline["version"] = __version__
     outline["build"] = build_id()
