@@ -13,10 +13,12 @@ import shutil
 import tempfile
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
+from functools import partial
 from pathlib import Path, PurePath
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.atomic import atomic_write
+from k8scourse.host.locks import retry_if_locked
 
 MANIFEST = ".k8scourse-output.json"
 
@@ -103,26 +105,60 @@ class OutputFolder:
     def rebuild(self) -> Iterator[Path]:
         """Replace the previous output with a new one, keeping files that the user added.
 
+        The previous output stays whole until all new files are on its disk. They then take their places by renaming,
+        which is undone if it fails.
+
         Yields:
             An empty staging folder. Its files are moved to the output folder if the block succeeds.
 
         Raises:
             OutputConflictError: If the folder is neither empty nor an earlier output, or a user's file is in the way.
         """
+        waiting = self._waiting_folder()
+        shutil.rmtree(waiting, ignore_errors=True)  # A killed run has left it.
         if self.path.exists() and not (self.path / MANIFEST).exists() and any(self.path.iterdir()):
             raise OutputConflictError(self.path, f"is not empty and was not created by `{self._command}`")
         with tempfile.TemporaryDirectory(prefix="k8scourse-") as temporary:
             staging = Path(temporary)
             yield staging
             names = {path.relative_to(staging).as_posix() for path in staging.rglob("*") if path.is_file()}
-            self.claim(names)
-            for name in self._owned - names:
-                self._remove(name)
-            for name in names:
-                (self.path / name).parent.mkdir(parents=True, exist_ok=True)
-                shutil.move(staging / name, self.path / name)
+            self.check(names)
+            waiting.mkdir(mode=0o700, parents=True)
+            try:
+                # The temporary folder may be on another file system, from which a move is a copy.
+                for number, name in enumerate(sorted(names)):
+                    shutil.move(staging / name, waiting / f"new-{number}")
+                self.claim(names)
+                self._put_in_place(sorted(names), waiting)
+            finally:
+                shutil.rmtree(waiting, ignore_errors=True)
+        for name in self._owned - names:
+            self._remove(name)
         self._owned = names
         self._write_manifest()
+
+    def _waiting_folder(self) -> Path:
+        """Return a place on the output's file system, and outside the output if that is possible."""
+        path = self.path.resolve()
+        must_be_inside = path.is_dir() and (os.path.ismount(path) or not os.access(path.parent, os.W_OK))
+        return (path if must_be_inside else path.parent) / f".k8scourse-next-{path.name}"
+
+    def _put_in_place(self, names: list[str], waiting: Path) -> None:
+        """Rename the numbered files in *waiting* to *names*: all of them, or none."""
+        for number, name in enumerate(names):
+            if (self.path / name).exists():
+                _back_up(self.path / name, waiting / f"old-{number}")
+        try:
+            for number, name in enumerate(names):
+                (self.path / name).parent.mkdir(parents=True, exist_ok=True)
+                retry_if_locked(partial((waiting / f"new-{number}").replace, self.path / name))
+        except BaseException:
+            for number, name in enumerate(names):
+                if not (waiting / f"old-{number}").exists():
+                    self._remove(name)
+                elif not (waiting / f"new-{number}").exists():
+                    (waiting / f"old-{number}").replace(self.path / name)
+            raise
 
     @property
     def files(self) -> list[str]:
@@ -160,6 +196,13 @@ class OutputFolder:
         self.path.mkdir(parents=True, exist_ok=True)
         with atomic_write(self.path / MANIFEST) as file:
             file.write(json.dumps({"command": self._command, "files": self.files}, indent=1) + "\n")
+
+
+def _back_up(path: Path, backup: Path) -> None:
+    try:
+        os.link(path, backup)
+    except OSError:  # The file system has no hard links.
+        shutil.copy2(path, backup)
 
 
 def _is_regular(path: Path) -> bool:

@@ -1,6 +1,8 @@
 """Output folders and files replace only what the same command created."""
 
 import json
+import os
+import shutil
 from pathlib import Path
 
 import pytest
@@ -44,6 +46,37 @@ def test_failed_build_keeps_previous_output(tmp_path):
         user_file(staging / "a")
         raise RuntimeError
     assert snapshot(tmp_path) == before
+
+
+@pytest.mark.parametrize(("module", "function"), [(shutil, "move"), (os, "replace")])
+@pytest.mark.parametrize("failing_call", [1, 2, 3])
+def test_interrupted_build_keeps_previous_output(tmp_path, monkeypatch, module, function, failing_call):
+    out = tmp_path / "out"
+    rebuild(out, "b", "c", "old")
+    before = snapshot(tmp_path)
+    original = getattr(module, function)
+    calls = []
+
+    def interrupted(source, target):
+        calls.append(target)
+        if len(calls) == failing_call:
+            raise KeyboardInterrupt
+        return original(source, target)
+
+    monkeypatch.setattr(module, function, interrupted)
+    with pytest.raises(KeyboardInterrupt):
+        rebuild(out, "a/new", "b", "c", text="new")
+    assert snapshot(tmp_path) | {out / MANIFEST: None} == before | {out / MANIFEST: None}
+
+
+def test_next_build_removes_what_a_killed_one_left(tmp_path, monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr(shutil, "rmtree", lambda *_, **__: None)
+        patch.setattr("tempfile.tempdir", str(user_file(tmp_path / "temporary/file").parent))
+        rebuild(tmp_path / "course/out", "a")
+    assert len(list(tmp_path.glob("course/*"))) == 2
+    rebuild(tmp_path / "course/out", "a")
+    assert list(tmp_path.glob("course/*")) == [tmp_path / "course/out"]
 
 
 @pytest.mark.parametrize("entry", ["../victim", "{tmp}/victim", "link/victim"])
