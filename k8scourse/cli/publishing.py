@@ -18,7 +18,7 @@ from k8scourse.host.installation import install_hint
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.publishing.checks import prerequisite_warnings, run_lessons
 from k8scourse.publishing.data_files import added_files
-from k8scourse.publishing.learners_folder import write_learners_folder
+from k8scourse.publishing.learners_folder import new_files, write_learners_folder
 from k8scourse.publishing.material import Material, public_material
 from k8scourse.publishing.preview import Preview
 
@@ -41,13 +41,18 @@ def build(course: Course, args: argparse.Namespace) -> int:
         raise UsageError("\n".join([problem, *(f"  {path}" for path in added), remedy]))
     material = material_of(course)
     target = args.out or course.folder / "public"
+    new = new_files(target, material)
     write_learners_folder(target, course.title, material)
+    if new is not None:
+        print("New since the last build:" if new else "No file is new since the last build.", *new, sep="\n    ")
     chapters = course_outline().chapters
     print(f"Wrote {target}, with {pluralize(len(chapters), 'chapter')}: {', '.join(one.title for one in chapters)}.")
     _print_list("Your notebooks and their files", [*material.lessons, *sorted(material.attachments)])
     _print_list("Your experiments", material.experiments)
     _print_list("Your practice tasks, with their solutions", material.tasks)
     _print_list("Not included, and only handed out by `course assign`", course.own_exercises)
+    strays = [f"{name}: {reason}" for name, reason in material.left_out.items()]
+    _print_list("Left out, unless you rename them or list them under `lessons`", strays)
     print(
         f"Give learners {target} as a ZIP file or a Git repository. They open it with `python3 start.py`.", flush=True
     )
@@ -83,8 +88,10 @@ def check_lessons(course: Course, material: Material) -> bool:
         for warning in (*prerequisite_warnings(outline), *_assigned_but_hidden(course)):
             print(f"Warning: {warning}")
     for path in sorted(course.folder.glob("notebooks/[!.]*/*.ipynb")):
-        if path.relative_to(course.folder).as_posix() not in material.lessons:
-            print(f"Note: learners do not get {path}, because `chapters` does not list it.")
+        name = path.relative_to(course.folder).as_posix()
+        if name not in material.lessons:
+            reason = material.left_out.get(name, "`chapters` does not list it")
+            print(f"Note: learners do not get {path}, because {reason}.")
     has_passed = True
     for name, errors, notes in run_lessons(material):
         print(f"{'FAIL' if errors else 'ok  '} {name}", *errors[:1], *notes, sep="\n    ")

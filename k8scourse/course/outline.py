@@ -21,11 +21,19 @@ from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.content import FILES_FOLDER, ContentNotFoundError, OwnCourse, content_dir, own_course
+from k8scourse.course.content import (
+    FILES_FOLDER,
+    PUBLISHED_FOLDER,
+    ContentNotFoundError,
+    OwnCourse,
+    content_dir,
+    own_course,
+)
 from k8scourse.course.glossary import definitions
 from k8scourse.course.loader import find_task, replaced_tasks
 from k8scourse.course.on_call.incident import is_incident_id, is_personal_incident
 from k8scourse.course.on_call.pool import topics
+from k8scourse.course.stray_notebooks import stray_reason
 from k8scourse.course.syllabus import Syllabus, course_syllabus
 from k8scourse.errors import K8sCourseError
 
@@ -280,17 +288,47 @@ def read_outline(notebooks: Path, exercises: Path, syllabus: Syllabus | None = N
 def notebook_files(notebooks: Path, syllabus: Syllabus | None) -> dict[str, Path]:
     """Return the notebooks in reading order, by relative path. A teacher's replaces a built-in one of the same path.
 
-    A teacher's folder that is neither listed nor that of a built-in chapter is a draft, and is not read.
+    A teacher's folder that is neither listed nor that of a built-in chapter is a draft, and is not read. Neither are
+    the `stray_notebooks`.
     """
     files = {path.relative_to(notebooks).as_posix(): path for path in course_notebooks(notebooks)}
     if syllabus and syllabus.chapters:
-        names = [chapter.name for chapter in syllabus.chapters]
-        for path in course_notebooks(syllabus.folder / "notebooks"):
-            file = path.relative_to(syllabus.folder / "notebooks").as_posix()
-            top = file.partition("/")[0]
-            if (_chapter_name(top) in names or (notebooks / top).exists()) and not path.name.startswith("."):
-                files[file] = path
+        strays = stray_notebooks(notebooks, syllabus)
+        files |= {file: path for file, path in _own_files(notebooks, syllabus).items() if file not in strays}
     return {file: files[file] for file in sorted(files, key=_reading_order)}
+
+
+def _own_files(notebooks: Path, syllabus: Syllabus) -> dict[str, Path]:
+    files = {}
+    names = [chapter.name for chapter in syllabus.chapters]
+    for path in course_notebooks(syllabus.folder / "notebooks"):
+        file = path.relative_to(syllabus.folder / "notebooks").as_posix()
+        top = file.partition("/")[0]
+        if (_chapter_name(top) in names or (notebooks / top).exists()) and not path.name.startswith("."):
+            files[file] = path
+    return files
+
+
+def stray_notebooks(notebooks: Path, syllabus: Syllabus) -> dict[str, str]:
+    """Return why each of a teacher's notebooks is probably no lesson, by relative path, unless `lessons` lists it."""
+    if syllabus.folder.name == PUBLISHED_FOLDER:
+        return {}
+    listed = {(chapter.name, slug) for chapter in syllabus.chapters for slug in chapter.lessons}
+    strays = {}
+    for file, path in _own_files(notebooks, syllabus).items():
+        built_in = (notebooks / file).parent
+        neighbors = sorted([*built_in.glob("*.ipynb"), *path.parent.glob("[!.]*.ipynb")])
+        reason = stray_reason(path, neighbors)
+        if reason and (_name_in_syllabus(built_in), Page(file, "", ()).name) not in listed:
+            strays[file] = reason
+    return strays
+
+
+def _name_in_syllabus(folder: Path) -> str:
+    """Return the name of the chapter that has, or would have, this folder among the built-in notebooks."""
+    if (folder / OVERVIEW_PAGE).is_file():
+        return _read_page(folder / OVERVIEW_PAGE, folder.name)[1]["chapter"]["exercises"]
+    return _chapter_name(folder.name)
 
 
 def _reading_order(file: str) -> list[str]:
@@ -322,6 +360,9 @@ def _listed_chapters(chapters: Sequence[Chapter], syllabus: Syllabus) -> list[Ch
         named = [chapter for chapter in chapters if chapter.exercises == entry.name]
         if not named:
             own = [_chapter_name(path.parent.name) for path in syllabus.folder.glob("notebooks/[!.]*/*.ipynb")]
+            if entry.name in own:
+                problem = f'"{entry.name}" has only copies, links, untitled notebooks or answers'
+                raise syllabus.error(key, f"{problem}; rename its lessons, or list them under `lessons`")
             known = ", ".join(dict.fromkeys([*(chapter.exercises for chapter in chapters), *sorted(own)]))
             remedy = f"choose from {known}, or create it with `k8scourse course add {entry.name}`"
             raise syllabus.error(key, f'there is no chapter "{entry.name}"; {remedy}')

@@ -197,6 +197,9 @@ def _goal_violations(content: Content) -> Iterator[Violation]:
             if reference not in earlier and reference not in range(1, index + 1):
                 text = f"is not an earlier goal; {suggest(str(reference), earlier)}"
                 yield Violation((*path, "after", position), False, text)
+        if goal.get("hidden") and not POLICIES[content["type"]].has_notebook:
+            text = "would hide nothing, because learners get this whole file; remove it, or make the task an exercise"
+            yield Violation((*path, "hidden"), True, text)
         is_explained_later = goal.get("hidden") and "explanation" in goal
         if not ("goal" in goal or "question" in goal or is_explained_later):
             yield Violation(path, False, "has no `goal`; expected the requirement as the learner reads it")

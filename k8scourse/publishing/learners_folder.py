@@ -35,6 +35,23 @@ _GIT_FILES = {
 }
 
 
+def new_files(target: Path, material: Material) -> list[str] | None:
+    """Return the teacher's files that the last build in *target* lacks, or None if there is no such build.
+
+    Raises:
+        OutputConflictError: If *target* is the output of another command.
+    """
+    published = OutputFolder(target, COMMAND).files
+    if not published:
+        return None
+    own = {
+        *material.lessons,
+        *material.attachments,
+        *(name for name in material.files if name.startswith("exercises/")),
+    }
+    return sorted(name for name in own if f"{PUBLISHED_FOLDER}/{name}" not in published)
+
+
 def write_learners_folder(target: Path, title: str, material: Material) -> None:
     """Write or update the learners' folder. Whatever else is in it, such as `.git` and `work`, stays.
 

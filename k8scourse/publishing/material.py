@@ -20,6 +20,7 @@ from k8scourse.course.content import COURSE_FILE, FILES_FOLDER, content_dir
 from k8scourse.course.learner.task_card import TaskCard
 from k8scourse.course.learner.work_folder import plain_notebook, serialize_notebook
 from k8scourse.course.loader import (
+    EXERCISE_FILE,
     STARTS_FOLDER,
     TaskNotFoundError,
     exercise_ids,
@@ -27,7 +28,7 @@ from k8scourse.course.loader import (
     find_lesson_start,
     find_task,
 )
-from k8scourse.course.outline import Outline, OutlineError, Page
+from k8scourse.course.outline import Outline, OutlineError, Page, stray_notebooks
 from k8scourse.course.syllabus import Syllabus
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY
@@ -40,6 +41,7 @@ _MAKES_CLUSTER = re.compile(r"%lesson |\s*cluster *=")
 _NEED_CLUSTER = ("%%shell", "%%manifest", "%kubectl")
 _PRIVATE_TAG = re.compile(r"solutions?|remove[-_](cell|input)", re.I)
 _PRIVATE_REGION = re.compile(r"^\W*(BEGIN (?:SOLUTION|HIDDEN TESTS|MARK SCHEME))")
+_PRIVATE_LINE = re.compile(r"(# *SOLUTION)\b")
 _HTML_LINK = re.compile(r"""\b(?:src|href)=["']([^"']+)""")
 
 
@@ -62,6 +64,8 @@ class Material:
     experiments: dict[str, Task] = field(default_factory=dict)
     unpublished: set[str] = field(default_factory=set)
     """The teacher's exercises that a lesson opens once they are assigned."""
+    left_out: dict[str, str] = field(default_factory=dict)
+    """Why each notebook that is probably no lesson is not published, by its path."""
 
     def write(self, folder: Path) -> None:
         """Write the files below *folder*. Raises OSError."""
@@ -85,10 +89,13 @@ def public_material(syllabus: Syllabus, outline: Outline, private: list[Path]) -
     collector = _Collector(syllabus.folder, outline, private)
     material = collector.material
     if syllabus.chapters:
+        for file, reason in stray_notebooks(content_dir("notebooks"), syllabus).items():
+            material.left_out[f"notebooks/{file}"] = reason
         for file, notebook in generated_pages(outline):
             material.files[f"notebooks/{file}"] = serialize_notebook(notebook).encode()
         for page in outline.pages:
-            if (syllabus.folder / "notebooks" / page.file).is_file():
+            name = f"notebooks/{page.file}"
+            if (syllabus.folder / name).is_file() and name not in material.left_out:
                 collector.add_lesson(page)
     chapters = syllabus.document.value.get("chapters", [])
     excerpt = {"title": syllabus.title, "chapters": chapters, "unpublished": sorted(material.unpublished)}
@@ -103,7 +110,9 @@ class _Collector:
         self.material = Material()
         self._folder = folder
         self._pages = {f"notebooks/{page.file}" for page in outline.pages}
-        self._private = [path.resolve() for path in private]
+        # A hard link or a copy has the content of the private file, but not its path.
+        graded = folder.glob(f"exercises/*/*/{EXERCISE_FILE}")
+        self._private = {path.read_bytes() for path in (*private, *graded) if path.is_file()} - {b""}
         self._exercises = exercise_ids(folder / "exercises")
 
     def add_lesson(self, page: Page) -> None:
@@ -172,7 +181,10 @@ class _Collector:
             if part not in ("notebooks", "exercises") or not (content_dir(part) / rest).is_file():
                 raise _LineError(f"the link leads to {name}, which does not exist; correct or remove it")
         elif part != "notebooks" or rest.startswith(f"{FILES_FOLDER}/"):
-            raise _LineError(f"the link leads to {name}, which is not published; copy that file beside the lesson")
+            problem = "which may be private; only the files in your chapters' folders are published"
+            raise _LineError(f"the link leads to {name}, {problem}, so remove the link")
+        elif reason := self.material.left_out.get(name):
+            raise _LineError(f"the link leads to {name}, which is left out because {reason}; remove the link")
         elif path.suffix == ".ipynb":
             raise _LineError(f"the link leads to {name}, which is in no listed chapter; list it in {COURSE_FILE}")
         else:
@@ -182,10 +194,11 @@ class _Collector:
     def _add_file(self, name: str) -> None:
         path = self._folder.resolve() / name
         if path.resolve() != path:
-            raise _LineError(f"{name} leads to {path.resolve()}, which may be private; replace it with a copy")
-        if path in self._private:
-            raise _LineError(f"{name} is private; remove the link")
-        self.material.files[name] = path.read_bytes()
+            raise _LineError(f"{name} leads to {path.resolve()}, which may be private; use a regular file or remove it")
+        content = path.read_bytes()
+        if content in self._private:
+            raise _LineError(f"{name} holds your secret, your roster or a graded exercise; remove the link")
+        self.material.files[name] = content
 
 
 def _private_marks(cell: dict[str, Any]) -> Iterator[tuple[int, str]]:
@@ -193,6 +206,8 @@ def _private_marks(cell: dict[str, Any]) -> Iterator[tuple[int, str]]:
     for number, line in enumerate("".join(cell["source"]).splitlines(), 1):
         if region := _PRIVATE_REGION.match(line):
             yield number, region[1]
+        elif cell["cell_type"] == "code" and (comment := _PRIVATE_LINE.search(line)):
+            yield number, comment[1]
     for tag in get_path(cell, "metadata.tags") or ():
         if _PRIVATE_TAG.fullmatch(str(tag)):
             yield 1, f"the tag `{tag}`"

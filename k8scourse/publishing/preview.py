@@ -27,11 +27,15 @@ class Preview:
         self._course = course.resolve()
         self._collect = collect
         self._files: dict[str, bytes] = {}
+        self._left_out: dict[str, str] = {}
         self.work = self._course / PREVIEW_FOLDER / FOLDER
 
     def refresh(self) -> bool:
         """Publish the teacher's edits to the preview's working folder, and return whether there were any."""
         material = self._collect()
+        for name, reason in material.left_out.items() - self._left_out.items():
+            print(f"Learners do not get {name}, because {reason}.", flush=True)
+        self._left_out = material.left_out
         if material.files == self._files and self.work.is_dir():
             return False
         with OutputFolder(self.work.parent, "k8scourse course preview").rebuild() as staging:

@@ -78,6 +78,7 @@ def test_incidents_come_only_from_the_listed_chapters(course: Path) -> None:
         (LESSON, "Each new", "[a](../labs)", f"{LESSON}: cell 1, line 3:", "is a folder"),
         (LESSON, "Each new", "[a](../../secret.txt)", f"{LESSON}: cell 1, line 3:", "secret.txt"),
         (LESSON, "Each new", "<img src='link.png'>", f"{LESSON}: cell 1, line 3:", "secret.txt"),
+        (TASK_FILE, "  - goal:", "  - hidden: true\n    goal:", f"{TASK_FILE}:", "exercise"),
         (TASK_FILE, "opening:", "openning:", f"{TASK_FILE}:11:", "opening"),
     ],
 )
@@ -87,6 +88,7 @@ def test_a_mistake_gets_one_error_and_writes_nothing(course, capsys, file, old, 
     assert main(["course", "build"]) == 2
     [error] = capsys.readouterr().err.splitlines()
     assert error.startswith(place) and remedy in error
+    assert "copy" not in error
     assert not (course / "public").exists()
 
 
@@ -128,6 +130,7 @@ def test_slides_find_a_figure_with_a_space_in_its_name(course: Path) -> None:
         ("42", {"tags": ["solution"]}, 1),
         ("42", {"tags": ["remove-cell"]}, 1),
         ("42", {"nbgrader": {"solution": True}}, 1),
+        ("%%shell\nls # SOLUTION", {}, 2),
         ("%%shell\n### BEGIN SOLUTION\nls\n### END SOLUTION", {}, 2),
     ],
 )
@@ -143,6 +146,53 @@ def test_a_link_cannot_publish_a_roster_or_a_secret_beside_the_lesson(course: Pa
     edit(course / "course.yaml", "assignments:", f"{key}: notebooks/labs/{name}\nassignments:")
     add_cell(course / LESSON, f"[a]({name})")
     assert build_error(capsys).startswith(f"{LESSON}: cell 8, line 1: notebooks/labs/{name}")
+
+
+@pytest.mark.parametrize("name", ["secret.txt", f"exercises/{EXERCISE}/exercise.yaml"])
+def test_a_private_file_is_recognized_under_another_name(course: Path, capsys, name: str) -> None:
+    (course / "notebooks/labs/notes.txt").hardlink_to(course / name)
+    add_cell(course / LESSON, "[a](notes.txt)")
+    assert build_error(capsys).startswith(f"{LESSON}: cell 8, line 1: notebooks/labs/notes.txt")
+
+
+STRAYS = (
+    "labs/01-first-lesson-Copy1",
+    "labs/01-first-lesson 2",
+    "labs/01-first-lesson-LAPTOP",
+    "labs/01-first-lesson (Jo's conflicted copy 2030-03-01)",
+    "labs/Copy of lab",
+    "labs/Untitled3",
+    "labs/answers",
+    "labs/Lab2Solutions",
+    "labs/lab-2_KEY",
+    "06-rbac/01-roles-and-bindings-mine",
+)
+LESSONS = ("02-private-registries", "03-etcd-backup", "dns-resolution", "pods", "pods-and-nodes", "lab 1", "lab 10")
+
+
+@pytest.mark.slow
+def test_copies_links_and_answers_are_left_out_and_lessons_are_not(course: Path) -> None:
+    for name in (*STRAYS, *(f"labs/{lesson}" for lesson in LESSONS)):
+        add_cell(course / f"notebooks/{name}.ipynb", f"# {name}")
+    shutil.copy(LESSON, "notebooks/labs/00-tried.ipynb")
+    (course / "notebooks/labs/link.ipynb").symlink_to(course / "notebooks/labs/answers.ipynb")
+    material = material_of(load_course(course))
+    expected = {f"notebooks/{name}.ipynb" for name in (*STRAYS, "labs/00-tried", "labs/link")}
+    assert material.left_out.keys() == expected and expected.isdisjoint(material.files)
+    assert {LESSON, *(f"notebooks/labs/{name}.ipynb" for name in LESSONS)} <= set(material.lessons)
+
+
+@pytest.mark.slow
+def test_a_build_says_what_is_new_and_what_it_leaves_out_until_that_is_listed(course: Path, capsys) -> None:
+    answers = "notebooks/labs/02-answers.ipynb"
+    add_cell(course / answers, "# Last week's answers")
+    assert main(["course", "build"]) == 0
+    assert f"{answers}: its name suggests answers" in capsys.readouterr().out
+    edit(course / "course.yaml", "  - labs", "  - {name: labs, lessons: [first-lesson, answers]}")
+    assert main(["course", "build"]) == 0
+    assert capsys.readouterr().out.startswith(f"New since the last build:\n    {answers}\nWrote")
+    with using_course(course / "public/.course"):
+        assert course_outline().chapters[1].lessons[-1].title == "Last week's answers"
 
 
 @pytest.mark.slow
