@@ -42,7 +42,7 @@ from k8scourse.grading.lms.detection import FOLDERS, SYSTEMS, UnknownLayoutError
 from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.nbgrader import check_release
 from k8scourse.grading.lms.timestamps import normalize_timestamp
-from k8scourse.grading.reports.changes import write_changes
+from k8scourse.grading.reports.changes import UnreportedChanges, write_changes
 from k8scourse.grading.reports.console import (
     attention_lines,
     print_attention,
@@ -53,7 +53,16 @@ from k8scourse.grading.reports.console import (
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.live_view import POLL_SECONDS, LabProgress, lines
 from k8scourse.grading.reports.losses import fallen_grades, loss_warnings, summarize_losses, write_losses
-from k8scourse.grading.reports.output_folder import ALL_ATTENTION, CHANGED_GRADES, HAND_INS, LOSSES, STATE, open_output
+from k8scourse.grading.reports.output_folder import (
+    ALL_ATTENTION,
+    CHANGED_GRADES,
+    HAND_INS,
+    LOSSES,
+    STATE,
+    UNPACKED_PREFIX,
+    open_output,
+    remove_leftovers,
+)
 from k8scourse.grading.reports.outputs import Outputs, output_names
 from k8scourse.grading.reports.sanity_checks import Attention, grading_warnings
 from k8scourse.grading.sanitize import printable
@@ -183,7 +192,7 @@ class GradingJob:
         """Yield the learners with their submissions. Extracted archives are removed when the block ends."""
         self.out.mkdir(parents=True, exist_ok=True)
         # The system's temporary folder may be too small for a class.
-        with tempfile.TemporaryDirectory(prefix=".unpacked-", dir=self.out) as scratch:
+        with tempfile.TemporaryDirectory(prefix=UNPACKED_PREFIX, dir=self.out) as scratch:
             submissions = collect(self.submissions, Path(scratch), system, leave_out=[self.out], zone=self.rules.zone)
             added = self._added_submissions(Path(scratch, "added"))
             if self.sheet is None:
@@ -210,6 +219,7 @@ def run(args: argparse.Namespace, job: GradingJob, out: TextIO) -> int:
     open_output(job.out)  # Refuse a folder that is not ours before locking it.
     try:
         with grading_lock(job.out):
+            remove_leftovers(job.out)
             return (_watch if args.watch else _grade)(args, job, out)
     except WorkerClosedError:
         raise KeyboardInterrupt from None
@@ -272,11 +282,13 @@ def _grade_entries(
             one.learner.id: find_hand_ins(one.submission, job.assignment.name) for one in entries if one.submission
         }
         audit = GradeAudit(job.assignment, hand_ins)
-        changes = gradebook.write(*update, review=audit.review, dry_run=args.dry_run)
         if args.dry_run:
-            print_changes(changes, outputs.people, out)
+            print_changes(gradebook.write(*update, review=audit.review, dry_run=True), outputs.people, out)
             print("nothing was changed; to apply the changes, rerun without --dry-run", file=out)
         else:
+            unreported = UnreportedChanges(job.out, gradebook)
+            gradebook.write(*update, review=audit.review)
+            changes = unreported.of(outputs.titles)
             folder.claim(output_names(entries, job.sheet))
             write_changes(job.out, changes, outputs.scores_and_grades(), outputs.people)
             with pool.borrow() as worker:
@@ -288,6 +300,7 @@ def _grade_entries(
             attention |= grading_warnings(outputs.scores_and_grades())
             attention |= loss_warnings(outputs.scores_and_grades(), outputs.people, job.assignment, audit)
             _write_outputs(job, outputs, audit, attention, out)
+            unreported.mark_reported()
             if any(change.before for change in changes):
                 print_changes(changes, outputs.people, out, is_brief=True)
                 print(f"each changed grade is explained in {job.out / CHANGED_GRADES}", file=out)

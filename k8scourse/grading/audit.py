@@ -1,6 +1,6 @@
 """Accounts for every lost point before a grade is final.
 
-This compares what was issued, what the learner received, what their own Check showed, and what was graded. It
+This compares what was issued, what the learner received, what their hand-in claims, and what was graded. It
 deliberately repeats a little arithmetic instead of calling the code that scores, and it knows no causes: a point whose
 loss has none of the reasons below makes the grade pending, whatever went wrong. It never raises a grade.
 """
@@ -134,7 +134,7 @@ class GradeAudit:
         if (unexplained := lost - sum(reasons.values())) > _ROUNDING:
             raise _UnexplainedError(
                 f"it would earn {mark.earned:g} of {mark.points}, and {unexplained:g} of the lost points are explained "
-                f"neither by the learner's own Check nor by lateness; {_REVIEW}"
+                f"neither by what the hand-in claims nor by lateness; {_REVIEW}"
             )
         self.losses[learner.id, mark.exercise] = _allotted(lost, reasons)
 
@@ -156,7 +156,7 @@ class GradeAudit:
         if claims and name in self._assignment.policy.regrade and _is_for_other_version(claims[-1][0], grade):
             return {DECISION: grade.points - (grade.earned or 0), **late}
         if compares_all:
-            self._compare_scores(grade, mark, due, claims)
+            self._compare_scores(grade, mark, due, hand_ins)
         own_claims = [claim for claim, _ in claims]
         if _is_not_started(grade, own_claims):
             return {NOT_STARTED: grade.points}
@@ -177,21 +177,40 @@ class GradeAudit:
             raise _UnexplainedError(f"it was graded as another task or variant than the learner had; {_REVIEW}")
 
     def _compare_scores(
-        self, grade: Grade, mark: FinalGrade, due: datetime | None, claims: Sequence[tuple[Claim, SubmissionTime]]
+        self, grade: Grade, mark: FinalGrade, due: datetime | None, hand_ins: Sequence[HandedIn]
     ) -> None:
-        """Require at least the score that Check showed, less the late penalty, for each hand-in that can count."""
+        """Require at least the score that it claims, less the late penalty, for each hand-in that can count."""
         is_exercise = grade.exercise in self._tasks and self._tasks[grade.exercise].policy.has_notebook
-        for claim, arrival in claims:
-            if self._assignment.policy.counts_last(grade.exercise) and arrival.at != claims[-1][1].at:
+        claiming = [hand_in for hand_in in hand_ins if grade.exercise in hand_in.receipt.claims]
+        for receipt, arrival in claiming:
+            if self._assignment.policy.counts_last(grade.exercise) and arrival.at != claiming[-1].arrival.at:
                 continue
+            claim = receipt.claims[grade.exercise]
             # For an exercise, the last state counts. For a lesson's task, the best one does.
             shown = max(claim.check.earned if claim.check else 0, 0 if is_exercise else claim.best)
             late_cost = self._late_cost(grade, arrival.at or grade.at, due)
             if shown - late_cost - _unseen_penalty(grade, claim.check) > (mark.earned or 0) + _ROUNDING:
+                doubt = self._impossibility(grade, receipt, shown) or f"and lateness explains {late_cost:g}"
                 raise _UnexplainedError(
-                    f"it would earn {mark.earned:g} of {mark.points}, but the learner's own Check showed {shown}, "
-                    f"and lateness explains {late_cost:g}; {_REVIEW}"
+                    f"it would earn {mark.earned:g} of {mark.points}, but the hand-in claims that Check showed "
+                    f"{shown}, {doubt}; {_REVIEW}"
                 )
+
+    def _impossibility(self, grade: Grade, receipt: Receipt, shown: int) -> str:
+        """Return why Check cannot have shown a score, or ""."""
+        check = receipt.claims[grade.exercise].check
+        task = self._tasks.get(grade.exercise)
+        most = grade.points
+        if task is not None and task.has_hidden_goals and grade.result is not None:
+            hidden = task.instance(task.variant(grade.result["variant"])).hidden_goals
+            most -= sum(goal["points"] for goal in grade.result["goals"] if goal["id"] in hidden)
+        else:
+            most -= receipt.items[grade.exercise].hidden_points
+        if shown <= most:
+            return ""
+        is_same_version = check is not None and check.version == grade.version and check.earned == shown
+        unless = "" if is_same_version else ", unless an earlier version of the task showed more"
+        return f"although Check can show at most {most}: the file was edited{unless}"
 
     def _latest_deadline(self, learner: Learner, lms_extension: str) -> datetime | None:
         """Return the latest of the course's deadline, the extended ones, and those that the learner really received."""

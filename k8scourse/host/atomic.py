@@ -35,6 +35,12 @@ def atomic_write_binary(path: Path, *, durable: bool = True) -> Iterator[BinaryI
             os.fsync(file.fileno())
 
 
+def remove_unfinished_writes(folder: Path) -> None:
+    """Delete the temporary files that a killed process has left in a folder. No other may be writing there."""
+    for path in folder.glob(".k8scourse-*.part"):
+        path.unlink()
+
+
 @contextmanager
 def _staging_path(path: Path) -> Iterator[Path]:
     # A fixed name could belong to another file, or be a link that someone has planted.

@@ -388,7 +388,7 @@ def test_lost_points_are_divided_among_their_reasons(grade, claim, reasons) -> N
 @pytest.mark.parametrize(
     ("grade", "receipt", "problem"),
     [
-        (scored(4, 5), handed_in(checked(4, 6)), "9 of 10, but the learner's own Check showed 10"),
+        (scored(4, 5), handed_in(checked(4, 6)), "9 of 10, but the hand-in claims that Check showed 10, and"),
         (scored(penalty=2), handed_in(checked(4, 6)), "Check showed 10"),
         (scored(0, 6), handed_in(checked(4, None)), "4 of the lost points"),
         (scored(4, 0), handed_in(checked(4)), "6 of the lost points"),
@@ -403,6 +403,16 @@ def test_lost_points_are_divided_among_their_reasons(grade, claim, reasons) -> N
 )
 def test_a_grade_that_contradicts_the_hand_in_is_pending(grade, receipt, problem) -> None:
     assert problem in audited(grade, receipt)
+
+
+@pytest.mark.parametrize(("version", "is_certain"), [("v", True), ("old", False)])
+def test_a_claim_of_hidden_points_is_called_an_edited_file(version: str, is_certain: bool) -> None:
+    goals = [TASK.raw["goals"][0], {**TASK.raw["goals"][1], "hidden": True}]
+    assignment = replace(LAB, exercises=(replace(TASK, raw={**TASK.raw, "goals": goals}),))
+    problem = audited(scored(4, 0), handed_in(checked(4, 6, version=version)), assignment=assignment)
+    assert "at most 4: the file was edited" in problem
+    assert ("unless" not in problem) == is_certain
+    assert "edited" not in audited(scored(0, 0), handed_in(checked(4, None)), assignment=assignment)
 
 
 @pytest.mark.parametrize(("hours", "cost"), [(1, 0), (2, 1), (24, 1), (25, 2), (96, 3), (97, 10)])

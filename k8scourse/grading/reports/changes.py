@@ -5,17 +5,49 @@ from __future__ import annotations
 import json
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.history import GradebookChange
 from k8scourse.grading.reports.exports import JSONL_FILE, People, write_csv
-from k8scourse.grading.reports.output_folder import CHANGED_GRADES
+from k8scourse.grading.reports.output_folder import CHANGED_GRADES, UNFINISHED_RUN
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from k8scourse.host.atomic import atomic_write
 
 Place = tuple[str, str]
 """A learner and a task."""
+
+
+class UnreportedChanges:
+    """The grades that have changed since the last run that wrote its results. A killed run changes only the gradebook.
+
+    Create this before updating the gradebook. It notes in *folder* where the history ends, unless a killed run has.
+    """
+
+    def __init__(self, folder: Path, gradebook: Gradebook) -> None:
+        self._note = folder / UNFINISHED_RUN
+        self._gradebook = gradebook
+        self._start = len(gradebook.history())
+        with suppress(FileNotFoundError, ValueError):
+            self._start = min(self._start, int(self._note.read_bytes()))
+        with atomic_write(self._note) as file:
+            file.write(f"{self._start}\n")
+
+    def of(self, exercises: Collection[str]) -> list[GradebookChange]:
+        """Return one change for each grade of these exercises, from its reported value to its present one."""
+        changes: dict[Place, GradebookChange] = {}
+        for entry in self._gradebook.history()[self._start :]:
+            change = entry.change
+            if change.what == "grade" and change.exercise in exercises:
+                place = change.learner, change.exercise
+                changes[place] = replace(change, before=changes.get(place, change).before)
+        return [change for change in changes.values() if change.before != change.after]
+
+    def mark_reported(self) -> None:
+        self._note.unlink()
 
 
 def write_changes(

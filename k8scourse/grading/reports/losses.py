@@ -174,7 +174,7 @@ def _higher_score(
         return None
     best = max((claim.best for claim in claims), default=0)
     if best > max(grade.earned or 0, earned) and UNSEEN_RULE not in reasons:
-        return "the learner had a higher score before", f"Check once showed {best}"
+        return "the hand-in claims a higher score from before", f"it says that Check once showed {best}"
     return None
 
 

@@ -5,14 +5,18 @@ The gradebook is not among them: it is opened and updated, never replaced.
 
 from __future__ import annotations
 
+import shutil
 from pathlib import Path
 
 from k8scourse.grading.execution import cache, grade_log
 from k8scourse.grading.lms import canvas, moodle
-from k8scourse.grading.reports.exports import ANSWERS_FILE, FINAL_GRADES_FILE, JSONL_FILE
+from k8scourse.grading.reports.exports import ANSWERS_FILE, FINAL_GRADES_FILE, JSONL_FILE, REPORTS
+from k8scourse.host.atomic import remove_unfinished_writes
 from k8scourse.host.output import OutputFolder
 
-STATE = (grade_log.FILE, cache.FILE, f"{cache.FILE}-wal", f"{cache.FILE}-shm")
+UNFINISHED_RUN = ".unfinished-run"
+UNPACKED_PREFIX = ".unpacked-"
+STATE = (grade_log.FILE, cache.FILE, f"{cache.FILE}-wal", f"{cache.FILE}-shm", UNFINISHED_RUN)
 RUN_ATTENTION = "attention.json"
 ALL_ATTENTION = "attention.txt"
 LOSSES = "lost-points.csv"
@@ -36,3 +40,11 @@ def open_output(path: Path) -> OutputFolder:
         OutputConflictError: If the folder cannot be used for grades.
     """
     return OutputFolder(path, "k8scourse course grade")
+
+
+def remove_leftovers(path: Path) -> None:
+    """Delete the unpacked submissions and half-written files of a killed run. The caller holds the folder's lock."""
+    for unpacked in path.glob(f"{UNPACKED_PREFIX}????????"):
+        shutil.rmtree(unpacked, ignore_errors=True)
+    for folder in (path, path / REPORTS):
+        remove_unfinished_writes(folder)

@@ -1,14 +1,17 @@
 """`changed-grades.csv` gives each change its own reason. tests/releases covers the changes that an update causes."""
 
+import sys
 from pathlib import Path
 
 import pytest
 
+from k8scourse.cli import grade
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.gradebook.history import GradebookChange
 from k8scourse.grading.reports.changes import write_changes
 from k8scourse.grading.reports.exports import JSONL_FILE, write_jsonl
 from k8scourse.grading.scores.grades import LearnerGrades
+from tests.support.folders import user_file
 from tests.support.grading.classes import PLACE_ID, with_final_grades
 from tests.support.grading.downloads import Course
 from tests.support.grading.raw_scores import (
@@ -37,6 +40,31 @@ def test_a_new_answer_an_override_and_a_corrected_goal_are_told_apart(course: Co
     source.write_text(source.read_text().replace("points: 1", "points: 4"))
     course.grade()
     assert "4 instead of 1" in course.column("changed-grades.csv", "learner", "why")["ada"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("last_step", ["write_changes", "_write_outputs"])
+def test_a_rerun_lists_the_changes_of_a_killed_run_and_removes_its_leftovers(course, monkeypatch, last_step) -> None:
+    answers = {f"{learner}/a.ipynb": course.notebook(learner, 1) for learner in ("ada", "bob")}
+    course.submit(answers)
+    course.grade()
+    answers["ada/a.ipynb"] = course.notebook("ada")
+    course.submit(answers)
+    with monkeypatch.context() as patch, pytest.raises(SystemExit):
+        patch.setattr(grade, last_step, lambda *_: sys.exit())
+        course.grade()
+    leftovers = [Path("grades/homework", name) for name in (".unpacked-a1b2c3d4", "reports/.k8scourse-0f.part")]
+    user_file(leftovers[0] / "ada/a.ipynb")
+    user_file(leftovers[1])
+    course.submit(answers | {"bob/a.ipynb": course.notebook("bob")})
+    course.grade()
+    reasons = course.column("changed-grades.csv", "learner", "why")
+    assert reasons.keys() == {"ada", "bob"} and "answers" in reasons["ada"]
+    assert not any(map(Path.exists, leftovers))
+
+    course.run("gradebook", "points", "bob", PLACE_ID, "2", "--reason", "a valid reading")
+    course.grade()
+    assert course.column("changed-grades.csv", "learner", "why").keys() == {"bob"}
 
 
 @pytest.mark.parametrize("content", [b"\xff", b"[]", b"{}"])
