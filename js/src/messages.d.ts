@@ -51,6 +51,8 @@ export interface Messages {
   ExamCard: ExamCard;
   ExamGoal: ExamGoal;
   ExamStatus: ExamStatus;
+  ExperimentEdit: ExperimentEdit;
+  ExperimentRequest: ExperimentRequest;
   ExperimentStart: ExperimentStart;
   ExperimentState: ExperimentState;
   ExperimentTexts: ExperimentTexts;
@@ -134,6 +136,7 @@ export interface Messages {
   WarmUpRequest: WarmUpRequest;
   WarmUpTaskRequest: WarmUpTaskRequest;
   WidgetRequests: WidgetRequests;
+  WorkCopy: WorkCopy;
   WorkbenchFile: WorkbenchFile;
   WorkbenchRequests: WorkbenchRequests;
   WorkbenchState: WorkbenchState;
@@ -623,6 +626,20 @@ export interface ExamStatus {
   review: string;
 }
 /**
+ * The `text` that a learner has made of an experiment's `original` file.
+ */
+export interface ExperimentEdit {
+  original: string;
+  text: string;
+}
+/**
+ * Also has the edit that the browser has kept from an earlier visit.
+ */
+export interface ExperimentRequest {
+  name: string;
+  edit?: ExperimentEdit;
+}
+/**
  * The controls and the first try, from which a view can be drawn without a request.
  */
 export interface ExperimentStart {
@@ -957,6 +974,10 @@ export interface TerminalStatus {
   prompt: string;
   running: boolean;
   edit: OpenedFile | null;
+  /**
+   * The number of lines in the history, including those that it has forgotten.
+   */
+  entered: number;
 }
 /**
  * A file for which a command, such as `vi`, is waiting.
@@ -1063,7 +1084,7 @@ export interface LessonRequests {
   follow: [Empty, ClusterStatus];
   card: [CardRequest, Displayed];
   workbench: [TargetRequest, Displayed];
-  experiment: [NameRequest, Displayed];
+  experiment: [ExperimentRequest, Displayed];
   edit: [TargetEditRequest, ErrorStatus];
   save: [Empty, ErrorStatus];
   assist: [AssistRequest, unknown];
@@ -1092,10 +1113,14 @@ export interface OpenRequest {
   answers?: string[];
 }
 /**
- * Whether the kernel has started the lesson just now.
+ * Whether the kernel has started the lesson just now, and whether its files last.
  */
 export interface Opened {
   is_new: boolean;
+  /**
+   * What the server was started from, if it deletes its files when it stops, or else "".
+   */
+  temporary_course: string;
 }
 /**
  * The cells up to the one that is to run.
@@ -1108,12 +1133,6 @@ export interface PlanRequest {
  */
 export interface TargetRequest {
   target: string;
-}
-/**
- * Names an assignment, a notebook or an experiment.
- */
-export interface NameRequest {
-  name: string;
 }
 /**
  * An edit for a workbench that may have no view.
@@ -1164,6 +1183,12 @@ export interface ReportRequest {
 export interface ReportBody {
   text: string;
   contents: string[];
+}
+/**
+ * Names an assignment, a notebook or an experiment.
+ */
+export interface NameRequest {
+  name: string;
 }
 /**
  * Cells in the notebook file format.
@@ -1412,11 +1437,27 @@ export interface ChartEvent {
 export interface TransferRequests {
   copy: [CopyRequest, CopiedCourse];
   download: [DownloadRequest, PackedWork];
+  keep: [DownloadRequest, WorkCopy];
   restore: [RestoreRequest, RestoredWork | ErrorStatus];
   open: [AssignmentRequest, OpenedAssignment | ErrorStatus];
   hand_in: [NameRequest, PackedSubmission];
   original: [NameRequest, NotebookCells | ErrorStatus];
   update: [NameRequest, UpdatedCells | ErrorStatus];
+}
+/**
+ * The archive that a browser keeps for a temporary server.
+ */
+export interface WorkCopy {
+  archive: string;
+  notes: string[];
+  /**
+   * Distinguishes this working folder from those of other servers.
+   */
+  folder_id: string;
+  /**
+   * False if the learner has only opened tasks.
+   */
+  has_work: boolean;
 }
 /**
  * Also has the name under which the learner's edits are kept, or "".

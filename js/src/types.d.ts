@@ -84,6 +84,7 @@ export interface WorkbenchHandle {
   isWide: boolean;
   hasWork(): boolean;
   isFinished(): boolean;
+  isSaving(): boolean;
   isUnfinished(): boolean;
   focus(): void;
   type(text: string): void;
@@ -94,6 +95,8 @@ export interface EventDetails {
   answer: messages.AnswerCells;
   close: undefined;
   command: string;
+  /** The learner has changed an experiment's file. */
+  edited: messages.ExperimentEdit;
   /** Whether the workbench needs more of the window, for its editor or for a table. */
   wide: boolean;
   frame: ShownFrame & { isPresent: boolean };
@@ -105,9 +108,12 @@ export interface EventDetails {
   retake: { task: string };
   run: string;
   save: undefined;
+  /** Whether something that the learner has done waits for the kernel's response. */
+  saving: boolean;
   slow: boolean;
   still: undefined;
   stopped: undefined;
+  storage: undefined;
   unsaved: string;
   /** An experiment is won. The page adds its links to this element. */
   won: HTMLElement;
@@ -129,6 +135,7 @@ declare global {
     k8scourseStill?: () => string;
   }
   var k8scourseEdits: EditQueue | undefined;
+  var k8scourseRefused: Map<string, string> | undefined;
   var k8scourseBundles: Record<string, Promise<Record<string, Renderer>>>;
   var k8scourseRequests: Record<string, Promise<Buffers | undefined> | undefined>;
 }
@@ -139,10 +146,14 @@ export interface Remembered {
   "downloaded results": string[];
   edit: { text: string; edited: string };
   "exam-goal": number;
+  experiment: messages.ExperimentEdit;
   "full interface": boolean;
   history: string[];
   line: string;
   preview: boolean;
+  "temporary course": string;
+  /** `entered` is the kernel's count of lines before the first of these. */
+  unanswered: { lines: string[]; entered: number };
   /** By the ID of the experiment. */
   won: Record<string, boolean>;
   "reminded to download": { day: string; count: number };

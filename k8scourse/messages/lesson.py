@@ -31,9 +31,11 @@ class OpenRequest(TypedDict):
 
 
 class Opened(TypedDict):
-    """Whether the kernel has started the lesson just now."""
+    """Whether the kernel has started the lesson just now, and whether its files last."""
 
     is_new: bool
+    temporary_course: str
+    """What the server was started from, if it deletes its files when it stops, or else ""."""
 
 
 class CellSource(TypedDict):
@@ -113,6 +115,19 @@ class ExperimentState(TypedDict):
     text: NotRequired[str]
 
 
+class ExperimentEdit(TypedDict):
+    """The `text` that a learner has made of an experiment's `original` file."""
+
+    original: str
+    text: str
+
+
+class ExperimentRequest(NameRequest):
+    """Also has the edit that the browser has kept from an earlier visit."""
+
+    edit: NotRequired[ExperimentEdit]
+
+
 class ReportRequest(TypedDict):
     """What the learner sees while they report a problem."""
 
@@ -156,7 +171,7 @@ class LessonRequests(TypedDict):
     follow: Callable[[Empty], ClusterStatus]
     card: Callable[[CardRequest], Displayed]
     workbench: Callable[[TargetRequest], Displayed]
-    experiment: Callable[[NameRequest], Displayed]
+    experiment: Callable[[ExperimentRequest], Displayed]
     edit: Callable[[TargetEditRequest], ErrorStatus]
     save: Callable[[Empty], ErrorStatus]
     assist: Callable[[AssistRequest], object]

@@ -20,6 +20,15 @@ class PackedWork(TypedDict):
     notes: Sequence[str]
 
 
+class WorkCopy(PackedWork):
+    """The archive that a browser keeps for a temporary server."""
+
+    folder_id: str
+    """Distinguishes this working folder from those of other servers."""
+    has_work: bool
+    """False if the learner has only opened tasks."""
+
+
 class RestoreRequest(TypedDict):
     """An archive, and the files that a browser has `stored`, by path."""
 
@@ -105,6 +114,7 @@ class TransferRequests(TypedDict):
 
     copy: Callable[[CopyRequest], CopiedCourse]
     download: Callable[[DownloadRequest], PackedWork]
+    keep: Callable[[DownloadRequest], WorkCopy]
     restore: Callable[[RestoreRequest], RestoredWork | ErrorStatus]
     open: Callable[[AssignmentRequest], OpenedAssignment | ErrorStatus]
     hand_in: Callable[[NameRequest], PackedSubmission]

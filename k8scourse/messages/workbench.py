@@ -39,6 +39,8 @@ class TerminalStatus(TypedDict):
     prompt: str
     running: bool
     edit: OpenedFile | None
+    entered: int
+    """The number of lines in the history, including those that it has forgotten."""
 
 
 class TerminalScreen(TypedDict):

@@ -46,6 +46,7 @@ class ActionLog:
         earlier: The logs that Start over replaced, oldest first.
         settings: The latest value of each name. They come from a file, so their types are not guaranteed.
         history: The most recent terminal lines, including those that were undone.
+        entered: The number of lines that `history` has ever received.
         damaged: The number of lines that could not be read.
         edition: Increases whenever `actions` changes other than by `extend`.
         error: Why the latest records are only in memory, or "" if everything is in the file.
@@ -71,6 +72,7 @@ class ActionLog:
         self.earlier: list[list[Action]] = []
         self.settings: dict[str, Any] = {}
         self.history: list[str] = []
+        self.entered = 0
         self._events: list[Record] = []  # Unlike `actions`, this only grows. It omits the passing of time.
         self.damaged = 0
         self._count = 0
@@ -191,6 +193,7 @@ class ActionLog:
             extend(self.actions, action)
             if action.kind == "line" and action.text.strip():
                 self.history = [*self.history[-MAX_HISTORY + 1 :], action.text]
+                self.entered += 1
             if has_work([action]):
                 self._events.append(record)
             return

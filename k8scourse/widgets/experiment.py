@@ -36,24 +36,27 @@ class ExperimentWidget(CourseWidget):
     Args:
         experiment: The experiment.
         setting: An option for each control, counted from 0. If it is given, the editor opens with that text.
+        text: The file to start with if there is no setting. The default is the original.
     """
 
     _renderer = Synced("experiment")
     initial: Synced[ExperimentStart] = Synced()
 
-    def __init__(self, experiment: Experiment, setting: Sequence[int] = ()) -> None:
+    def __init__(self, experiment: Experiment, setting: Sequence[int] = (), text: str | None = None) -> None:
         self.experiment = experiment
         self._first_panel = experiment.task.raw.get("panels", ["Cluster"])[0]
         self._panel_names = [question.content.get("panel", self._first_panel) for question in experiment.questions]
         self._pictures = {name: self._picture(name) for name in dict.fromkeys(self._panel_names)}
-        start: PlainText = {"text": experiment.text_with(setting) if setting else experiment.text}
+        if setting:
+            text = experiment.text_with(setting)
+        start: PlainText = {"text": experiment.text if text is None else text}
         self._controls = ControlWidgets(experiment.controls, start["text"])
         initial: ExperimentStart = {
             **self._texts(),
             "controls": self._controls.describe(),
             "bound": self._controls.bind(start),
             "result": self._play(start),
-            "shows_editor": bool(setting),
+            "shows_editor": bool(setting) or (text is not None and text not in experiment.file.texts.values()),
         }
         super().__init__(None, initial=initial, html=self.static_html())
 

@@ -15,6 +15,7 @@ from k8scourse.course.learner.lesson_folder import LessonFolder
 from k8scourse.course.learner.magics import CourseMagics, NotAssignedError
 from k8scourse.course.learner.ordered_requests import OrderedRequests
 from k8scourse.course.learner.task_card import TaskCard
+from k8scourse.course.learner.temporary_server import temporary_course
 from k8scourse.messages.common import Empty, ErrorStatus
 from k8scourse.messages.editor import ChangedLines, ChangesRequest, Diagnostics, DraftRequest
 from k8scourse.messages.lesson import (
@@ -24,6 +25,8 @@ from k8scourse.messages.lesson import (
     CellPlan,
     ClusterStatus,
     Displayed,
+    ExperimentEdit,
+    ExperimentRequest,
     ExperimentState,
     LessonRequests,
     Opened,
@@ -38,7 +41,6 @@ from k8scourse.messages.lesson import (
     WarmUpRequest,
     WarmUpTaskRequest,
 )
-from k8scourse.messages.transfer import NameRequest
 from k8scourse.session.action_log import ActionLog
 from k8scourse.widgets.requests import REQUEST_LOCK
 
@@ -134,8 +136,11 @@ class LessonService:
         self._workbenches[name] = workbench
         return workbench
 
-    def experiment(self, line: str) -> ExperimentWidget:
-        """Return a new widget for "chapter/slug", which a setting such as 2,0 may follow. Raises UsageError."""
+    def experiment(self, line: str, edit: ExperimentEdit | None = None) -> ExperimentWidget:
+        """Return a new widget for "chapter/slug", which a setting such as 2,0 may follow. Raises UsageError.
+
+        Without a setting, it continues with the *edit*, unless the experiment's file has changed since.
+        """
         from k8scourse.course.learner.experiment import Experiment
         from k8scourse.course.loader import TaskNotFoundError, find_experiment
         from k8scourse.widgets.experiment import ExperimentWidget
@@ -143,7 +148,8 @@ class LessonService:
         name, _, setting = line.partition(" ")
         try:
             experiment = Experiment(find_experiment(name))
-            return ExperimentWidget(experiment, experiment.file.parse_setting(setting))
+            text = edit["text"] if edit and edit["original"] == experiment.text else None
+            return ExperimentWidget(experiment, experiment.file.parse_setting(setting), text)
         except (TaskNotFoundError, ValueError) as error:
             raise UsageError(str(error)) from None
 
@@ -192,7 +198,7 @@ class LessonService:
             self._course.select_handout(handout)
         if "exercise" in request and (answers := request.get("answers")):
             self._course.recover_answer(request["exercise"], answers)
-        return {"is_new": is_new}
+        return {"is_new": is_new, "temporary_course": temporary_course()}
 
     def _plan(self, request: PlanRequest) -> CellPlan:
         if (workbench := self._lesson_workbench) is not None:
@@ -223,10 +229,10 @@ class LessonService:
         data, _ = self.workbench(request["target"])._repr_mimebundle_() or ({}, {})
         return {"data": data}
 
-    def _show_experiment(self, request: NameRequest) -> Displayed:
+    def _show_experiment(self, request: ExperimentRequest) -> Displayed:
         if self._shown_experiment is not None:
             self._shown_experiment.close()  # The page has been reloaded.
-        self._shown_experiment = self.experiment(request["name"])
+        self._shown_experiment = self.experiment(request["name"], request.get("edit"))
         data, _ = self._shown_experiment._repr_mimebundle_() or ({}, {})
         return {"data": data}
 

@@ -138,7 +138,12 @@ class BaseWorkbench(CourseWidget):
         screen_version = _version(session.scrollback)
         state: WorkbenchState = {
             "versions": {"files": files_version, "screen": screen_version},
-            "terminal": {"prompt": terminal.prompt, "running": terminal.running, "edit": edit},
+            "terminal": {
+                "prompt": terminal.prompt,
+                "running": terminal.running,
+                "edit": edit,
+                "entered": model.action_log.entered,
+            },
             "started": session.started_at // SECOND,
             "seconds": session.cluster.now // SECOND,
             "paused": self._is_paused,

@@ -79,6 +79,8 @@ def test_leaving_while_a_kernel_starts_neither_keeps_it_nor_endangers_its_next_t
     left, reopened, last = (f"notebooks/{chapter.file}" for chapter in course_outline().chapters[3:6])
     not_yet_renamed = {"path": left.replace("00-overview.ipynb", "0cbae08b"), "name": "00-overview.ipynb"}
     page.request.post(f"{lab.url}/api/sessions?token={TOKEN}", data={**not_yet_renamed, "type": "notebook"})
+    of_a_link = {"path": "transfer-1", "name": "My work", "type": "console"}
+    page.request.post(f"{lab.url}/api/sessions?token={TOKEN}", data=of_a_link)
     with page.context.new_page() as other_tab:
         for path in (reopened, left):
             with other_tab.expect_response(lambda response: "/api/sessions" in response.url and response.status == 201):

@@ -61,7 +61,7 @@ def test_a_learner_takes_the_course_beside_another_one(hub: Hub, page: Page) -> 
 
     page.goto(f"{hub.url}/hub/user-redirect/lab?k8scourse={visit.MANIFEST_LESSON}")
     expect(visit.run_cell(page, "kubectl apply -f pod.yaml")).to_contain_text("created")
-    expect(visit.course_bar(page).get_by_role("status")).to_have_text("Saved")
+    expect(visit.course_bar(page).get_by_role("status")).to_have_text("Files saved")
     assert "k8scourse=" not in page.url
     with page.expect_download() as download:
         visit.choose_from_menu(page, "Download my work")

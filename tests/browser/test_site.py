@@ -412,7 +412,7 @@ def test_a_failed_download_and_a_full_storage_each_have_a_notice_that_leads_on(s
     expect(page.locator(".k8s-dock:visible .xterm-rows")).to_contain_text("still answering")
     page.evaluate("freeStorage()")
     page.evaluate("document.querySelector('.k8s-interruption button')?.click()")  # The clock may try again first.
-    expect(status).to_have_text("Saved")
+    expect(status).to_have_text("Task saved")
     assert page.get_by_role("dialog").count() == 0
     log = page.evaluate(READ, "my-work/concepts/pod-from-nothing.jsonl")
     assert "# typed while full" in log["content"] and "answering" in log["content"]

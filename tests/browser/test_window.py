@@ -126,11 +126,11 @@ def test_the_bar_does_not_say_saved_while_a_file_of_the_learner_has_changes(
     if name == "own.ipynb":  # A kernel changes the notebook once it has started.
         page.wait_for_function("jupyterapp.shell.currentWidget.model.getMetadata('language_info')?.version")
         page.evaluate("jupyterapp.shell.currentWidget.context.save()")
-    expect(status).to_have_text("Saved")
+    expect(status).to_have_text("Files saved")
     page.keyboard.type("mine")
     expect(status).to_have_text(f"Unsaved: {name}")
     page.keyboard.press("ControlOrMeta+s")
-    expect(status).to_have_text("Saved", timeout=60_000)  # JupyterLab's autosave would follow after two minutes.
+    expect(status).to_have_text("Files saved", timeout=60_000)  # JupyterLab's autosave would follow after two minutes.
     assert "mine" in (course_lab.work / name).read_text(encoding="utf-8")
 
 
@@ -243,7 +243,7 @@ def test_each_interruption_has_one_notice_whose_button_continues_the_lesson(
         expect(page.get_by_role("dialog")).to_have_count(0)
     finally:
         page.context.set_offline(False)
-    expect(page.get_by_role("status").get_by_text("Saved", exact=True)).to_be_visible()
+    expect(page.get_by_role("status").get_by_text("Files saved")).to_be_visible()
     assert "# typed offline" in (course_lab.work / LESSON).read_text(encoding="utf-8")
 
     kernel = page.evaluate("jupyterapp.shell.currentWidget.sessionContext.session.kernel.id")
@@ -334,7 +334,7 @@ def test_a_server_that_stops_during_a_save_has_one_notice(page: Page, course_lab
     expect(page.get_by_text("The server does not respond")).to_be_visible()
     assert page.get_by_role("dialog").count() == 0
     page.unroute_all(behavior="wait")
-    expect(page.get_by_role("status").get_by_text("Saved", exact=True)).to_be_visible()
+    expect(page.get_by_role("status").get_by_text("Files saved")).to_be_visible()
 
 
 @pytest.mark.long

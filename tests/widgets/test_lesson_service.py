@@ -18,6 +18,7 @@ from IPython.core.interactiveshell import InteractiveShell
 from k8scourse import load_ipython_extension
 from k8scourse.course import Attempt
 from k8scourse.course.learner.ordered_requests import OrderedRequests
+from k8scourse.course.outline import course_outline
 from k8scourse.widgets.lesson_service import LessonService
 
 OPEN = {"client": "lab", "notebook": "a.ipynb", "lesson": "demo {nodes: 1}", "setup": "setup"}
@@ -75,7 +76,7 @@ def test_a_reloaded_page_finds_the_cells_that_ran_and_not_those_that_were_cancel
     service.perform("plan", {"cells": CELLS})
     assert service.perform("plan", {"cells": CELLS})["missing"] == ["create"]
     shell.run_cell(CELLS[1]["source"])
-    assert service.perform("open", {**OPEN, "client": "reloaded"}) == {"is_new": False}
+    assert service.perform("open", {**OPEN, "client": "reloaded"})["is_new"] is False
     assert service.perform("plan", {"cells": CELLS})["missing"] == []
     assert shell.user_ns["cluster"].get("namespace", "shop")
 
@@ -127,6 +128,39 @@ def test_a_download_has_the_edits_that_could_not_be_saved(service: LessonService
     assert reply["notes"]
 
 
+def test_only_a_server_with_binders_variables_is_temporary(service: LessonService, monkeypatch) -> None:
+    assert service.perform("open", OPEN)["temporary_course"] == ""
+    monkeypatch.setenv("BINDER_REPO_URL", "repository")
+    assert service.perform("open", OPEN)["temporary_course"] == "repository"
+
+
+@pytest.mark.slow
+def test_the_browsers_copy_is_the_download_and_belongs_to_one_working_folder(service, tmp_path, monkeypatch) -> None:
+    def transfer(action: str) -> Any:
+        return service.perform("transfer", {"action": action, "arguments": {}})
+
+    (tmp_path / "first").mkdir()
+    monkeypatch.chdir("first")
+    attempt = Attempt.open("concepts/break-the-shop", Path.cwd())
+    opened = transfer("keep")
+    attempt.run("kubectl get pods")
+    used = transfer("keep")
+    assert (opened["has_work"], used["has_work"]) == (False, True)
+    assert (used["archive"], used["folder_id"]) == (transfer("download")["archive"], opened["folder_id"])
+    monkeypatch.chdir(tmp_path)
+    assert transfer("keep")["folder_id"] != used["folder_id"]
+
+
+@pytest.mark.slow
+def test_an_experiment_continues_with_an_edit_unless_its_file_has_changed(service: LessonService) -> None:
+    name = course_outline().chapters[0].pages[0].experiment
+    original = service.experiment(name).experiment.text
+    text = f"# mine\n{original}"
+    for edited, expected in ((original, text), ("an earlier version", original)):
+        initial = service.experiment(name, {"original": edited, "text": text}).initial
+        assert (initial["bound"]["text"], initial["shows_editor"]) == (expected, expected == text)
+
+
 @pytest.mark.parametrize(("client", "is_attended", "count"), [("code", True, 1), ("nbval", False, 0), ("lab", True, 0)])
 def test_a_lesson_shows_its_picture_to_a_reader_without_the_extension(
     shell: Any, service: LessonService, monkeypatch: pytest.MonkeyPatch, client: str, is_attended: bool, count: int
@@ -153,7 +187,7 @@ def test_another_notebook_gets_a_new_cluster_and_a_reloaded_one_keeps_its_termin
     assert service.workbench("") is first
     assert first.comm is not None
 
-    assert service.perform("open", {**OPEN, "notebook": "b.ipynb"}) == {"is_new": True}
+    assert service.perform("open", {**OPEN, "notebook": "b.ipynb"})["is_new"] is True
     assert service.perform("plan", {"cells": CELLS})["missing"] == ["create"]
     assert service.workbench("").model.run("kubectl create namespace shop").ok
     assert service.perform("plan", {"cells": CELLS})["missing"] == []

@@ -36,6 +36,12 @@ FLAGS = (
 )
 TIMEOUT_MS = 180_000
 """How long to wait for any condition. On a busy machine, JupyterLab alone can need over a minute to start."""
+BINDER_VARIABLES = {
+    "BINDER_REPO_URL": "https://example.com/course",
+    "BINDER_LAUNCH_HOST": "https://binder.example.com/",
+    "BINDER_REQUEST": "v2/git/course/HEAD",
+}
+"""What BinderHub adds to the environment of a server."""
 
 
 @dataclass(frozen=True)
@@ -115,10 +121,11 @@ def running_lab(folder: Path) -> Iterator[Lab]:
 
 
 @contextmanager
-def running_course(folder: Path, prefix: str = "") -> Iterator[Lab]:
+def running_course(folder: Path, prefix: str = "", *, is_temporary: bool = False, port: int = 0) -> Iterator[Lab]:
     """Start JupyterLab in a subdirectory of *folder* as `k8scourse lab` does, under a URL prefix such as /user/ada.
 
     If K8SCOURSE_BINDER names a folder from tools/checks/replay_binder.sh, start that one's JupyterLab as Binder does.
+    Otherwise, only a server that *is_temporary* has BinderHub's variables.
     """
     sync_work_folder(folder / "work")
     options = [f"--ServerApp.base_url={prefix}/"]
@@ -127,8 +134,8 @@ def running_course(folder: Path, prefix: str = "") -> Iterator[Lab]:
         environment = _binder_environment(binder, folder)
     else:
         command = [sys.executable, "-m", "jupyterlab", *lab_options(folder / "work", options)]
-        environment = {**_environment(folder), **lab_environment()}
-    with serving(folder, command, environment, prefix) as lab:
+        environment = {**_environment(folder), **lab_environment(), **(BINDER_VARIABLES if is_temporary else {})}
+    with serving(folder, command, environment, prefix, port=port) as lab:
         yield lab
 
 
@@ -170,7 +177,7 @@ def _binder_command(binder: str) -> list[str]:
 
 
 def _binder_environment(binder: str, home: Path) -> dict[str, str]:
-    return {"HOME": str(home), "LANG": "C.UTF-8", "PATH": f"{binder}/environment/bin:/usr/bin:/bin"}
+    return {"HOME": str(home), "LANG": "C.UTF-8", "PATH": f"{binder}/environment/bin:/usr/bin:/bin", **BINDER_VARIABLES}
 
 
 def resident_bytes(server: psutil.Process) -> int:
@@ -204,10 +211,15 @@ def memory_samples(lab: Lab) -> Iterator[list[int]]:
 
 @contextmanager
 def serving(
-    folder: Path, command: Sequence[str], environment: Mapping[str, str], prefix: str = "", cwd: Path | None = None
+    folder: Path,
+    command: Sequence[str],
+    environment: Mapping[str, str],
+    prefix: str = "",
+    cwd: Path | None = None,
+    port: int = 0,
 ) -> Iterator[Lab]:
-    """Run a JupyterLab *command* on a free port, in the subdirectory `work` of *folder*."""
-    port = free_port()
+    """Run a JupyterLab *command* in the subdirectory `work` of *folder*, on *port* or else on a free one."""
+    port = port or free_port()
     work = folder / "work"
     options = ["--no-browser", f"--port={port}", "--ServerApp.port_retries=0", f"--IdentityProvider.token={TOKEN}"]
     options.append("--LabApp.expose_app_in_browser=True")

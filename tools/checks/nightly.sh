@@ -67,6 +67,7 @@ run_part() {
 	binder)
 		tools/checks/replay_binder.sh build/binder
 		K8SCOURSE_BINDER="$PWD/build/binder" pytest -rP tests/browser/test_journey.py \
+			tests/browser/test_saving.py::test_work_survives_the_end_of_a_binder_session \
 			tests/browser/test_assignment.py::test_work_survives_a_new_server_and_a_corrected_file
 		;;
 	transfer | slips | docs)

@@ -43,6 +43,7 @@ class Experiment {
     const initial = model.get("initial");
     const { path, controls, bound, result } = initial;
     this.root = root;
+    this.original = initial.original;
     this.stage = new Stage(root, initial, (spec) =>
       element("div", { "data-figure": "charts", "data-spec": JSON.stringify(spec) }),
     );
@@ -105,6 +106,8 @@ class Experiment {
     clearTimeout(this.#timer);
     this.stage.awaitResult();
     this.root.dataset.fileText = this.#text; // For Report a problem, which must not depend on this kernel.
+    const detail = { original: this.original, text: this.#text };
+    this.root.dispatchEvent(new CustomEvent("k8scourse:edited", { detail, bubbles: true }));
     const pause = this.controls.mayBeDragging ? DRAG_PAUSE_MS : 0;
     this.#timer = setTimeout(() => this.play(this.#text), this.view.hasFocus ? TYPING_PAUSE_MS : pause);
   }

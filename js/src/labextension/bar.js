@@ -8,13 +8,12 @@ import { COMMANDS, PANEL_ID } from "./panel.js";
 
 /** @import {Lesson} from "./lesson.js" */
 
-const SAVE_LABELS = { saved: "Saved", saving: "Saving…", failed: "Not saved" };
-
 /** The line at the top of the window: the Course menu, the learner's place and progress, and the way to JupyterLab. */
 export class CourseBar extends Widget {
   #course;
   #navigator;
   #commands;
+  #copy;
   #place = element("div", { className: "k8s-bar-place" });
   #tabs = element("div", { className: "k8s-bar-tabs", role: "group", "aria-label": "Show" });
   #saved = element("span", { className: "k8s-bar-saved", role: "status" });
@@ -24,12 +23,14 @@ export class CourseBar extends Widget {
    * @param {import("./course.js").Course} course
    * @param {import("./navigator.js").Navigator} navigator
    * @param {import("@lumino/commands").CommandRegistry} commands
+   * @param {import("./browser-copy.js").BrowserCopy} copy
    */
-  constructor(course, navigator, commands) {
+  constructor(course, navigator, commands, copy) {
     super({ node: element("section", { id: "k8scourse-bar", className: "k8s-bar", "aria-label": "Course bar" }) });
     this.#course = course;
     this.#navigator = navigator;
     this.#commands = commands;
+    this.#copy = copy;
     this.#viewButton = commandButton(commands, COMMANDS.view);
     this.node.append(
       element("button", { type: "button", className: "k8s-bar-menu", popovertarget: PANEL_ID }, "Course"),
@@ -43,13 +44,17 @@ export class CourseBar extends Widget {
     course.changed.connect(() => this.update());
     navigator.rearranged.connect(() => this.update());
     navigator.saveChanged.connect(() => this.#drawSaved());
+    copy.changed.connect(() => this.#drawSaved());
   }
 
   #drawSaved() {
-    const { state, file } = this.#navigator.saveStatus;
-    const label = state === "unsaved" ? `Unsaved: ${file}` : SAVE_LABELS[state];
-    if (this.#saved.textContent !== label) this.#saved.textContent = label;
-    this.#saved.toggleAttribute("data-failed", state === "failed");
+    const { state, label, note } = this.#navigator.saveStatus;
+    const lacksCopy = state === "saved" && Boolean(this.#copy.problem);
+    const text = lacksCopy ? `${label}: no copy` : label;
+    if (this.#saved.textContent !== text) this.#saved.textContent = text;
+    this.#saved.title = `${note} ${this.#copy.description}`.trim();
+    this.#saved.toggleAttribute("data-failed", state === "failed" || lacksCopy);
+    this.#saved.toggleAttribute("data-temporary", Boolean(this.#course.temporaryCourse));
   }
 
   onUpdateRequest() {

@@ -4,6 +4,7 @@ import { Queue } from "../queue.js";
 import { Assignment } from "./assignment.js";
 import { Glossary } from "./glossary.js";
 import { recall, remember } from "./memory.js";
+import { isStaticSite } from "./static-site.js";
 import { WrittenAnswers } from "./written-answers.js";
 
 /** @import {Contents} from "@jupyterlab/services" */
@@ -46,6 +47,11 @@ export class Course {
   });
   /** False if the kernels keep their files only in memory. */
   savesTasks = true;
+  /**
+   * What the server was started from, if it deletes its files when it stops, as Binder does. Otherwise "", or null
+   * until a kernel has said which.
+   */
+  temporaryCourse = isStaticSite() ? "" : recall("temporary course");
   #takesEverything = false;
   #contents;
   /** The server would mix the bytes of two saves that overlap. */
@@ -98,6 +104,12 @@ export class Course {
     this.glossary ??= new Glossary(outline.glossary ?? {});
     await this.reload();
     return true;
+  }
+
+  /** @param {string} name */
+  setTemporaryCourse(name) {
+    this.temporaryCourse = name;
+    remember("temporary course", name);
   }
 
   /** Whether the server also shows files that have nothing to do with the course. */
@@ -321,11 +333,11 @@ export class Course {
     return steps.slice(latest).find(isOpen) ?? steps.find((step) => step.tasks.length && isOpen(step));
   }
 
-  /** Whether the server responds. A proxy in front of it responds with an error of its own. */
+  /** Whether the server responds. A proxy in front of it responds with an error of its own, and Binder's with any. */
   isServerReachable() {
     return this.#contents.get("", { content: false }).then(
       () => true,
-      (error) => error.response?.status < 500,
+      (error) => !this.temporaryCourse && error.response?.status < 500,
     );
   }
 

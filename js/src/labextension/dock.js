@@ -26,6 +26,8 @@ export class Dock extends Panel {
   chosen = new Signal(this);
   /** Emitted when the workbench has started, stalled or gone, or has shown or hidden its editor. */
   changed = new Signal(this);
+  /** Emitted when `isSaving` may have changed, and after the kernel has saved something that the learner did. */
+  saveChanged = new Signal(this);
   isWide = false;
   /** @type {"slow" | "stopped" | undefined} Why the workbench does not respond. */
   interruption;
@@ -48,6 +50,7 @@ export class Dock extends Panel {
     spellcheck: false,
   });
   #lastKeyTime = 0;
+  #awaitsResponse = false;
 
   /**
    * @param {IRenderMimeRegistry} rendermime
@@ -75,16 +78,6 @@ export class Dock extends Panel {
     /** @type {Listen} */
     const listen = (type, listener) => this.node.addEventListener(type, listener, { capture: true });
     listen("keydown", (event) => this.#noteKey(event));
-    const keys = element(
-      "div",
-      { className: "k8s-dock-keys", hidden: true },
-      "F6 jumps between task, editor and terminal.",
-    );
-    this.addWidget(new Widget({ node: keys }));
-    listen("keyup", (event) => {
-      if (event.key === "Tab" && targetOf(event).matches("button, [role=separator]")) keys.hidden = !this.goals;
-    });
-    listen("focusout", () => (keys.hidden = true));
     listen("k8scourse:ready", ({ detail }) => this.#handOver(detail));
     listen("k8scourse:close", () => this.close());
     listen("k8scourse:wide", ({ detail }) => {
@@ -97,7 +90,9 @@ export class Dock extends Panel {
       if (this.#offered) this.#drawOffer(this.#offered, detail);
     });
     listen("k8scourse:slow", ({ detail }) => this.#setInterruption(detail ? "slow" : undefined));
+    listen("k8scourse:saving", ({ detail }) => this.#setAwaitsResponse(detail));
     listen("k8scourse:stopped", () => this.showStopped());
+    this.#typeAhead.addEventListener("input", () => this.saveChanged.emit(undefined));
     this.showWaiting();
   }
 
@@ -119,6 +114,17 @@ export class Dock extends Panel {
     return this.#workbench?.isFinished() ?? false;
   }
 
+  /** Whether a command, or anything else that the learner has done here, has no response from the kernel yet. */
+  get isSaving() {
+    return this.#awaitsResponse || this.#typeAhead.value !== "";
+  }
+
+  /** @param {boolean} awaitsResponse */
+  #setAwaitsResponse(awaitsResponse) {
+    this.#awaitsResponse = awaitsResponse;
+    this.saveChanged.emit(undefined);
+  }
+
   get hasFocus() {
     return this.node.contains(document.activeElement);
   }
@@ -137,6 +143,7 @@ export class Dock extends Panel {
     } else {
       this.#typeAhead.value += text;
       this.#typeAhead.focus();
+      this.saveChanged.emit(undefined);
     }
   }
 
@@ -192,6 +199,7 @@ export class Dock extends Panel {
     this.#typeAhead.value = "";
     this.#typeAhead.hidden = true;
     this.isWide = workbench.isWide;
+    this.#setAwaitsResponse(false); // The new terminal shows what has run, and returns the rest to its prompt.
     this.changed.emit(undefined);
   }
 
@@ -260,6 +268,7 @@ export class Dock extends Panel {
 
   /** @param {Node[]} content */
   #show(...content) {
+    if (this.#workbench?.isSaving()) this.#setAwaitsResponse(true);
     this.#workbench = null;
     this.interruption = undefined;
     this.#typeAhead.hidden = false;

@@ -43,6 +43,7 @@ export class Docks {
    * @param {(widget: Widget) => void} host.reveal Brings the notebook or a dock to the front, if they are tabs.
    * @param {(dock: Dock, isCurrent: boolean) => void} host.connect Called when a dock is opened, or gets a new target.
    * @param {(event: CustomEvent<string>) => void} host.unsaved Called while a workbench cannot write its work, and once afterwards.
+   * @param {() => void} host.saveChanged
    * @param {(task: string) => void} host.revealTask Brings this lesson to the front, at a task.
    */
   constructor(page, course, host) {
@@ -238,6 +239,7 @@ export class Docks {
     const dock = new Dock(page.panel.content.rendermime, icon, showsStill ? stillFigure(page) : undefined);
     if (kind === "task" && !page.exercise) dock.node.dataset.k8sClosable = "true";
     dock.changed.connect(() => this.#host.showDocks());
+    dock.saveChanged.connect(() => this.#host.saveChanged());
     dock.node.addEventListener("k8scourse:unsaved", this.#host.unsaved);
     const respectChoice = () => {
       this.#declined = this.reader.tasksInView;

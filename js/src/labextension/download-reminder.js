@@ -1,5 +1,6 @@
 import { Notification } from "@jupyterlab/apputils";
 import { recall, remember } from "./memory.js";
+import { isStaticSite } from "./static-site.js";
 import { resultWhile } from "./waiting.js";
 
 /** @import {Course} from "./course.js" */
@@ -11,7 +12,7 @@ export const RESULTS_BETWEEN_REMINDERS = 5;
 /** Firefox asks for consent, and a learner may never answer. */
 export const CONSENT_MS = 20000;
 
-/** Asks the browser to keep the static site's storage. While it refuses, reminds of work that is not downloaded. */
+/** Reminds of work that is not downloaded: on Binder, and on the static site while the browser refuses to keep it. */
 export class DownloadReminder {
   #course;
   #download;
@@ -54,15 +55,20 @@ export class DownloadReminder {
   }
 
   async #check() {
+    const { temporaryCourse } = this.#course;
+    if (!temporaryCourse && !isStaticSite()) return;
     const count = this.#countAtRisk;
     const last = recall(REMINDED);
     const isDue = last?.day === today() ? count >= last.count + RESULTS_BETWEEN_REMINDERS : count > 0;
     if (!isDue) return;
     remember(REMINDED, { day: today(), count });
-    if ((await hasLastingStorage()) || !this.#countAtRisk) return;
+    if ((!temporaryCourse && (await hasLastingStorage())) || !this.#countAtRisk) return;
     this.#dismiss();
     const tasks = count === 1 ? "1 task is" : `${count} tasks are`;
-    const message = `This browser may delete your work after a week away, or when it needs space. ${tasks} not downloaded yet.`;
+    const risk = temporaryCourse
+      ? "Binder deletes your work after about 10 minutes without activity."
+      : "This browser may delete your work after a week away, or when it needs space.";
+    const message = `${risk} ${tasks} not downloaded yet.`;
     // A visitor who tries the first task has little to lose.
     this.#notification = Notification.warning(message, { actions: [this.#download], autoClose: last ? false : 15000 });
   }

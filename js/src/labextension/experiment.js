@@ -4,6 +4,7 @@ import { button, element } from "../dom.js";
 import { messageOf } from "../errors.js";
 import { browserStorage } from "../workbench/storage.js";
 import { arrival } from "./address.js";
+import { draftsOf } from "./save-status.js";
 import { isOnly, magicLine, sourceOf } from "./sources.js";
 import { isStaticSite } from "./static-site.js";
 
@@ -57,6 +58,9 @@ export class ExperimentHost {
       course.changed.emit(undefined);
       links.append(...waysOn(course, page.path));
     });
+    this.#node.addEventListener("k8scourse:edited", ({ detail }) =>
+      draftsOf(page.path, "").set("experiment", detail.text === detail.original ? null : detail),
+    );
     const text = isStaticSite() ? FIRST_VISIT : "Starting the experiment…";
     this.#node.append(element("p", { role: "status" }, element("span", { className: "k8s-dock-spinner" }), text));
     page.panel.disposed.connect(() => this.#output?.dispose());
@@ -110,14 +114,16 @@ export class ExperimentHost {
   }
 
   /**
-   * Asks for the experiment, with the setting of the link that led here if it still exists.
+   * Asks for the experiment, with the setting of the link that led here if it still exists, or else with the last edit.
    * @param {import("./protocol.js").Protocol} protocol
    */
   async #open(protocol) {
     const { setting } = arrival;
     arrival.setting = "";
     const withDefaults = () => protocol.ask("experiment", { name: this.#line });
-    if (!setting) return withDefaults();
+    const edit = draftsOf(this.#page.path, "").get("experiment");
+    if (!setting)
+      return edit ? protocol.ask("experiment", { name: this.#line, edit }).catch(withDefaults) : withDefaults();
     try {
       return await protocol.ask("experiment", { name: `${this.#name} ${setting}` });
     } catch {

@@ -8,6 +8,14 @@ import { Protocol } from "./protocol.js";
 const COMM_TARGET = "k8scourse.lesson";
 const LOAD_COURSE = { code: "%load_ext k8scourse", silent: true, stop_on_error: false, allow_stdin: false };
 
+const ONE_ACTION_NAME = "My work";
+
+/**
+ * Whether a session is from `withNewKernel`, which cannot stop it if the page leaves in the meantime.
+ * @param {{name: string, type: string}} session
+ */
+export const isForOneAction = ({ name, type }) => name === ONE_ACTION_NAME && type === "console";
+
 /** @type {WeakMap<Kernel.IKernelConnection, Protocol>} */
 const protocols = new WeakMap();
 
@@ -37,7 +45,7 @@ export async function withNewKernel({ sessions, kernelspecs }, root, action) {
   await kernelspecs.ready;
   const session = await sessions.startNew({
     path: PathExt.join(root === null ? "" : PathExt.join(root, "notebooks"), `transfer-${Date.now()}`),
-    name: "My work",
+    name: ONE_ACTION_NAME,
     type: "console",
     // The lessons name this kernel. On a shared hub, the default may be another language.
     kernel: { name: kernelspecs.specs?.kernelspecs.python3?.name ?? kernelspecs.specs?.default },

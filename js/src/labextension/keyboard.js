@@ -1,10 +1,11 @@
 // Makes sure that what the learner types arrives in the workbench.
 
 import { MessageLoop } from "@lumino/messaging";
-import { findAll, targetOf } from "../dom.js";
+import { element, findAll, targetOf } from "../dom.js";
 import { isProtected } from "./protection.js";
 import { sourceOf, taskOf } from "./sources.js";
 
+const F6_HINT = "F6 jumps between the text, the editor and the terminal.";
 const HANDLES_TEXT = "input, textarea, select, [contenteditable=true], .jp-Notebook .jupyter-widgets";
 
 /**
@@ -29,6 +30,33 @@ export function forwardSave(commands) {
 }
 
 /**
+ * Returns the lesson for which a key is meant.
+ * @param {import("./navigator.js").Navigator} navigator
+ * @param {HTMLElement} target
+ */
+const lessonOfKey = (navigator, target) =>
+  target.matches("body, .k8s-bar *") ? navigator.activeLesson : navigator.lessonAt(target);
+
+/**
+ * Names F6 while the learner moves with Tab, which stops at every link and term before it reaches the terminal.
+ * @param {import("./navigator.js").Navigator} navigator
+ */
+export function mentionF6(navigator) {
+  const hint = element("div", { className: "k8s-key-hint", role: "status" });
+  document.body.append(hint);
+  /** @param {KeyboardEvent} event */
+  const onKeyUp = (event) => {
+    if (event.key === "Shift") return;
+    const target = targetOf(event);
+    const isMoving = event.key === "Tab" && !target.closest(".k8s-wb-terminal, .cm-content");
+    const text = isMoving && lessonOfKey(navigator, target)?.docks.selected?.isVisible ? F6_HINT : "";
+    if (hint.textContent !== text) hint.textContent = text; // A screen reader reads it once.
+  };
+  addEventListener("keyup", onKeyUp, { capture: true });
+  addEventListener("pointerdown", () => hint.replaceChildren(), { capture: true });
+}
+
+/**
  * Lets F6 and Shift+F6 cycle through the task (or else the text), the editor and the terminal, which are many Tabs apart.
  * @param {import("./navigator.js").Navigator} navigator
  */
@@ -36,7 +64,7 @@ export function cyclePanes(navigator) {
   /** @param {KeyboardEvent} event */
   const onKeyDown = (event) => {
     if (event.key !== "F6" || event.ctrlKey || event.metaKey || event.altKey) return;
-    const lesson = navigator.lessonAt(targetOf(event));
+    const lesson = lessonOfKey(navigator, targetOf(event));
     const dock = lesson?.docks.selected;
     if (!lesson || !dock?.isVisible) return;
     const stops = [
@@ -64,7 +92,7 @@ export function redirectTyping(navigator) {
     if (key === "Enter" && target.matches(".k8s-lesson .jp-Cell :is(button, summary)"))
       target.dataset.lmSuppressShortcuts = "true";
     if (event.ctrlKey || event.metaKey || event.altKey || target.closest(HANDLES_TEXT)) return;
-    const lesson = target.matches("body, .k8s-bar *") ? navigator.activeLesson : navigator.lessonAt(target);
+    const lesson = lessonOfKey(navigator, target);
     if (!lesson || (lesson.panel.node.contains(target) && !isProtected(lesson.panel))) return;
     const cell = lesson.panel.content.activeCell;
     const entersLockedCell = key === "Enter" && !event.shiftKey && target === cell?.node && cell?.readOnly;

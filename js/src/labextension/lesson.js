@@ -22,7 +22,7 @@ import { isStaticSite, watchDownload } from "./static-site.js";
 /** @import {NotebookPanel} from "@jupyterlab/notebook" */
 /** @import {Kernel} from "@jupyterlab/services" */
 /** @import {Children} from "../dom.js" */
-/** @import {AnswerCells, ErrorStatus, NotebookCells, OpenRequest, ReportRequest} from "../messages.js" */
+/** @import {AnswerCells, ErrorStatus, NotebookCells, OpenRequest, PredictionRequest, ReportRequest} from "../messages.js" */
 /** @import {Loss} from "./connection.js" */
 /** @import {Dock} from "./dock.js" */
 /** @import {Step} from "./files.js" */
@@ -60,6 +60,7 @@ export class Lesson {
   #waiting = [];
   /** What a connected kernel has yet to start. @type {"python" | "workbenches" | undefined} */
   #starting;
+  #unrecordedPredictions = 0;
 
   /**
    * @param {NotebookPanel} panel
@@ -93,10 +94,7 @@ export class Lesson {
     });
     this.#presenter = new Presenter(this.#page, course, {
       ending: host.ending,
-      predicted: async (prediction) => {
-        await (await this.#whenReady()).ask("predicted", prediction).catch(console.warn);
-        await course.refresh();
-      },
+      predicted: (prediction) => this.#record(prediction),
     });
     this.#protect();
     preventLateFocus(panel.content);
@@ -189,8 +187,34 @@ export class Lesson {
     return Boolean(this.#page.taskCell(task.id));
   }
 
+  get kind() {
+    return this.#page.kind;
+  }
+
   get notebookState() {
     return this.#saver.state;
+  }
+
+  /** Whether a command or a prediction has no response from the kernel yet. */
+  get awaitsResponse() {
+    return this.#unrecordedPredictions > 0 || this.docks.all.some(({ isSaving }) => isSaving);
+  }
+
+  /**
+   * Sends a prediction to the kernel, and to its successor if it stops.
+   * @param {PredictionRequest} prediction
+   */
+  async #record(prediction) {
+    this.#unrecordedPredictions++;
+    this.#host.saveChanged();
+    let protocol;
+    do {
+      protocol = await this.#whenReady();
+      await protocol.ask("predicted", prediction).catch(console.warn);
+    } while (protocol !== this.protocol && !this.panel.isDisposed);
+    this.#unrecordedPredictions--;
+    this.#host.saveChanged();
+    await this.#course.refresh();
   }
 
   /** Why this notebook, or some work in its workbenches, is not on disk, or "". */
@@ -333,7 +357,11 @@ export class Lesson {
     protocol.onSlow = (isSlow) => this.protocol === protocol && this.#setInterruption(isSlow ? "slow" : undefined);
     this.#interruption = undefined;
     const opened = protocol.ask("open", { client: kernel.clientId, ...this.#describe() });
-    opened.then(({ is_new }) => is_new && this.#presenter.clearStaleWidgets(), console.warn);
+    opened.then(({ is_new, temporary_course = "" }) => {
+      if (is_new) this.#presenter.clearStaleWidgets();
+      this.#course.setTemporaryCourse(temporary_course);
+      this.#host.saveChanged();
+    }, console.warn);
     void this.sendEdits();
     // Requests take turns, so the terminal comes first. A task must wait for its card, in which its goals appear.
     const { task, cluster } = this.docks;

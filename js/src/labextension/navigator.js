@@ -90,6 +90,7 @@ export class Navigator {
     this.#layout.changed.connect(() => this.#showDocks());
     this.#app.shell.currentChanged?.connect(this.#followDocuments, this);
     pageEdits().addEventListener("change", () => this.#reportSave());
+    document.addEventListener("k8scourse:storage", () => this.#reportSave());
     addEventListener("pagehide", () => {
       for (const lesson of this.lessons) lesson.docks.rememberPlace();
     });
@@ -108,7 +109,14 @@ export class Navigator {
   }
 
   get saveStatus() {
-    return saveStatus(this.#course, this.lessons, this.unsavedDocuments);
+    return saveStatus(this.#course, this.lessons, this.unsavedDocuments, this.#shownLesson);
+  }
+
+  /** The current lesson, unless another document is in front of it. */
+  get #shownLesson() {
+    const { currentWidget } = this.#app.shell;
+    const isOtherDocument = this.#documents.some((widget) => widget === currentWidget && !this.#lessons.has(widget));
+    return isOtherDocument ? undefined : this.currentLesson;
   }
 
   /** The contexts of the learner's own notebooks and files that have unsaved changes. JupyterLab saves these. */
@@ -129,6 +137,7 @@ export class Navigator {
       widget.context.model.stateChanged.connect(this.#reportSave, this);
       widget.disposed.connect(this.#reportSave, this);
     }
+    this.#reportSave();
   }
 
   #reportSave() {

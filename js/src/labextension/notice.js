@@ -1,15 +1,22 @@
 import { ConnectionLost, IConnectionLost } from "@jupyterlab/application";
 import { element } from "../dom.js";
+import { storeRefusedValues } from "../workbench/storage.js";
+import { COMMANDS } from "./panel.js";
 import { isStaticSite } from "./static-site.js";
 
 /** @import {JupyterFrontEndPlugin} from "@jupyterlab/application" */
 /** @import {ISessionContext} from "@jupyterlab/apputils" */
 /** @import {NotebookPanel} from "@jupyterlab/notebook" */
 
+/** @typedef {{sentences: string[], buttons: Record<string, () => unknown>}} Notice Each button has its label as its key. */
 /** @typedef {(message: string, traceback: string) => Promise<void>} ShowKernelError */
 
 const SERVER_LOST = "k8scourse:server-lost";
 const RETRY_MS = 3000;
+const SESSION_ENDED =
+  "Binder does not respond. Unless you are offline, this session has ended, and its files are deleted.";
+const HOW_TO_CONTINUE =
+  "Download it now. Then open the course's link again, and select Restore my work in the Course menu.";
 const NOTICES = {
   elsewhere: { text: "This page is now open in another tab.", button: "Continue here" },
   offline: { text: "The server does not respond. Check that it is running and you are online.", button: "Reconnect" },
@@ -65,11 +72,13 @@ export function suppressStartDialogs(session, hasNotice) {
   session.startKernel = async () => (await startKernel()) && !isRefused;
 }
 
-/** The one place that says why the open lesson cannot go on, with one button that continues it. */
+/** The one place that says why the open lesson cannot go on, with the button that continues it. */
 export class InterruptionNotice {
   node = element("div", { className: "k8s-interruption", role: "alert" });
   #course;
   #navigator;
+  #copy;
+  #commands;
   #isOffline = false;
   #hadTrouble = false;
   #timer = 0;
@@ -79,15 +88,20 @@ export class InterruptionNotice {
   /**
    * @param {import("./course.js").Course} course
    * @param {import("./navigator.js").Navigator} navigator
+   * @param {import("./browser-copy.js").BrowserCopy} copy
+   * @param {import("@lumino/commands").CommandRegistry} commands
    */
-  constructor(course, navigator) {
+  constructor(course, navigator, copy, commands) {
     this.#course = course;
     this.#navigator = navigator;
+    this.#copy = copy;
+    this.#commands = commands;
+    copy.changed.connect(() => this.#draw());
     course.changed.connect(() => this.#followLesson());
     navigator.rearranged.connect(() => this.#followLesson());
     navigator.saveChanged.connect(() => this.#followLesson());
     document.addEventListener(SERVER_LOST, (event) => {
-      if (!navigator.activeLesson) return;
+      if (!navigator.activeLesson && !course.temporaryCourse) return;
       event.preventDefault();
       void this.#checkServer();
     });
@@ -105,6 +119,7 @@ export class InterruptionNotice {
   async #checkServer() {
     const wasOffline = this.#isOffline;
     this.#isOffline = !(await this.#course.isServerReachable());
+    if (this.#isOffline && !wasOffline) await this.#copy.findLatest();
     clearTimeout(this.#timer);
     if (this.#isOffline) this.#timer = setTimeout(() => this.#checkServer(), RETRY_MS);
     else if (wasOffline) for (const lesson of this.#navigator.lessons) void lesson.save();
@@ -112,9 +127,10 @@ export class InterruptionNotice {
   }
 
   async #reconnect() {
+    storeRefusedValues();
     await this.#checkServer();
     if (this.#isOffline) {
-      this.node.querySelector("button")?.replaceChildren("Try again");
+      this.node.querySelector("button:last-child")?.replaceChildren("Try again");
       return;
     }
     const lesson = this.#navigator.currentLesson;
@@ -124,32 +140,52 @@ export class InterruptionNotice {
     lesson?.docks.selected?.focus();
   }
 
-  /** @returns {{text: string, button: string, press: () => unknown} | undefined} */
+  /** @returns {Notice | undefined} */
   #notice() {
     const navigator = this.#navigator;
     const lesson = navigator.currentLesson;
-    const { state, error, stranded } = navigator.saveStatus;
+    const reconnect = () => this.#reconnect();
+    if (this.#isOffline && this.#course.temporaryCourse) return this.#endOfSession(reconnect);
+    const { note, error, stranded } = navigator.saveStatus;
     const cause = lesson && this.#isOffline ? "offline" : lesson?.interruption;
     if (cause) {
       const kernel = lesson?.panel.sessionContext.session?.kernel;
       const isUnreached = kernel && kernel.connectionStatus !== "connected" && !isStaticSite();
       const { text, button } = NOTICES[cause === "slow" && isUnreached ? "blocked" : cause];
-      const note = state === "saved" ? "Your work is saved." : "Your latest changes are not saved yet.";
-      return { text: `${text} ${note}`, button, press: () => this.#reconnect() };
+      return { sentences: [text, note], buttons: { [button]: reconnect } };
     }
-    if (error) return { text: `Not saved. ${error}`, button: "Try again", press: () => this.#reconnect() };
+    if (error) return { sentences: [`Not saved. ${error}`], buttons: { "Try again": reconnect } };
     if (!stranded) return undefined;
     const title = this.#course.pageAt(stranded.notebook)?.title;
     const text = `Your edit of ${stranded.path} in "${title}" is not saved yet.`;
-    return { text, button: "Open and save", press: () => navigator.open(stranded.notebook) };
+    return { sentences: [text], buttons: { "Open and save": () => navigator.open(stranded.notebook) } };
+  }
+
+  /**
+   * @param {() => unknown} reconnect
+   * @returns {Notice}
+   */
+  #endOfSession(reconnect) {
+    const { latest, description } = this.#copy;
+    if (!latest) return { sentences: [SESSION_ENDED, description], buttons: { Reconnect: reconnect } };
+    const download = () => this.#commands.execute(COMMANDS.download);
+    return {
+      sentences: [SESSION_ENDED, description, HOW_TO_CONTINUE],
+      buttons: { "Download my work": download, Reconnect: reconnect },
+    };
   }
 
   #draw() {
     const notice = this.#notice();
-    if (notice?.text === this.#text) return;
-    this.#text = notice?.text;
+    const text = notice?.sentences.join(" ");
+    if (text === this.#text) return;
+    this.#text = text;
     if (!notice) return this.node.replaceChildren();
-    const button = element("button", { type: "button", onclick: notice.press }, notice.button);
-    this.node.replaceChildren(element("span", {}, notice.text), button);
+    // The spaces separate the sentences for a screen reader.
+    const lines = notice.sentences.filter(Boolean).map((sentence) => element("p", {}, `${sentence} `));
+    const buttons = Object.entries(notice.buttons).map(([label, onclick]) =>
+      element("button", { type: "button", onclick }, label),
+    );
+    this.node.replaceChildren(element("div", {}, lines), ...buttons);
   }
 }

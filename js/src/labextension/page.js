@@ -1,5 +1,7 @@
 import { CodeCell } from "@jupyterlab/cells";
-import { isTaskTarget, magicLine, SANDBOX_LINE, sourceOf, taskId, taskOf } from "./sources.js";
+import { isCard, isOnly, isTaskTarget, magicLine, SANDBOX_LINE, sourceOf, taskId, taskOf } from "./sources.js";
+
+const ONLY_LOADS_COURSE = /^\s*(%(re)?load_ext k8scourse\s*)?$/;
 
 /** Finds the course's parts in a notebook. It changes nothing. */
 export class Page {
@@ -27,6 +29,19 @@ export class Page {
 
   get hasCluster() {
     return this.isSandbox || Boolean(this.cellWithMagic("lesson"));
+  }
+
+  /**
+   * The kind of page, which decides what it keeps.
+   * @returns {import("./save-status.js").PageKind}
+   */
+  get kind() {
+    if (this.isSandbox) return "sandbox";
+    if (this.hasCluster) return "lesson";
+    if (this.exercise) return "tasks";
+    const code = this.codeCells.map(sourceOf).filter((source) => !isCard(source) && !ONLY_LOADS_COURSE.test(source));
+    if (code.length === 0) return "tasks";
+    return code.every((source) => isOnly(source, "experiment")) ? "experiment" : "notebook";
   }
 
   /** The task of an exercise notebook or handout, or undefined. */

@@ -9,13 +9,15 @@ import { arrival, followHistory } from "./address.js";
 import { editAnswer } from "./assignment-dialogs.js";
 import { HAND_IN, OPEN_ITEM } from "./assignment-views.js";
 import { CourseBar } from "./bar.js";
+import { BrowserCopy } from "./browser-copy.js";
+import { CopyOffers } from "./copy-offers.js";
 import { Course } from "./course.js";
 import { CourseView, restoreLayout } from "./course-view.js";
 import { DownloadReminder } from "./download-reminder.js";
 import { Entrance } from "./entrance.js";
 import { cellExecutor } from "./executor.js";
 import { isOnHub } from "./hub.js";
-import { cyclePanes, forwardSave, redirectTyping } from "./keyboard.js";
+import { cyclePanes, forwardSave, mentionF6, redirectTyping } from "./keyboard.js";
 import { DockLayout } from "./layout.js";
 import { LessonCopies } from "./lesson-copies.js";
 import { recall, remember } from "./memory.js";
@@ -34,7 +36,7 @@ import {
 } from "./static-site.js";
 import styles from "./styles/index.css";
 import { Transfer } from "./transfer.js";
-import { stopKernelsLeftBehind } from "./unused-kernels.js";
+import { stopUnusedKernels } from "./unused-kernels.js";
 import { WorkFolder } from "./work-folder.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
@@ -89,10 +91,12 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
     const panel = notebooks.find(({ content }) => content.widgets.includes(cell));
     return panel && navigator.adopt(panel);
   };
-  document.body.append(new InterruptionNotice(course, navigator).node);
+  const copy = new BrowserCopy(app.serviceManager, course, navigator);
+  document.body.append(new InterruptionNotice(course, navigator, copy, app.commands).node);
   listen(course, navigator);
   redirectTyping(navigator);
   cyclePanes(navigator);
+  mentionF6(navigator);
   forwardSave(app.commands);
   addProtection(app.commands, navigator, palette, menu);
   await app.serviceManager.ready;
@@ -103,9 +107,15 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
   if (!course.outline) restoreLayout(shell);
   whenLoaded(course, () => {
     const workFolder = new WorkFolder(app.serviceManager, course, navigator);
-    const transfer = new Transfer(app, course, navigator, workFolder);
+    const transfer = new Transfer(app, course, navigator, workFolder, copy);
     addCommands(app, course, navigator, transfer, new LessonCopies(course, navigator, workFolder));
-    addCourseBar(app, shell, course, navigator, layout);
+    const offers = new CopyOffers(copy, transfer, downloadAction(app.commands));
+    app.commands.addCommand(COMMANDS.deleteCopy, {
+      label: "Delete the browser's copy",
+      isVisible: () => Boolean(course.temporaryCourse),
+      execute: () => offers.deleteAll(),
+    });
+    addCourseBar(app, shell, course, navigator, layout, copy);
     const panel = new CoursePanel(course, navigator, app.commands);
     Widget.attach(panel, document.body);
     app.commands.addCommand(COMMANDS.assignment, {
@@ -116,9 +126,10 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
     for (const command of Object.values(COMMANDS)) palette?.addItem({ command, category: "Course" });
     if (!course.isGuest) menu?.fileMenu.addGroup([{ command: COMMANDS.download }, { command: COMMANDS.restore }], 0.5);
     promoteDownload(app.commands, () => !course.isGuest || Boolean(navigator.activeLesson));
-    if (isStaticSite()) new DownloadReminder(course, transfer, downloadAction(app.commands));
+    new DownloadReminder(course, transfer, downloadAction(app.commands));
     announceReplacedTasks(course);
   });
+  stopUnusedKernels(app.serviceManager, course, navigator);
   if (!isStaticSite()) return arriveOnServer(app, course, navigator);
   await navigator.closeRestored(pathInAddress());
   navigator.start();
@@ -153,7 +164,6 @@ async function arriveOnServer(app, course, navigator) {
   const { path, page, isReload } = arrival;
   const isLink = page !== null || (!isReload && path.endsWith(".ipynb"));
   if (isLink) await navigator.closeRestored(path);
-  stopKernelsLeftBehind(app.serviceManager, course, navigator);
   navigator.start();
   followHistory(course, navigator);
   if (page !== null) await entrance.followLink(page);
@@ -166,8 +176,9 @@ async function arriveOnServer(app, course, navigator) {
  * @param {Course} course
  * @param {Navigator} navigator
  * @param {DockLayout} layout
+ * @param {BrowserCopy} copy
  */
-function addCourseBar({ commands }, shell, course, navigator, layout) {
+function addCourseBar({ commands }, shell, course, navigator, layout, copy) {
   // The launcher appears for a moment while the first notebook loads.
   /** @param {Widget & {context?: {path: string}}} widget */
   const belongsToCourse = (widget) =>
@@ -193,7 +204,7 @@ function addCourseBar({ commands }, shell, course, navigator, layout) {
       await (lesson ? navigator.open(lesson.path) : navigator.resume());
     },
   });
-  const bar = new CourseBar(course, navigator, commands);
+  const bar = new CourseBar(course, navigator, commands, copy);
   view.changed.connect(() => bar.update());
   shell.add(bar, "header");
   const showBar = () => {

@@ -1,7 +1,6 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { isOnHub } from "./hub.js";
-import { connectionsOf, protocolOf } from "./kernel.js";
-import { isOpenInAnyTab } from "./other-tabs.js";
+import { protocolOf } from "./kernel.js";
 import { magicLine } from "./sources.js";
 import { isStaticSite } from "./static-site.js";
 
@@ -20,19 +19,17 @@ export const isSpare = ({ name }) => name === NAME;
 /** Starts the kernel of the next lesson while the learner reads. JupyterLab finds it by the notebook's path. */
 export class SpareKernel {
   #sessions;
-  #kernels;
   #contents;
   #lastRequest = 0;
 
   /** @param {import("@jupyterlab/services").ServiceManager.IManager} services */
-  constructor({ sessions, kernels, contents }) {
-    this.#kernels = kernels;
+  constructor({ sessions, contents }) {
     this.#contents = contents;
     this.#sessions = sessions;
   }
 
   /**
-   * Replaces the spare kernel with one for the notebook `path`, if there is one.
+   * Starts a spare kernel for the notebook `path`, if there is one. unused-kernels.js stops the earlier one.
    * @param {NotebookPanel} panel the lesson that is being read
    * @param {string | undefined} path
    */
@@ -61,12 +58,7 @@ export class SpareKernel {
     if (request !== this.#lastRequest || isOnHub()) return;
     if (isSpare(session)) await session.setName(PathExt.basename(session.path));
     await this.#sessions.refreshRunning();
-    const running = [...this.#sessions.running()];
-    for (const other of running.filter((one) => isSpare(one) && one.path !== path)) {
-      const connections = (await connectionsOf(this.#kernels, other.kernel?.id)) ?? 0;
-      if (connections <= 0 && !(await isOpenInAnyTab(other.path))) await this.#sessions.shutdown(other.id);
-    }
-    if (!path || running.some((other) => other.path === path)) return;
+    if (!path || [...this.#sessions.running()].some((other) => other.path === path)) return;
     const lesson = await this.#firstLine(path, "lesson");
     const model = { path, name: NAME, type: "notebook", kernel: { name: session.kernel.name } };
     // Only one connection to a kernel handles widgets, and that must be the notebook's.

@@ -3,25 +3,29 @@ import { PathExt } from "@jupyterlab/coreutils";
 import { Signal } from "@lumino/signaling";
 import { Widget } from "@lumino/widgets";
 import { element } from "../dom.js";
-import { saveFile } from "../download.js";
-import { pageEdits } from "../edits.js";
+import { saveBlob, saveFile } from "../download.js";
 import { messageOf } from "../errors.js";
 import { announce } from "./announce.js";
 import { askForId, confirmHandIn } from "./assignment-dialogs.js";
+import { timeOf } from "./browser-copy.js";
 import { BrowserFiles, toBase64 } from "./browser-files.js";
 import { hubLogin } from "./hub.js";
-import { locate } from "./save-status.js";
+import { unsavedEdits, unsavedTexts } from "./save-status.js";
 import { isStaticSite } from "./static-site.js";
+import { resultWhile } from "./waiting.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
 /** @import {DownloadRequest, RestoreRequest, TransferRequests} from "../messages.js" */
 /** @import {Assignment} from "./assignment.js" */
+/** @import {BrowserCopy, Copy} from "./browser-copy.js" */
 /** @import {Course} from "./course.js" */
 /** @import {Navigator} from "./navigator.js" */
 /** @import {Try, WorkFolder} from "./work-folder.js" */
 
 /** The file is sent to the kernel as base64, and Jupyter Server limits a message to 10 MiB. */
 const MAX_UPLOAD_BYTES = 7 * 1024 * 1024;
+/** How long a download waits for a temporary server, before it takes the browser's copy. */
+export const SERVER_PATIENCE_MS = 5000;
 
 /** Moves assignments and work between the working folder and one file. The kernel does the packing and merging. */
 export class Transfer {
@@ -31,6 +35,7 @@ export class Transfer {
   #course;
   #navigator;
   #folder;
+  #copy;
   #browserFiles;
 
   /**
@@ -38,16 +43,20 @@ export class Transfer {
    * @param {Course} course
    * @param {Navigator} navigator
    * @param {WorkFolder} folder
+   * @param {BrowserCopy} copy
    */
-  constructor(app, course, navigator, folder) {
+  constructor(app, course, navigator, folder, copy) {
     this.#app = app;
     this.#course = course;
     this.#navigator = navigator;
     this.#folder = folder;
+    this.#copy = copy;
     if (isStaticSite()) this.#browserFiles = new BrowserFiles(app.serviceManager.contents);
   }
 
   async download() {
+    const copy = this.#copy.latest && (await this.#copy.findLatest());
+    if (copy && !(await this.#respondsSoon())) return this.#downloadCopy(copy);
     let busyNote = "";
     const request = () =>
       this.#folder.ask("download", async ({ busyLessons }) => {
@@ -55,22 +64,60 @@ export class Transfer {
         const stored = await this.#browserFiles?.read();
         return /** @satisfies {DownloadRequest} */ ({ stored, unsaved: unsavedTexts() });
       });
-    const reply = await this.#run("Collecting your work…", "Your work was not downloaded", request);
+    /** @param {unknown} error */
+    const useCopy = (error) => (copy ? this.#downloadCopy(copy) : Promise.reject(error));
+    const reply = await this.#run("Collecting your work…", "Your work was not downloaded", () =>
+      request().catch(useCopy),
+    );
     if (!reply) return;
-    saveFile(`k8scourse-work-${new Date().toISOString().slice(0, 10)}.zip`, reply.archive);
-    this.downloaded.emit(undefined);
+    this.#saveArchive(reply.archive);
     const problem = this.#navigator.saveStatus.error || busyNote;
     const notes = problem ? [...reply.notes, `Your latest commands may be missing. ${problem}`] : reply.notes;
     if (notes.length) await report("Your work is downloaded", notes);
   }
 
+  #respondsSoon() {
+    const deadline = Date.now() + SERVER_PATIENCE_MS;
+    return resultWhile(this.#course.isServerReachable(), () => Date.now() < deadline);
+  }
+
+  /** @param {string} archive */
+  #saveArchive(archive) {
+    saveFile(`k8scourse-work-${new Date().toISOString().slice(0, 10)}.zip`, archive);
+    this.downloaded.emit(undefined);
+  }
+
+  /**
+   * Without a kernel, nothing can be added to the archive, so each unsaved edit becomes a file of its own.
+   * @param {Copy} copy
+   */
+  #downloadCopy(copy) {
+    this.#saveArchive(copy.archive);
+    const notes = [`The server does not respond, so this is the browser's copy from ${timeOf(copy)}.`, ...copy.notes];
+    for (const [path, text] of unsavedTexts()) {
+      saveBlob(PathExt.basename(path), new Blob([text]));
+      notes.push(`Your latest edit of ${path} was downloaded as a separate file.`);
+    }
+    void report("Your work is downloaded", notes);
+  }
+
   restore() {
-    chooseFile(".zip", "restore", async (_, encoded) => {
-      const files = this.#browserFiles;
-      const request = () => (files ? this.#restoreInBrowser(encoded, files) : this.#write("restore", { encoded }));
-      const reply = await this.#run("Restoring your work…", "Your work was not restored", request);
-      if (reply) await report("Your work is restored", [...reply.notes, ...reply.warnings]);
-    });
+    chooseFile(".zip", "restore", async (_, encoded) => void (await this.restoreArchive(encoded)));
+  }
+
+  /**
+   * Merges an archive into the working folder, and resolves to whether that worked. The kernel validates it.
+   * @param {string} encoded
+   */
+  async restoreArchive(encoded) {
+    const files = this.#browserFiles;
+    const request = async () => {
+      if (encoded.length > (MAX_UPLOAD_BYTES * 4) / 3 + 4) throw new Error("It is too large for the browser.");
+      return files ? this.#restoreInBrowser(encoded, files) : this.#write("restore", { encoded });
+    };
+    const reply = await this.#run("Restoring your work…", "Your work was not restored", request);
+    if (reply) void report("Your work is restored", [...reply.notes, ...reply.warnings]);
+    return Boolean(reply);
   }
 
   /**
@@ -209,12 +256,6 @@ function chooseFile(accept, verb, use) {
   const input = element("input", { type: "file", accept, onchange });
   input.click();
 }
-
-/** Returns the edits that are still queued, on this page or another. */
-const unsavedEdits = () => locate([...pageEdits().pending, ...pageEdits().foreign]);
-
-/** @returns {[path: string, text: string][]} */
-const unsavedTexts = () => unsavedEdits().map(({ path, text }) => [path, text]);
 
 /**
  * @param {string} title

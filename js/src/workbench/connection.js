@@ -8,6 +8,19 @@ import { Queue } from "../queue.js";
 const TIMEOUT_MS = 600000;
 /** How long a request may take before the workbench says that it is waiting. */
 const SLOW_MS = 8000;
+/** A response normally comes sooner, and the bar must not flicker with every command. */
+const SAVING_MS = 250;
+/** The requests whose loss costs the learner nothing. Edits have a queue of their own. */
+const LOOKING = new Set(["state", "tick", "update", "draft", "edit", "complete_command", "panel", "preview"]);
+
+/**
+ * @param {string} kind
+ * @param {object} content
+ */
+function carriesWork(kind, content) {
+  const isPoll = "action" in content && Array.isArray(content.action) && content.action[0] === "poll";
+  return !LOOKING.has(kind) && !isPoll;
+}
 
 /**
  * The workbench's requests. They are sent one at a time, and each names the versions of the files and the screen that
@@ -16,12 +29,17 @@ const SLOW_MS = 8000;
 export class Connection {
   #queue = new Queue();
   #known;
+  #unansweredWork = 0;
   pending = 0;
   isOpen = true;
 
   /**
    * @param {Model<WorkbenchTraits>} model
-   * @param {{onState: (state: WorkbenchState) => void, onSlow: (isSlow: boolean) => void, onLost: () => void}} listeners
+   * @param {object} listeners
+   * @param {(state: WorkbenchState) => void} listeners.onState
+   * @param {(isSlow: boolean) => void} listeners.onSlow
+   * @param {(isSaving: boolean) => void} listeners.onSaving Called when work waits for a response, and after each response to work.
+   * @param {() => void} listeners.onLost
    */
   constructor(model, listeners) {
     this.channel = new Channel(model);
@@ -39,7 +57,25 @@ export class Connection {
    */
   send(kind, content, onResponse = () => {}) {
     this.pending++;
-    return this.#queue.add(() => this.#exchange(kind, content ?? {}, onResponse)).finally(() => this.pending--);
+    const exchange = () => this.#exchange(kind, content ?? {}, onResponse);
+    const response = this.#queue.add(exchange).finally(() => this.pending--);
+    if (carriesWork(kind, content ?? {})) void this.#followWork(response);
+    return response;
+  }
+
+  /** Whether something that the learner has done has no response, and may never get one. */
+  get isSaving() {
+    return this.#unansweredWork > 0;
+  }
+
+  /** @param {Promise<object | null>} response */
+  async #followWork(response) {
+    this.#unansweredWork++;
+    const timer = setTimeout(() => this.listeners.onSaving(true), SAVING_MS);
+    // Only a response can cause an error, when it is shown.
+    if (!(await response.catch(() => true))) return;
+    clearTimeout(timer);
+    if (--this.#unansweredWork === 0) this.listeners.onSaving(false);
   }
 
   /**

@@ -236,7 +236,7 @@ export class FileEditor {
     if (tab.is_object) openAtSpec(tab.view);
     tab.view.focus();
     const result = await new Promise((resolve) => (tab.finish = resolve));
-    this.storage.set("edit", null);
+    if (result === null) this.forgetDraft();
     this.#modal = null;
     this.#close(tab);
     this.#select(previous && this.#tabs.get(previous.path));
@@ -265,6 +265,11 @@ export class FileEditor {
     for (const { view } of this.#tabs.values()) {
       if (diagnosticCount(view.state)) view.dispatch({ annotations: recheck.of(true) });
     }
+  }
+
+  /** Called once the text of a temporary tab is discarded, or the kernel has it. */
+  forgetDraft() {
+    this.storage.set("edit", null);
   }
 
   cancelEdit() {

@@ -1,6 +1,7 @@
 import { element } from "../dom.js";
 import { LineEditor } from "./line-editor.js";
 import { scrollByTouch } from "./touch-scroll.js";
+import { hasRun, UnansweredLines } from "./unanswered.js";
 import { tableWidth, wrapCharacters, wrapOutput } from "./wrap-output.js";
 
 /** @import {Chunks} from "../chunk.js" */
@@ -34,6 +35,8 @@ const REWRAP_DELAY_MS = 150;
 const TYPING_MS = 1500;
 const WAITING_NOTE = "\x1b[33mThis command is still running. Select Stop, and the next one will run.\x1b[0m\n";
 const EDITOR_NOTE = "\x1b[33mThe file is open in the editor. Save it there to continue.\x1b[0m\n";
+const RETURNED_NOTE = "\x1b[33mYour last command did not run. Press Enter to run it now.\x1b[0m\n";
+const LISTED_NOTE = "\x1b[33mThese commands did not run. The Up arrow brings them back:\x1b[0m\n";
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colors are escape sequences
 const COLORS = /\x1b\[\d+m/g;
 
@@ -84,7 +87,13 @@ export class ShellTerminal {
     "Stop",
   );
   /** The kernel's latest description of the terminal. @type {TerminalStatus} */
-  #status = { prompt: "", running: false, edit: null };
+  #status = { prompt: "", running: false, edit: null, entered: 0 };
+  #unanswered;
+  /** The command that has returned to the prompt, until a line is entered. @type {import("./unanswered.js").Unanswered | null} */
+  #returned = null;
+  #hasScreen = false;
+  /** The first screen may be old, and only the present one tells which commands have run. */
+  #awaitsPresent;
 
   /**
    * @param {HTMLElement} host
@@ -106,6 +115,8 @@ export class ShellTerminal {
     this.send = send;
     this.editor = editor;
     this.storage = storage;
+    this.#unanswered = new UnansweredLines(storage);
+    this.#awaitsPresent = !this.#unanswered.isEmpty;
     this.prompt = "";
     this.line = new LineEditor(storage.get("history") ?? []);
     this.line.text = storage.get("line") ?? "";
@@ -201,6 +212,20 @@ export class ShellTerminal {
     void this.#drain();
   }
 
+  /** Called once the kernel has responded to this view. */
+  confirmScreen() {
+    this.#awaitsPresent = false;
+    void this.#drain();
+  }
+
+  /**
+   * Takes note of the kernel's count of lines, which also changes without a new screen.
+   * @param {TerminalStatus} terminal
+   */
+  count({ entered }) {
+    this.#status = { ...this.#status, entered };
+  }
+
   dispose() {
     clearTimeout(this.#rewrapTimer);
     this.resizeObserver.disconnect();
@@ -260,7 +285,7 @@ export class ShellTerminal {
 
   async #drain() {
     // Lines would wrap at the wrong width before the terminal has its size.
-    if (this.#busy || !this.xterm.element) return;
+    if (this.#busy || !this.xterm.element || this.#awaitsPresent) return;
     this.#busy = true;
     try {
       for (let input = this.#queue.shift(); input; input = this.#queue.shift()) {
@@ -278,7 +303,8 @@ export class ShellTerminal {
     if (typeof key !== "string" && key.screen) {
       this.#clear();
       this.log.replaceChildren();
-      await this.#follow({ output: key.screen.text, terminal: this.#status }, true);
+      const note = this.#recover(key.screen.history);
+      await this.#follow({ output: key.screen.text + note, terminal: this.#status }, true);
     } else if (typeof key !== "string") {
       const unfinished = this.line.text;
       this.line.text = key.command;
@@ -292,6 +318,33 @@ export class ShellTerminal {
     else this.line.press(key);
   }
 
+  /**
+   * Brings back the commands of an earlier view that the kernel has not run, and returns a note on them.
+   * @param {readonly string[]} history
+   */
+  #recover(history) {
+    const { entered } = this.#status;
+    // A command that was held up in the network can still run after this view has opened.
+    if (this.#returned && hasRun(this.#returned, history, entered)) {
+      if (this.line.text === this.#returned.lines[0]) this.line.text = "";
+      this.#returned = null;
+    }
+    const unanswered = this.#hasScreen ? null : this.#unanswered.take();
+    this.#hasScreen = true;
+    if (!unanswered) return "";
+    const isFirstDone = hasRun(unanswered, history, entered);
+    const lines = unanswered.lines.slice(isFirstDone ? 1 : 0);
+    if (!lines.length) return "";
+    // Text that the learner has typed in the meantime must not be joined to a command.
+    if (lines.length === 1 && !this.line.text && !this.#queue.some((input) => typeof input === "string")) {
+      this.line.text = lines[0];
+      this.#returned = isFirstDone ? null : unanswered;
+      return RETURNED_NOTE;
+    }
+    for (const line of lines) this.line.remember(line);
+    return `${LISTED_NOTE}${lines.join("\n")}\n`;
+  }
+
   /** @param {ActRequest["action"]} action */
   async #act(...action) {
     const response = await this.send("act", { action });
@@ -302,7 +355,11 @@ export class ShellTerminal {
   async #enter() {
     const line = this.line.text;
     const response = line.trim() === "clear" ? null : this.#act("line", line);
-    if (response && line.trim()) this.onCommand(line);
+    this.#returned = null;
+    if (response && line.trim()) {
+      this.#unanswered.add(line, this.#status.entered);
+      this.onCommand(line);
+    }
     // Paint the line break and the output of a fast command in one frame.
     await Promise.race([response, delay(ECHO_DELAY_MS)]);
     this.#endLine();
@@ -311,7 +368,9 @@ export class ShellTerminal {
     this.storage.set("history", this.line.history);
     this.storage.set("line", ""); // The command may still be running when the page is reloaded.
     if (!response) return this.#clear();
-    await this.#follow(await response);
+    const printed = await response;
+    if (printed) this.#unanswered.clear();
+    await this.#follow(printed);
   }
 
   /**
@@ -328,6 +387,7 @@ export class ShellTerminal {
         this.xterm.focus();
         if (isReplaced()) return;
         response = await (text === null ? this.#act("cancel") : this.#act("edit", text));
+        if (response) this.editor.forgetDraft();
       } else {
         await delay(POLL_INTERVAL_MS);
         if (isReplaced()) return;

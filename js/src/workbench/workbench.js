@@ -90,6 +90,7 @@ class Workbench {
     this.connection = new Connection(model, {
       onState: (state) => this.#show(state),
       onSlow: (isSlow) => this.#emit("slow", isSlow),
+      onSaving: (isSaving) => this.#emit("saving", isSaving),
       onLost: () => this.#disconnect(),
     });
     /** @type {SendRequest} */
@@ -180,7 +181,7 @@ class Workbench {
     this.editorObserver.observe(this.editor.dom);
     this.unwatch = watchKernel(model, null, () => this.#disconnect());
     // The initial state is that of the widget's creation, which may be long ago.
-    void send("state");
+    void send("state").then((response) => response && this.terminal.confirmScreen());
     if (!initial.has_terminal) this.#announceReady(initial);
   }
 
@@ -219,6 +220,7 @@ class Workbench {
       goals: this.goals,
       isWide: this.#isWide,
       hasWork: () => Boolean(this.terminal.hasHistory || this.#state?.undo || this.#state?.task?.exam?.started),
+      isSaving: () => this.connection.isSaving,
       isFinished: () => Boolean(this.#state?.task?.solved || this.#state?.task?.exam?.finished),
       focus: () => (has_terminal ? this.terminal.xterm : this.task.body).focus(),
       type: (text) => this.terminal.type(text),
@@ -284,6 +286,7 @@ class Workbench {
     if (state.files) this.editor.update(state.files);
     if (state.manifest) this.#showManifest(state.manifest);
     if (state.screen) this.terminal.reset(state);
+    else this.terminal.count(state.terminal);
     if (state.answer) this.#writeAnswer(state.answer);
     this.#showNotices(state.notices);
     this.#showSaveError(state.save_error || this.editor.saveError);

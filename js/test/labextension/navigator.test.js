@@ -1,7 +1,7 @@
 // Moving between pages, and the bar, the notice and the address that follow the open one.
 import "./support/browser.js";
 import assert from "node:assert/strict";
-import { describe, test } from "node:test";
+import { describe, mock, test } from "node:test";
 import { PageConfig } from "@jupyterlab/coreutils";
 import { Signal } from "@lumino/signaling";
 import { Widget } from "@lumino/widgets";
@@ -15,10 +15,10 @@ import { ownerOf, RESEND_MS } from "../../src/labextension/save-status.js";
 import { sourceOf } from "../../src/labextension/sources.js";
 import { isSpare } from "../../src/labextension/spare-kernel.js";
 import { followAddress, pathInAddress } from "../../src/labextension/static-site.js";
-import { stopKernelsLeftBehind } from "../../src/labextension/unused-kernels.js";
+import { SECOND_SEARCH_MS, stopUnusedKernels } from "../../src/labextension/unused-kernels.js";
 import { elapse, emit, press, resizeWindow, texts, useStaticSite } from "./support/browser.js";
 import { shown } from "./support/jupyterlab.js";
-import { kernelOf, setKernelStatus, startLab } from "./support/lab.js";
+import { kernelOf, setKernelStatus, startLab, startWorkbench } from "./support/lab.js";
 import { HANDOUT, HOMEWORK, pathOf, solved } from "./support/sample-course.js";
 
 const openTitles = (navigator) => navigator.lessons.map(({ title }) => title);
@@ -145,25 +145,34 @@ describe("the navigator", () => {
     );
   });
 
-  test("a kernel that was left behind stops, unless a tab uses it or it has work only in memory", async () => {
-    const { app, course, navigator, open, responses } = await startLab();
-    const { sessions } = app.serviceManager;
-    const paths = [pathOf("start"), pathOf("drill"), pathOf("exam"), "mine.ipynb"];
-    const kernels = paths.map((path) =>
-      Object.assign(sessions.startNew({ path }).kernel, { id: path, connections: 0 }),
-    );
-    const [, inOtherTab, startedByOtherTab] = kernels;
-    inOtherTab.connections = 1;
-    app.serviceManager.kernels = {
+  /** Starts a lab that stops unused kernels. `start` adds a kernel to which so many pages are connected. */
+  async function startCountingConnections() {
+    const lab = await startLab();
+    const { sessions } = lab.app.serviceManager;
+    const startNew = sessions.startNew;
+    sessions.startNew = (model) => {
+      const session = startNew(model);
+      Object.assign(session.kernel, { id: model.path, connections: 0 });
+      return session;
+    };
+    lab.app.serviceManager.kernels = {
       refreshRunning() {},
-      running: () => kernels,
+      running: () => sessions.running().map(({ kernel }) => kernel),
       connectTo({ model }) {
         model.connections++;
         return Object.assign(model, { dispose: () => model.connections-- });
       },
     };
-    const running = () => sessions.running().map(({ path }) => path);
-    stopKernelsLeftBehind(app.serviceManager, course, navigator);
+    stopUnusedKernels(lab.app.serviceManager, lab.course, lab.navigator);
+    const start = (model, connections = 0) => Object.assign(sessions.startNew(model).kernel, { connections });
+    return { ...lab, start, running: () => sessions.running().map(({ path }) => path) };
+  }
+
+  test("a kernel that was left behind stops, unless a tab uses it or it has work only in memory", async () => {
+    const { open, responses, start, running } = await startCountingConnections();
+    const paths = [pathOf("start"), pathOf("drill"), pathOf("exam"), "mine.ipynb"];
+    const [, inOtherTab, startedByOtherTab] = paths.map((path) => start({ path }));
+    inOtherTab.connections = 1;
     responses.save = () => ({ error: "The disk is full." });
     await open("01-run");
     assert.deepEqual(running(), paths);
@@ -172,6 +181,17 @@ describe("the navigator", () => {
     };
     await open("03-labels");
     assert.deepEqual(running(), paths.slice(1));
+  });
+
+  test("the kernel that opened a link stops, and so does one whose page was slow to leave", async () => {
+    const { open, start, running } = await startCountingConnections();
+    start({ path: "transfer-1", name: "My work", type: "console" });
+    const left = start({ path: pathOf("drill") }, 1);
+    await open("glossary");
+    assert.deepEqual(running(), [pathOf("drill")]);
+    left.connections = 0;
+    await elapse(SECOND_SEARCH_MS);
+    assert.deepEqual(running(), []);
   });
 
   test("a hub has no spare kernel", async (context) => {
@@ -202,46 +222,33 @@ describe("the navigator", () => {
   });
 
   test("other kernels, and a spare one that is in use, are not shut down", async () => {
-    const { app, open } = await startLab();
-    const { sessions } = app.serviceManager;
-    sessions.startNew({ path: "mine", name: "mine" });
-    // The counts in the sessions are out of date.
-    Object.assign(sessions.startNew({ path: "used", name: "Next lesson" }).kernel, { id: "used", connections: 0 });
-    Object.assign(sessions.startNew({ path: "left", name: "Next lesson" }).kernel, { id: "left", connections: 1 });
-    app.serviceManager.kernels.running = () => [
-      { id: "used", connections: 1 },
-      { id: "left", connections: 0 },
-    ];
+    const { open, start, running } = await startCountingConnections();
+    start({ path: "mine", name: "mine" });
+    start({ path: "used", name: "Next lesson" }, 1);
+    start({ path: "left", name: "Next lesson" });
     await open("02-expose");
-    await elapse(6000);
-    assert.deepEqual(
-      sessions.running().map(({ path }) => path),
-      ["mine", "used"],
-    );
+    assert.deepEqual(running(), ["mine", "used"]);
   });
 
-  test("without a count of connections, a spare kernel stays for as long as another tab shows its lesson", async () => {
+  test("on the static site, a spare kernel stays for as long as another tab shows its lesson", async () => {
+    useStaticSite();
     const otherTab = await startLab();
     const shown = await otherTab.open("03-labels");
-    const { app, open } = await startLab();
-    const { sessions } = app.serviceManager;
-    sessions.startNew({ path: shown.path, name: "Next lesson" });
-    const isRunning = () => sessions.running().some(({ path }) => path === shown.path);
+    const { open, start, running } = await startCountingConnections();
+    start({ path: shown.path, name: "Next lesson" });
     const first = await open("start");
-    await elapse(6000);
-    assert.ok(isRunning());
+    assert.ok(running().includes(shown.path));
     shown.panel.dispose();
     first.panel.dispose();
     await open("start");
-    await elapse(6000);
-    assert.ok(!isRunning());
+    assert.ok(!running().includes(shown.path));
   });
 });
 
 async function startWithBar(options) {
   const lab = await startLab(options);
-  document.body.append(new CourseBar(lab.course, lab.navigator, lab.app.commands).node);
-  document.body.append(new InterruptionNotice(lab.course, lab.navigator).node);
+  document.body.append(new CourseBar(lab.course, lab.navigator, lab.app.commands, lab.copy).node);
+  document.body.append(new InterruptionNotice(lab.course, lab.navigator, lab.copy, lab.app.commands).node);
   return lab;
 }
 
@@ -300,6 +307,54 @@ describe("the bar", () => {
 describe("the save status and the notice", () => {
   const status = () => texts(".k8s-bar-saved, .k8s-interruption");
 
+  for (const [page, label, startsAgain] of [
+    ["drill", "Saved", false],
+    ["sandbox", "Saved", false],
+    ["pods", "Saved", false],
+    ["01-run", "Files saved", true],
+    ["01-theory", "Files saved", true],
+  ]) {
+    test(`on ${page}, the bar says "${label}", and the notice names what starts again`, async () => {
+      const { open } = await startWithBar({ cells: { [pathOf("01-theory")]: ["cluster = Cluster()"] } });
+      await setKernelStatus(await open(page), "dead");
+      assert.deepEqual([status()[0], status()[1].includes("is not saved")], [label, startsAgain]);
+    });
+  }
+
+  test("nothing is called saved until a kernel has said whether the server keeps its files", async () => {
+    const { open, responses } = await startWithBar();
+    responses.open = () => new Promise(() => {});
+    await open("drill");
+    assert.equal(status()[0], "");
+  });
+
+  test("a command is saving until it has a response, or a new terminal has taken it over", async () => {
+    const { open } = await startWithBar();
+    const lesson = await open("01-run", { task: "pods/create" });
+    assert.equal(status()[0], "Task saved");
+    emit(lesson.docks.task.node, "k8scourse:saving", true);
+    await setKernelStatus(lesson, "dead");
+    await press("Reconnect");
+    assert.equal(status()[0], "Saving…");
+    startWorkbench(lesson.docks.task);
+    assert.equal(status()[0], "Task saved");
+  });
+
+  test("an experiment's edit is sent to the next kernel, and is not called saved if the storage refuses it", async () => {
+    const { open } = await startWithBar();
+    const lesson = await open("pods");
+    const edit = { original: "a", text: "b" };
+    mock.method(Storage.prototype, "setItem", () => assert.fail());
+    emit(lesson.panel.node.querySelector(".k8s-experiment-host"), "k8scourse:edited", edit);
+    assert.equal(status()[0], "Not saved");
+    await setKernelStatus(lesson, "dead");
+    await press("Reconnect");
+    assert.deepEqual(kernelOf(lesson).asked("experiment")[0].edit, edit);
+    Storage.prototype.setItem.mock.restore();
+    await press("Try again");
+    assert.deepEqual(status(), ["Saved", ""]);
+  });
+
   test("an edit is saving until the kernel has it, and a failure is shown until it is over", async () => {
     const { open, responses } = await startWithBar();
     await open("01-run");
@@ -310,7 +365,7 @@ describe("the save status and the notice", () => {
     assert.deepEqual(status(), ["Not saved", "Not saved. The disk is full.|Try again"]);
     delete responses.edit;
     await press("Try again");
-    assert.deepEqual(status(), ["Saved", ""]);
+    assert.deepEqual(status(), ["Files saved", ""]);
   });
 
   test("a log that was not written counts as unsaved until the kernel confirms it", async () => {
@@ -323,20 +378,17 @@ describe("the save status and the notice", () => {
     await elapse();
     delete responses.save;
     await elapse(RESEND_MS);
-    assert.deepEqual(status(), ["Saved", ""]);
+    assert.deepEqual(status(), ["Files saved", ""]);
   });
 
   test("a stopped simulator says whether work is saved, and Reconnect saves it", async () => {
     const { open } = await startWithBar();
     await setKernelStatus(await open("01-run"), "dead");
-    assert.deepEqual(status(), ["Saved", "The simulator has stopped. Your work is saved.|Reconnect"]);
+    assert.match(status().join("|"), /^Files saved\|The simulator has stopped.\|Your files and tasks are saved/);
     typeEdit("01-run");
-    assert.deepEqual(status(), [
-      "Not saved",
-      "The simulator has stopped. Your latest changes are not saved yet.|Reconnect",
-    ]);
+    assert.match(status().join("|"), /^Not saved\|The simulator has stopped.\|Your latest changes are not saved/);
     await press("Reconnect");
-    assert.deepEqual(status(), ["Saved", ""]);
+    assert.deepEqual(status(), ["Files saved", ""]);
   });
 
   test("a notebook is saved when a lost server returns", async () => {
@@ -361,7 +413,7 @@ describe("the save status and the notice", () => {
     await open("03-labels");
     assert.deepEqual(status(), ["Not saved", 'Your edit of web.yaml in "01-run" is not saved yet.|Open and save']);
     await press("Open and save");
-    assert.deepEqual(status(), ["Saved", ""]);
+    assert.deepEqual(status(), ["Files saved", ""]);
   });
 
   test("the edits of other sites and of removed pages are ignored", async () => {

@@ -5,7 +5,10 @@ import { describe, mock, test } from "node:test";
 import { element } from "../../src/dom.js";
 import { EditQueue, pageEdits } from "../../src/edits.js";
 import { editAnswer } from "../../src/labextension/assignment-dialogs.js";
+import { MAX_DELAY_MS, QUIET_MS, UNSEEN_CHANGES_MS } from "../../src/labextension/browser-copy.js";
 import { BrowserFiles, toBase64 } from "../../src/labextension/browser-files.js";
+import { CopyOffers } from "../../src/labextension/copy-offers.js";
+import { copyStore } from "../../src/labextension/copy-store.js";
 import { CONSENT_MS, DownloadReminder, RESULTS_BETWEEN_REMINDERS } from "../../src/labextension/download-reminder.js";
 import { LessonCopies } from "../../src/labextension/lesson-copies.js";
 import { SLOW_MS } from "../../src/labextension/protocol.js";
@@ -14,7 +17,7 @@ import { ownerOf, RESEND_MS } from "../../src/labextension/save-status.js";
 import { Transfer } from "../../src/labextension/transfer.js";
 import { POLL_MS } from "../../src/labextension/waiting.js";
 import { BACKGROUND_PATIENCE_MS, PATIENCE_MS, WorkFolder } from "../../src/labextension/work-folder.js";
-import { downloads, elapse, emit, expectWarnings, press, texts, useStaticSite } from "./support/browser.js";
+import { downloads, elapse, emit, expectWarnings, press, pressKey, texts, useStaticSite } from "./support/browser.js";
 import { shown } from "./support/jupyterlab.js";
 import { kernelOf, markdown, setKernelStatus, sourcesIn, startLab } from "./support/lab.js";
 import { ANSWER, HANDOUT, HOMEWORK, pathOf, solved } from "./support/sample-course.js";
@@ -29,7 +32,7 @@ async function startTransfer(reply = {}, options = {}) {
   };
   const { app, course, navigator } = lab;
   const folder = new WorkFolder(app.serviceManager, course, navigator);
-  const transfer = new Transfer(app, course, navigator, folder);
+  const transfer = new Transfer(app, course, navigator, folder, lab.copy);
   const startNew = mock.method(app.serviceManager.sessions, "startNew");
   const extraKernels = () => startNew.mock.calls.filter((call) => call.arguments[0].type === "console").length;
   return { ...lab, requests, folder, transfer, extraKernels, copies: new LessonCopies(course, navigator, folder) };
@@ -337,12 +340,117 @@ describe("the static site's files", () => {
   });
 });
 
+describe("the browser's copy", () => {
+  const EARLIER = { folderId: "old", course: "repository", time: 1, solved: 2, archive: btoa("old"), notes: [] };
+
+  /** Opens a lesson on a temporary server. `stored` stands in for the browser's database. */
+  async function startOnBinder(earlier = [], reply = {}) {
+    const stored = new Map(earlier.map((copy) => [copy.folderId, copy]));
+    mock.method(copyStore, "list", async () => [...stored.values()]);
+    mock.method(copyStore, "put", async (copy) => stored.set(copy.folderId, copy));
+    mock.method(copyStore, "delete", async (copy) => stored.delete(copy.folderId));
+    const lab = await startTransfer({ folder_id: "new", has_work: true, ...reply });
+    lab.responses.open = () => ({ temporary_course: "repository" });
+    const offers = new CopyOffers(lab.copy, lab.transfer, {});
+    const lesson = await lab.open("01-run");
+    await elapse(QUIET_MS);
+    const choose = (label) => shown.notifications[0].actions.find((action) => action.label === label).callback();
+    return { ...lab, lesson, offers, stored, choose, actions: () => lab.requests.map(([action]) => action) };
+  }
+
+  test("an ordinary server has none", async () => {
+    const { open, requests } = await startTransfer();
+    await open("01-run");
+    await elapse(MAX_DELAY_MS);
+    assert.deepEqual(requests, []);
+  });
+
+  test("it follows a saved file and any input, and an idle learner's server is left alone", async () => {
+    const { contents, requests } = await startOnBinder();
+    contents.fileChanged.emit();
+    await elapse(QUIET_MS);
+    assert.equal(requests.length, 2);
+    pressKey(document.body, "a");
+    for (const time of [UNSEEN_CHANGES_MS, QUIET_MS, 100 * UNSEEN_CHANGES_MS, QUIET_MS]) await elapse(time);
+    assert.equal(requests.length, 3);
+  });
+
+  test("it waits for a pause in the typing, but not forever", async () => {
+    const { contents, requests } = await startOnBinder();
+    contents.fileChanged.emit();
+    const counts = [];
+    for (let time = 0; time < MAX_DELAY_MS; time += QUIET_MS / 2) {
+      counts.push(requests.length);
+      pressKey(document.body, "a");
+      await elapse(QUIET_MS / 2);
+    }
+    assert.deepEqual([Math.max(...counts), requests.length], [1, 2]);
+  });
+
+  test("without the server, the download is the copy, with each unsaved edit beside it", async () => {
+    const { contents, lesson, transfer } = await startOnBinder();
+    contents.error = { response: { status: 424 } };
+    await setKernelStatus(lesson, "dead");
+    typeEdit(lesson.path, "web.yaml");
+    await transfer.download();
+    assert.deepEqual(await downloaded(), [
+      ["k8scourse-work-2026-03-11.zip", "zip"],
+      ["web.yaml", "new"],
+    ]);
+  });
+
+  test("an earlier copy of this course is restored only on request, and stays until the new one has its work", async () => {
+    const { stored, choose, actions } = await startOnBinder([EARLIER, { ...EARLIER, folderId: "x", course: "other" }]);
+    assert.deepEqual([notifications().length, actions()], [1, ["keep"]]);
+    choose("Restore it");
+    await elapse();
+    assert.ok(actions().includes("restore") && stored.has("old"));
+    await elapse(QUIET_MS);
+    assert.deepEqual([...stored.keys()], ["x", "new"]);
+  });
+
+  test("a copy that the kernel rejects is kept, until the learner confirms its deletion", async () => {
+    const { stored, choose, responses } = await startOnBinder([EARLIER]);
+    responses.transfer = () => ({ error: "The file is damaged." });
+    for (const label of ["Restore it", "Delete it"]) {
+      choose(label);
+      await elapse();
+    }
+    assert.ok(stored.has("old"));
+    shown.choice = "Delete";
+    choose("Delete it");
+    await elapse();
+    assert.ok(!stored.has("old"));
+  });
+
+  test("a visit without work leaves none, and a deleted one does not come back", async () => {
+    assert.equal((await startOnBinder([], { has_work: false })).stored.size, 0);
+    const { stored, offers, contents } = await startOnBinder([EARLIER]);
+    shown.choice = "Delete";
+    await offers.deleteAll();
+    contents.fileChanged.emit();
+    await elapse(MAX_DELAY_MS);
+    assert.equal(stored.size, 0);
+  });
+
+  test("a full storage is reported until it has room again", async () => {
+    const { contents } = await startOnBinder();
+    copyStore.put.mock.mockImplementationOnce(() => Promise.reject(new Error("full")));
+    for (const warnings of [1, 0]) {
+      contents.fileChanged.emit();
+      await elapse(QUIET_MS);
+      assert.equal(notifications().length, warnings);
+    }
+  });
+});
+
 describe("the reminder to download", () => {
   const DAY_MS = 24 * 60 * 60 * 1000;
 
   /** Returns `remindsAt`, which says whether a reminder appears once that many tasks are solved. */
   async function startReminder(persist) {
     const { course, transfer, setProgress } = await startTransfer();
+    useStaticSite();
     Object.defineProperty(navigator, "storage", { value: { persist }, configurable: true });
     new DownloadReminder(course, transfer, {});
     const remindsAt = async (count) => {

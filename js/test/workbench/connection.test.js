@@ -17,6 +17,7 @@ beforeEach((context) => {
   connection = new Connection(model, {
     onState: ({ versions }) => Object.assign(shown, { versions }),
     onSlow: (isSlow) => Object.assign(shown, { isSlow }),
+    onSaving: (isSaving) => Object.assign(shown, { isSaving }),
     onLost: () => Object.assign(shown, { isLost: true }),
   });
 });
@@ -50,6 +51,22 @@ test("a slow request is repeated under its ID, and announced until it is answere
   sent = [];
   context.mock.timers.tick(30000);
   assert.deepEqual([shown.isSlow, sent], [false, []]);
+});
+
+test("work is saving until its response arrives, and a tick or a poll never is", async (context) => {
+  for (const [kind, action, isWork] of [
+    ["tick", undefined, false],
+    ["act", ["poll", 1], false],
+    ["act", ["line", "ls"], true],
+    ["undo", undefined, true],
+  ]) {
+    shown.isSaving = false;
+    connection.send(kind, { action });
+    context.mock.timers.tick(1000);
+    assert.equal(shown.isSaving, isWork);
+    await respond(2);
+    assert.equal(shown.isSaving, false);
+  }
 });
 
 test("the kernel is reported as lost if sending fails", async () => {

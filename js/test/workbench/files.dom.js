@@ -135,6 +135,9 @@ test("a command's tab stays in front until it is saved or canceled, and returns 
     editor.update([file("a"), file("b"), file("c")]);
     click(label);
     assert.deepEqual([await result, shownText(), texts("option")], [expected, "in b", ["a", "b", "c"]]);
+    // A saved text is kept until the terminal has the kernel's response.
+    assert.equal(editor.storage.get("edit")?.edited ?? null, expected);
+    editor.forgetDraft();
   }
 });
 

@@ -10,7 +10,7 @@ const CTRL_C = "\x03";
 const CTRL_D = "\x04";
 const UP = "\x1b[A";
 const LEFT = "\x1b[D";
-const reply = (output = "", status = {}) => ({ output, terminal: { prompt: "$ ", ...status } });
+const reply = (output = "", status = {}) => ({ output, terminal: { prompt: "$ ", entered: 0, ...status } });
 const actionsOf = (terminal) => terminal.send.calls.map(([, { action }]) => action.join(" "));
 
 function resize(terminal, columns) {
@@ -18,19 +18,26 @@ function resize(terminal, columns) {
   notify(ResizeObserver);
 }
 
-/** Opens a terminal of 20 columns. Its kernel sends `responses`, and then empty ones. */
-async function openTerminal(...responses) {
+/** Its kernel sends `responses`, and then empty ones. */
+function newTerminal(...responses) {
   const terminal = new ShellTerminal(newHost(), {
     libraries,
     send: recorder(async () => (responses.length ? responses.shift() : reply())),
-    editor: { cancelEdit: recorder() },
+    editor: { cancelEdit: recorder(), forgetDraft() {} },
     storage: browserStorage("task"),
     onOpen() {},
     onInput() {},
     onCommand: recorder(),
   });
   afterTest(() => terminal.dispose());
+  return terminal;
+}
+
+/** Opens a terminal of 20 columns. */
+async function openTerminal(...responses) {
+  const terminal = newTerminal(...responses);
   terminal.reset({ ...reply(), screen: { text: "", history: [] } });
+  terminal.confirmScreen();
   resize(terminal, 20);
   await pass();
   return terminal;
@@ -70,6 +77,26 @@ test("a command that is still running is not the unfinished line after a reload"
   await type(terminal, "\n");
   assert.equal(terminal.isUnfinished, true);
   assert.deepEqual(await type(await openTerminal()), ["$"]);
+});
+
+test("a command without a response returns to the prompt of the next terminal, until it turns out to have run", async () => {
+  await type(await openTerminal(null), "scale\n");
+  const terminal = await openTerminal();
+  assert.equal((await type(terminal)).at(-1), "$ scale");
+  terminal.reset({ ...reply("", { entered: 1 }), screen: { text: "$ scale", history: ["scale"] } });
+  assert.deepEqual(await type(terminal), ["$ scale", "$"]);
+});
+
+test("of several commands without a response, those that have not run are listed, and none runs by itself", async () => {
+  await type(await openTerminal(null, null, null), "a\nb\nc\n");
+  const terminal = newTerminal();
+  terminal.reset({ ...reply(), screen: { text: "an old screen", history: [] } });
+  resize(terminal, 80);
+  await pass();
+  terminal.reset({ ...reply("", { entered: 1 }), screen: { text: "", history: ["a"] } });
+  terminal.confirmScreen();
+  assert.deepEqual((await type(terminal)).slice(1), ["b", "c", "$"]);
+  assert.deepEqual([(await type(terminal, UP + UP)).at(-1), actionsOf(terminal)], ["$ b", []]);
 });
 
 test("clear and Ctrl+L empty the screen without the kernel", async () => {

@@ -85,7 +85,7 @@ from k8scourse.course.tasks.receipt import Claim, write_receipt
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.host.filenames import is_portable
-from k8scourse.session.action_log import continues, current_actions, merge_logs
+from k8scourse.session.action_log import ActionLog, continues, current_actions, has_work, merge_logs
 from k8scourse.session.actions import ActionError, is_log, parse_log
 
 MAX_FILES = 5000
@@ -224,6 +224,19 @@ def pack_work(folder: Path) -> tuple[bytes, list[str]]:
             _add_receipt(folder, files, parse_assignment(json.loads(files[name])), checks=False)
     notes += _add_own_files(folder, files, others)
     return _zip(files), [*sync_notes, *notes]
+
+
+def holds_work(archive: bytes) -> bool:
+    """Return whether the result of `pack_work` has more than what opening a task leaves."""
+    with zipfile.ZipFile(io.BytesIO(archive)) as packed:
+        for name in packed.namelist():
+            if _kind(name) == "log":
+                log = ActionLog.from_bytes(packed.read(name))
+                if has_work(log.actions) or log.earlier:
+                    return True
+            elif _kind(name) not in ("progress", "attempt files", "preferences"):
+                return True
+    return False
 
 
 def _add_own_files(folder: Path, files: dict[str, bytes], names: list[str]) -> list[str]:

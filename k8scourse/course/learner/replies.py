@@ -17,6 +17,7 @@ from k8scourse.course.learner.archive import (
     UNSAVED_FOLDER,
     ArchiveError,
     hand_in,
+    holds_work,
     open_assignment,
     pack_work,
     restore_work,
@@ -24,6 +25,7 @@ from k8scourse.course.learner.archive import (
 from k8scourse.course.learner.folder_search import choose_working_folder
 from k8scourse.course.learner.lab import COPY_PATTERNS, original_notebooks, sync_work_folder
 from k8scourse.course.learner.progress import working_folder
+from k8scourse.course.learner.temporary_server import folder_id
 from k8scourse.course.learner.work_folder import content_without_outputs, copy_course, keep_edited_copy
 from k8scourse.course.tasks.assignment_file import AssignmentError
 from k8scourse.messages.common import ErrorStatus
@@ -36,6 +38,7 @@ from k8scourse.messages.transfer import (
     RestoredWork,
     TransferRequests,
     UpdatedCells,
+    WorkCopy,
 )
 
 
@@ -50,6 +53,14 @@ def download_reply(stored: Mapping[str, str] | None = None, unsaved: Sequence[Se
             packed.writestr(name, text.encode(errors="replace"))
         notes = [*notes, f"Your latest edit of {path} is not saved in its task. The download has it as {name}."]
     return {"archive": base64.b64encode(buffer.getvalue()).decode(), "notes": notes}
+
+
+def keep_reply(unsaved: Sequence[Sequence[str]] = ()) -> WorkCopy:
+    """Return the download, with what a browser needs to keep it."""
+    packed = download_reply(None, unsaved)
+    has_work = holds_work(base64.b64decode(packed["archive"]))
+    # The name is read last, so that a folder which is being deleted does not replace its complete copy.
+    return {**packed, "has_work": has_work, "folder_id": folder_id(working_folder())}
 
 
 def restore_reply(encoded: str, stored: Mapping[str, str] | None = None) -> RestoredWork | ErrorStatus:
@@ -122,6 +133,7 @@ def copy_reply(shown: str, last_used: str | None) -> CopiedCourse:
 
 REPLIES: TransferRequests = {
     "download": lambda request: download_reply(**request),
+    "keep": lambda request: keep_reply(request.get("unsaved", ())),
     "restore": lambda request: restore_reply(**request),
     "open": lambda request: open_reply(**request),
     "hand_in": lambda request: hand_in_reply(**request),

@@ -10,6 +10,7 @@ import argparse
 import json
 import os
 import random
+import re
 import resource
 import sys
 import tempfile
@@ -47,6 +48,7 @@ WORK = {
 MOVES = {"other_task": 6, "next_and_back": 2, "reload": 2, "new_tab": 1, "close_tab": 1, "download": 2, "hand_in": 2}
 PAUSES_MS = (0, 0, 300, 1000)
 STALL_SECONDS = 4
+SAVED = re.compile("^(Files|Task) saved$")
 LOSS_MS = 20_000
 """How long a mark may take to appear in a workbench that is ready."""
 
@@ -148,7 +150,7 @@ class Walk:
     def _in_dock(self, selector: str) -> Locator:
         return self.page.locator(f".k8s-dock:visible {selector}")
 
-    def _expect_status(self, text: str) -> None:
+    def _expect_status(self, text: str | re.Pattern[str]) -> None:
         expect(self.page.locator(".k8s-bar-saved")).to_have_text(text, timeout=TIMEOUT_MS)
 
     def _press_in_menu(self, name: str) -> None:
@@ -300,16 +302,16 @@ class Walk:
     def _cell(self) -> None:
         """Until a notebook is saved, the browser asks before it is left. This learner trusts the bar instead."""
         self._type_in_cell()
-        self._expect_status("Saved")
+        self._expect_status(SAVED)
 
     def _cell_while_cut_off(self) -> None:
         self._browser.set_offline(True)
         try:
             self._type_in_cell()
-            self._expect_status("Not saved" if self._lab else "Saved")
+            self._expect_status("Not saved" if self._lab else SAVED)
         finally:
             self._browser.set_offline(False)
-        self._expect_status("Saved")
+        self._expect_status(SAVED)
 
     # Moves
 

@@ -99,6 +99,7 @@ afterEach(async () => {
   localStorage.clear();
   document.body = document.createElement("body");
   delete globalThis.k8scourseEdits;
+  delete globalThis.k8scourseRefused;
 });
 
 export const useStaticSite = () => PageConfig.setOption("serverRoot", "");

@@ -3,6 +3,7 @@ import { mock } from "node:test";
 import { CommandRegistry } from "@lumino/commands";
 import { Signal } from "@lumino/signaling";
 import { DockPanel, Widget } from "@lumino/widgets";
+import { BrowserCopy } from "../../../src/labextension/browser-copy.js";
 import { DockLayout } from "../../../src/labextension/layout.js";
 import { Navigator } from "../../../src/labextension/navigator.js";
 import { elapse, emit } from "./browser.js";
@@ -146,6 +147,7 @@ export function startWorkbench(dock, { hasWork = false, isFinished = false, isUn
     focus: () => dock.node.focus(),
     hasWork: () => hasWork,
     isFinished: () => isFinished,
+    isSaving: () => false,
     isUnfinished: () => isUnfinished,
   };
   emit(dock.node, "k8scourse:ready", workbench);
@@ -177,10 +179,10 @@ function newSessions(responses) {
     running: () => [...running],
     refreshRunning() {},
     shutdown: (id) => running.delete([...running].find((session) => session.id === id)),
-    startNew({ path, name }) {
+    startNew({ path, name, type }) {
       const shutdown = () => running.delete(session);
       const setName = (name) => Object.assign(session, { name });
-      const session = { id: path, path, name, kernel: new Kernel(responses), dispose() {}, shutdown, setName };
+      const session = { id: path, path, name, type, kernel: new Kernel(responses), dispose() {}, shutdown, setName };
       running.add(session);
       return session;
     },
@@ -235,6 +237,7 @@ export async function startLab({ cells = {}, metadata = {}, ...options } = {}) {
     serviceManager: { contents, sessions: newSessions(responses), kernels, kernelspecs: {} },
   };
   const navigator = new Navigator(app, notebooks, course, new DockLayout(shell));
+  const copy = new BrowserCopy(app.serviceManager, course, navigator);
   navigator.start();
   /** Opens a page by its title or path, and returns its lesson. */
   const open = async (name, place) => {
@@ -242,5 +245,5 @@ export async function startLab({ cells = {}, metadata = {}, ...options } = {}) {
     await elapse();
     return navigator.currentLesson;
   };
-  return { app, area, notebooks, course, contents, setProgress, navigator, responses, open };
+  return { app, area, notebooks, course, contents, setProgress, navigator, copy, responses, open };
 }
