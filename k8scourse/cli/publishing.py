@@ -52,7 +52,7 @@ def build(course: Course, args: argparse.Namespace) -> int:
     _print_list("Your practice tasks, with their solutions", material.tasks)
     _print_list("Not included, and only handed out by `course assign`", course.own_exercises)
     strays = [f"{name}: {reason}" for name, reason in material.left_out.items()]
-    _print_list("Left out, unless you rename them or list them under `lessons`", strays)
+    _print_list("Left out, unless you list them under `lessons`", strays)
     print(
         f"Give learners {target} as a ZIP file or a Git repository. They open it with `python3 start.py`.", flush=True
     )

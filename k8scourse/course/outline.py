@@ -319,7 +319,8 @@ def stray_notebooks(notebooks: Path, syllabus: Syllabus) -> dict[str, str]:
         built_in = (notebooks / file).parent
         neighbors = sorted([*built_in.glob("*.ipynb"), *path.parent.glob("[!.]*.ipynb")])
         reason = stray_reason(path, neighbors)
-        if reason and (_name_in_syllabus(built_in), Page(file, "", ()).name) not in listed:
+        slugs = Page(file, "", ()).name, path.stem
+        if reason and listed.isdisjoint((_name_in_syllabus(built_in), slug) for slug in slugs):
             strays[file] = reason
     return strays
 

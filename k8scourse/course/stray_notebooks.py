@@ -30,8 +30,10 @@ def stray_reason(path: Path, neighbors: Collection[Path]) -> str:
     if reason := _reason_in_name(path.stem):
         return reason
     for other in neighbors:
-        if _extends(path.stem, other.stem) or _repeats(path, other):
-            return f"it looks like a copy of {other.name}"
+        if _extends(path.stem, other.stem):
+            return f"its name is that of a copy of {other.name}"
+        if _repeats(path, other):
+            return f"it has the title and the `%lesson` name of {other.name}"
     return ""
 
 
