@@ -45,21 +45,21 @@ def why(case: Case, mistake: Mistake | None) -> Diagnosis:
         command = inspect_command(obj, [link.subject[0] for link in finding.chain]) if obj and is_visible else ""
         is_secret = _gives_away(case, finding, statement.root)
         cause = _in_brief(case, finding, statement.root, shows_causes=not is_secret) or statement.text
-        if mistake and mistake.edit and statement.root:
-            finding = _leading_to(finding, statement.root)
-        names = " ".join(link.subject[2] for link in finding.chain)
-        is_all_said = case.hides_faults or cause == finding.text or case.shows_test(names)
-        evidence = () if is_all_said else (shorten(finding.text, _MAX_LENGTH),)
+        evidence = _evidence(case, finding, cause, statement.root if mistake and mistake.edit else None)
         rule = _rule_of_goal(case, mistake) if is_secret else _rule(case, statement.root, mistake)
         return Diagnosis(shorten(cause, _MAX_LENGTH), rule=rule, evidence=evidence, command=command)
     return Diagnosis("", rule=_rule_of_goal(case, mistake))
 
 
-def _leading_to(finding: Finding, root: Reason) -> Finding:
-    """Leave out the other roots of a finding, which belong to a mistake that is not shown."""
-    others = [other for other in roots([finding]) if other is not root]
-    links = finding.chain[: finding.chain.index(root) + 1]
-    return finding._replace(chain=tuple(link for link in links if link is root or link not in others))
+def _evidence(case: Case, finding: Finding, cause: str, root: Reason | None) -> tuple[str, ...]:
+    """Return the whole chain of reasons if it adds to the *cause*. Other roots than *root* are other mistakes."""
+    if root:
+        others = [other for other in roots([finding]) if other is not root]
+        links = finding.chain[: finding.chain.index(root) + 1]
+        finding = finding._replace(chain=tuple(link for link in links if link is root or link not in others))
+    names = " ".join(link.subject[2] for link in finding.chain)
+    is_all_said = case.hides_faults or cause == finding.text or case.shows_test(names)
+    return () if is_all_said else (shorten(finding.text, _MAX_LENGTH),)
 
 
 def _left_out(case: Case, change: Change) -> str:

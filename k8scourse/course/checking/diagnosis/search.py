@@ -278,8 +278,13 @@ def _explained(case: Case, advice: Diagnosis, mistake: Mistake | None, reason: D
         rule=rule if cause else "",
         evidence=tuple(filter(None, evidence)),
         command="" if case.reveals(command) else command,
-        hint=missing_field(case, mistake.edit) if mistake and mistake.edit and case.answer.task.project else "",
+        hint=_left_to_hint(case, mistake),
     )
+
+
+def _left_to_hint(case: Case, mistake: Mistake | None) -> str:
+    """Name a missing field in a milestone, where choosing it is part of the work."""
+    return missing_field(case, mistake.edit) if mistake and mistake.edit and case.answer.task.project else ""
 
 
 def _with_way_back(case: Case, diagnosis: Diagnosis) -> Diagnosis:
