@@ -43,12 +43,12 @@ export class CourseBar extends Widget {
     if (isOnHub()) this.node.append(commandButton(commands, COMMANDS.logOut));
     course.changed.connect(() => this.update());
     navigator.rearranged.connect(() => this.update());
-    navigator.saveChanged.connect(() => this.#drawSaved());
+    navigator.saving.changed.connect(() => this.#drawSaved());
     copy.changed.connect(() => this.#drawSaved());
   }
 
   #drawSaved() {
-    const { state, label, note } = this.#navigator.saveStatus;
+    const { state, label, note } = this.#navigator.saving.status;
     const lacksCopy = state === "saved" && Boolean(this.#copy.problem);
     const text = lacksCopy ? `${label}: no copy` : label;
     if (this.#saved.textContent !== text) this.#saved.textContent = text;

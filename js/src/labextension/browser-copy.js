@@ -52,7 +52,7 @@ export class BrowserCopy {
     this.#services = services;
     this.#course = course;
     this.#navigator = navigator;
-    navigator.saveChanged.connect(() => this.#noteChange());
+    navigator.saving.changed.connect(() => this.#noteChange());
     course.changed.connect(() => this.#noteChange());
     services.contents.fileChanged.connect(() => {
       this.#hasSavedFile = true;
@@ -67,7 +67,7 @@ export class BrowserCopy {
     if (!this.#course.temporaryCourse) return "";
     if (!this.latest) return this.problem || "This browser has no copy of your work.";
     const holder = this.problem === NO_STORAGE ? "Only this tab" : "This browser";
-    const isBehind = this.#behindSince !== undefined || this.#navigator.saveStatus.state !== "saved";
+    const isBehind = this.#behindSince !== undefined || this.#navigator.saving.status.state !== "saved";
     const warning = isBehind ? " Your latest changes may be missing from it." : "";
     return `${holder} has a copy of your work from ${timeOf(this.latest)}.${warning}`;
   }

@@ -1,23 +1,21 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { Signal } from "@lumino/signaling";
-import { pageEdits } from "../edits.js";
 import { Queue } from "../queue.js";
 import { assignmentEnding } from "./assignment-views.js";
 import { isCourseView } from "./course-view.js";
 import { ending } from "./ending.js";
 import { Lesson } from "./lesson.js";
-import { recall, remember } from "./memory.js";
+import { hasLoaded, isCourseCopy, stopWhenStarted } from "./notebook-panels.js";
 import { suppressStartDialogs } from "./notice.js";
 import { PANEL_ID } from "./panel.js";
-import { saveStatus } from "./save-status.js";
-import { isLesson, taskId, VERSION_KEY } from "./sources.js";
+import { SaveWatcher } from "./save-watcher.js";
+import { isLesson } from "./sources.js";
 import { SpareKernel } from "./spare-kernel.js";
 import { isStaticSite } from "./static-site.js";
+import { WayBack } from "./way-back.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
-/** @import {DocumentRegistry, IDocumentWidget} from "@jupyterlab/docregistry" */
 /** @import {INotebookTracker, NotebookPanel} from "@jupyterlab/notebook" */
-/** @import {Session} from "@jupyterlab/services" */
 /** @import {Widget} from "@lumino/widgets" */
 /** @import {Course} from "./course.js" */
 /** @import {DockLayout} from "./layout.js" */
@@ -26,28 +24,12 @@ import { isStaticSite } from "./static-site.js";
 
 /** The section of the start page that shows the topics. */
 export const TOPICS_FRAGMENT = "#Choose-a-topic";
-const LEFT_TASK = "unfinished task";
 const LEAVING_MS = 10000;
-
-/**
- * Resolves to whether a notebook has loaded. Its own promise stays pending if it is closed first, or cannot be read.
- * @param {NotebookPanel} panel
- */
-async function hasLoaded(panel) {
-  if (panel.isDisposed) return false;
-  await Promise.race([panel.context.ready, new Promise((resolve) => panel.disposed.connect(resolve))]);
-  return !panel.isDisposed;
-}
-
-/** @param {NotebookPanel} panel */
-const isCourseCopy = ({ context }) => Boolean(context.model.getMetadata(VERSION_KEY));
 
 /** Keeps track of the open lessons, and moves between them in one tab. */
 export class Navigator {
   /** Emitted when the docks, or what they show, may have changed. */
   rearranged = new Signal(this);
-  /** Emitted when `saveStatus` may have changed. */
-  saveChanged = new Signal(this);
   /** @type {Map<Widget | null, Lesson>} */
   #lessons = new Map();
   #app;
@@ -55,12 +37,8 @@ export class Navigator {
   #course;
   #layout;
   #spareKernel;
+  #wayBack;
   #opening = new Queue();
-  /**
-   * The lesson that stays open behind a reference page, because the learner is only looking something up.
-   * @type {Lesson | null | undefined}
-   */
-  #waiting;
 
   /**
    * @param {JupyterFrontEnd} app
@@ -74,6 +52,8 @@ export class Navigator {
     this.#course = course;
     this.#layout = layout;
     this.#spareKernel = new SpareKernel(app.serviceManager);
+    this.#wayBack = new WayBack(course, this);
+    this.saving = new SaveWatcher(app.shell, course, this);
     // A restored notebook starts its kernel before it is adopted.
     notebooks.widgetAdded.connect((_, panel) => suppressStartDialogs(panel.sessionContext, () => this.#isOurs(panel)));
   }
@@ -88,9 +68,6 @@ export class Navigator {
     this.#notebooks.widgetAdded.connect((_, panel) => void this.#adoptWhenReady(panel));
     this.#notebooks.currentChanged.connect(() => this.#followCurrent());
     this.#layout.changed.connect(() => this.#showDocks());
-    this.#app.shell.currentChanged?.connect(this.#followDocuments, this);
-    pageEdits().addEventListener("change", () => this.#reportSave());
-    document.addEventListener("k8scourse:storage", () => this.#reportSave());
     addEventListener("pagehide", () => {
       for (const lesson of this.lessons) lesson.docks.rememberPlace();
     });
@@ -100,48 +77,12 @@ export class Navigator {
       const isLink = id === "rendermime:handle-local-link" && path.endsWith(".ipynb");
       if (isLink && this.#lessons.has(this.#app.shell.currentWidget)) void this.open(path);
     });
-    this.#followDocuments();
+    this.saving.start();
     this.#followCurrent();
   }
 
   get lessons() {
     return [...this.#lessons.values()];
-  }
-
-  get saveStatus() {
-    return saveStatus(this.#course, this.lessons, this.unsavedDocuments, this.#shownLesson);
-  }
-
-  /** The current lesson, unless another document is in front of it. */
-  get #shownLesson() {
-    const { currentWidget } = this.#app.shell;
-    const isOtherDocument = this.#documents.some((widget) => widget === currentWidget && !this.#lessons.has(widget));
-    return isOtherDocument ? undefined : this.currentLesson;
-  }
-
-  /** The contexts of the learner's own notebooks and files that have unsaved changes. JupyterLab saves these. */
-  get unsavedDocuments() {
-    /** @param {DocumentRegistry.Context} context */
-    const isLesson = (context) => this.lessons.some(({ panel }) => panel.context === context);
-    return this.#documents.map(({ context }) => context).filter((context) => context.model.dirty && !isLesson(context));
-  }
-
-  get #documents() {
-    const widgets = /** @type {IDocumentWidget[]} */ ([...this.#app.shell.widgets("main")]);
-    return widgets.filter(({ context, isDisposed }) => context && !isDisposed);
-  }
-
-  /** A signal ignores a slot that is already connected. */
-  #followDocuments() {
-    for (const widget of this.#documents) {
-      widget.context.model.stateChanged.connect(this.#reportSave, this);
-      widget.disposed.connect(this.#reportSave, this);
-    }
-    this.#reportSave();
-  }
-
-  #reportSave() {
-    this.saveChanged.emit(undefined);
   }
 
   /** The lesson whose notebook or dock is the current tab. */
@@ -151,14 +92,6 @@ export class Navigator {
 
   get currentLesson() {
     return this.#lessons.get(this.#notebooks.currentWidget);
-  }
-
-  /** The lesson behind the current reference page. After a reload, this is any other open one. */
-  get #waitingLesson() {
-    if (!this.#course.isReference(this.currentPath)) return undefined;
-    const others = this.lessons.filter((lesson) => lesson !== this.currentLesson);
-    if (this.#waiting !== undefined) return others.find((lesson) => lesson === this.#waiting);
-    return others.find(({ path }) => this.#course.stepAt(path));
   }
 
   get currentPath() {
@@ -184,7 +117,7 @@ export class Navigator {
     if (!this.#isOurs(panel)) return undefined;
     const lesson = new Lesson(panel, this.#course, {
       showDocks: () => this.#showDocks(),
-      saveChanged: () => this.#reportSave(),
+      saveChanged: () => this.saving.report(),
       reveal: (widget) => this.reveal(widget),
       revealTask: (task) => this.open(lesson.path, { task }),
       ending: (step) => {
@@ -197,31 +130,12 @@ export class Navigator {
       this.#lessons.delete(panel);
       void this.#course.refresh(); // A task may have been solved while its picture was still playing.
       this.#course.changed.emit(undefined);
-      this.#stopWhenStarted(panel);
+      stopWhenStarted(panel, this.#app.serviceManager.sessions, this.#notebooks);
     });
     lesson.start();
     // JupyterLab opens a launcher if the first notebook is slow to load.
     for (const widget of [...this.#app.shell.widgets("main")]) if (widget.id.startsWith("launcher-")) widget.close();
     return lesson;
-  }
-
-  /**
-   * JupyterLab forgets a kernel whose notebook is closed while it starts.
-   * @param {NotebookPanel} panel
-   */
-  #stopWhenStarted({ context: { path }, sessionContext }) {
-    if (sessionContext.isReady) return;
-    const { sessions } = this.#app.serviceManager;
-    /**
-     * @param {unknown} _
-     * @param {Session.IModel[]} running
-     */
-    const stop = (_, running) => {
-      if (!running.some((session) => session.path === path)) return;
-      sessions.runningChanged.disconnect(stop);
-      if (!this.#notebooks.find(({ context }) => context.path === path)) void sessions.stopIfNeeded(path);
-    };
-    sessions.runningChanged.connect(stop);
   }
 
   /** @param {NotebookPanel} panel */
@@ -315,26 +229,9 @@ export class Navigator {
     return this.open(path, { task, movesOn: true });
   }
 
-  /**
-   * Where the learner can go back to: the lesson behind a reference page, or else the task that they left unfinished.
-   * @returns {{path: string, title: string, task?: string} | undefined}
-   */
+  /** Where the learner can go back to, if anywhere. */
   get wayBack() {
-    const lesson = this.#waitingLesson;
-    if (lesson) return lesson.docks.unfinishedTask ?? { path: lesson.path, title: lesson.title };
-    const left = recall(LEFT_TASK);
-    if (!left || left.path === this.currentPath || !this.#course.pageAt(left.path)) return undefined;
-    return this.#course.isSolved({ id: taskId(left.task) ?? "" }) ? undefined : left;
-  }
-
-  /**
-   * Returns the lesson that stays open while the learner consults `path`, or null.
-   * @param {string} path
-   */
-  #lessonToKeep(path) {
-    if (!this.#course.isReference(path)) return null;
-    const open = [this.currentLesson, this.#waitingLesson];
-    return open.find((lesson) => lesson && !this.#course.isReference(lesson.path)) ?? null;
+    return this.#wayBack.destination;
   }
 
   /**
@@ -347,14 +244,16 @@ export class Navigator {
     // Without tabs, the learner could not close the course's other pages.
     /** @param {Lesson} open */
     const isUnreachable = (open) => isCourseView() && this.#course.pageAt(open.path);
-    const replaced = this.lessons.filter((open) => open === previous || open === this.#waiting || isUnreachable(open));
-    this.#waiting = movesOn ? null : this.#lessonToKeep(path);
+    const replaced = this.lessons.filter(
+      (open) => open === previous || open === this.#wayBack.waiting || isUnreachable(open),
+    );
+    this.#wayBack.goTo(path, movesOn);
     const options = previous && { ref: previous.panel.id, mode: "tab-after" };
     /** @type {NotebookPanel | undefined} */
     const panel = await this.#app.commands.execute("docmanager:open", { path, options });
     if (!panel || !(await hasLoaded(panel))) return;
     const lesson = this.adopt(panel);
-    for (const other of replaced) if (other !== lesson && other !== this.#waiting) await this.#leave(other);
+    for (const other of replaced) if (other !== lesson && other !== this.#wayBack.waiting) await this.#leave(other);
     this.#followCurrent();
     if (task) lesson?.revealTask(task);
     // The start page opens its task unasked, whose goals would cover the section that the learner wants.
@@ -373,7 +272,7 @@ export class Navigator {
       const { context, sessionContext } = panel;
       if (!(await hasLoaded(panel)) || !(this.#course.pageAt(context.path) || isCourseCopy(panel))) continue;
       // On a server, another browser may be using the kernel. If none is, it is stopped with the other unused ones.
-      if (isStaticSite()) this.#stopWhenStarted(panel);
+      if (isStaticSite()) stopWhenStarted(panel, this.#app.serviceManager.sessions, this.#notebooks);
       else sessionContext.kernelPreference = { ...sessionContext.kernelPreference, shutdownOnDispose: false };
       panel.dispose();
     }
@@ -381,8 +280,7 @@ export class Navigator {
 
   /** @param {Lesson} lesson */
   async #leave(lesson) {
-    const task = lesson.docks.unfinishedTask;
-    if (task) remember(LEFT_TASK, task);
+    this.#wayBack.leave(lesson);
     // An edit that a stalled kernel does not take stays in the queue, and the notice leads back to it.
     await Promise.race([lesson.sendEdits(), new Promise((resolve) => setTimeout(resolve, LEAVING_MS))]);
     if (!(await lesson.save())) return lesson.panel.close(); // This asks about the unsaved changes.

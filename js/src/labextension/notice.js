@@ -99,7 +99,7 @@ export class InterruptionNotice {
     copy.changed.connect(() => this.#draw());
     course.changed.connect(() => this.#followLesson());
     navigator.rearranged.connect(() => this.#followLesson());
-    navigator.saveChanged.connect(() => this.#followLesson());
+    navigator.saving.changed.connect(() => this.#followLesson());
     document.addEventListener(SERVER_LOST, (event) => {
       if (!navigator.activeLesson && !course.temporaryCourse) return;
       event.preventDefault();
@@ -146,7 +146,7 @@ export class InterruptionNotice {
     const lesson = navigator.currentLesson;
     const reconnect = () => this.#reconnect();
     if (this.#isOffline && this.#course.temporaryCourse) return this.#endOfSession(reconnect);
-    const { note, error, stranded } = navigator.saveStatus;
+    const { note, error, stranded } = navigator.saving.status;
     const cause = lesson && this.#isOffline ? "offline" : lesson?.interruption;
     if (cause) {
       const kernel = lesson?.panel.sessionContext.session?.kernel;

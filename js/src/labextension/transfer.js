@@ -71,7 +71,7 @@ export class Transfer {
     );
     if (!reply) return;
     this.#saveArchive(reply.archive);
-    const problem = this.#navigator.saveStatus.error || busyNote;
+    const problem = this.#navigator.saving.status.error || busyNote;
     const notes = problem ? [...reply.notes, `Your latest commands may be missing. ${problem}`] : reply.notes;
     if (notes.length) await report("Your work is downloaded", notes);
   }

@@ -115,9 +115,9 @@ export class WorkFolder {
   }
 
   async #saveDocuments() {
-    const { lessons, unsavedDocuments } = this.#navigator;
+    const { lessons, saving } = this.#navigator;
     await Promise.all([this.#course.answers.save(), ...lessons.map((lesson) => lesson.save())]);
-    for (const context of unsavedDocuments) {
+    for (const context of saving.unsavedDocuments) {
       if (context.contentsModel?.writable && !context.isDisposed) await context.save();
     }
   }

@@ -408,7 +408,7 @@ describe("the save status and the notice", () => {
   test("an edit that a closed tab has left leads back to its lesson", async () => {
     const { open, navigator } = await startWithBar();
     typeEdit("01-run", new EditQueue(() => localStorage));
-    assert.equal(navigator.saveStatus.state, "saved");
+    assert.equal(navigator.saving.status.state, "saved");
     await elapse(11000);
     await open("03-labels");
     assert.deepEqual(status(), ["Not saved", 'Your edit of web.yaml in "01-run" is not saved yet.|Open and save']);
@@ -422,13 +422,13 @@ describe("the save status and the notice", () => {
     typeEdit("removed", otherTab);
     otherTab.type(ownerOf(pathOf("01-run"), "").replace("ada", "bob"), "web.yaml", "", "new");
     await elapse(11000);
-    assert.equal(navigator.saveStatus.state, "saved");
+    assert.equal(navigator.saving.status.state, "saved");
   });
 
   test("nothing is called saved if kernels have no storage", async () => {
     const { course, navigator } = await startLab();
     course.savesTasks = false;
-    assert.equal(navigator.saveStatus.state, "failed");
+    assert.equal(navigator.saving.status.state, "failed");
   });
 
   test("the learner's own unsaved notebook is named", async () => {

@@ -698,7 +698,7 @@ describe("written answers", () => {
     type("mine");
     await elapse();
     assert.deepEqual(
-      [texts("[data-failed]"), navigator.saveStatus.state],
+      [texts("[data-failed]"), navigator.saving.status.state],
       [["Your answer cannot be written: offline"], "failed"],
     );
     contents.error = null;
