@@ -379,11 +379,15 @@ etcd/backup-and-restore:
 - {run: kubectl exec -n shop deployment/web -- cat /tmp/data, prints: No such file}
 
 distroless-images/dockerfiles-and-layers:
-- run: &rebuild echo '# changed' >> app/photo_shop/web.py; docker build -t my-shop:2 app
+- run: |
+    echo 1 > app/build-number
+    printf 'FROM python:3.13-slim\nCOPY build-number .\nCOPY requirements.txt .\nRUN pip install -r requirements.txt\n' > app/Dockerfile
+    docker build -q -t my-shop:2 app
+- run: &rebuild echo 1 >> app/build-number; docker build -t my-shop:2 app
   prints: pip install
   lacks: &cached-pip 'CACHED[^\n]*pip install|pip install[^\n]*\n[^\n]*CACHED'
 - run: |
-    printf 'FROM python:3.13-slim\nCOPY requirements.txt .\nRUN pip install -r requirements.txt\nCOPY . .\n' > app/Dockerfile
+    printf 'FROM python:3.13-slim\nCOPY requirements.txt .\nRUN pip install -r requirements.txt\nCOPY build-number .\n' > app/Dockerfile
     docker build -q -t my-shop:2 app
 - {run: *rebuild, prints: *cached-pip}
 

@@ -5,11 +5,11 @@ selector-with-version:
   inject: kubectl patch service web -p '{"spec":{"selector":{"version":"v2"}}}'
   place: Service `web`
   why: Its selector asked for one label more than the Pods have, so it had no endpoints.
-  question: "The Pods had the label `app: web`, and the selector asked for it too. Why did the Service not use them?"
-  answer: A Pod needs every label of the selector.
+  question: Suppose that you had given the running Pods the missing label, with `kubectl label`. How long would that have helped?
+  answer: Until they were replaced, because new Pods get the template's labels.
   wrong:
-  - A Pod must have no label besides those of the selector.
-  - Pods that started before a selector changed are not looked at again.
+  - For good, because the Deployment copies its Pods' labels into the template.
+  - Not at all, because a Service reads a Pod's labels only when it starts.
   reason: selects_no_pod
   evidence:
   - {run: kubectl get pods --show-labels, shows: app=web, means: "The Pods of `web` are ready, and have the label `app=web`."}

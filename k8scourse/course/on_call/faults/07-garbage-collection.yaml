@@ -10,11 +10,11 @@ finished-pods-in-the-quota:
     kubectl annotate quota objects shop.example/note='Set by the cluster administrators. Do not change it.'
   place: Jobs that somebody had started
   why: Their completed Pods filled a quota on the number of objects, so the rollout's extra Pod was refused.
-  question: Why had the garbage collector not removed the completed Pods?
-  answer: Their owners, the Jobs, still existed.
+  question: Suppose that you had deleted only the completed Pods. What would have happened to their Jobs?
+  answer: Nothing. They would have stayed, and started no new Pods.
   wrong:
-  - It removes only Pods that have ended with an error.
-  - It does not delete objects that count against a quota.
+  - They would have run again, to replace the missing Pods.
+  - The garbage collector would have deleted them too.
   reason: pod_refused
   evidence:
   - {run: kubectl events --types=Warning, shows: exceeded quota, means: The quota refuses the new Pod.}
