@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Literal, NamedTuple
 
+from k8scourse.course.checking.diagnosis.deleted_objects import deleted_objects, undo_offer
 from k8scourse.course.checking.feedback import NOTE_HEADINGS, PROBLEM_HEADINGS
-from k8scourse.course.checking.objects import object_id, object_title
+from k8scourse.course.checking.objects import as_manifest, object_id, object_title
 from k8scourse.course.checking.rebuilding import changes_immutable_field, manifests_of, rebuild_commands, stays_broken
 from k8scourse.course.checking.result import AnswerProblem, Diagnosis, GoalResult, TaskResult
 from k8scourse.course.checking.task_session import TaskSession
@@ -152,6 +154,10 @@ def _cluster_behind(session: TaskSession, result: TaskResult) -> Problem | None:
     if changes_immutable_field(session.cluster, unapplied):
         obstacle = "Apply cannot change an immutable field of an existing object"
     elif result.complete and stays_broken(session.cluster, manifests.values(), unapplied):
+        for obj, command in deleted_objects(session):
+            # Rebuilding from the files would not bring back what the task has provided.
+            if not stays_broken(session.cluster, manifests.values(), [json.dumps(as_manifest(obj)), *unapplied]):
+                return Problem(f"Your files are right, but your cluster does not work. {undo_offer(obj, command)}")
         obstacle = "an earlier mistake has left objects there that do not recover"
     else:
         return None

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from itertools import islice
 from typing import Any
@@ -27,7 +27,7 @@ def way_back(session: TaskSession, advice: str) -> str:
     quotations = re.findall(r"`([^`]+)`", advice)
     for obj, command in _deletions(session):
         if any(_needs(session, text, obj) for text in quotations):
-            return _offer(obj, command)
+            return undo_offer(obj, command)
     return ""
 
 
@@ -35,7 +35,7 @@ def way_back_for_goal(case: Case) -> str:
     """Return how to get back a deleted object of the starting state that a failed goal needs, or ""."""
     for obj, command in islice(_deletions(case.answer.session), _MAX_TRIED_OBJECTS):
         if _had_lost_value(case, obj) or _solution_fails_without(case, obj):
-            return _offer(obj, command)
+            return undo_offer(obj, command)
     return ""
 
 
@@ -63,10 +63,13 @@ def _values_in(data: Any) -> set[str]:
     return {value for _, value in scalars(data) if isinstance(value, str)}
 
 
-def _deletions(session: TaskSession) -> Iterator[tuple[Object, CommandRecord]]:
+def _deletions(session: TaskSession) -> Iterable[tuple[Object, CommandRecord]]:
+    """Return the deletions that can matter to a goal. Those of a milestone run on a new cluster."""
+    return () if session.task.project else deleted_objects(session)
+
+
+def deleted_objects(session: TaskSession) -> Iterator[tuple[Object, CommandRecord]]:
     """Yield the objects of the starting state that are gone, each with the command that removed it."""
-    if session.task.project:
-        return  # Applying the files brings them back.
     commands = {command.start: command for command in session.commands}
     for edit in session.edits():
         command = commands.get(edit.writes[-1].step)
@@ -74,7 +77,8 @@ def _deletions(session: TaskSession) -> Iterator[tuple[Object, CommandRecord]]:
             yield edit.original, command
 
 
-def _offer(obj: Object, command: CommandRecord) -> str:
+def undo_offer(obj: Object, command: CommandRecord) -> str:
+    """Say that a command has deleted an object, and how to get it back."""
     deletion = code(command.text.partition("\n")[0])
     return f"You have deleted the {title(obj)}. To get it back, select **Undo** until {deletion} is taken back."
 

@@ -43,3 +43,13 @@ def test_check_offers_undo_if_the_solution_would_fail_without_a_deleted_object(
     attempt = Attempt.open("concepts/shop-in-the-wrong-place", tmp_path)
     attempt.run(f"kubectl delete {deleted}")
     assert ("**Undo**" in advice_for(attempt).rule) == is_needed
+
+
+def test_a_milestone_offers_undo_and_no_rebuild_for_a_deleted_object_that_no_file_has(tmp_path: Path) -> None:
+    attempt = Attempt.open("project/gpu-node", tmp_path)
+    attempt.apply_solution()
+    attempt.run("kubectl delete secret passwords")
+    attempt.run("kubectl delete pods -l app=web; sleep 20")
+    text = attempt.run("course check").stdout
+    assert "You have deleted the Secret `passwords`" in text
+    assert "rebuild" not in text
