@@ -11,6 +11,7 @@ from k8scourse.kube.apiserver.admission.pod_security_checks import SAFE_SYSCTLS
 from k8scourse.kube.apiserver.admission.service_account import MOUNT_PATH
 from k8scourse.kube.component_helpers.pod_references import claim_name
 from k8scourse.kube.component_helpers.project_images import NGINX_CONTROLLER, has_image
+from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.images.listening import API_BACKED_VOLUMES, is_api_backed, may_configure
@@ -210,7 +211,7 @@ def _unchecked_responses(
         if not successes or not url.startswith(("http", "tcp:", "udp:")):
             continue
         reply = max(successes, key=lambda success: success.is_placeholder)
-        trace = processes.network(pod, runtime, state).trace(url, replies.index(reply))
+        trace = processes.network(pod, runtime, state).trace(url, Turn(replies.index(reply)))
         target = url.partition("#")[0]
         if len(replies) == MAX_BACKENDS:
             yield f"the responses from {target} are assumed to repeat after {MAX_BACKENDS} requests"

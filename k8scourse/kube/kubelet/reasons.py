@@ -9,6 +9,7 @@ from typing import Any
 
 from k8scourse.kube.component_helpers.container_restart import container_should_restart
 from k8scourse.kube.component_helpers.pod_requests import is_sidecar
+from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.environment import missing_source
 from k8scourse.kube.kubelet.error_hints import error_hints
@@ -124,7 +125,7 @@ def _failing_request(tools: Dependencies, target: Target) -> Reason | None:
             if url.startswith(SNAPSHOT) or (reply.outcome == OPEN and (reply.code or 0) < 400):
                 continue
             with suppress(ValueError):  # The URL is invalid.
-                if why := tools.processes.network(pod, runtime, state).trace(url, attempt).why:
+                if why := tools.processes.network(pod, runtime, state).trace(url, Turn(attempt)).why:
                     address = url.removeprefix("dns://").partition("#")[0].rstrip(".")
                     return reason_for(pod, Code.REQUEST_FAILS, why, container=container["name"], url=address)
     return None

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from functools import cached_property
 
 from k8scourse.kube.client.measurements import Usage
+from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.images.application import Launch
 from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.pod_network import PodNetwork
@@ -107,6 +108,6 @@ def allocatable(node: Object, resource: str) -> Quantity:
 def _servers(network: PodNetwork, url: str) -> dict[ObjectKey, Object]:
     """Return the containers that take turns responding to *url*, by pod."""
     found: dict[ObjectKey, Object] = {}
-    while (server := network.trace(url, len(found)).server) is not None and key_of(server[0]) not in found:
+    while (server := network.trace(url, Turn(len(found))).server) is not None and key_of(server[0]) not in found:
         found[key_of(server[0])] = server[1]
     return found
