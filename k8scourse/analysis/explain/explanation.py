@@ -10,7 +10,7 @@ from typing import Any
 from k8scourse.analysis.clock import format_elapsed
 from k8scourse.analysis.display import Displayable
 from k8scourse.analysis.reasons.links import Finding, roots
-from k8scourse.analysis.reasons.words import Severity, table
+from k8scourse.analysis.reasons.words import Severity, lesson_for
 from k8scourse.analysis.tones import BAD, PLAIN
 from k8scourse.cluster.origins import SourceLocation
 
@@ -99,7 +99,7 @@ class Explanation(Displayable):
     def lessons(self) -> list[str]:
         """The names of the lessons that teach the concepts behind its problems, such as concepts/probes."""
         problems = [finding for finding in self.findings if finding.severity > Severity.WAITING]
-        return list(dict.fromkeys(table()[reason.code].lesson for reason in roots(problems)))
+        return list(dict.fromkeys(map(lesson_for, roots(problems))))
 
     def to_dict(self) -> dict[str, Any]:
         """Convert the explanation to JSON-serializable data.

@@ -99,6 +99,12 @@ def word(reason: Reason, *, shows_causes: bool = True, subject: str = "", is_pla
     return Wording(fill(words.symptom, fields), fill(words.cause, fields), remedy)
 
 
+def lesson_for(reason: Reason) -> str:
+    """Return the lesson on the setting behind a reason if there is one, or else the lesson on the reason."""
+    settings = (table()[name].lesson for name, _ in reason.facts.get("hints") or ())
+    return next(filter(None, settings), table()[reason.code].lesson)
+
+
 def command_for(reason: Reason) -> str:
     """Return the kubectl command with which to look into a reason on any cluster, or ""."""
     return fill(table()[reason.code].command, _fields(reason))

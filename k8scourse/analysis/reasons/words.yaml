@@ -1078,6 +1078,13 @@ other_port: {cause: "listens on port {ports}, and not on {port}"}
 probe_has_host:
   cause: "is probed from the node, so 127.0.0.1 is the node"
   remedy: Remove the probe's host field.
+account_forbidden:
+  cause: "uses the ServiceAccount {account}, which lacks this permission"
+  lesson: rbac/service-accounts
+default_account_forbidden:
+  cause: "uses the ServiceAccount default, which lacks this permission"
+  remedy: Set serviceAccountName to a ServiceAccount that has the permission.
+  lesson: rbac/service-accounts
 not_executable:
   cause: "cannot execute {path}: its mode does not allow it"
   remedy: Use chmod +x.

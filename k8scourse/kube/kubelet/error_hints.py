@@ -55,6 +55,9 @@ def _known_errors(processes: Processes, target: Target, error: str) -> Iterator[
         yield "other_port", {"ports": " and ".join(map(str, sorted(ports))), "port": refused[1]}
     if re.search(r"dial tcp (127\.0\.0\.1|localhost)", error) and state.probes and not pod["spec"].get("hostNetwork"):
         yield "probe_has_host", {}
+    account = pod["spec"].get("serviceAccountName", "default")
+    if f'User "system:serviceaccount:{pod["metadata"]["namespace"]}:{account}" cannot' in error:
+        yield "default_account_forbidden" if account == "default" else "account_forbidden", {"account": account}
 
 
 def _inaccessible_path(processes: Processes, target: Target, error: str) -> Iterator[Hint]:

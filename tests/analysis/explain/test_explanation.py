@@ -39,3 +39,17 @@ def test_an_autoscaler_that_holds_still_names_its_tolerance_and_no_timer() -> No
     explanation = cluster.explain("hpa/web")
     assert "within the tolerance" in str(explanation)
     assert "next sync" in explanation.details() and "next sync" not in str(explanation)
+
+
+@pytest.mark.parametrize("account", ["default", "reader"])
+def test_a_forbidden_container_leads_to_its_service_account(account: str) -> None:
+    cluster = Cluster(nodes=1)
+    cluster.kubectl("create serviceaccount reader", check=True)
+    spec = {"containers": [{"name": "main", "image": "alpine/kubectl:1.35.4", "args": ["get", "pods"]}]}
+    named = {} if account == "default" else {"serviceAccountName": account}
+    cluster.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "lister"}, "spec": spec | named})
+    cluster.run("1m")
+    explanation = cluster.explain("pod/lister")
+    assert f"uses the ServiceAccount {account}" in explanation.headline
+    assert ("serviceAccountName" in str(explanation)) == (not named)
+    assert explanation.lessons == ["rbac/service-accounts"]
