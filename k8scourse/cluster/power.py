@@ -4,12 +4,17 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from k8scourse.kube.machinery.well_known import CONTROL_PLANE_LABEL
 from k8scourse.kube.shell.machine import ProgramResult
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 POWER_OFF = "power-off"
+_CONTROL_PLANE = (
+    "error: a power failure of a control plane node is not simulated. To stop its etcd member or API server, "
+    "move that manifest out of /etc/kubernetes/manifests on the node.\n"
+)
 
 
 def power_off(cluster: BaseCluster, words: list[str]) -> ProgramResult:
@@ -17,6 +22,9 @@ def power_off(cluster: BaseCluster, words: list[str]) -> ProgramResult:
     nodes = [node["metadata"]["name"] for node in cluster.list("nodes")]
     if len(words) != 1 or words[0] not in nodes:
         return ProgramResult(1, errors=f"error: write `{POWER_OFF} NODE`; the nodes are {', '.join(nodes)}\n")
+    has_kubeadm = any(addon.name == "kubeadm" for addon in cluster.internals.addons)
+    if has_kubeadm and CONTROL_PLANE_LABEL in cluster.get("node", words[0])["metadata"].get("labels", {}):
+        return ProgramResult(1, errors=_CONTROL_PLANE)
     cluster.control.power_off(words[0])
     cluster.stop_kubelet(words[0])
     return ProgramResult(0)

@@ -23,3 +23,10 @@ def test_a_task_refuses_it(tmp_path: Path) -> None:
     attempt = Attempt.open("concepts/first-pod", tmp_path)
     assert not attempt.run("power-off n1").ok
     assert unreachable_nodes(attempt.cluster) == []
+
+
+def test_a_control_plane_node_is_refused_because_its_etcd_member_would_keep_running() -> None:
+    cluster = Cluster(addons="kubeadm")
+    result = cluster.shell("power-off controlplane")
+    assert not result.ok and "not simulated" in result.stderr
+    assert cluster.shell("power-off node01").ok
