@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager, contextmanager, suppress
 from copy import copy
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -29,6 +29,7 @@ from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.controllers.attach_detach import AttachDetachController
 from k8scourse.kube.controllers.node_lifecycle import NodeLifecycleController
 from k8scourse.kube.etcd.service import Etcd
+from k8scourse.kube.kinds.registry import UnknownResourceError
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery import unstructured
 from k8scourse.kube.machinery.copying import copy_json
@@ -275,6 +276,10 @@ class BaseCluster:
             >>> cluster.set_metric(kind="Deployment", name="web", resource="cpu", value="90m")
             >>> cluster.set_metric(external="queue_depth", value=100)
         """
+        if "kind" in entry:
+            # The kind may be one whose addon is installed later.
+            with suppress(UnknownResourceError):
+                entry["kind"] = self.internals.registry.lookup(entry["kind"]).kind
         self.internals.set_metric(**entry)
 
     # Writing

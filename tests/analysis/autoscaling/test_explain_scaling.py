@@ -109,3 +109,10 @@ def test_the_target_of_a_paused_scaler_is_explained_by_the_annotation_until_that
     assert any(finding.has(Code.SCALING_PAUSED) for finding in cluster.explain("deployment/worker").findings)
     cluster.kubectl("annotate scaledobject worker autoscaling.keda.sh/paused-replicas-")
     assert not any(finding.has(Code.SCALING_PAUSED) for finding in cluster.explain("deployment/worker").findings)
+
+
+@pytest.mark.parametrize("kind", ["deployment", "deploy"])
+def test_a_metric_accepts_the_kind_as_kubectl_spells_it(cluster: Cluster, kind: str) -> None:
+    cluster.set_metric(kind=kind, name="web", resource="cpu", value="900m")
+    cluster.run("1m")
+    assert cluster.get("deployment", "web")["spec"]["replicas"] > 2
