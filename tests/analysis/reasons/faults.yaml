@@ -168,7 +168,7 @@ pairs:
       kubectl patch service web -p '{"spec": {"ports": [{"port": 80, "targetPort": 81}]}}'
     explain: svc/web
     roots: [policy_drops, port_closed]
-    facts: [default/deny, port 81]
+    facts: [isolated by the NetworkPolicy deny, port 81]
   port-hides-selector:
     script: |
       kubectl patch service web -p '{"spec": {"ports": [{"port": 80, "targetPort": 81}]}}'
@@ -183,7 +183,7 @@ pairs:
         spec: {podSelector: {matchLabels: {app: albums}}}}'
     explain: svc/web
     roots: [policy_drops, port_closed]
-    facts: [default/deny, port 81]
+    facts: [isolated by the NetworkPolicy deny, port 81]
   image-hides-setting:
     script: shop web '"image":"photo-shop:9", "envFrom":[{"secretRef":{"name":"keys"}}]'; sleep 20
     explain: deploy/web

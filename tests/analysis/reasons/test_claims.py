@@ -129,7 +129,7 @@ def test_two_faults_at_once_are_both_named(shop: Cluster, name: str) -> None:
     chains = [reason for finding in explanation.findings for reason in finding.chain]
     assert set(pair["roots"]) <= {reason.code for reason in chains}
     for fact in pair["facts"]:
-        assert fact in explanation.headline
+        assert fact in explanation.headline.replace("`", "")
         assert fact in captions
 
 
