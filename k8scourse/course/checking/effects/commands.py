@@ -70,13 +70,18 @@ def _form(node: Any) -> Any:
 def _sequence(nodes: Sequence[Any]) -> tuple[Any, ...]:
     forms: list[Any] = []
     for form in map(_form, nodes):
-        if form == "&&" and "||" not in nodes and forms[-1][0] == "run" and forms[-1][1][0] in _NEVER_FAILING:
+        if form == "&&" and "||" not in nodes and _has_succeeded(forms):
             form = ";"
         if form == _IDLE and forms[-1:] == ["&&"]:
             forms[-1] = ";"
         if form != ";" or forms[-1:] != [";"]:
             forms.append(form)
     return tuple(forms[:-1] if forms[-1:] == [";"] else forms)
+
+
+def _has_succeeded(forms: Sequence[Any]) -> bool:
+    """Return whether the last command cannot fail, and no `&&` before it passes on the failure of another."""
+    return forms[-1][0] == "run" and forms[-1][1][0] in _NEVER_FAILING and "&&" not in forms[-2:]
 
 
 def _word(token: Token) -> str:

@@ -37,9 +37,11 @@ _MIN_SECRET_LENGTH = 5
 """A shorter text could occur elsewhere by chance."""
 _MAX_REACTION_SECONDS = 3600
 _WRITABLE = ": writable"
+_POD_WIDE_SPELLINGS = (("securityContext",), ("volumes", "volumeMounts"))
+"""A change of these in a container can hide one in its Pod, and the other way around."""
 _SPELLINGS = (
-    *(("command", "args"), ("env", "envFrom"), ("nodeSelector", "affinity"), ("strategy",), ("volumes",)),
-    *((name,) for name in ("image", "workingDir", "volumeMounts", "resources", "securityContext", *PROBES)),
+    *(("command", "args"), ("env", "envFrom"), ("nodeSelector", "affinity"), ("strategy",), *_POD_WIDE_SPELLINGS),
+    *((name,) for name in ("image", "workingDir", "resources", *PROBES)),
     *((name,) for name in ("schedule", "metrics", "hard", "limits", "rules", "hostPath", "nodeAffinity", "data")),
 )
 """The fields whose whole meaning is among the facts, each with those that can take its place."""
@@ -113,20 +115,44 @@ def is_respelled(design: Design, old: Object, new: Object, path: Path) -> bool:
 
     It is if putting the old text back changes no fact. That includes the fields that can take its place.
     """
-    spec = pod_spec_path(new)
-    container = path[: len(spec) + 2] if spec and path[: len(spec) + 1][-1] in CONTAINER_LISTS else spec
-    for owner, names in product({(), ("spec",), spec, container}, _SPELLINGS):
-        if path[: len(owner) + 1] not in [(*owner, name) for name in names] or old["kind"] != new["kind"]:
-            continue
-        with suppress(K8sCourseError, ValueError, LookupError, TypeError, AttributeError):  # A starter may be invalid.
-            reverted = new
-            for field in ((*owner, name) for name in names):
-                value = get_path(design.completed(old), field)
-                reverted = remove_path(reverted, field) if value is MISSING else set_path(reverted, field, value)
-            if reverted != new:
-                before, after = facts_of(design, reverted), facts_of(design, new)
-                return all(is_same_fact(fact, before.get(fact), after.get(fact)) for fact in before | after)
+    if old["kind"] != new["kind"] or not (fields := _related_fields(new, path)):
+        return False
+    with suppress(K8sCourseError, ValueError, LookupError, TypeError, AttributeError):  # A starter may be invalid.
+        original = _in_container_order(design.completed(old), new)
+        reverted = new
+        for field in fields:
+            value = get_path(original, field)
+            reverted = remove_path(reverted, field) if value is MISSING else set_path(reverted, field, value)
+        if reverted != new:
+            before, after = facts_of(design, reverted), facts_of(design, new)
+            return all(is_same_fact(fact, before.get(fact), after.get(fact)) for fact in before | after)
     return False
+
+
+def _related_fields(obj: Object, path: Path) -> list[Path]:
+    """Return the field of `_SPELLINGS` that contains *path*, with those that can take its place or hide it."""
+    pod_parts: list[Path] = []
+    if spec := pod_spec_path(obj):
+        pod_parts.append(spec)
+        for place in CONTAINER_LISTS:
+            pod_parts += [(*spec, place, index) for index in range(len(pod_spec(obj).get(place, ())))]
+    for owner, names in product([*pod_parts, ("spec",), ()], _SPELLINGS):
+        if path[: len(owner) + 1] in [(*owner, name) for name in names]:
+            owners = pod_parts if names in _POD_WIDE_SPELLINGS else [owner]
+            return [(*part, name) for part, name in product(owners, names)]
+    return []
+
+
+def _in_container_order(old: Object, new: Object) -> Object:
+    """Return *old* with each container at the index that it has in *new*. Renamed ones are paired in order."""
+    for place in CONTAINER_LISTS:
+        given = {container["name"]: container for container in pod_spec(old).get(place, ())}
+        names = [container["name"] for container in pod_spec(new).get(place, ())]
+        renamed = (container for name, container in given.items() if name not in names)
+        if names:
+            containers = [given.get(name) or next(renamed, {}) for name in names]
+            old = set_path(old, (*pod_spec_path(new), place), containers)
+    return old
 
 
 def _plain_effects(design: Design, obj: Object) -> Facts:
@@ -232,7 +258,8 @@ def _mount_facts(spec: Object, container: Object) -> Iterator[tuple[Fact, Any]]:
         elif directory := get_path(volume, "hostPath.path"):
             yield Fact("volume", path, name), normpath(f"hostPath/{directory}/{folder}")
         for source in volume.values():
-            if mode := get_path(source, "items[0].mode") or get_path(source, "defaultMode"):
+            mode = get_path(source, "items[0].mode") or get_path(source, "defaultMode")
+            if isinstance(mode, int):
                 yield Fact("setting", f"{path}: mode", name), f"{mode:04o}"
 
 

@@ -4,6 +4,7 @@ import pytest
 import yaml
 
 from k8scourse import Cluster
+from k8scourse.course.checking.effects.commands import command_form
 from k8scourse.course.checking.effects.comparison import differences
 from k8scourse.course.checking.effects.design import Design
 from k8scourse.course.checking.effects.facts import facts_of, is_respelled, meets_fact
@@ -102,3 +103,64 @@ def test_a_draft_an_exam_and_a_rule_agree_on_a_pair_of_spellings(old: str, new: 
     if changed["kind"] != "Role":  # An exam compares what all roles grant together.
         verdicts["exam"] = not differences(first, second, objects)
     assert verdicts == dict.fromkeys(verdicts, (old, new) in SAME)
+
+
+def excused_changes(old_spec: str, new_spec: str) -> set[bool]:
+    """Return whether the changes between two Pod specs count as other spellings."""
+    manifests = []
+    for text in (old_spec, new_spec):
+        template = {"metadata": {"labels": {"app": "web"}}, "spec": yaml.safe_load(text)}
+        spec = {"selector": {"matchLabels": {"app": "web"}}, "template": template}
+        manifests.append({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": spec})
+    design = Design(Cluster(nodes=1))
+    old, new = map(design.completed, manifests)
+    return {is_respelled(design, old, new, change.path) for change in diff(old, new)}
+
+
+HARMFUL_PAIRS = {
+    "root in both the Pod and the container": (
+        "{securityContext: {runAsUser: 7}, containers: [{name: a, image: nginx}]}",
+        "{securityContext: {runAsUser: 0}, containers: [{name: a, image: nginx, securityContext: {runAsUser: 0}}]}",
+    ),
+    "a claim replaced in both the volume and the mount": (
+        """{volumes: [{name: data, persistentVolumeClaim: {claimName: data}}, {name: tmp, emptyDir: {}}],
+            containers: [{name: a, image: nginx, volumeMounts: [{name: data, mountPath: /data}]}]}""",
+        """{volumes: [{name: data, emptyDir: {}}, {name: tmp, emptyDir: {}}],
+            containers: [{name: a, image: nginx, volumeMounts: [{name: tmp, mountPath: /data}]}]}""",
+    ),
+    "a protection removed from a container that moves": (
+        """containers: [{name: a, image: nginx, securityContext: {readOnlyRootFilesystem: true}},
+                        {name: b, image: redis, securityContext: {privileged: false}}]""",
+        "containers: [{name: b, image: redis, securityContext: {privileged: false}}, {name: a, image: nginx}]",
+    ),
+    "a limit removed from a container that moves": (
+        """containers: [{name: a, image: nginx, resources: {limits: {cpu: "1", memory: 1Gi}}},
+                        {name: b, image: redis, resources: {limits: {cpu: "1"}, requests: {cpu: "1"}}}]""",
+        """containers: [{name: b, image: redis, resources: {limits: {cpu: "1"}, requests: {cpu: "1"}}},
+                        {name: a, image: nginx, resources: {limits: {cpu: "1"}}}]""",
+    ),
+    "a token with the mode 0": (
+        "{automountServiceAccountToken: false, containers: [{name: a, image: nginx}]}",
+        """{automountServiceAccountToken: false,
+            volumes: [{name: token, projected: {defaultMode: 0, sources: [{serviceAccountToken: {path: token}}]}}],
+            containers: [{name: a, image: nginx,
+              volumeMounts: [{name: token, mountPath: /var/run/secrets/kubernetes.io/serviceaccount}]}]}""",
+    ),
+}
+
+
+@pytest.mark.parametrize(("old", "new"), HARMFUL_PAIRS.values(), ids=list(HARMFUL_PAIRS))
+def test_one_change_does_not_make_another_pass_as_a_spelling(old: str, new: str) -> None:
+    assert excused_changes(old, new) == {False}
+
+
+def test_moving_a_security_context_from_the_pod_to_its_container_is_a_spelling() -> None:
+    old = "{securityContext: {runAsUser: 7}, containers: [{name: a, image: nginx}]}"
+    new = "{containers: [{name: a, image: nginx, securityContext: {runAsUser: 7}}]}"
+    assert excused_changes(old, new) == {True}
+
+
+def test_a_semicolon_after_echo_differs_where_an_earlier_command_can_fail() -> None:
+    guarded = "sh -c 'cp -r /data /backup && echo saved && rm -r /data'"
+    assert command_form(guarded) != command_form(guarded.replace("saved &&", "saved;"))
+    assert command_form("sh -c 'date && echo go && ls'") == command_form("sh -c 'date; echo go; ls'")
