@@ -33,7 +33,8 @@ _APPLIED = ("metadata", "annotations", "kubectl.kubernetes.io/last-applied-confi
 _ASSIGNED = re.compile(
     r"spec\.(clusterIPs?|ipFamil\w+|nodeName|volumeName|claimRef|finalizers|priority|preemptionPolicy)\b.*"
     r"|.*\.(nodePort|healthCheckNodePort|serviceAccount)|.*(job-name|controller-uid|metadata\.name'|generation').*"
-    r"|.*\b(kubectl|deployment|pv|volume)\.(beta\.)?kubernetes\.io/.*|.*kubernetes\.io/(limit-ranger|service-account\.uid).*"
+    r"|.*\b(kubectl|deployment|cronjob|pv|volume)\.(beta\.)?kubernetes\.io/.*"
+    r"|.*kubernetes\.io/(limit-ranger|service-account\.uid).*"
 )
 """Fields that the cluster or kubectl sets, unless the manifest does."""
 _BOILERPLATE = re.compile(r".*\.(dnsPolicy|restartPolicy|schedulerName|terminationMessage\w+|scheme|sessionAffinity)")

@@ -542,3 +542,9 @@ probes-for-a-running-application:
   right: [{"maxUnavailable: 0": "maxUnavailable: 0%", "web,": "web, image: docker.io/library/nginx:1.27,"}]
   wrong: [{liveness: readiness}]
   broken: [{"port: 80": "port: 8080"}, {"path: /": "path: /health"}]
+a-trial-run-of-a-cronjob:
+  script: |
+    kubectl create cronjob report --image=busybox --schedule='0 3 1 1 *' -- date
+    kubectl create job trial --from=cronjob/report
+  right: [{--from=cronjob/report: --image=busybox -- date}]
+  wrong: [{--from=cronjob/report: --image=busybox -- env}]
