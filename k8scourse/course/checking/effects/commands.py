@@ -6,6 +6,7 @@ import re
 import shlex
 from collections.abc import Sequence
 from dataclasses import is_dataclass
+from itertools import pairwise
 from posixpath import split
 from typing import Any
 
@@ -69,8 +70,8 @@ def _form(node: Any) -> Any:
 
 def _sequence(nodes: Sequence[Any]) -> tuple[Any, ...]:
     forms: list[Any] = []
-    for form in map(_form, nodes):
-        if form == "&&" and "||" not in nodes and _has_succeeded(forms):
+    for form, following in pairwise([*map(_form, nodes), None]):
+        if form == "&&" and "||" not in nodes and _goes_on_anyway(forms, following):
             form = ";"
         if form == _IDLE and forms[-1:] == ["&&"]:
             forms[-1] = ";"
@@ -79,9 +80,13 @@ def _sequence(nodes: Sequence[Any]) -> tuple[Any, ...]:
     return tuple(forms[:-1] if forms[-1:] == [";"] else forms)
 
 
-def _has_succeeded(forms: Sequence[Any]) -> bool:
-    """Return whether the last command cannot fail, and no `&&` before it passes on the failure of another."""
-    return forms[-1][0] == "run" and forms[-1][1][0] in _NEVER_FAILING and "&&" not in forms[-2:]
+def _goes_on_anyway(forms: Sequence[Any], following: Any) -> bool:
+    """Return whether `&&` after some commands guards nothing. A write can fail, but a pause needs no guard."""
+    if forms[-1][0] != "run" or "&&" in forms[-2:]:
+        return False
+    _, (program, *_), redirections = forms[-1]
+    is_before_pause = following[0] == "run" and following[1][0] == "sleep"
+    return program in _NEVER_FAILING and (is_before_pause or not redirections)
 
 
 def _word(token: Token) -> str:

@@ -26,7 +26,7 @@ from k8scourse.kube.images.behavior import repository
 from k8scourse.kube.images.reference import short_name
 from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.kubelet.sources import CONFIG_MAPS, SECRETS, files_of
-from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path, remove_path, set_path
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, get_path, remove_path, set_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 
 OUTCOMES = ("backends", "route", "completed", "drained", "node_count")
@@ -123,10 +123,15 @@ def is_respelled(design: Design, old: Object, new: Object, path: Path) -> bool:
         for field in fields:
             value = get_path(original, field)
             reverted = remove_path(reverted, field) if value is MISSING else set_path(reverted, field, value)
-        if reverted != new:
+        if reverted != new and _propagations(reverted) == _propagations(new):
             before, after = facts_of(design, reverted), facts_of(design, new)
             return all(is_same_fact(fact, before.get(fact), after.get(fact)) for fact in before | after)
     return False
+
+
+def _propagations(obj: Object) -> list[Any]:
+    """Return the propagation modes of an object's mounts, which are not simulated and so are no fact."""
+    return [value for path, value in all_fields(obj) if path[-1] == "mountPropagation" and value != "None"]
 
 
 def _related_fields(obj: Object, path: Path) -> list[Path]:

@@ -24,6 +24,8 @@ _DIRECTORY = re.compile(r"workingDir|spec\.(hostPath|local|nfs)\.path")
 _UNORDERED = {"HorizontalPodAutoscaler": "spec.metrics", "LimitRange": "spec.limits"}
 _PLATFORM = re.compile(r"(beta\.)?kubernetes\.io/(os=linux|arch=amd64|(os|arch) in \(.*\b(linux|amd64)\b.*\))")
 """Requirements that every node meets."""
+_COUNTED = ("configmaps", "persistentvolumeclaims", "pods", "replicationcontrollers", "secrets", "services")
+"""The resources that a quota counts with and without the prefix `count/`."""
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
@@ -80,7 +82,8 @@ def normalized(obj: Object) -> Object:
     if kind == "ResourceQuota":
         hard = get_path(obj, "spec.hard") or {}
         aliases = {"cpu": "requests.cpu", "memory": "requests.memory"}
-        return set_path(obj, "spec.hard", {aliases.get(key, key.removeprefix("count/")): hard[key] for key in hard})
+        aliases |= {f"count/{resource}": resource for resource in _COUNTED}
+        return set_path(obj, "spec.hard", {aliases.get(key, key): hard[key] for key in hard})
     if kind == "Job" and obj["spec"].get("parallelism") == 1:
         return {**obj, "spec": {"completions": 1, **obj["spec"]}}
     if kind == "Node":

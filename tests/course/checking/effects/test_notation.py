@@ -8,6 +8,7 @@ from k8scourse.course.checking.effects.commands import command_form
 from k8scourse.course.checking.effects.comparison import differences
 from k8scourse.course.checking.effects.design import Design
 from k8scourse.course.checking.effects.facts import facts_of, is_respelled, meets_fact
+from k8scourse.course.checking.effects.notation import normalized
 from k8scourse.course.checking.rules.diff import diff
 
 MANIFEST = """
@@ -139,6 +140,13 @@ HARMFUL_PAIRS = {
         """containers: [{name: b, image: redis, resources: {limits: {cpu: "1"}, requests: {cpu: "1"}}},
                         {name: a, image: nginx, resources: {limits: {cpu: "1"}}}]""",
     ),
+    "a mount that propagates": (
+        """{volumes: [{name: v, hostPath: {path: /v}}],
+            containers: [{name: a, image: nginx, volumeMounts: [{name: v, mountPath: /v}]}]}""",
+        """{volumes: [{name: v, hostPath: {path: /v}}],
+            containers: [{name: a, image: nginx,
+              volumeMounts: [{name: v, mountPath: /v, mountPropagation: HostToContainer}]}]}""",
+    ),
     "a token with the mode 0": (
         "{automountServiceAccountToken: false, containers: [{name: a, image: nginx}]}",
         """{automountServiceAccountToken: false,
@@ -164,3 +172,15 @@ def test_a_semicolon_after_echo_differs_where_an_earlier_command_can_fail() -> N
     guarded = "sh -c 'cp -r /data /backup && echo saved && rm -r /data'"
     assert command_form(guarded) != command_form(guarded.replace("saved &&", "saved;"))
     assert command_form("sh -c 'date && echo go && ls'") == command_form("sh -c 'date; echo go; ls'")
+
+
+def test_an_echo_into_a_file_can_fail() -> None:
+    assert command_form("sh -c 'echo x > /data/f && ls'") != command_form("sh -c 'echo x > /data/f; ls'")
+
+
+@pytest.mark.parametrize(("resource", "is_alias"), [("secrets", True), ("requests.storage", False)])
+def test_the_prefix_count_is_a_spelling_only_for_a_resource_that_is_counted(resource: str, is_alias: bool) -> None:
+    plain, prefixed = (
+        {"kind": "ResourceQuota", "spec": {"hard": {key: "1"}}} for key in (resource, f"count/{resource}")
+    )
+    assert (normalized(plain) == normalized(prefixed)) == is_alias
