@@ -50,7 +50,7 @@ export class CourseBar extends Widget {
   #drawSaved() {
     const { state, label, note } = this.#navigator.saving.status;
     const lacksCopy = state === "saved" && Boolean(this.#copy.problem);
-    const text = lacksCopy ? `${label}: no copy` : label;
+    const text = lacksCopy ? `${label}: ${this.#copy.isStored ? "old copy" : "no copy"}` : label;
     if (this.#saved.textContent !== text) this.#saved.textContent = text;
     this.#saved.title = `${note} ${this.#copy.description}`.trim();
     this.#saved.toggleAttribute("data-failed", state === "failed" || lacksCopy);

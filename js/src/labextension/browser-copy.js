@@ -31,6 +31,8 @@ export class BrowserCopy {
   latest;
   /** Why the storage lacks the present work, or "". */
   problem = "";
+  /** Whether the storage has accepted `latest`. */
+  isStored = false;
   #services;
   #course;
   #navigator;
@@ -66,7 +68,7 @@ export class BrowserCopy {
   get description() {
     if (!this.#course.temporaryCourse) return "";
     if (!this.latest) return this.problem || "This browser has no copy of your work.";
-    const holder = this.problem === NO_STORAGE ? "Only this tab" : "This browser";
+    const holder = this.isStored ? "This browser" : "Only this tab";
     const isBehind = this.#behindSince !== undefined || this.#navigator.saving.status.state !== "saved";
     const warning = isBehind ? " Your latest changes may be missing from it." : "";
     return `${holder} has a copy of your work from ${timeOf(this.latest)}.${warning}`;
@@ -92,6 +94,7 @@ export class BrowserCopy {
     const copies = (await copyStore.list()).filter(({ course }) => course === this.#course.temporaryCourse);
     await Promise.all(copies.map(copyStore.delete));
     this.latest = undefined;
+    this.isStored = false;
     this.problem = "You have deleted the browser's copy of your work. Reload this page to keep one again.";
     this.changed.emit(undefined);
   }
@@ -172,8 +175,10 @@ export class BrowserCopy {
     try {
       // A visit without work is not worth an offer in the next session.
       if (has_work) await copyStore.put(this.latest);
+      this.isStored = true;
       this.problem = "";
     } catch {
+      this.isStored = false;
       this.problem = NO_STORAGE;
     }
   }

@@ -5,6 +5,7 @@ import { describe, mock, test } from "node:test";
 import { element } from "../../src/dom.js";
 import { EditQueue, pageEdits } from "../../src/edits.js";
 import { editAnswer } from "../../src/labextension/assignment-dialogs.js";
+import { CourseBar } from "../../src/labextension/bar.js";
 import { MAX_DELAY_MS, QUIET_MS, UNSEEN_CHANGES_MS } from "../../src/labextension/browser-copy.js";
 import { BrowserFiles, toBase64 } from "../../src/labextension/browser-files.js";
 import { CopyOffers } from "../../src/labextension/copy-offers.js";
@@ -432,6 +433,24 @@ describe("the browser's copy", () => {
     await elapse(MAX_DELAY_MS);
     assert.equal(stored.size, 0);
   });
+
+  for (const [isRefused, label, holder] of [
+    [false, "Temporary: old copy", "This browser"],
+    [true, "Temporary: no copy", "Only this tab"],
+  ]) {
+    test(`after a failed refresh, the bar says "${label}" if "${holder}" has the last copy`, async () => {
+      const { app, course, navigator, copy, contents, responses } = await startOnBinder();
+      document.body.append(new CourseBar(course, navigator, app.commands, copy).node);
+      if (isRefused) copyStore.put.mock.mockImplementation(() => Promise.reject(new Error("full")));
+      contents.fileChanged.emit();
+      await elapse(QUIET_MS);
+      responses.transfer = () => ({ error: "The folder is gone." });
+      contents.fileChanged.emit();
+      await elapse(QUIET_MS);
+      assert.deepEqual(texts(".k8s-bar-saved"), [label]);
+      assert.ok(copy.description.startsWith(holder), copy.description);
+    });
+  }
 
   test("a full storage is reported until it has room again", async () => {
     const { contents } = await startOnBinder();
