@@ -37,9 +37,14 @@ def stray_reason(path: Path, neighbors: Collection[Path]) -> str:
     return ""
 
 
+def suggests_answers(name: str) -> bool:
+    """Return whether a name, or a path without its extension, has a word such as "solutions"."""
+    words = [word.lower() for word in _WORD.findall(name)]
+    return any(map(_ANSWER_WORD.fullmatch, words)) or (bool(words) and words[-1] in _PRIVATE_LAST_WORDS)
+
+
 def _reason_in_name(stem: str) -> str:
-    words = [word.lower() for word in _WORD.findall(stem)]
-    if any(map(_ANSWER_WORD.fullmatch, words)) or (words and words[-1] in _PRIVATE_LAST_WORDS):
+    if suggests_answers(stem):
         return "its name suggests answers"
     if _CONFLICT.search(stem):
         return "it is a conflicting copy"

@@ -29,6 +29,7 @@ from k8scourse.course.loader import (
     find_task,
 )
 from k8scourse.course.outline import Outline, OutlineError, Page, stray_notebooks
+from k8scourse.course.stray_notebooks import suggests_answers
 from k8scourse.course.syllabus import Syllabus
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY
@@ -189,6 +190,10 @@ class _Collector:
             raise _LineError(f"the link leads to {name}, which is in no listed chapter; list it in {COURSE_FILE}")
         else:
             self._add_file(name)
+            # The name of the lesson's own folder does not count, because `chapters` lists it.
+            if suggests_answers(posixpath.splitext(name.removeprefix(posixpath.dirname(lesson) + "/"))[0]):
+                remedy = "remove the link, or change that name if learners may read the file"
+                raise _LineError(f"the link leads to {name}, whose name suggests answers; {remedy}")
             self.material.attachments.add(name)
 
     def _add_file(self, name: str) -> None:
