@@ -92,7 +92,7 @@ def test_the_next_exam_needs_one_point_and_an_opened_incident_can_be_left(tmp_pa
     assert offered_after(begun) == ["incident-1", "incident-2", "exam-2"]
 
 
-def test_each_finished_chapter_says_when_it_returns_also_in_place_of_a_scheduled_task(tmp_path: Path) -> None:
+def test_each_finished_chapter_says_when_it_returns_and_a_removed_item_is_no_longer_due(tmp_path: Path) -> None:
     progress = Progress(tmp_path)
     progress.merge({topics()[chapter].milestone: {"solved": True} for chapter in (1, 2, 3)})
     progress.merge({topic_key("annotations"): {"solved": True, "due": "2026-03-02"}})
@@ -100,8 +100,8 @@ def test_each_finished_chapter_says_when_it_returns_also_in_place_of_a_scheduled
     todays_review(progress, DAY_0)
     cells = re.findall(r">([^<]*)</td>", todays_review(progress, DAY_0)._repr_html_())
     assert cells[1::3] == ["not yet", "yes", "not yet"]
-    assert cells[2::3] == ["today", "2026-03-02", "any time"]
-    assert list(due_items(progress, DAY_0)) == [topic_key("concepts")]
+    assert cells[2::3] == ["any time", "2026-03-02", "any time"]
+    assert not due_items(progress, DAY_0)
 
 
 def test_shuffled_options_keep_their_verdicts_and_replies(tmp_path: Path) -> None:

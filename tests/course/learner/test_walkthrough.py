@@ -72,7 +72,7 @@ def test_a_long_output_keeps_the_decisive_line_with_its_sections_and_neighbors()
 
 def test_every_diagnosis_goes_from_a_symptom_over_a_decisive_line_to_a_verification() -> None:
     for task in map(find_task, task_ids()):
-        if task.type != "diagnosis":
+        if task.raw["type"] != "diagnosis":  # A file that says `discovery` has a value to find, and no symptom.
             continue
         for variant in variants_of(task, 1):
             first, *middle, last = for_variant(load_solution(task).walkthrough, variant.values)
