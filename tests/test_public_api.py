@@ -137,6 +137,7 @@ def test_all_errors_share_one_base_class() -> None:
     assert {cls for cls in errors if not issubclass(cls, k8scourse.K8sCourseError)} == {ProgramError}
 
 
+@pytest.mark.slow
 def test_every_name_that_views_lists_exists() -> None:
     code = "from k8scourse import views; [getattr(views, name) for name in views.__all__]; print(*dir(views))"
     assert "access" in subprocess.check_output([sys.executable, "-c", code], text=True).split()

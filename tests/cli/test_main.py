@@ -145,6 +145,7 @@ def test_only_the_lab_passes_unknown_options_on_with_their_values(monkeypatch: p
             cli.main(words)
 
 
+@pytest.mark.slow
 def test_a_broken_pipe_prints_no_traceback() -> None:
     script = f"{sys.executable} -m k8scourse scenario check /dev/null | true"
     done = subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=False)

@@ -43,6 +43,7 @@ def test_a_served_cluster_says_what_to_type_and_ends_cleanly(tmp_path: Path, end
     assert not (tmp_path / "config").exists()
 
 
+@pytest.mark.slow
 def test_an_invalid_cluster_configuration_is_reported_in_one_line(tmp_path: Path) -> None:
     (tmp_path / "cluster.yaml").write_text("planets: 3")
     command = [sys.executable, "-m", "k8scourse", "serve", "--cluster-config=cluster.yaml"]

@@ -29,6 +29,7 @@ def test_a_validated_exercise_is_ok(tmp_path: Path) -> None:
     assert printed.endswith("1 task: 1 passed, 0 failed\n")
 
 
+@pytest.mark.slow
 def test_what_speaks_against_an_exercise_is_printed(tmp_path: Path) -> None:
     write_exercise(tmp_path, EXERCISE, SOLUTION)
     code, printed = call("check", "--variants", "1", str(tmp_path))

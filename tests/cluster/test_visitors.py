@@ -47,6 +47,7 @@ def test_visitors_notice_a_change_inside_a_container():
     assert counts(cluster)[1] == 15
 
 
+@pytest.mark.slow
 @settings(max_examples=10)
 @given(st.lists(st.integers(1, 2500), min_size=1, max_size=6))
 def test_counts_depend_neither_on_looking_nor_on_how_time_is_divided(milliseconds):

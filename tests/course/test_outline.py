@@ -71,6 +71,7 @@ def test_only_the_last_lesson_of_the_essentials_offers_the_topics() -> None:
     assert pages[1]["part"] == pages[last]["part"] != pages[last + 1]["part"]
 
 
+@pytest.mark.slow
 def test_no_replaced_task_is_still_in_the_course() -> None:
     replaced = outline_data(course_outline())["replaced"]
     assert "project/backup" in replaced

@@ -43,6 +43,7 @@ def small_disk(size: int) -> Iterator[None]:
         resource.setrlimit(resource.RLIMIT_FSIZE, before)
 
 
+@pytest.mark.slow
 def test_a_full_disk_stops_the_run_and_costs_nothing_that_was_done(tmp_path, submissions, grade) -> None:
     grade = partial(grade, submissions, exercises=[PLACE_ID], gradebook="sqlite://")
     expected = digest(grade(folder=tmp_path / "clean"))

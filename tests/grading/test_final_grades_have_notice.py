@@ -154,6 +154,7 @@ def test_no_lms_file_remains_if_no_submission_matches_anybody(course) -> None:
 # Overrides and attempts
 
 
+@pytest.mark.slow
 def test_an_override_applies_only_to_the_answer_that_it_was_about(course) -> None:
     course.submit({"ada/a.ipynb": course.notebook("ada", 1)})
     course.grade()
@@ -167,6 +168,7 @@ def test_an_override_applies_only_to_the_answer_that_it_was_about(course) -> Non
     assert (course.grade()["ada"], course.attention) == ("3", "")
 
 
+@pytest.mark.slow
 def test_points_for_unread_work_apply_until_the_file_changes(course) -> None:
     course.submit({"ada/answers.pdf": b"first"}, as_zip=True)
     course.grade()
@@ -235,6 +237,7 @@ def test_a_withdrawn_answer_that_is_still_submitted_stays_withdrawn_with_notice(
     assert "ada" in course.attention
 
 
+@pytest.mark.slow
 def test_a_best_attempt_that_is_no_longer_submitted_is_listed_and_can_be_withdrawn(course) -> None:
     course.settings["attempts"] = "best"
     for points in (3, 1):

@@ -3,6 +3,8 @@
 import re
 from pathlib import Path
 
+import pytest
+
 ROOT = Path(__file__).parents[2]
 SOURCES = (
     "*.md",
@@ -20,6 +22,7 @@ UNOWNED = re.compile(
 )
 
 
+@pytest.mark.slow
 def test_no_reference_to_an_unowned_name():
     paths = [path for pattern in SOURCES for path in ROOT.glob(pattern)]
     assert ROOT / "README.md" in paths

@@ -153,6 +153,7 @@ def test_no_task_file_is_overlooked() -> None:
             assert is_found, f"{path.relative_to(ROOT)} is never read. Name it exercises/CHAPTER/tasks/SLUG.yaml."
 
 
+@pytest.mark.slow
 def test_navigation_tables_and_sums_are_up_to_date() -> None:
     assert list(outdated_files(ROOT)) == [], STALE
 

@@ -40,6 +40,7 @@ def clusters() -> list[Cluster]:
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_object_of_every_scenario_has_an_explanation(clusters: list[Cluster], kind: str) -> None:
     explained = 0

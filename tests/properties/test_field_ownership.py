@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -69,6 +70,7 @@ def owners(obj: dict[str, Any]) -> dict[Owner, set[str]]:
     return found
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(st.lists(APPLIES | UPDATES, min_size=1, max_size=10))
 def test_applies_and_updates_share_fields_as_the_reference_says(steps: list[Any]):

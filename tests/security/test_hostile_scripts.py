@@ -34,6 +34,7 @@ jq -n '"a" * 99999999'
 """.strip().splitlines()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("script", [*BOMBS, pytest.param("echo " + "$(" * 5000, id="nesting")])
 def test_limits_stop_a_script(script):
     cluster = Cluster.from_config({"nodes": 0})

@@ -172,6 +172,7 @@ def save_sandbox(folder: Path, actions: Iterable[Action]) -> None:
         action_log.append(action.to_json())
 
 
+@pytest.mark.slow
 def test_a_restored_sandbox_cannot_reach_the_host(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory) -> None:
     work = tmp_path_factory.mktemp("work")
     with watch(tmp_path) as canary:
@@ -198,6 +199,7 @@ def test_saved_terminal_input_cannot_reach_the_host(addons: list[str], tmp_path:
     assert "configmap/finished created" in session.scrollback
 
 
+@pytest.mark.slow
 def test_control_the_same_commands_reach_the_host_from_a_trusted_cluster(tmp_path: Path) -> None:
     reached: dict[str, set[str]] = {}
     with watch(tmp_path) as canary:

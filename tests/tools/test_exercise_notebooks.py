@@ -6,6 +6,7 @@ import json
 from pathlib import Path
 
 import nbformat
+import pytest
 
 from k8scourse.course.authoring.notebook_runner import run_notebook
 from k8scourse.host.output import MANIFEST
@@ -14,6 +15,7 @@ from tools.lessons.exercise_notebooks import main
 NAME = "garbage-collection/rename-a-deployment"
 
 
+@pytest.mark.slow
 def test_both_notebooks_hold_the_verdicts_that_a_run_returns(tmp_path: Path) -> None:
     main([str(tmp_path), NAME])
     stem = NAME.replace("/", "-")

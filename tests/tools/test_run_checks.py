@@ -18,6 +18,7 @@ def test_crash(): os._exit(3)
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("selection", "exit_code", "summary"),
     [

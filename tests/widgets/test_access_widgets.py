@@ -50,6 +50,7 @@ def test_the_matrix_shows_what_its_fields_ask_for(cluster: Cluster) -> None:
     assert repr(matrix) == "<AccessMatrix whole cluster, 3 subjects>"
 
 
+@pytest.mark.slow
 def test_the_matrix_follows_the_cluster(cluster: Cluster) -> None:
     matrix = AccessMatrix(cluster, namespace="prod")
     cluster.apply(binding("ClusterRole/edit", "User/kim"))

@@ -30,6 +30,7 @@ def test_a_minority_cannot_commit_and_loses_its_entry() -> None:
     assert "Nodes 1 and 2 discarded the write b" in play(picture, "raft run 40; raft heal; raft run 10")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("config", [{"raft": {"nodes": [1, 2, 3]}}, {"etcd": {"members": 3}}])
 def test_every_click_works_and_looking_changes_nothing(config) -> None:
     watched, unwatched = Cluster.from_config(config), Cluster.from_config(config)

@@ -83,6 +83,7 @@ def test_the_load_of_a_goal_is_forecast_unless_the_goal_is_hidden(tmp_path, is_h
     assert view.send("draft", path="a.yaml", text=HPA)["panels"]["selected"] == selected
 
 
+@pytest.mark.slow
 def test_a_milestone_that_is_checked_before_apply_ends_only_after_it(tmp_path):
     view = open_task("project/front-page", tmp_path)
     write(view, "shop/web.yaml", view.workbench.attempt.task.solution.as_written["files"]["shop/web.yaml"])

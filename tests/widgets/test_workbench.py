@@ -179,6 +179,7 @@ def test_a_choice_is_judged_only_on_request(tmp_path: Path) -> None:
     assert view.send("check")["task"]["solved"]
 
 
+@pytest.mark.slow
 def test_an_exam_shows_no_result_until_it_is_finished_and_keeps_its_flags(tmp_path: Path) -> None:
     name = "on-call/exam-1"
     view = open_task(name, tmp_path)

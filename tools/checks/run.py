@@ -12,6 +12,7 @@ from __future__ import annotations
 import argparse
 import json
 import math
+import os
 import re
 import shutil
 import subprocess
@@ -26,6 +27,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 from k8scourse.errors import K8sCourseError
+from k8scourse.kube.machinery.text import pluralize
 from tools import ROOT
 from tools.checks.changes import Changes
 from tools.checks.related_tests import BROWSER, Scores, Suite, Vocabulary, read_files
@@ -37,6 +39,8 @@ CI_BROWSER_SECONDS = 180
 MAX_TEST_FILES = 120
 """More would take long to collect, and would rarely get their turn."""
 SIMILAR_LESSONS = 3
+MINUTES = {"test": (2, 11), "ci": (20, 50)}
+"""For each tier, the minutes that further cores do not shorten, and the CPU minutes that they share."""
 
 _PERCENTAGE = re.compile(r"\[ *(\d+%)\]$", re.M)
 _MAKE = ("make", "--no-print-directory", "--old-file=dev")  # The environment is already installed.
@@ -278,6 +282,12 @@ def _totals(counts: Counter[str]) -> str:
     return f"{counts['passed']} passed, {counts['failed']} failed"
 
 
+def estimate(tier: str, cores: int) -> str:
+    """Say how long a tier takes on a computer with so many *cores*."""
+    fixed, shared = MINUTES[tier]
+    return f"This takes about {fixed + math.ceil(shared / cores)} minutes on {pluralize(cores, 'core')}."
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("tier", choices=("check", "test", "ci"))
@@ -291,6 +301,7 @@ def main() -> int:
         if options.tier == "check":
             batches = batches_of_check(folder, _find_changes(options.since), options.seconds)
             return run_batches(batches, folder, fail_fast=True)
+        print(estimate(options.tier, os.cpu_count() or 1), flush=True)
         if options.tier == "test":
             return run_batches(batches_of_test(folder), folder)
         # The browser leaves idle time for one other check.

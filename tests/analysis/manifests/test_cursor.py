@@ -60,6 +60,7 @@ def test_help_is_about_the_field_whose_name_the_cursor_touches(column: int) -> N
     assert field_at(text, 7, column).path == ("spec", "tolerations", ITEM, "key")
 
 
+@pytest.mark.slow
 @given(st.text(alphabet="ab: -[]{},\n#'\"|", max_size=60), st.data())
 def test_no_half_typed_text_is_too_strange(text: str, data: st.DataObject) -> None:
     lines = text.split("\n")

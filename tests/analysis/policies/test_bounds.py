@@ -5,6 +5,7 @@ from __future__ import annotations
 from itertools import product
 from typing import Any
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -45,6 +46,7 @@ def policies(draw: st.DrawFn) -> dict[str, Any]:
     return {"kind": "NetworkPolicy", "metadata": {"name": "p"}, "spec": spec}
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(st.lists(policies(), max_size=2), st.lists(policies(), max_size=1), st.lists(policies(), max_size=1))
 def test_a_difference_is_found_exactly_if_there_is_one(shared: list[Any], first: list[Any], second: list[Any]) -> None:

@@ -11,6 +11,8 @@ from pathlib import Path
 from string import Formatter
 from typing import Any, NamedTuple
 
+import pytest
+
 import k8scourse
 from k8scourse.analysis.reasons.words import table
 from k8scourse.course.checking import keywords as _keywords  # noqa: F401 (Importing it declares the keywords.)
@@ -107,16 +109,19 @@ def producers() -> dict[str, list[Path]]:
     return paths
 
 
+@pytest.mark.slow
 def test_each_code_is_produced() -> None:
     assert set(Code) - producers().keys() == set()
 
 
+@pytest.mark.slow
 def test_a_call_that_spells_out_its_facts_has_those_that_the_words_need() -> None:
     sources = [*calls_of("reason_for"), *calls_of("statement")]
     assert len(sources) > len(Code) / 2
     assert {source.place: lacking for source in sources if (lacking := needed_facts(source.code) - source.facts)} == {}
 
 
+@pytest.mark.slow
 def test_the_facts_of_any_other_reason_are_named_where_it_is_produced() -> None:
     lacking = {code: needed_facts(code).difference(*map(names_in, paths)) for code, paths in producers().items()}
     assert {code: facts for code, facts in lacking.items() if facts} == {}

@@ -54,12 +54,14 @@ def test_a_goal_that_time_alone_meets_is_an_error(tmp_path: Path) -> None:
     assert "the opening state earns points" in errors(tmp_path, setup=setup, goals=goals, solution="sleep 400")
 
 
+@pytest.mark.slow
 def test_a_failing_command_is_an_error_unless_it_is_marked(tmp_path: Path) -> None:
     solution = DOCUMENTED["solution"] + "\nkubectl get pod missing"
     assert "has a command that fails" in errors(tmp_path / "a", solution=solution)
     assert errors(tmp_path / "b", solution=f"{solution}  # fails") == ""
 
 
+@pytest.mark.slow
 def test_a_goal_that_depends_on_speed_needs_a_paused_clock(tmp_path: Path) -> None:
     task = {
         "goals": goal("field: {kind: Pod, name: p, path: status.phase, equals: Running}"),

@@ -40,6 +40,7 @@ def errors_after(folder: Path, old: str, new: str) -> str:
     return "\n".join(validate_task(task, load_solution(task), variants=1, mutated=0, is_own=True).errors)
 
 
+@pytest.mark.slow
 def test_a_true_walkthrough_passes(tmp_path: Path) -> None:
     assert errors_after(tmp_path, "", "") == ""
 

@@ -58,6 +58,7 @@ def test_learners_check_their_own_copy(
     assert sorted(path.name for path in tmp_path.iterdir()) == ["my.ipynb"], "a check is no attempt"
 
 
+@pytest.mark.slow
 def test_a_cell_that_fails_is_named_and_the_others_still_run() -> None:
     cells = [{"cell_type": "code", "source": text} for text in ("1 / 0", "%%answer a/b\nx", "print(2)", "1 +")]
     faults = run_notebook({"cells": cells}).errors

@@ -87,6 +87,7 @@ def test_untouched_notebooks_are_left_out_even_after_they_were_saved(home: Path)
     assert zipfile.ZipFile(io.BytesIO(pack_work(home)[0])).namelist() == []
 
 
+@pytest.mark.slow
 def test_the_commands_move_attempts_files_and_notebooks(home: Path, binder: Path, tmp_path: Path) -> None:
     Attempt.open(TASK, binder).run("kubectl create namespace mine")
     for folder in (home, binder):
@@ -265,6 +266,7 @@ def test_the_files_of_a_browser_are_packed_and_merged_like_a_folder(home: Path, 
     assert NOTEBOOK not in reply["files"]
 
 
+@pytest.mark.slow
 def test_a_download_with_unsaved_text_is_restored(home: Path, binder: Path, pristine: Path) -> None:
     run_manifest_cell(binder)
     reply = download_reply(stored_by_browser(binder, pristine), [("web.yaml", "typed"), ("yaml.py", "import os")])

@@ -79,6 +79,7 @@ def test_exploring_costs_nothing(attempt: Attempt) -> None:
     assert attempt.check().complete
 
 
+@pytest.mark.slow
 def test_watching_a_rollout_to_its_end_costs_nothing(tmp_path: Path) -> None:
     attempt = Attempt.open("concepts/tune-a-rollout", tmp_path)
     attempt.write("answer.yaml", solution_of(attempt)[""])
@@ -154,6 +155,7 @@ def test_a_damaged_log_loses_its_last_action_and_says_so_once(attempt: Attempt, 
     assert not Attempt.open(REPAIR, tmp_path).notices
 
 
+@pytest.mark.slow
 def test_two_windows_work_on_one_attempt(attempt: Attempt, tmp_path: Path) -> None:
     other = Attempt.open(REPAIR, tmp_path)
     attempt.run(FIX_IMAGE)

@@ -39,6 +39,7 @@ FIELDS: dict[str, list[Any]] = {
 MOVES = [(field, option) for field, values in FIELDS.items() for option in range(len(values))]
 
 
+@pytest.mark.slow
 @given(st.lists(st.sampled_from(MOVES), max_size=8))
 def test_any_series_of_moves_changes_only_the_fields_of_the_controls(moves: list[tuple[str, int]]) -> None:
     text = MANIFEST

@@ -92,6 +92,7 @@ def test_an_unfinished_milestone_keeps_its_edits_and_can_be_finished(work: Path)
     assert notices == []
 
 
+@pytest.mark.slow
 def test_an_update_of_a_milestone_that_stopped_between_two_files_is_completed_later(work: Path) -> None:
     task = find_task("project/own-image")
     files = read_files(Progress(work).folder / "project/backup.files.json")

@@ -38,6 +38,7 @@ def line_of(text: str, part: str) -> str:
     return f"**Line {len(text[: text.index(part) + 1].splitlines())}:**"
 
 
+@pytest.mark.slow
 def test_an_event_that_cannot_take_place_is_not_played_and_says_why() -> None:
     text, outcomes = edited("storage/three-accidents", [2, 1], ("claimName: pictures", "claimName: photos"))
     for outcome in outcomes:

@@ -91,6 +91,7 @@ def test_a_script_travels_beside_its_copy_from_an_earlier_restore(tmp_path: Path
     assert sorted(files_in(tmp_path / "second").values()) == [b"new", b"old"]
 
 
+@pytest.mark.slow
 def test_own_files_leave_the_download_small_enough_for_a_browser(tmp_path: Path) -> None:
     photos = {f"{number}.png": random.Random(number).randbytes(2_500_000) for number in range(3)}
     tool = {f"a/tool/{number}.js": b"" for number in range(MAX_OWN_FILES)}

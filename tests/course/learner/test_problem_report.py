@@ -175,6 +175,7 @@ def test_an_experiment_is_played_with_the_learners_file(service: LessonService, 
     assert problem in replay(report(service, experiment={"name": name, "text": "a: ["}))
 
 
+@pytest.mark.slow
 def test_the_installed_build_is_named_if_the_report_is_from_another(replay: Replay) -> None:
     assert build_id() not in replay(HEAD)
     assert build_id() in replay(f"{TITLE}\nVersion: 0.1.0\n")

@@ -39,6 +39,7 @@ def test_the_next_milestone_starts_with_the_learners_files_even_if_it_was_opened
     assert attempt.session.files.texts()["shop/web.yaml"] == OWN_FRONT_PAGE
 
 
+@pytest.mark.slow
 def test_a_skipped_milestone_adds_reference_files_and_work_fixes_the_starting_files(tmp_path: Path) -> None:
     first = Attempt.open("project/albums", tmp_path)
     own = "# Ada's\n" + load_solution(first.task).as_written["files"]["shop/web.yaml"]
@@ -59,6 +60,7 @@ def test_a_workload_that_only_tries_something_is_not_expected_in_a_file(tmp_path
     assert [command for _, command in attempt.session.changes_outside()] == ["kubectl run web --image=nginx:1.27"]
 
 
+@pytest.mark.slow
 def test_a_change_that_is_not_in_a_file_does_not_count_and_the_check_says_so(tmp_path: Path) -> None:
     attempt = Attempt.open("project/staff-page", tmp_path)
     attempt.run("kubectl annotate deployment web shop.example/on-call=ada@shop.example")

@@ -6,6 +6,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import nbformat
+import pytest
 
 from k8scourse.course import Attempt
 from k8scourse.course.authoring.validation import variants_of
@@ -94,6 +95,7 @@ def tasks_with_earlier_lessons() -> Iterator[tuple[str, str]]:
             yield name, text
 
 
+@pytest.mark.slow
 def test_solutions_use_no_sed_and_only_commands_that_a_lesson_or_the_task_has_introduced() -> None:
     unknown = set()
     for name, lessons in tasks_with_earlier_lessons():

@@ -145,6 +145,7 @@ def test_each_of_two_notebooks_is_graded_alone(names: str, tmp_path, root, here)
     assert [grade.earned for grade in grades.attempts(grade_of(grades))] == [0, 3]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", HOSTILE_ANSWERS)
 def test_a_hostile_answer_costs_its_own_points_with_a_reason(kind: str, tmp_path, root, here) -> None:
     entry = submit(tmp_path, answer(PLACE_ID, HOSTILE_ANSWERS[kind]), answer(PREDICT_ID, "n2"))

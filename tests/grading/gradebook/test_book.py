@@ -105,6 +105,7 @@ def test_overrides_survive_regrading_and_appear_in_the_history(group) -> None:
     ]
 
 
+@pytest.mark.slow
 def test_a_preview_reports_who_gains_and_loses_and_changes_nothing(group) -> None:
     group.grade(graded("ada", 1), graded("bob", 3))
     expected = ["ada: 1 of 3 -> 3 of 3", "bob: 3 of 3 -> 2 of 3"]

@@ -48,6 +48,7 @@ def test_an_ungraded_assignment_is_left_out_with_notice(course) -> None:
     assert "quiz" in course.attention
 
 
+@pytest.mark.slow
 def test_there_is_no_total_until_a_new_or_edited_override_is_applied(course) -> None:
     grade_homework_and_quiz(course)
     course.run("gradebook", "points", "ada", PLACE_ID, "2", "--reason", "appeal")

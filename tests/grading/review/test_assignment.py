@@ -1,11 +1,14 @@
 """The review keeps track of what is pending, and of what the grade files lack."""
 
+import pytest
+
 from k8scourse.grading.gradebook.history import current_author
 from k8scourse.grading.review.assignment import Place
 from k8scourse.grading.scores.final_grades import GradeOverride
 from tests.support.grading.classes import PLACE_ID
 
 
+@pytest.mark.slow
 def test_entered_points_are_unwritten_until_they_are_exported(review) -> None:
     author = current_author("Tess", "test")
     ada = Place("ada", PLACE_ID)

@@ -44,6 +44,7 @@ def form_for(client: Client, url: str, **fields: str) -> dict[str, str]:
     return {"fingerprint": fingerprint, **{name.replace("_", "-", 1): value for name, value in fields.items()}}
 
 
+@pytest.mark.slow
 def test_the_queue_leads_through_every_pending_answer_and_stopping_writes_the_export(graded) -> None:
     with reviewing(graded) as client:
         url = client.site.answer_url(Place("bob", PLACE_ID), in_queue=True)
@@ -57,6 +58,7 @@ def test_the_queue_leads_through_every_pending_answer_and_stopping_writes_the_ex
     assert "Wrong name.\nSee me." in Path("grades/homework/reports/bob.html").read_text()
 
 
+@pytest.mark.slow
 def test_a_reusable_comment_is_offered_for_other_answers_and_changed_for_all(course) -> None:
     course.assignment["written"] = {"why": QUESTION}
     course.submit({f"{learner}/why.md": b"Because." for learner in ("ada", "bob", "cyd")})
@@ -77,6 +79,7 @@ def test_a_reusable_comment_is_offered_for_other_answers_and_changed_for_all(cou
     assert course.grade()["bob"] == "3"
 
 
+@pytest.mark.slow
 def test_points_can_be_cleared_and_the_files_updated_from_the_page(graded) -> None:
     with reviewing(graded) as client:
         url, table = client.site.answer_url(Place("ada", PLACE_ID)), client.site.url("file", name="final-grades.csv")
@@ -87,6 +90,7 @@ def test_points_can_be_cleared_and_the_files_updated_from_the_page(graded) -> No
             assert graded.column("final-grades.csv", "learner", PLACE_ID)["ada"] == expected
 
 
+@pytest.mark.slow
 def test_an_attempt_can_be_withdrawn_and_counted_again(graded) -> None:
     with reviewing(graded) as client:
         url = client.site.answer_url(Place("ada", PLACE_ID))
@@ -115,6 +119,7 @@ def graded_in_canvas(course) -> str | None:
     return course.column("canvas-grades.csv", "ID", "Homework (9)").get("201")
 
 
+@pytest.mark.slow
 def test_invalid_points_and_points_for_a_replaced_answer_are_not_saved(graded) -> None:
     with reviewing(graded) as client:
         url = client.site.answer_url(Place("ada", PLACE_ID))
@@ -166,6 +171,7 @@ def test_requests_need_the_token_the_host_and_the_origin(graded) -> None:
     assert not Path("overrides.yaml").exists()
 
 
+@pytest.mark.slow
 def test_one_decision_settles_a_wrong_upload_until_the_right_file_arrives(graded) -> None:
     with reviewing(graded) as client:
         url = client.site.answer_url(Place("bob", PLACE_ID))

@@ -79,6 +79,7 @@ def test_top_reports_what_is_measured(cluster: Cluster) -> None:
     assert cluster.kubectl("top nodes").stdout.splitlines()[1].split() == ["n1", "70m", "0%", "2Mi", "0%"]
 
 
+@pytest.mark.slow
 def test_an_idle_day_of_many_autoscalers_costs_next_to_nothing() -> None:
     cluster = Cluster(nodes=10)
     for number in range(20):

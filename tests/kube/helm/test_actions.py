@@ -164,6 +164,7 @@ def test_the_terminal_completes_commands_flags_charts_and_releases(cluster: Clus
         assert [candidate.strip() for candidate in terminal.complete(line).candidates] == [word]
 
 
+@pytest.mark.slow
 def test_real_helm_and_the_simulator_can_take_turns(cluster: Cluster, real_helm: RealHelm) -> None:
     run(cluster, f"{INSTALL} --set message=old; {UPGRADE} --set message=new")
     served = cluster.serve()

@@ -9,6 +9,7 @@ from k8scourse.kube.helm import command_table
 from tests.support.kube.helm import RealHelm
 
 
+@pytest.mark.slow
 def test_no_flag_of_real_helm_is_called_unknown(real_helm: RealHelm) -> None:
     for command in command_table.table()["commands"]:
         listing = real_helm(*command.split(), "--help").stdout.partition("Flags:")[2]

@@ -58,6 +58,7 @@ def test_a_template_fails_as_in_helm(text: str) -> None:
     assert CASES["errors"][text] in simulated(text).stderr
 
 
+@pytest.mark.slow
 def test_real_helm_agrees_with_the_cases(tmp_path: Path, real_helm: RealHelm) -> None:
     write(tmp_path, chart(" / ".join(CASES["results"])))
     expected = " / ".join(CASES["results"].values())
@@ -67,6 +68,7 @@ def test_real_helm_agrees_with_the_cases(tmp_path: Path, real_helm: RealHelm) ->
         assert message in real_helm("template", "r", "c", *FLAGS).stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("flags", [(), ("--set", EVERYTHING)])
 def test_whole_charts_render_as_in_real_helm(tmp_path: Path, real_helm: RealHelm, flags: tuple[str, ...]) -> None:
     cluster = Cluster(nodes=1, workspace=HostWorkspace(tmp_path))

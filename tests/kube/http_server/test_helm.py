@@ -13,6 +13,7 @@ HELM = shutil.which("helm")
 CHART = str(Path(__file__).parent / "data" / "chart")
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(HELM is None, reason="helm is not on the PATH")
 def test_release_lifecycle(tmp_path: Path) -> None:
     cluster = Cluster(nodes=1)

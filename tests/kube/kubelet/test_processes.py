@@ -91,6 +91,7 @@ def test_a_server_listens_once_its_script_has_started_it(cluster: Cluster, scrip
     assert cluster.get("pod", "wait")["status"]["phase"] == "Succeeded"
 
 
+@pytest.mark.slow
 def test_a_probe_fails_while_the_script_waits_for_another_service(cluster: Cluster):
     command = ["sh", "-c", f"until nc -z site 80; do sleep 2; done; {SERVE}"]
     container = {"name": "app", "image": "nginx:alpine", "command": command}

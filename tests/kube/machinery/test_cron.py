@@ -175,6 +175,7 @@ def matches(parts: dict[str, str], shown: datetime) -> bool:
     )
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=80)
 @given(
     st.fixed_dictionaries(PARTS),

@@ -51,6 +51,7 @@ def test_what_is_added_and_removed_again_leaves_no_trace(objects, data):
     assert (sums(snapshot), indexes(snapshot)) == (before, before_indexes)
 
 
+@pytest.mark.slow
 @PATIENT
 @given(worlds())
 def test_a_node_that_comes_back_finds_its_pods(objects):

@@ -232,6 +232,7 @@ def test_a_background_command_that_waits_in_the_foreground_says_so(cluster):
     assert "cannot wait in the background" in note
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "loop", ["while true", "while sleep 0.01", "while [ 1 ]", "while i=$((i+1))", "for i in $(seq 9000)"]
 )
@@ -245,6 +246,7 @@ def test_a_typed_load_loop_is_declined_with_a_command_that_works(cluster, loop):
     assert cluster.get("pod", "load")["status"]["phase"] == "Running"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("login", ["", "kubectl exec -it web -- bash"])
 def test_a_long_computation_can_be_interrupted_or_awaited(cluster, login):
     terminal = cluster.terminal()

@@ -126,6 +126,7 @@ def test_an_address_range_of_an_egress_rule_is_drawn_apart_from_the_internet(hid
     assert reached == ([] if hides_causes else ["203.0.113.0/24"])
 
 
+@pytest.mark.slow
 def test_a_route_is_drawn_as_rejected_until_its_gateway_accepts_it() -> None:
     picture = widgets.LivePicture(example("TrafficSplit").cluster, has_history=False)
     operation = '[{"path": "/spec/parentRefs/0/sectionName", %s}]'

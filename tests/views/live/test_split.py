@@ -3,6 +3,8 @@
 import json
 from collections import Counter
 
+import pytest
+
 from k8scourse.views.live.split import SplitSceneBuilder
 from tests.support.views.building import (
     observed,
@@ -14,6 +16,7 @@ def set_rules(*rules: dict) -> str:
     return f"kubectl patch httproute shop --type=merge -p '{json.dumps({'spec': {'rules': rules}})}'"
 
 
+@pytest.mark.slow
 def test_the_marks_follow_the_weights_and_only_a_new_result_is_told():
     cluster = example("TrafficSplit").cluster
     builder = SplitSceneBuilder()

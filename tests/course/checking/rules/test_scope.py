@@ -118,6 +118,7 @@ def test_a_service_that_answers_for_the_wrong_reason_is_not_repaired(tmp_path: P
     assert not attempt.check().complete
 
 
+@pytest.mark.slow
 def test_scaling_by_hand_is_harmless_once_an_autoscaler_takes_over(tmp_path: Path) -> None:
     attempt = Attempt.open("event-driven-scaling/stay-between-bursts", tmp_path)
     attempt.run("kubectl scale deployments --all --replicas=2")

@@ -23,6 +23,7 @@ PLAIN = {"pre_vote": False, "check_quorum": False}
 AS_ETCD = {"pre_vote": True, "check_quorum": True, "step_down_on_removal": True}
 
 
+@pytest.mark.slow
 @given(st.integers(0, 2**32), st.sampled_from([1, 3, 4, 5]), st.sampled_from([PLAIN, AS_ETCD]))
 @settings(max_examples=100, deadline=None)
 def test_members_converge_after_any_fault_schedule(seed: int, size: int, options: dict[str, bool]) -> None:
@@ -156,6 +157,7 @@ def breaks(group: CheckedGroup, steps: list[FaultStep]) -> bool:
     return False
 
 
+@pytest.mark.slow
 def test_a_schedule_that_breaks_something_gets_short() -> None:
     group = CheckedGroup((1, 2, 3), options=PLAIN, machine=MUTANTS["votes for every candidate"])
     schedules = (list(schedule(seed, group.members, 80)) for seed in range(100))
