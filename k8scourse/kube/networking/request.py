@@ -268,7 +268,7 @@ class Tracer:
 
     def _check_dns_reachable(self, pod: Object, resolver: dns.Resolver, chosen: str) -> _TraceResult | None:
         """Return the failure if no DNS server is reachable, otherwise None."""
-        stopped: list[tuple[list[Hop], str]] = []
+        stopped: list[tuple[list[Hop], Denial]] = []
         network = self._gate.network
         if resolver.uses_cluster_dns:
             servers = name_servers(self._objects, network)
