@@ -444,9 +444,8 @@ def test_continue_leads_through_the_incident_to_the_next_chapter(page: Page, cou
     expect(page.locator(".k8s-wb-report")).to_contain_text(twin.instance.reports[0]["text"])
     run_command(page, fault.repair.strip(), "$")
     closed_shop = page.locator('.k8s-dock [data-uid="shop"]')
-    for answer in (fault.place, fault.why):
-        expect(closed_shop).to_be_visible()
-        page.get_by_role("button", name=answer.replace("`", "")).click()
+    expect(closed_shop).to_be_visible()
+    page.get_by_role("button", name=fault.answer.replace("`", "")).click()
     expect(page.get_by_role("region", name="Debrief")).to_be_visible()
     expect(page.locator(".k8s-dock .k8s-lp-pod").first).to_be_visible()
     page.get_by_role("button", name="Next", exact=True).click()

@@ -259,8 +259,7 @@ def test_an_incident_goes_from_its_report_to_its_debrief(run_notebook: Callable[
     picture, terminal = (bench.root.locator(f".k8s-wb-{pane}").bounding_box() for pane in ("panels", "terminal"))
     assert picture and terminal and terminal["height"] > picture["height"]
     bench.run(fault.repair.strip())
-    for answer in (fault.place, fault.why):
-        bench.root.get_by_role("button", name=answer.replace("`", "")).click(timeout=TIMEOUT_MS)
+    bench.root.get_by_role("button", name=fault.answer.replace("`", "")).click(timeout=TIMEOUT_MS)
     expect(bench.root.get_by_role("region", name="Debrief")).to_be_visible(timeout=TIMEOUT_MS)
     assert axe_findings(bench.page, bench.root) == []
 
