@@ -255,24 +255,23 @@ def test_incidents_are_graded_and_a_dropped_fault_earns_its_points(term: Course)
     assert term.column("final-grades.csv", "learner", "percent")[unlucky] == "100"
 
 
-def test_each_question_of_an_incident_needs_an_answer_and_earns_its_own_point(course: Course) -> None:
+def test_the_question_of_an_incident_needs_an_answer_and_a_wrong_one_costs_its_points(course: Course) -> None:
     course.assignment = {"incidents": {"count": 1, "chapters": "1-1"}}
     course.hand_out()
     [name] = assigned_ids(1, 1, 1)
     incident = with_record(find_task(name), Path())
     assert isinstance(incident, Incident)
     variant = variant_for(incident, "ada", SECRET)
-    where, why = incident.instance(variant).questions
+    [question] = incident.instance(variant).questions
     opened("ada", "work")
     attempt = open_attempt(Path("work"), name)
     attempt.run(incident.faults(variant)[0].fix)
-    attempt.choose(where.id, next(option.name for option in where.options if option.is_false))
     assert archive.hand_in(Path("work"), "homework").items[0].state == "started"
-    attempt.choose(why.id, next(option.name for option in why.options if not option.is_false))
+    attempt.choose(question.id, next(option.name for option in question.options if option.is_false))
     submission = archive.hand_in(Path("work"), "homework")
     assert submission.items[0].state == "done"
     course.submit({submission.file_name: submission.archive})
-    assert course.grade()["ada"] == "9"
+    assert course.grade()["ada"] == "8"
     assert ">Expected<" not in Path("grades/homework/reports/ada.html").read_text("utf-8")
 
 
