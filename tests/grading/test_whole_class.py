@@ -143,7 +143,7 @@ def test_a_grade_does_not_depend_on_classmates_order_caches_or_workers(tmp_path:
     incidents = [task for task in load_course(folder, "lab").assignments["lab"].exercises if isinstance(task, Incident)]
     group = Class(folder, "lab", pool_size(incidents) + 3)
     mistaken, *others, last = group.learners
-    expected = dict.fromkeys(group.learners, 0) | {mistaken: 1}
+    expected = dict.fromkeys(group.learners, 0) | {mistaken: 2}  # The question of the incident.
 
     group.submit_hand_in(last)
     assert group.lost_points()[last] == 0, "alone"
