@@ -112,7 +112,9 @@ def is_solved_by_fixes(task: Task, variant: Variant, faults: Sequence[Any]) -> b
 
 def core_diagnoses() -> list[str]:
     pages = [page for chapter in course_outline().chapters for page in chapter.pages if page.core]
-    return [name for page in pages for name in page.tasks if find_task(name).type == "diagnosis"]
+    tasks = [find_task(name) for page in pages for name in page.tasks]
+    # A former discovery is a diagnosis too, but draws no fault.
+    return [task.id for task in tasks if task.type == "diagnosis" and FAULT in task.raw.get("variables", {})]
 
 
 @pytest.mark.slow
