@@ -399,7 +399,7 @@ def _write_outputs(job: GradingJob, outputs: Outputs, audit: GradeAudit, attenti
     write_losses(job.out / LOSSES, audit)
     with atomic_write(job.out / ALL_ATTENTION) as file:
         file.writelines(f"{line}\n" for line in attention_lines(attention))
-    print_class(outputs.marks(), outputs.people, outputs.statistics, out)
+    print_class(outputs.scores_and_grades(), outputs.people, outputs.statistics, out)
     print(summarize_losses(audit), file=out)
     print_attention(attention, out, ALL_ATTENTION)
     counts = pluralize(len(outputs.people), "learner"), pluralize(len(outputs.exercises), "exercise")

@@ -20,7 +20,7 @@ only the instructor can check the goal."""
 _NOT_EVALUATED = {"pending": "Not checked.", "unanswered": "No answer."}
 """The messages of goals that were not checked, for which the task's failure message may be untrue."""
 
-_UNREPORTED = ("sentence", "cause", "source", "field", "text", "diagnosis", "is_choice")
+_UNREPORTED = ("sentence", "cause", "source", "field", "diagnosis", "is_choice")
 
 ProblemKind = Literal[
     "unreadable", "missing", "rejected", "not built", "too long", "not simulated", "defect", "rule violation", "remark"

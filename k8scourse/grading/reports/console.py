@@ -19,6 +19,7 @@ from k8scourse.grading.reports.class_scores import MEAN_NOTE, ExerciseStatistics
 from k8scourse.grading.reports.exports import People
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrades
+from k8scourse.grading.scores.grades import LearnerGrades
 
 MAX_ROWS = 10
 """The most learners or changes that get a table, and the most exercises in one. More would not fit on one screen."""
@@ -43,7 +44,7 @@ def with_progress(entries: Iterable[GradingEntry], total: int) -> Iterator[Gradi
 
 
 def print_class(
-    finals: Iterable[FinalGrades],
+    marked: Iterable[tuple[LearnerGrades, FinalGrades]],
     people: People,
     statistics: Sequence[ExerciseStatistics],
     out: TextIO | None = None,
@@ -56,8 +57,8 @@ def print_class(
     for name in ("Points", "Pending"):
         learners.add_column(name, justify="right")
     if len(people) <= MAX_ROWS:
-        for final in finals:
-            learners.add_row(*_learner_row(final, people))
+        for record, final in marked:
+            learners.add_row(*_learner_row(record, final, people))
         console.print(learners)
     console.print(_exercise_table(statistics))
 
@@ -91,19 +92,23 @@ def _packed(items: Sequence[str]) -> list[list[str]]:
     return rows
 
 
-def _learner_row(final: FinalGrades, people: People) -> list[Text]:
+def _learner_row(record: LearnerGrades, final: FinalGrades, people: People) -> list[Text]:
     person = people[final.learner]
     shown = f"{person.name} ({person.id})" if person.name else person.id
     return [
         _plain(shown),
-        _plain(_total_text(final)),
+        _plain(_total_text(record, final)),
         _plain(str(sum(mark.state == "pending" for mark in final.marks) or "")),
     ]
 
 
-def _total_text(final: FinalGrades) -> str:
+def _total_text(record: LearnerGrades, final: FinalGrades) -> str:
     if final.earned is not None:
         return f"{format_number(final.earned)} of {final.points}"
+    if final.state == "not due" and any(grade.status != "missing" for grade in record.grades):
+        latest = {grade.exercise: grade.earned or 0 for grade in record.grades}
+        so_far = sum(latest[mark.exercise] if mark.earned is None else mark.earned for mark in final.counting)
+        return f"{format_number(so_far)} so far, not due"
     if final.state != "pending":
         return final.state
     earned = sum(mark.earned or 0 for mark in final.counting)

@@ -53,7 +53,7 @@ def summarize_losses(audit: GradeAudit) -> str:
         for reason, points in reasons.items():
             totals[reason] += points
     parts = [f"{reason} {format_number(points)}" for reason, points in sorted(totals.items(), key=lambda one: -one[1])]
-    return f"Lost points ({LOSSES}): {', '.join(parts) or 'none'}"
+    return f"Lost points in final grades ({LOSSES}): {', '.join(parts) or 'none'}"
 
 
 def loss_warnings(

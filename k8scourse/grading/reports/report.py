@@ -66,7 +66,7 @@ def _overview(grades: Sequence[Grade], marks: FinalGrades, exercises: Mapping[st
     rows = []
     for grade in grades:
         mark = finals[grade.exercise]
-        notes = "; ".join(filter(None, [*mark.notes, "" if grade.status == "written" else grade.reason]))
+        notes = "; ".join(filter(None, [*mark.notes, _reason(grade)]))
         cells = (
             element("th", _link(grade, exercises), scope="row"),
             element("td", _status(grade), class_="short"),
@@ -75,6 +75,15 @@ def _overview(grades: Sequence[Grade], marks: FinalGrades, exercises: Mapping[st
         )
         rows.append(element("tr", cells))
     return table("All exercises", ("Exercise", "Latest answer", "Grade", "Notes"), rows)
+
+
+def _reason(grade: Grade) -> str:
+    """Return why points are missing. A learner knows a goal by its sentence, and not by its ID."""
+    goals = grade.result["goals"] if grade.result and not grade.result["problem"] and grade.status == "graded" else ()
+    failed = next((goal for goal in goals if goal["verdict"] == "failed"), {})
+    if failed.get("text") and grade.reason.startswith(failed["id"]):
+        return f"Not met: {failed['text']}"
+    return "" if grade.status == "written" else grade.reason
 
 
 def _comment(text: str) -> Html:
@@ -160,14 +169,13 @@ def _format_metadata(grade: Grade) -> str:
     return f"{grade.notebook}: {grade.exercise}, version {grade.version}, variant {variant}{simulator}"
 
 
-def result_details(result: Mapping[str, Any]) -> Iterator[Html]:
-    """Render the problems of an answer, its goals, and the details of each failed goal."""
+def result_details(result: Mapping[str, Any], *, has_ids: bool = False) -> Iterator[Html]:
+    """Render the problems of an answer, and its goals. An instructor needs their IDs for `course.yaml`."""
     for problem in [*filter(None, [result["problem"]]), *result["notes"]]:
         yield _problem(problem)
     if result["problem"]:
         return
-    yield table("Goals", ("Goal", "Verdict", "Points", "Feedback"), [_goal_row(goal) for goal in result["goals"]])
-    yield from (_failure_details(goal) for goal in result["goals"] if goal["verdict"] == "failed")
+    yield table("Goals", ("Goal", "Verdict", "Points"), [_goal_row(goal, has_ids) for goal in result["goals"]])
 
 
 def _problem(problem: Mapping[str, Any]) -> Html:
@@ -184,7 +192,7 @@ def _format_location(item: Mapping[str, Any]) -> str:
     return "" if item["line"] is None else format_location(item["part"], item["line"], item.get("quoted", ""))
 
 
-def _goal_row(goal: Mapping[str, Any]) -> Html:
+def _goal_row(goal: Mapping[str, Any], has_id: bool) -> Html:
     verdict = "partial" if goal["verdict"] == "failed" and goal["earned"] else goal["verdict"]
     message = goal["message"] if goal["verdict"] in ("passed", "failed") else ""
     if goal.get("case") and "is_accepted" not in goal:
@@ -195,25 +203,24 @@ def _goal_row(goal: Mapping[str, Any]) -> Html:
         f"{_VERDICT_SYMBOLS[verdict]} {_VERDICT_LABELS[verdict]}",
         class_="passed" if verdict == "passed" else "failed",
     )
+    text = goal.get("text", "")  # Results from before 0.7.0 lack it.
+    name = element("code", goal["id"], class_="facts") if has_id or not text else None
+    details = _failure_details(goal) if goal["verdict"] == "failed" else None
+    advice = [element("p", prose(line)) for line in message.splitlines() if message != text]
     return element(
         "tr",
-        element("th", element("code", goal["id"]), scope="row"),
+        element("td", element("div", prose(text), " ", name), details, advice, class_="goal"),
         element("td", word, class_="short"),
         element("td", f"{goal['earned']} of {goal['points']}", class_="number"),
-        element("td", [element("div", prose(line)) for line in message.splitlines()]),
     )
 
 
-def _failure_details(goal: Mapping[str, Any]) -> Html:
+def _failure_details(goal: Mapping[str, Any]) -> Html | None:
     labels = [label.capitalize() for label in goal.get("labels", ("expected", "found"))]
     shown = [("Location", _format_location(goal)), *zip(labels, (goal["expected"], goal["found"]), strict=True)]
     shown += [(label, goal.get(key)) for key, label in _ROWS]
-    rows = [
-        element("tr", element("th", label, scope="row", class_="label"), element("td", _render_text(text.rstrip())))
-        for label, text in shown
-        if text
-    ]
-    return element("table", element("caption", "Failed goal: ", element("code", goal["id"])), element("tbody", rows))
+    terms = [[element("dt", label), element("dd", _render_text(text.rstrip()))] for label, text in shown if text]
+    return element("dl", terms) if terms else None
 
 
 def _render_text(text: str) -> Html:

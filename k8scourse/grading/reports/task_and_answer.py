@@ -13,10 +13,12 @@ from k8scourse.grading.classroom.assigned import received, statement
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.reports.html import Html, element
 from k8scourse.grading.sanitize import printable
+from k8scourse.session.actions import HEADER
 
 MAX_SHOWN_LENGTH = 100_000
 """The number of characters of an answer that a page shows."""
 
+_LOG_TITLE = "# The commands and saved files, in order. `wait` is the time that passed in between."
 _MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table").disable("image")
 
 
@@ -47,9 +49,16 @@ def answer_text(item: GradedItem, answers: Mapping[str, str]) -> list[Html]:
     """Render each part of an answer as plain text."""
     style = "code" if isinstance(item, Task) else "written"
     return [
-        element("div", element("p", f"Part {part}", class_="facts") if part else None, listing(text, style))
+        element(
+            "div", element("p", f"Part {part}", class_="facts") if part else None, listing(_introduced(text), style)
+        )
         for part, text in answers.items()
     ]
+
+
+def _introduced(text: str) -> str:
+    """Replace the first line of a log, which is meant for a notebook's cell. The other lines keep their numbers."""
+    return _LOG_TITLE + text.removeprefix(HEADER) if text.startswith(HEADER) else text
 
 
 def listing(text: str, style: str = "code") -> Html:

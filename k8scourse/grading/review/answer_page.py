@@ -189,7 +189,7 @@ def _work(site: Site, answer: Answer, cards: Sequence[Html]) -> Html:
         for name, text in answer.record.excerpts.items():
             submission += [element("h3", f"Also submitted: {name}"), listing(text)]
     if grade.result:
-        submission += result_details(grade.result)
+        submission += result_details(grade.result, has_ids=True)
     submission += answer_key(item, grade.variant)
     if isinstance(item, WrittenQuestion) or not _has_replay(item, texts):
         return element("section", element("h2", "Submission"), submission, tabindex="0")

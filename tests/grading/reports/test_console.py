@@ -8,6 +8,7 @@ from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.class_scores import class_statistics
 from k8scourse.grading.reports.console import MAX_LISTED, MAX_ROWS, print_attention, print_class
 from k8scourse.grading.reports.sanity_checks import grading_warnings
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import UNCHANGED, Grade, LearnerGrades
 from k8scourse.grading.submissions.discovery import RejectedFile
 from tests.support.grading.classes import PLACE_ID, with_final_grades
@@ -24,7 +25,7 @@ def shown(root, *grades: Grade, rejected_files: tuple[RejectedFile, ...] = ()) -
     people = {record.learner: Learner(record.learner, "[red]Name[/red]\x1b[2J") for record in records}
     out = io.StringIO()
     pairs = with_final_grades(records)
-    print_class([final for _, final in pairs], people, class_statistics(pairs, [find_task(PLACE_ID, root)]), out)
+    print_class(pairs, people, class_statistics(pairs, [find_task(PLACE_ID, root)]), out)
     print_attention(grading_warnings(pairs), out, "attention.txt")
     return out.getvalue()
 
@@ -32,6 +33,15 @@ def shown(root, *grades: Grade, rejected_files: tuple[RejectedFile, ...] = ()) -
 def row(text: str, start: str) -> list[str]:
     line = next(line for line in text.splitlines() if line.startswith(f"│ {start}"))
     return [cell.strip() for cell in line.strip("│").split("│")]
+
+
+def test_before_the_deadline_the_table_has_the_points_so_far() -> None:
+    open_mark = FinalGrade(PLACE_ID, None, 3, absence="not due")
+    answers = {"ada": grade(2), "ben": grade(0, "missing")}
+    marked = [(LearnerGrades(name, (one,)), FinalGrades(name, (open_mark,))) for name, one in answers.items()]
+    out = io.StringIO()
+    print_class(marked, {name: Learner(name) for name in answers}, [], out)
+    assert [row(out.getvalue(), name)[1] for name in answers] == ["2 so far, not due", "not due"]
 
 
 def test_the_mean_excludes_pending_grades(root) -> None:
@@ -84,6 +94,6 @@ def test_a_long_assignment_shows_the_exercises_with_the_lowest_results(root) -> 
     pairs = with_final_grades([LearnerGrades("ada", tuple(grades))])
     people = {"ada": Learner("ada")}
     out = io.StringIO()
-    print_class([final for _, final in pairs], people, class_statistics(pairs, tasks), out)
+    print_class(pairs, people, class_statistics(pairs, tasks), out)
     assert out.getvalue().count("demo/task-") == MAX_ROWS
     assert row(out.getvalue(), "demo/task-")[0] == tasks[-1].id

@@ -5,10 +5,13 @@ from dataclasses import replace
 import pytest
 
 from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.loader import find_task
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
-from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from k8scourse.grading.scores.grades import Grade, LearnerGrades, first_reason
+from k8scourse.session.actions import HEADER, Action, format_log
 from tests.support.exams import example_exam
 from tests.support.grading.classes import with_final_grades
 from tests.support.grading.raw_scores import (
@@ -71,12 +74,20 @@ def test_the_overview_has_the_status_and_the_points(grade, status) -> None:
 
 @pytest.mark.parametrize(("earned", "verdict"), [(0, "✘ failed"), (2, "◐ partly met")])
 def test_each_goal_has_a_verdict_and_only_a_failed_one_has_details(earned, verdict) -> None:
-    assert rows_of(scored(4, earned))[3:] == [
-        ["a", "✔ passed", "4 of 4", ""],
-        ["b", verdict, f"{earned} of 6", ""],
-        ["Expected", "one"],
-        ["Found", "none"],
-    ]
+    passed, failed = rows_of(scored(4, earned))[3:]
+    assert passed == ["a", "✔ passed", "4 of 4"]
+    assert failed[1:] == [verdict, f"{earned} of 6"] and "one" in failed[0] and "none" in failed[0]
+
+
+def test_a_learner_reads_the_sentence_of_a_goal_and_not_its_id() -> None:
+    task = find_task("concepts/first-pod")
+    log = format_log([Action("line", "kubectl run hello --image=nginx")])
+    result = check_answer(task, task.variant(SELF_STUDY), {"": log}).to_dict()
+    grade = Grade(task.id, "v", SELF_STUDY, 2, 1, "graded", first_reason(result), result=result)
+    ((record, final),) = with_final_grades([LearnerGrades("ada", (grade,), answers={task.id: {"": log}})])
+    html = report(record, Learner("ada"), {task.id: task}, final)
+    assert "Not met: It runs the image <code>nginx:1.27</code>." in html
+    assert "goal-2" not in html and HEADER not in html
 
 
 @pytest.mark.parametrize(
