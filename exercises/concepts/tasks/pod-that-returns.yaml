@@ -28,7 +28,7 @@ rules:
 panels: [Cluster+plain]
 goals:
 - goal: Every visitor sees the gallery, and the broken Pod does not return.
-  feedback: A ReplicaSet replaces its Pods, and a Deployment replaces its ReplicaSet. Look at `kubectl get deployments`.
+  feedback: A Deployment replaces its Pods for as long as it asks for any. Look at `kubectl get deployments`.
   do: [{show: Visitors ask for the gallery.}]
   expect:
   - gallery: 6

@@ -218,7 +218,7 @@ _FORMATS: Mapping[str, Callable[[Any], str]] = {
     "clause": _clause,
     "hints": lambda hints: " ".join(f"The container {statement(name, **facts)}." for name, facts in hints),
     "status": lambda code: f"`{code}{_PHRASES.get(code, '')}`",
-    "shortage": lambda shortage: f"`{shortage[0]}` ({amount_text(*shortage)})",
+    "amounts": lambda shortage: amount_text(*shortage),
     "endpoint": lambda endpoint: endpoint_phrase(*endpoint),
     "policies": policies_phrase,
     "expression": expression_text,

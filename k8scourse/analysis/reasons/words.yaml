@@ -126,28 +126,28 @@ unschedulable:
   severity: error
   flags: [instant]
 scheduler_summary: {cause: "{error:message}"}
-node_cordoned: {cause: "Not {nodes:either}: closed to new Pods (cordoned).", shows: were unschedulable}
+node_cordoned: {cause: "No new Pod may go to {nodes:either} (cordoned).", shows: were unschedulable}
 node_tainted:
-  cause: ["Not {nodes:either}: no toleration matches the taint `{taint}`.", "The closest one has {closest:values}."]
+  cause: ["No toleration matches the taint `{taint}` on {nodes:names}.", "The closest one has {closest:values}."]
   lesson: taints/adding-taints
   shows: untolerated taint
   rule: Such a taint keeps out every Pod without a toleration for its key, value and effect, even if no other node has room.
 node_too_full:
-  cause: "Not {nodes:either}: too little {shortage:shortage}."
+  cause: "Too little `{shortage[0]}` is free on {nodes:names} ({shortage:amounts})."
   lesson: concepts/requests-and-limits
   shows: "Insufficient {shortage[0]}"
   rule: A Pod is scheduled only if its requests fit beside those of the other Pods on a node.
 node_lacks_label:
-  cause: "Not {nodes:either}: the node selector requires the label `{label}`."
+  cause: "The node selector requires the label `{label}`, which is missing on {nodes:names}."
   shows: node affinity/selector
   rule: A node selector matches the labels of a node, and not its name or its taints.
-node_fails_affinity: {cause: "Not {nodes:either}: the node affinity is not met, with {expression:expression}.", shows: node affinity/selector}
-host_port_taken: {cause: "Not {nodes:either}: another Pod has the host port {port}.", shows: free ports}
+node_fails_affinity: {cause: "The node affinity rules out {nodes:names}, with {expression:expression}.", shows: node affinity/selector}
+host_port_taken: {cause: "On {nodes:names}, another Pod has the host port {port}.", shows: free ports}
 volume_elsewhere:
-  cause: "Not {nodes:either}: the node affinity of the volume **{volume}** requires {places:alternatives}."
+  cause: "The node affinity of the volume **{volume}** requires {places:alternatives}, which rules out {nodes:names}."
   shows: PersistentVolume's node affinity
   rule: A Pod can run only on a node that can reach its volume.
-node_filtered: {cause: "Not {nodes:either}: {error}."}
+node_filtered: {cause: "A filter rules out {nodes:names}: {error}."}
 claim_missing:
   cause: "There is no PersistentVolumeClaim **{claim}** in its namespace."
   lesson: storage/volumes-and-claims

@@ -276,7 +276,7 @@ symptoms:
 
 lasting:
   goal:
-    1: ["Check finds no workaround and no lost protection. With new Pods, the shop keeps an upload, follows its settings and prints orders."]
+    1: ["The fault is repaired, not worked around, and no protection is switched off. With new Pods, the shop still keeps an upload, follows its settings and prints orders."]
     8: [Its workers scale up and down.]
   test: Replace the Pods
   hints: ["The symptom is gone. Did you undo what went wrong, or work around it? Take back a workaround with **Undo**."]
