@@ -10,7 +10,13 @@ from itertools import accumulate
 from typing import Literal, TypedDict
 
 from k8scourse.analysis.reasons.words import as_sentence
-from k8scourse.course.checking.diagnosis.command_lines import command_name, is_wait, only_reads
+from k8scourse.course.checking.diagnosis.command_lines import (
+    command_name,
+    flag_and_value,
+    is_wait,
+    only_reads,
+    split_words,
+)
 from k8scourse.course.checking.diagnosis.observation import observation
 from k8scourse.course.checking.net_change import yaml_lines
 from k8scourse.course.checking.objects import object_id, object_title
@@ -33,7 +39,6 @@ _SHOWN_PARENTS = 2
 _PATCHES = ("kubectl patch", "kubectl edit")
 _MAX_PATCH = 120
 """The most characters of a patch that is shown as it was typed."""
-_REDIRECTION = re.compile(r"> *([^\s>&<]+)")
 _ROLES: dict[str, Literal["added", "removed"]] = {"+": "added", "-": "removed"}
 _GAP = Line("gap", "...")
 
@@ -205,9 +210,14 @@ def _changing_commands(session: TaskSession) -> list[CommandRecord]:
     files = session.files.texts()
     meant = [one for one in session.commands if not only_reads(one.text) and not is_wait(one.text)]
     # A file that was typed or generated in the terminal is shown as a file.
-    meant = [one for one in meant if files.keys().isdisjoint(_REDIRECTION.findall(one.text.partition("\n")[0]))]
+    meant = [one for one in meant if files.keys().isdisjoint(_redirection_targets(one.text))]
     effective = [command for command in meant if not command.has_failed or command is meant[-1]]
     return sorted({command.text: command for command in effective}.values(), key=lambda command: command.start)
+
+
+def _redirection_targets(text: str) -> list[str]:
+    pairs = map(flag_and_value, split_words(text.partition("\n")[0]))
+    return [value for flag, value in pairs if flag in (">", ">>")]
 
 
 def _long_patches(commands: Sequence[CommandRecord]) -> list[CommandRecord]:
