@@ -17,10 +17,10 @@ BASELINE = os.environ.get("BASELINE", PREVIOUS_RELEASE)
 
 
 @contextmanager
-def baseline_checkout() -> Iterator[Path]:
-    """Extract the baseline into a temporary folder."""
+def baseline_checkout(commit: str = BASELINE) -> Iterator[Path]:
+    """Extract the baseline, or another *commit*, into a temporary folder."""
     with tempfile.TemporaryDirectory() as folder:
         archive = Path(folder, "baseline.zip")
-        subprocess.run(["git", "archive", "--output", archive, BASELINE], cwd=ROOT, check=True)
+        subprocess.run(["git", "archive", "--output", archive, commit], cwd=ROOT, check=True)
         shutil.unpack_archive(archive, folder)
         yield Path(folder)

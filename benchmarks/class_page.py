@@ -5,8 +5,6 @@ Each learner has a variant of their own. They check three wrong answers, undo ea
 
 from __future__ import annotations
 
-import re
-import signal
 import subprocess
 import sys
 import tempfile
@@ -25,6 +23,7 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.session.action_log import START_OVER, ActionLog, setting
+from tools.browser.review import running_review
 
 CLASS_SIZE = 100
 EXERCISES = 8
@@ -55,13 +54,8 @@ def cpu_of_grading(command: list[str], folder: Path) -> float:
 def cpu_of_page(folder: Path) -> float:
     """Return the CPU seconds of a review in which only the page is opened."""
     before = child_cpu_seconds()
-    command = [sys.executable, "-m", "k8scourse", "course", "review", "lab", "--jobs", "1"]
-    with subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, text=True) as server:
-        try:
-            address = re.findall(r"http://\S+", server.stdout.readline() if server.stdout else "")[0]
-            page = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{address}statistics").read()
-        finally:
-            server.send_signal(signal.SIGINT)
+    with running_review(folder, "lab", "--jobs", "1") as address:
+        page = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{address}statistics").read()
     if b"Show the class" not in page:
         raise RuntimeError("the page has no mistakes")
     return child_cpu_seconds() - before

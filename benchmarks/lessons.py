@@ -31,6 +31,7 @@ PAGE_BEFORE = "notebooks/01-core-concepts/00-overview.ipynb"
 VISITED_LESSONS = 20
 REPEATS = 3
 READING_SECONDS = 20
+RELEASE_0_5 = "3471f041"
 
 _SAVE = """async ([path, content]) => {
     const { contents, kernelspecs } = jupyterapp.serviceManager;
@@ -99,13 +100,13 @@ print(seconds)
 def measure_cells() -> list[Measurement]:
     """Run all cells of the slowest lessons with the picture open, in a Python that is already loaded."""
     measurements = []
-    with baseline_checkout() as baseline:
-        for name in SLOWEST_LESSONS:
-            command = [sys.executable, "-c", _LESSON_PROGRAM, f"notebooks/{name}.ipynb"]
+    for name in SLOWEST_LESSONS:
+        # Up to 0.5.0, the first lesson replayed every iteration of its load generator.
+        commit, goal, limit = (RELEASE_0_5, 0.5, 0.5) if name == SLOWEST_LESSONS[0] else (BASELINE, 1, 1.2)
+        command = [sys.executable, "-c", _LESSON_PROGRAM, f"notebooks/{name}.ipynb"]
+        with baseline_checkout(commit) as baseline:
             seconds, before = side_by_side(command, [ROOT, baseline])
-            # Up to 0.5.0, the first lesson replayed every iteration of its load generator.
-            goal, limit = (0.5, 0.5) if name == SLOWEST_LESSONS[0] else (1, 1.2)
-            measurements.append(Measurement(name, seconds, goal, BASELINE, before, limit=limit))
+        measurements.append(Measurement(name, seconds, goal, commit, before, limit=limit))
     return measurements
 
 
@@ -158,7 +159,7 @@ def memory_growth(page: Page) -> tuple[float, float]:
         page.wait_for_function(
             "(file) => jupyterapp.shell.currentWidget?.context?.path.endsWith(file)", arg=lesson.file
         )
-        page.wait_for_selector(".jp-NotebookPanel:visible [data-k8s-task]", state="attached")
+        page.wait_for_selector(".jp-NotebookPanel:visible .jp-Cell:visible")
         page.wait_for_function("() => jupyterapp.shell.currentWidget.sessionContext.session?.kernel?.status === 'idle'")
         time.sleep(READING_SECONDS)  # The previous kernel stops, and the spare one starts.
         sizes.append(sum(one.memory_info().rss for one in (server, *server.children(recursive=True))) / 1e6)

@@ -7,33 +7,18 @@ It needs the extra `test`.
 
 from __future__ import annotations
 
-import re
-import signal
 import subprocess
-import sys
 import tempfile
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 
 from playwright.sync_api import expect
 
 from tools import ROOT
 from tools.browser.lab import running_browser
+from tools.browser.review import COURSE, running_review
 from tools.screenshots.stored_images import store_image
 
 IMAGES = ROOT / "docs" / "images"
-COURSE = (sys.executable, "-m", "k8scourse", "course")
-
-
-@contextmanager
-def running_review(course: Path) -> Iterator[str]:
-    """Serve the review pages of a course's only assignment, and yield their address."""
-    with subprocess.Popen([*COURSE, "review", "-C", course], stdout=subprocess.PIPE, text=True) as server:
-        try:
-            yield next(found[0] for line in server.stdout or () if (found := re.search(r"http://\S+", line)))
-        finally:
-            server.send_signal(signal.SIGINT)
 
 
 def main() -> None:
