@@ -281,7 +281,7 @@ class LessonService:
         return {}
 
     def _warm_up(self, request: WarmUpRequest) -> Empty:
-        """Prepare a kernel that is waiting for its notebook, whose `%lesson` line has the arguments `lesson`."""
+        """Prepare a kernel while the learner reads. A spare one also gets the arguments of its notebook's `%lesson`."""
         for module in ("sandbox_workbench", "task_workbench", "live_picture", "experiment"):
             import_without_gc(f"k8scourse.widgets.{module}")
         # This loads what a lesson's first commands need.

@@ -384,7 +384,10 @@ export class Lesson {
     await firstResponse.catch(() => {});
     if (this.protocol === protocol) this.#starting = "workbenches";
     await lastResponse;
-    if (this.protocol === protocol) this.#starting = undefined;
+    if (this.protocol !== protocol) return;
+    this.#starting = undefined;
+    // Unless this was a spare kernel, it has yet to load what the first command needs.
+    if (this.#page.hasCluster) await protocol.ask("warm_up", { lesson: "" }).catch(() => {});
   }
 
   /**

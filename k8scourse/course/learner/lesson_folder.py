@@ -88,7 +88,7 @@ class LessonFolder(HostWorkspace):
             super().write_bytes(path, content)
 
     def _add_to_record(self, files: Mapping[str, bytes]) -> None:
-        known = self._record.read_bytes() if self._record.is_file() else b""
+        known = self._record.read_bytes() if files and self._record.is_file() else b""
         hashes = [_version_hash(self.absolute(path), content) for path, content in files.items()]
         if lines := [f"{digest}\n" for digest in hashes if digest.encode() not in known]:
             with self._record.open("a", encoding="utf-8") as record:
@@ -108,6 +108,9 @@ class LessonFolder(HostWorkspace):
 
     def _set_aside_if_written(self, path: str) -> None:
         content = self.read_bytes(path)
+        starting_text = self.starting_files.get(path.removeprefix("/"))
+        if starting_text is not None and content == starting_text.encode():
+            return  # It would be written again, which takes a third of a second on the static site.
         if not self._was_written(path, content):
             return
         # The cell may have been the learner's own, and may be gone, so the file is not simply deleted.

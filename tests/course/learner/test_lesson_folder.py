@@ -24,10 +24,15 @@ def test_a_new_run_keeps_edits_and_copies_and_renews_the_other_starting_files(tm
     root = tmp_path / "lesson"
     root.mkdir()
     folder = LessonFolder(root)
-    folder.begin_run({"app/edited": "old", "app/untouched": "old"})
+    folder.begin_run({"app/edited": "old", "app/untouched": "old", "app/same": "same"})
     folder.write_bytes("app/edited", b"mine")
     folder.write_bytes("app/copy", b"old")
-    folder.begin_run({"app/edited": "new", "app/untouched": "new"})
+    folder.begin_run({"app/edited": "new", "app/untouched": "new", "app/same": "same"})
     with folder.running_cell():
-        assert contents(root) == {"app/edited": b"mine", "app/copy": b"old", "app/untouched": b"new"}
+        assert contents(root) == {
+            "app/edited": b"mine",
+            "app/copy": b"old",
+            "app/untouched": b"new",
+            "app/same": b"same",
+        }
     assert contents(tmp_path / "lesson.previous") == {"app/untouched": b"old"}
