@@ -61,7 +61,7 @@ def memory() -> list[Measurement]:
             "a learner on a dedicated hub": learner_megabytes(venv, DEDICATED),
             "a learner on a shared hub": learner_megabytes(venv, SHARED, "lab?k8scourse=continue"),
         }
-    return [Measurement(name, size, 0.75, BASELINE, before, limit=1.1, unit="MB") for name, size in sizes.items()]
+    return [Measurement(name, size, 1, BASELINE, before, limit=1.1, unit="MB") for name, size in sizes.items()]
 
 
 def links() -> list[Measurement]:

@@ -154,6 +154,7 @@ def memory_growth(page: Page) -> tuple[float, float]:
     page.get_by_role("button", name="Course", exact=True).click()
     page.get_by_label("Complete course").check()
     page.keyboard.press("Escape")
+    page.evaluate(_OPEN, LESSON[0])  # Its spare kernel was for the core path, so it would be measured without one.
     sizes: list[float] = []
     for lesson in course_outline().chapters[0].pages[1 : VISITED_LESSONS + 1]:
         page.wait_for_function(
@@ -175,7 +176,7 @@ def measure_lab(page: Page, folder: Path) -> list[Measurement]:
         waiting = compare_waiting(page, "in JupyterLab")
         first, last = memory_growth(page)
     name = f"memory after {VISITED_LESSONS} lessons"
-    return [*waiting, Measurement(name, last, 1.5, "after one", first, limit=1.5, unit="MB")]
+    return [*waiting, Measurement(name, last, 1.1, "after one", first, limit=1.2, unit="MB")]
 
 
 def measure_site(page: Page, folder: Path) -> list[Measurement]:
