@@ -85,6 +85,7 @@ export class Entrance {
    * @param {string} page
    */
   async #openCopy(path, page) {
+    await this.#navigator.open(path); // On a slow hub, the offer appears before the source has loaded.
     const stored = await this.#app.serviceManager.contents.get(path).catch(() => null);
     const panel = this.#navigator.lessons.find((lesson) => lesson.path === path)?.panel;
     if (stored && panel && textOf(stored.content) === textOf(panel.context.model.sharedModel)) panel.dispose();
