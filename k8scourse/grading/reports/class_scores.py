@@ -10,12 +10,12 @@ from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 
-MEAN_NOTE = "Means count missing work as 0. Before the deadline, they count the points so far."
+MEAN_NOTE = "Means count missing work as 0. Before the deadline, they count the latest answers."
 
 
 @dataclass(slots=True)
 class ExerciseStatistics:
-    """The class's results in one exercise. Scores are final grades, or before the deadline the points so far.
+    """The class's results in one exercise. Scores are final grades, or before the deadline the latest scores.
 
     Attributes:
         late: The number of grades with a late penalty.

@@ -106,9 +106,7 @@ def _total_text(record: LearnerGrades, final: FinalGrades) -> str:
     if final.earned is not None:
         return f"{format_number(final.earned)} of {final.points}"
     if final.state == "not due" and any(grade.status != "missing" for grade in record.grades):
-        latest = {grade.exercise: grade.earned or 0 for grade in record.grades}
-        so_far = sum(latest[mark.exercise] if mark.earned is None else mark.earned for mark in final.counting)
-        return f"{format_number(so_far)} so far, not due"
+        return f"not due; latest answers: {sum(grade.earned or 0 for grade in record.grades)}"
     if final.state != "pending":
         return final.state
     earned = sum(mark.earned or 0 for mark in final.counting)

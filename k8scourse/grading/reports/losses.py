@@ -146,7 +146,8 @@ def _doubts(
             yield "lost points, with no Check to compare with", place
         if HIDDEN_GOAL in reasons and _may_replay_differently(tasks.get(grade.exercise), claims):
             yield "lost a hidden goal, and worked with another build of k8scourse", place
-        if grade.exercise in tasks and _is_reworded(tasks[grade.exercise], grade.variant):
+        is_answered = grade.exercise in tasks and NOT_SUBMITTED not in reasons
+        if is_answered and _is_reworded(tasks[grade.exercise], grade.variant):
             yield "lost points in a task that was reworded after it was handed out", place
 
 

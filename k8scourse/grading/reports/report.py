@@ -70,7 +70,7 @@ def _overview(grades: Sequence[Grade], marks: FinalGrades, exercises: Mapping[st
         cells = (
             element("th", _link(grade, exercises), scope="row"),
             element("td", _status(grade), class_="short"),
-            element("td", f"{points_text(mark)} of {mark.points}", class_="number"),
+            element("td", points_text(mark), None if mark.earned is None else f" of {mark.points}", class_="number"),
             element("td", prose(notes), _comment(mark.comment) if mark.comment else None),
         )
         rows.append(element("tr", cells))
@@ -82,7 +82,7 @@ def _reason(grade: Grade) -> str:
     goals = grade.result["goals"] if grade.result and not grade.result["problem"] and grade.status == "graded" else ()
     failed = next((goal for goal in goals if goal["verdict"] == "failed"), {})
     if failed.get("text") and grade.reason.startswith(failed["id"]):
-        return f"Not met: {failed['text']}"
+        return f"Missed: {failed['text']}"
     return "" if grade.status == "written" else grade.reason
 
 

@@ -35,13 +35,13 @@ def row(text: str, start: str) -> list[str]:
     return [cell.strip() for cell in line.strip("│").split("│")]
 
 
-def test_before_the_deadline_the_table_has_the_points_so_far() -> None:
+def test_before_the_deadline_the_table_has_the_points_of_the_latest_answers() -> None:
     open_mark = FinalGrade(PLACE_ID, None, 3, absence="not due")
     answers = {"ada": grade(2), "ben": grade(0, "missing")}
     marked = [(LearnerGrades(name, (one,)), FinalGrades(name, (open_mark,))) for name, one in answers.items()]
     out = io.StringIO()
     print_class(marked, {name: Learner(name) for name in answers}, [], out)
-    assert [row(out.getvalue(), name)[1] for name in answers] == ["2 so far, not due", "not due"]
+    assert [row(out.getvalue(), name)[1] for name in answers] == ["not due; latest answers: 2", "not due"]
 
 
 def test_the_mean_excludes_pending_grades(root) -> None:

@@ -86,7 +86,7 @@ def test_a_learner_reads_the_sentence_of_a_goal_and_not_its_id() -> None:
     grade = Grade(task.id, "v", SELF_STUDY, 2, 1, "graded", first_reason(result), result=result)
     ((record, final),) = with_final_grades([LearnerGrades("ada", (grade,), answers={task.id: {"": log}})])
     html = report(record, Learner("ada"), {task.id: task}, final)
-    assert "Not met: It runs the image <code>nginx:1.27</code>." in html
+    assert "Missed: It runs the image <code>nginx:1.27</code>." in html
     assert "goal-2" not in html and HEADER not in html
 
 
