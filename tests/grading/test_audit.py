@@ -270,6 +270,7 @@ def test_a_lost_hidden_goal_is_listed_if_the_learner_had_another_text_or_build(c
         edit("on n2.", "on the node n2.")
     assert submit(course, "ada")["ada"] == "1"
     assert change in course.attention
+    assert "bob, " not in course.attention  # He has submitted nothing.
 
 
 @pytest.mark.slow
