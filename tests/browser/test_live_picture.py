@@ -41,7 +41,9 @@ def test_a_chosen_pod_shows_why_not_on_each_node(run_notebook: Run) -> None:
     page.keyboard.press("ArrowRight")
     page.keyboard.press("Enter")
     expect(pods.nth(1)).to_have_attribute("aria-expanded", "true")
-    expect(root.locator(".k8s-lp-details")).to_contain_text("n1: no toleration matches the taint gpu=true:")
+    expect(root.locator(".k8s-lp-details")).to_contain_text(
+        "No toleration matches the taint gpu=true:NoSchedule on n1."
+    )
     assert axe_findings(page, root) == []
     page.keyboard.press("Tab")
     page.keyboard.press("Escape")

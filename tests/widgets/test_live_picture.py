@@ -52,7 +52,7 @@ def test_details_give_the_command_and_the_reason_unless_it_is_to_be_found(cluste
         "html"
     ]
     assert "kubectl describe pod web" in html
-    assert ("no toleration matches" in html) != hides_causes
+    assert ("No toleration matches" in html) != hides_causes
     assert ("in chapter 3" in html) != hides_causes
     assert (cluster.revision, cluster.view.steps) == state
 
