@@ -76,7 +76,8 @@ def test_the_overview_has_the_status_and_the_points(grade, status) -> None:
 def test_each_goal_has_a_verdict_and_only_a_failed_one_has_details(earned, verdict) -> None:
     passed, failed = rows_of(scored(4, earned))[3:]
     assert passed == ["a", "✔ passed", "4 of 4"]
-    assert failed[1:] == [verdict, f"{earned} of 6"] and "one" in failed[0] and "none" in failed[0]
+    assert failed[1:] == [verdict, f"{earned} of 6"]
+    assert "<dl><dt>Expected</dt><dd>one</dd><dt>Found</dt><dd>none</dd></dl>" in page(scored(4, earned))
 
 
 def test_a_learner_reads_the_sentence_of_a_goal_and_not_its_id() -> None:
