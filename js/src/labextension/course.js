@@ -136,12 +136,15 @@ export class Course {
 
   /** Reads the assignments, the chosen route and the progress. */
   async reload() {
-    const preferences = await this.#readJson(PathExt.join(this.root, PREFERENCES));
-    const progress = preferences ? null : await this.#readJson(PathExt.join(this.root, PROGRESS));
+    const { root } = this;
+    const preferences = await this.#readJson(PathExt.join(root, PREFERENCES));
+    const progress = preferences ? null : await this.#readJson(PathExt.join(root, PROGRESS));
+    if (root !== this.root) return; // Another folder has been opened meanwhile, and reads its own.
     this.#routeName = Object.keys(progress ?? {}).length > 0 ? EARLIER_ROUTE : preferences?.path;
-    const listing = await this.#get(PathExt.join(this.root, ASSIGNMENTS)).catch(() => null);
+    const listing = await this.#get(PathExt.join(root, ASSIGNMENTS)).catch(() => null);
     const folders = Array.isArray(listing) ? listing.filter(({ type }) => type === "directory") : [];
     const assignments = await Promise.all(folders.map(({ path }) => this.#readAssignment(path)));
+    if (root !== this.root) return;
     this.assignments = assignments
       .filter((found) => found !== null)
       .sort((first, second) => second.due.localeCompare(first.due));

@@ -46,24 +46,31 @@ describe("the course", () => {
     assert.equal(course.isInWorkingFolder("a.ipynb"), true);
   });
 
-  test("progress that arrives late from another working folder is not shown", async () => {
-    const { course, contents } = await loadCourse({ progress: solved("pods/create") });
-    contents.files["second/course.json"] = contents.files["work/course.json"];
-    const get = contents.get.bind(contents);
-    let deliver;
-    const delivered = new Promise((resolve) => {
-      deliver = resolve;
+  for (const [read, late] of [
+    ["refresh", "work/my-work/progress.json"],
+    ["reload", "work/preferences.json"],
+  ]) {
+    test(`${late} is not shown if it arrives after another working folder has opened`, async () => {
+      const { course, contents } = await loadCourse({ progress: solved("pods/create") });
+      contents.files["work/preferences.json"] = JSON.stringify({ path: "complete" });
+      contents.files["second/course.json"] = contents.files["work/course.json"];
+      const get = contents.get.bind(contents);
+      let deliver;
+      const delivered = new Promise((resolve) => {
+        deliver = resolve;
+      });
+      contents.get = async (path) => {
+        if (path === late) await delivered;
+        return get(path);
+      };
+      const reading = course[read]();
+      await course.load("second");
+      deliver();
+      await reading;
+      assert.deepEqual(course.progress, {});
+      assert.equal(course.route, course.routes[0]);
     });
-    contents.get = async (path) => {
-      if (path === "work/my-work/progress.json") await delivered;
-      return get(path);
-    };
-    const refreshed = course.refresh();
-    await course.load("second");
-    deliver();
-    await refreshed;
-    assert.deepEqual(course.progress, {});
-  });
+  }
 
   test("the score counts the chosen route, and the choice is saved", async () => {
     const progress = { ...solved("pods/create", "pods/debug", "pods/drill", "pods/old"), "pods/delete": { best: 1 } };
