@@ -15,6 +15,7 @@ from k8scourse import Cluster, Output
 from k8scourse.cli.main import main
 from k8scourse.course import Attempt
 from k8scourse.course.learner.sandbox_cluster import sandbox_terminal
+from k8scourse.course.outline import course_outline
 from k8scourse.grading.classroom.course import load_course
 from tests.support.documents import ROOT, fences
 
@@ -98,6 +99,16 @@ def empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 def test_the_example_scenario_passes() -> None:
     Path("mine.yaml").write_text(fences(guide("scenarios"), "yaml")[0], encoding="utf-8")
     assert main(["scenario", "run", "mine.yaml"]) == 0
+
+
+@pytest.mark.usefixtures("empty_folder")
+def test_the_pilot_collects_every_task_of_the_evening() -> None:
+    [settings] = fences(re.sub(r"(?m)^    ", "", guide("publishing")), "yaml")
+    Path("course.yaml").write_text(settings, encoding="utf-8")
+    assert main(["course", "assign", "evening"]) == 0
+    outline = course_outline()
+    evening = [task for page in outline.pages_on(outline.routes[0]) for task in page.tasks]
+    assert [task.id for task in load_course(Path()).assignments["evening"].exercises] == evening
 
 
 @pytest.mark.usefixtures("empty_folder")
