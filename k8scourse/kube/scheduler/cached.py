@@ -103,6 +103,8 @@ class View:
             p for p in profile.filters if p.reads is not PluginScope.CLUSTER and p.name not in skipped
         ]
         self.cluster_filters = [p for p in profile.filters if p.reads is PluginScope.CLUSTER]
+        # Their Skip lasts only until another pod is bound, and preemption and nominated nodes also use this state.
+        skipped.difference_update(p.name for p in self.cluster_filters)
         # Cluster-wide plugins keep counts, whether they filter or only score.
         self.cluster = [p for p in profile.plugins if p.reads is PluginScope.CLUSTER]
         for plugin in self.cluster:

@@ -22,6 +22,7 @@ from tests.support.scheduler.worlds import (
     nodes,
     pod,
     pods,
+    preferred,
     term,
     worlds,
 )
@@ -94,6 +95,17 @@ def test_a_topology_that_begins_to_matter_splits_the_groups():
     outcome = evaluator.evaluate(web)
     assert (outcome.feasible, outcome.node) == (2, "n3")
     assert essence(outcome) == essence(evaluate(web, snapshot))
+
+
+def test_anti_affinity_that_arrives_later_is_resolved_by_preemption():
+    snapshot = cluster(node("n1", labels={ZONE: "z1"}), pod("friend", affinity=preferred(1, term()), on="n1"))
+    evaluator = Evaluator(snapshot)
+    web = info(pod("p", labels={"app": "web"}, priority=5))
+    assert evaluator.evaluate(web).node == "n1"
+    snapshot.set_pod(info(pod("loner", affinity=away(term()), on="n1")))
+    candidate = evaluator.evaluate(web).preemption.candidate
+    assert candidate is not None
+    assert [victim.key for victim in candidate.victims] == [("default", "loner")]
 
 
 def test_a_domain_that_gains_a_node_is_distinguished_from_then_on():
