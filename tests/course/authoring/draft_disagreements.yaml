@@ -39,8 +39,10 @@ Only the program that reads a text knows that another text means the same:
   concepts/second-shop: [right 1]
 
 The task is about the learner's files or images, and a draft looks at the cluster's objects:
+  concepts/first-release: [wrong 5]
   concepts/preserve-a-hotfix: [wrong 1]
-  distroless-images/build-albums: [wrong 2, wrong 3]
+  concepts/rejected-manifest: [wrong 1]
+  distroless-images/build-albums: [wrong 2, wrong 3, wrong 4]
   distroless-images/one-image-two-programs: [wrong 3]
   distroless-images/review-a-dockerfile: [wrong 1, wrong 2, wrong 3]
   event-driven-scaling/survive-the-rush: [wrong 3]
@@ -61,6 +63,7 @@ The task is about a later change of a mounted ConfigMap, and a draft compares th
 
 The task is about the values or the history of a Helm release, which the draft lists as not tested:
   releasing/install-a-chart: [wrong 1, wrong 2]
+  releasing/roll-back-a-release: [wrong 2]
   releasing/upgrade-a-release: [wrong 2]
 
 No fact describes owners, which the draft lists as not tested:
