@@ -63,8 +63,11 @@ class Auditor:
         for visit in visits:
             if visit.path and visit.is_answered == bool(visit.why) and (visit.code or visit.why is None):
                 yield f"a visit with the outcome {visit.outcome} {visit.code} has the reason {visit.why}"
+        has_scheduler = "kube-scheduler" in cluster.view.config.components
         for subject, obj in objects.items():
-            if _has_failed(obj) and not open_findings(cluster, subject):
+            # A known gap (docs/shell.md): only the scheduler records why a Pod has no node.
+            is_unseen = not has_scheduler and subject[0] == "Pod" and not dig(obj, "spec.nodeName")
+            if _has_failed(obj) and not is_unseen and not open_findings(cluster, subject):
                 yield f"{'/'.join(subject)} has no reason"
             if subject[0] == "Service" and not subject[1].startswith("kube-"):
                 yield from self._about_a_service(cluster, obj, objects, visits)
