@@ -4,7 +4,7 @@ from pathlib import Path
 from typing import Literal
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Locator, Page, Route, expect
 
 from k8scourse.course.outline import course_outline
 from k8scourse.publishing.book import writer
@@ -77,7 +77,11 @@ def test_with_reduced_motion_a_picture_rests_until_the_keyboard_steps_or_plays_i
 
 
 def test_the_answer_to_a_prediction_appears_after_a_choice_or_on_request(page: Page, book: Path) -> None:
-    figures = figures_of(page, book, ROLLOUT)
+    # The frames of the second answer arrive late, and make its figure taller.
+    frames = figures_of(page, book, ROLLOUT).nth(2).get_attribute("data-frames")
+    held: list[Route] = []
+    page.route(f"**/{frames}", lambda route: held.append(route))
+    figures = figures_of(page, book, ROLLOUT)  # A page from a disk ignores a route that is added after it has loaded.
     expect(figures.nth(1)).to_be_hidden()
     page.locator(".prediction summary").first.click()
     expect(figures.nth(1)).to_be_visible()
@@ -85,6 +89,11 @@ def test_the_answer_to_a_prediction_appears_after_a_choice_or_on_request(page: P
     expect(figures.nth(2)).to_be_hidden()
     page.locator(".outcome > summary").last.press("Enter")
     expect(figures.nth(2).get_by_role("button", name="Replay")).to_be_focused()
+    page.keyboard.press("Home")
+    while not held:
+        page.wait_for_timeout(50)
+    held[0].continue_()
+    expect(label_of(figures.nth(2))).to_have_text("Start")
     expect(figures.nth(2)).to_be_in_viewport(ratio=0.95)
 
 

@@ -89,7 +89,7 @@ export class Player {
     addEventListener("beforeprint", () => this.#showResult());
     const fold = figure.closest(".outcome");
     fold?.querySelector("summary")?.addEventListener("click", () => {
-      fold.addEventListener("toggle", () => this.#takeFocus(), { once: true });
+      fold.addEventListener("toggle", () => void this.#takeFocus(), { once: true });
     });
     this.#draw();
     this.#watchScrolling();
@@ -126,8 +126,9 @@ export class Player {
   }
 
   /** The button that has unfolded the figure is gone, and the output above it has pushed it down. */
-  #takeFocus() {
+  async #takeFocus() {
     this.#toggle.focus({ preventScroll: true });
+    await this.#load(); // The figure grows to the size of its largest frame.
     this.#figure.scrollIntoView({ block: "nearest", behavior: prefersStillness() ? "auto" : "smooth" });
   }
 
