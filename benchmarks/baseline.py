@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import compileall
 import os
 import shutil
 import subprocess
@@ -23,4 +24,7 @@ def baseline_checkout(commit: str = BASELINE) -> Iterator[Path]:
         archive = Path(folder, "baseline.zip")
         subprocess.run(["git", "archive", "--output", archive, commit], cwd=ROOT, check=True)
         shutil.unpack_archive(archive, folder)
+        # Otherwise the baseline compiles in its first run, starts late, and then has the core to itself.
+        for checkout in (Path(folder), ROOT):
+            compileall.compile_dir(checkout / "k8scourse", quiet=1)
         yield Path(folder)
