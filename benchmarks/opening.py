@@ -23,7 +23,7 @@ from playwright.sync_api import BrowserContext, CDPSession, Page
 
 from benchmarks.baseline import BASELINE, baseline_checkout
 from benchmarks.lessons import REFERENCE, built_site, save_reference, waiting_time
-from benchmarks.measure import Measurement, report
+from benchmarks.measure import Measurement, alternately, report
 from tools.browser.lab import TOKEN, Lab, running_browser, running_checkout
 from tools.browser.static_site import Site, served_site
 
@@ -169,7 +169,7 @@ def measure_lab(browser: BrowserContext, folder: Path) -> list[Measurement]:
     ):
         pages = {lab: open_start_page(browser, f"{lab.url}/?token={TOKEN}") for lab in (present, baseline)}
         walks = [walk(page, chapter, lab) for chapter in CHAPTERS for lab, page in pages.items()]
-        menu, earlier_menu = map(menu_seconds, pages.values())
+        menu, earlier_menu = alternately(5, lambda: menu_seconds(pages[present]), lambda: menu_seconds(pages[baseline]))
         for page in pages.values():
             page.close()
     results = [Measurement("the CPU time for the Course menu", menu, None, BASELINE, earlier_menu, limit=MAX_RATIO)]
