@@ -22,7 +22,6 @@ def first_command() -> list[Measurement]:
     startup, bare = alternately(20, lambda: time_program(STARTUP), lambda: time_program("pass"))
     command = [sys.executable, "-c", f"{STARTUP}; import time; print(time.process_time())"]
     with baseline_checkout() as baseline:
-        side_by_side(command, [ROOT, baseline])  # The first run compiles the modules.
         now, before = zip(*(side_by_side(command, [ROOT, baseline]) for _ in range(20)), strict=True)
     return [
         Measurement("the first command", median(now), 1.05, BASELINE, median(before)),
