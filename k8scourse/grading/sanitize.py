@@ -8,37 +8,31 @@ import re
 import unicodedata
 from typing import Any
 
+from k8scourse.host.characters import UNSAFE_CHARACTER
 from k8scourse.host.filenames import is_portable
 
 _SAFE_NAME = re.compile(r"[a-z0-9][a-z0-9._-]{0,79}")
 _HASH_SUFFIX = re.compile(r"-[0-9a-f]{12}$")
 _UNSAFE_CHARACTERS = re.compile(r"[^A-Za-z0-9._-]+")
+_WHITESPACE = {"\t": " ", "\n": "\n", "\u2028": "\n", "\u2029": "\n"}
 _FORMULA_PREFIXES = ("=", "+", "-", "@")
 _CANONICAL = json.JSONEncoder(sort_keys=True, separators=(",", ":"), allow_nan=False)
 
 
 def label(name: str) -> str:
-    """Normalize *name* to NFC and escape unprintable characters, keeping distinct names distinct.
+    """Normalize *name* to NFC and escape unsafe characters, keeping distinct names distinct.
 
     File names can contain invalid UTF-8 or terminal control codes, and macOS decomposes accented characters.
     """
-    text = unicodedata.normalize("NFC", name)
-    return "".join(sign if _printable(sign) else _escape(sign) for sign in text)
+    text = unicodedata.normalize("NFC", name).replace("\\", "\\\\")
+    return UNSAFE_CHARACTER.sub(lambda found: f"\\u{{{ord(found[0]):x}}}", text)
 
 
 def printable(text: str) -> str:
-    """Replace unprintable characters with U+FFFD and tabs with spaces. Newlines are kept."""
+    """Replace unsafe characters with U+FFFD and tabs with spaces. Line ends become newlines."""
     if text.replace("\n", "").isprintable():
         return text  # Fast path for the common case.
-    return "".join(sign if sign == "\n" or sign.isprintable() else " " if sign == "\t" else "\ufffd" for sign in text)
-
-
-def _printable(sign: str) -> bool:
-    return sign.isprintable() and sign != "\\"
-
-
-def _escape(sign: str) -> str:
-    return "\\\\" if sign == "\\" else f"\\u{{{ord(sign):x}}}"
+    return UNSAFE_CHARACTER.sub(lambda found: _WHITESPACE.get(found[0], "\ufffd"), text.replace("\r\n", "\n"))
 
 
 def file_name(name: str) -> str:

@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 
 from k8scourse.grading.reports.html import document, element
 from k8scourse.grading.sanitize import canonical_json, digest, escape_formula, file_name, label, printable
+from k8scourse.host.characters import is_safe_line
 
 NAMES = st.text(st.characters(exclude_characters="/\x00"), min_size=1, max_size=30)
 
@@ -17,7 +18,7 @@ NAMES = st.text(st.characters(exclude_characters="/\x00"), min_size=1, max_size=
 def test_different_names_stay_different(one: str, other: str) -> None:
     if label(one) != label(other):
         assert file_name(label(one)).lower() != file_name(label(other)).lower()
-    assert label(one).isprintable()
+    assert is_safe_line(label(one))
 
 
 @pytest.mark.parametrize(("one", "other"), [("a\x1b", "a\\u{1b}"), ("a\n", "a"), ("a\u200b", "a")])
@@ -50,6 +51,21 @@ def test_no_spreadsheet_takes_a_text_for_a_formula(text: str) -> None:
 
 def test_ordinary_texts_stay_as_they_are() -> None:
     assert [escape_formula(text) for text in ("", "a=b", "1+1", "Ada")] == ["", "a=b", "1+1", "Ada"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["山田\u3000花子", "Pourquoi\u202f? Voici\u00a0:", "می\u200cشود", "שלום\u200f \u2066Pod\u2069", "👩\u200d💻"],
+)
+def test_text_in_any_language_stays_as_it_was_typed(text: str) -> None:
+    assert printable(text) == label(text) == text
+    assert is_safe_line(text)
+
+
+@pytest.mark.parametrize("sign", ["\x1b", "\x9b", "\r", "\ud800", "\u202e", "\u202b", "\u2067"])
+def test_a_character_that_acts_on_other_text_is_replaced(sign: str) -> None:
+    assert printable(f"a{sign}b\r\nc\u2028d\te") == "a\ufffdb\nc\nd e"
+    assert not is_safe_line(f"a{sign}b")
 
 
 @given(st.text())

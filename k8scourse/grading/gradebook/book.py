@@ -44,6 +44,7 @@ from k8scourse.grading.scores.final_grades import (
 )
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.scores.repairs import RepairDecision, RepairDecisions
+from k8scourse.host.characters import is_safe_line
 from k8scourse.scenario.diagnostics import suggest
 
 _BATCH_SIZE = 200
@@ -498,7 +499,7 @@ def _repair_text(case: str, decision: RepairDecision | None) -> str:
 
 
 def _check_deduction(text: str, points: float, known: Mapping[str, float]) -> None:
-    if not (0 < len(text) <= MAX_DEDUCTION_LENGTH and text.isprintable() and 0 <= points < math.inf):
+    if not (0 < len(text) <= MAX_DEDUCTION_LENGTH and is_safe_line(text) and 0 <= points < math.inf):
         raise GradebookError(
             f"a reusable comment is one line of at most {MAX_DEDUCTION_LENGTH} characters, and deducts 0 points or more"
         )

@@ -20,6 +20,7 @@ from k8scourse.grading.reports.exports import People
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
+from k8scourse.host.characters import UNSAFE_CHARACTER
 
 MAX_ROWS = 10
 """The most learners or changes that get a table, and the most exercises in one. More would not fit on one screen."""
@@ -130,8 +131,8 @@ def _exercise_table(statistics: Sequence[ExerciseStatistics]) -> Table:
 
 
 def _plain(text: str) -> Text:
-    """Return *text* as literal Rich text, with unprintable characters replaced."""
-    return Text("".join(sign if sign.isprintable() else "\ufffd" for sign in text))
+    """Return *text* as literal Rich text, with unsafe characters replaced."""
+    return Text(UNSAFE_CHARACTER.sub("\ufffd", text))
 
 
 def print_changes(
