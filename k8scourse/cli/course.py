@@ -356,7 +356,8 @@ def _experiments(args: argparse.Namespace) -> int:
     from k8scourse.cli.presenting import write_experiments
 
     _validate_any_course_file(args)
-    return write_experiments(args.names, args.out or args.course / "experiments.html", args.site_url, args.lab_url)
+    file = args.out or args.course / "experiments.html"
+    return write_experiments(args.names, args.course, file, args.site_url, args.lab_url)
 
 
 def _validate_any_course_file(args: argparse.Namespace) -> None:

@@ -230,7 +230,7 @@ def run(args: argparse.Namespace, job: GradingJob, out: TextIO) -> int:
 
 def _grade(args: argparse.Namespace, job: GradingJob, out: TextIO) -> int:
     folder = open_output(job.out)
-    with job.entries(args.system) as entries:
+    with folder.keeping_edits(partial(print, file=out), untracked=STATE), job.entries(args.system) as entries:
         folder.check(output_names(entries, job.sheet))
         if args.exchange is not None:
             submissions = (entry.submission for entry in entries if entry.submission and entry.on_roster)

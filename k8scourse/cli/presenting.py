@@ -8,6 +8,7 @@ from pathlib import Path
 from k8scourse.cli.grade import UsageError
 from k8scourse.course.outline import course_outline
 from k8scourse.host.atomic import atomic_write
+from k8scourse.host.edits import keeping_edits
 from k8scourse.host.output import OutputFolder, check_replaceable
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.publishing.experiment_page import SITE_LINK, course_experiments, experiments_file, record_all
@@ -17,13 +18,13 @@ from k8scourse.publishing.slides import write_presentations
 def write_slides(folder: Path) -> int:
     """Write a presentation for each chapter, which begins with its experiment."""
     chapters = course_outline().chapters
-    with OutputFolder(folder, "k8scourse course slides").rebuild() as staging:
+    with OutputFolder(folder, "k8scourse course slides", folder.parent).rebuild() as staging:
         write_presentations(staging, record_all(course_experiments(chapters)))
     print(f"Wrote one presentation for each chapter to {folder}. Open one in a browser; press S for the speaker notes.")
     return 0
 
 
-def write_experiments(names: Sequence[str], file: Path, site_url: str, lab_url: str) -> int:
+def write_experiments(names: Sequence[str], course: Path, file: Path, site_url: str, lab_url: str) -> int:
     """Write the experiments or chapters *names*, by default all of the course, with links to a site or a JupyterLab."""
     outline = course_outline()
     known = course_experiments(outline.all_chapters)
@@ -40,7 +41,7 @@ def write_experiments(names: Sequence[str], file: Path, site_url: str, lab_url: 
     check_replaceable(file, lambda content: b"k8s-ex-page" in content)
     recordings = record_all(list(dict.fromkeys(chosen)))
     file.parent.mkdir(parents=True, exist_ok=True)
-    with atomic_write(file) as output:
+    with keeping_edits(file, course), atomic_write(file) as output:
         output.write(experiments_file(recordings, link))
     print(f"Wrote {file}, with {pluralize(len(recordings), 'experiment')}. It opens in any browser, also offline.")
     return 0

@@ -9,7 +9,6 @@ from pathlib import Path
 
 from k8scourse.cli.grade import UsageError
 from k8scourse.course.content import content_dir, using_course
-from k8scourse.course.learner.progress import WORK_FOLDER
 from k8scourse.course.loader import task_ids
 from k8scourse.course.outline import Chapter, course_outline
 from k8scourse.course.syllabus import course_syllabus
@@ -42,7 +41,7 @@ def build(course: Course, args: argparse.Namespace) -> int:
     material = material_of(course)
     target = args.out or course.folder / "public"
     new = new_files(target, material)
-    write_learners_folder(target, course.title, material)
+    archive = write_learners_folder(course.folder, target, course.title, material)
     if new is not None:
         print("New since the last build:" if new else "No file is new since the last build.", *new, sep="\n    ")
     chapters = course_outline().chapters
@@ -53,11 +52,7 @@ def build(course: Course, args: argparse.Namespace) -> int:
     _print_list("Not included, and only handed out by `course assign`", course.own_exercises)
     strays = [f"{name}: {reason}" for name, reason in material.left_out.items()]
     _print_list("Left out, unless you list them under `lessons`", strays)
-    print(
-        f"Give learners {target} as a ZIP file or a Git repository. They open it with `python3 start.py`.", flush=True
-    )
-    if (target / WORK_FOLDER).exists():
-        print(f"Warning: {target / WORK_FOLDER} has your own answers. Leave it and .venv out of a ZIP file.")
+    print(f"Post {archive}, or make {target} a Git repository. Learners open it with `python3 start.py`.", flush=True)
     if args.site:
         from k8scourse.publishing.static_site import SiteError, build_course_site
 

@@ -1,7 +1,8 @@
 """Keeps commands from deleting or overwriting files that they did not create.
 
 A command that fills a folder lists its files in a manifest there (`OutputFolder`). A command that writes a single file
-recognizes an earlier version by its content (`check_replaceable`). Both refuse before they change anything.
+recognizes an earlier version by its content (`check_replaceable`). Both refuse before they change anything. The
+manifest also has each file's digest, so that a file that was edited is kept (see `edits`).
 """
 
 from __future__ import annotations
@@ -11,16 +12,18 @@ import json
 import os
 import shutil
 import tempfile
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Collection, Iterable, Iterator
+from contextlib import contextmanager, nullcontext, suppress
 from functools import partial
 from pathlib import Path, PurePath
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.atomic import atomic_write
-from k8scourse.host.locks import retry_if_locked
+from k8scourse.host.edits import KeptEdits, Report
+from k8scourse.host.locks import exclusive_lock, retry_if_locked
 
 MANIFEST = ".k8scourse-output.json"
+_LOCK = ".k8scourse.lock"
 
 
 class OutputConflictError(K8sCourseError, FileExistsError):
@@ -55,22 +58,26 @@ def check_replaceable(path: Path, is_generated: Callable[[bytes], bool]) -> None
 class OutputFolder:
     """A folder and the files that one command created in it. File names are relative, with forward slashes."""
 
-    def __init__(self, path: Path, command: str) -> None:
+    def __init__(self, path: Path, command: str, home: Path | None = None) -> None:
         """Read the folder's manifest, if there is one. Nothing is written.
 
         Args:
             path: The folder, which need not exist.
             command: The name of the command that writes to it.
+            home: The course folder, in which edited files are kept and runs take turns. Without one, edited files
+                are kept beside `path`.
 
         Raises:
             OutputConflictError: If `path` is not a folder, belongs to another command, or has an invalid manifest.
         """
         self.path = path
         self._command = command
+        self._home = home
+        self._edits: KeptEdits | None = None
+        self._untracked: Collection[str] = ()
         if os.path.lexists(path) and not path.is_dir():
             raise OutputConflictError(path, "exists and is not a folder")
-        names = self._read_manifest() if os.path.lexists(path / MANIFEST) else ()
-        self._owned = {name for name in names if _is_regular(path / name) and not self._blocked_parent(name)}
+        self._owned, self._digests = self._read_manifest()
 
     def check(self, names: Iterable[str]) -> None:
         """Check that files can be written, without changing anything.
@@ -98,12 +105,37 @@ class OutputFolder:
         """
         claimed = sorted(names)
         self.check(claimed)
+        self._protect(claimed)
         self._owned.update(claimed)
         self._write_manifest()
 
     @contextmanager
+    def keeping_edits(self, report: Report = print, untracked: Collection[str] = ()) -> Iterator[None]:
+        """Keep a copy of each edited file that the block claims and replaces.
+
+        Args:
+            report: Gets the line that says where the copies are.
+            untracked: The files that nobody edits, such as a cache.
+        """
+        self._edits = edits = KeptEdits(self.path, self._home or self.path.resolve().parent, report)
+        self._untracked = untracked
+        try:
+            yield
+        finally:
+            self._edits = None
+            written = edits.finish()
+        if written:  # After a failure, a file may be an edited one that was put back.
+            self._digests |= written
+            self._write_manifest()
+
+    def _protect(self, names: Iterable[str]) -> None:
+        for name in names:
+            if self._edits and name not in self._untracked:
+                self._edits.protect(name, self._digests.get(name))
+
+    @contextmanager
     def rebuild(self) -> Iterator[Path]:
-        """Replace the previous output with a new one, keeping files that the user added.
+        """Replace the previous output with a new one, keeping files that the user added or edited.
 
         The previous output stays whole until all new files are on its disk. They then take their places by renaming,
         which is undone if it fails.
@@ -114,25 +146,33 @@ class OutputFolder:
         Raises:
             OutputConflictError: If the folder is neither empty nor an earlier output, or a user's file is in the way.
         """
-        waiting = self._waiting_folder()
-        shutil.rmtree(waiting, ignore_errors=True)  # A killed run has left it.
-        if self.path.exists() and not (self.path / MANIFEST).exists() and any(self.path.iterdir()):
+        # One listing decides, because another run may be writing its first manifest.
+        entries = [path.name for path in self.path.glob("*")]
+        if MANIFEST not in entries and not all(name.startswith(".k8scourse-") for name in entries):
             raise OutputConflictError(self.path, f"is not empty and was not created by `{self._command}`")
         with tempfile.TemporaryDirectory(prefix="k8scourse-") as temporary:
-            staging = Path(temporary)
-            yield staging
-            names = {path.relative_to(staging).as_posix() for path in staging.rglob("*") if path.is_file()}
-            self.check(names)
-            waiting.mkdir(mode=0o700, parents=True)
-            try:
-                # The temporary folder may be on another file system, from which a move is a copy.
-                for number, name in enumerate(sorted(names)):
-                    shutil.move(staging / name, waiting / f"new-{number}")
-                self.claim(names)
-                self._put_in_place(sorted(names), waiting)
-            finally:
-                shutil.rmtree(waiting, ignore_errors=True)
-        for name in self._owned - names:
+            yield Path(temporary)
+            with exclusive_lock(self._home / _LOCK) if self._home else nullcontext(), self.keeping_edits():
+                self._owned, self._digests = self._read_manifest()  # Another run may have finished meanwhile.
+                self._replace_with(Path(temporary))
+
+    def _replace_with(self, staging: Path) -> None:
+        names = {path.relative_to(staging).as_posix() for path in staging.rglob("*") if path.is_file()}
+        self.check(names)
+        waiting = self._waiting_folder()
+        shutil.rmtree(waiting, ignore_errors=True)  # A killed run has left it.
+        waiting.mkdir(mode=0o700, parents=True)
+        try:
+            # The temporary folder may be on another file system, from which a move is a copy.
+            for number, name in enumerate(sorted(names)):
+                shutil.move(staging / name, waiting / f"new-{number}")
+            self.claim(names)
+            self._put_in_place(sorted(names), waiting)
+        finally:
+            shutil.rmtree(waiting, ignore_errors=True)
+        obsolete = sorted(self._owned - names)
+        self._protect(obsolete)
+        for name in obsolete:
             self._remove(name)
         self._owned = names
         self._write_manifest()
@@ -179,7 +219,10 @@ class OutputFolder:
                 return parent.as_posix()
         return None
 
-    def _read_manifest(self) -> list[str]:
+    def _read_manifest(self) -> tuple[set[str], dict[str, str]]:
+        """Return the command's own files, and their digests. Manifests before 0.9.0 have no digests."""
+        if not os.path.lexists(self.path / MANIFEST):
+            return set(), {}
         try:
             manifest = json.loads((self.path / MANIFEST).read_bytes())
         except ValueError:
@@ -188,14 +231,17 @@ class OutputFolder:
             case {"command": str(command), "files": list(names)} if all(map(_is_inside, names)):
                 if command != self._command:
                     raise OutputConflictError(self.path, f"contains the output of `{command}`")
-                return names
+                owned = {name for name in names if _is_regular(self.path / name) and not self._blocked_parent(name)}
+                digests = manifest.get("digests")
+                return owned, digests if isinstance(digests, dict) else {}
             case _:
                 raise OutputConflictError(self.path, f"contains an invalid {MANIFEST}")
 
     def _write_manifest(self) -> None:
         self.path.mkdir(parents=True, exist_ok=True)
+        digests = {name: self._digests[name] for name in self.files if name in self._digests}
         with atomic_write(self.path / MANIFEST) as file:
-            file.write(json.dumps({"command": self._command, "files": self.files}, indent=1) + "\n")
+            file.write(json.dumps({"command": self._command, "files": self.files, "digests": digests}, indent=1) + "\n")
 
 
 def _back_up(path: Path, backup: Path) -> None:

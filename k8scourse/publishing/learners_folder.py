@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 import shutil
+import zipfile
 from pathlib import Path
+from typing import BinaryIO
 
 from k8scourse.course.content import PUBLISHED_FOLDER, content_dir
+from k8scourse.host.atomic import atomic_write_binary
+from k8scourse.host.edits import keeping_edits
 from k8scourse.host.output import OutputFolder
 from k8scourse.publishing.material import Material
-from k8scourse.publishing.package_files import write_wheel
+from k8scourse.publishing.package_files import TIMESTAMP, write_wheel
 
 COMMAND = "k8scourse course build"
+ARCHIVE = "public.zip"
 _README = """\
 # {title}
 
@@ -52,14 +57,18 @@ def new_files(target: Path, material: Material) -> list[str] | None:
     return sorted(name for name in own if f"{PUBLISHED_FOLDER}/{name}" not in published)
 
 
-def write_learners_folder(target: Path, title: str, material: Material) -> None:
+def write_learners_folder(course: Path, target: Path, title: str, material: Material) -> Path:
     """Write or update the learners' folder. Whatever else is in it, such as `.git` and `work`, stays.
+
+    Returns:
+        A ZIP file in the *course* folder. It has only what was written, and so none of the teacher's own answers.
 
     Raises:
         OutputConflictError: If *target* has files that another program wrote in the way.
         ContentNotFoundError: If this installation is incomplete.
     """
-    with OutputFolder(target, COMMAND).rebuild() as staging:
+    output = OutputFolder(target, COMMAND, course)
+    with output.rebuild() as staging:
         material.write(staging / PUBLISHED_FOLDER)
         for name, text in {"README.md": _README.format(title=title), **_GIT_FILES}.items():
             (staging / name).write_bytes(text.encode())
@@ -71,3 +80,15 @@ def write_learners_folder(target: Path, title: str, material: Material) -> None:
         for name in ("pyproject.toml", "constraints.txt"):
             shutil.copyfile(content_dir(name), package / name)
         write_wheel(package)
+    archive = course / ARCHIVE
+    with keeping_edits(archive, course), atomic_write_binary(archive) as file:
+        _pack(output, file)
+    return archive
+
+
+def _pack(output: OutputFolder, file: BinaryIO) -> None:
+    with zipfile.ZipFile(file, "w") as archive:
+        for name in output.files:
+            member = zipfile.ZipInfo(f"{output.path.resolve().name}/{name}", TIMESTAMP)
+            member.external_attr = (output.path / name).stat().st_mode << 16
+            archive.writestr(member, (output.path / name).read_bytes(), zipfile.ZIP_DEFLATED)

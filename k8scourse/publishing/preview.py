@@ -39,7 +39,7 @@ class Preview:
         self._left_out = material.left_out
         if material.files == self._files and self.work.is_dir():
             return False
-        with OutputFolder(self.work.parent, "k8scourse course preview").rebuild() as staging:
+        with OutputFolder(self.work.parent, "k8scourse course preview", self._course).rebuild() as staging:
             material.write(staging / PUBLISHED_FOLDER)
             (staging / ".gitignore").write_bytes(b"*\n")
         for note in sync_work_folder(self.work):

@@ -80,7 +80,7 @@ def build_course_site(target: Path, material: Material, cache: Path) -> None:
     ignore = shutil.ignore_patterns("node_modules")
     shutil.copytree(content_dir("lite"), cache / "lite", ignore=ignore, dirs_exist_ok=True)
     (cache / ".gitignore").write_bytes(b"*\n")
-    with OutputFolder(target, "k8scourse course build --site").rebuild() as staging:
+    with OutputFolder(target, "k8scourse course build --site", target.parent).rebuild() as staging:
         write_site(staging, cache / "lite", cache, material)
 
 

@@ -3,13 +3,14 @@
 import json
 import os
 import shutil
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
 
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.output import MANIFEST, OutputConflictError, OutputFolder, check_replaceable
-from tests.support.folders import snapshot, user_file
+from tests.support.folders import kept_texts, snapshot, user_file
 
 
 def rebuild(folder: Path, *names: str, text: str = "generated", command: str = "build") -> None:
@@ -101,3 +102,40 @@ def test_atomic_write_keeps_neighboring_files(tmp_path):
     with atomic_write(tmp_path / "a") as file:
         file.write("new")
     assert snapshot(tmp_path) == {neighbor: b"mine", tmp_path / "a": b"new"}
+
+
+def test_edited_files_are_kept_outside_the_output(tmp_path, capsys):
+    out = tmp_path / "out"
+    rebuild(out, "a", "b", "old/c")
+    user_file(out / "a", "first edit")
+    user_file(out / "old/c")
+    rebuild(out, "a", "b", text="new")
+    assert capsys.readouterr().out.endswith(f"They are kept in {tmp_path / 'kept-edits/1/out'}.\n")
+    user_file(out / "a", "second edit")
+    rebuild(out, "a", "b", text="new")
+    rebuild(out, "a", "b", text="newer")
+    assert capsys.readouterr().out.count("\n") == 1
+    assert kept_texts(tmp_path) == {"1/out/a": "first edit", "1/out/old/c": "mine", "2/out/a": "second edit"}
+    assert {path.name for path in out.iterdir()} == {MANIFEST, "a", "b"}
+
+
+def test_output_without_digests_is_kept_once_if_it_changes(tmp_path):
+    out = tmp_path / "out"
+    user_file(out / MANIFEST, json.dumps({"command": "build", "files": ["a", "same"]}))
+    user_file(out / "a")
+    user_file(out / "same", "generated")
+    rebuild(out, "a", "same")
+    rebuild(out, "a", "same", text="new")
+    assert kept_texts(tmp_path) == {"1/out/a": "mine"}
+
+
+def test_two_runs_at_once_take_turns(tmp_path):
+    def run(text: str) -> None:
+        with OutputFolder(tmp_path / "out", "build", tmp_path).rebuild() as staging:
+            for name in "abcdefgh":
+                user_file(staging / name, text)
+
+    with ThreadPoolExecutor(3) as threads:
+        list(threads.map(run, "123"))
+    assert len({path.read_text() for path in tmp_path.glob("out/?")}) == 1
+    assert kept_texts(tmp_path) == {}

@@ -21,6 +21,8 @@ from k8scourse.course.learner.magics import CourseMagics, NotAssignedError
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.host.build import build_id
+from k8scourse.host.output import MANIFEST
+from tests.support.folders import kept_texts, user_file
 from tests.support.own_course import EXERCISE, LESSON, SOLUTION, TASK, TASK_FILE, add_cell, edit
 
 pytestmark = pytest.mark.slow
@@ -55,6 +57,17 @@ def test_nothing_private_is_published(course: Path) -> None:
     assert marked == [".course/notebooks/labs/hand out.txt"]
 
 
+def test_the_zip_file_has_neither_the_teachers_answers_nor_a_kept_edit(course: Path) -> None:
+    assert main(["course", "build"]) == 0
+    published = {f"public/{name}" for name in contents(course / "public") if (course / "public" / name).is_file()}
+    user_file(course / "public/work/answers.yaml")
+    user_file(course / "public/README.md")
+    assert main(["course", "build"]) == 0
+    assert kept_texts(course) == {"1/public/README.md": "mine"}
+    with zipfile.ZipFile(course / "public.zip") as archive:
+        assert set(archive.namelist()) == published - {f"public/{MANIFEST}"}
+
+
 def test_a_learner_keeps_their_work_through_a_new_build_and_is_graded(course: Path) -> None:
     work = course / "public/work"
     assert main(["course", "build"]) == main(["course", "assign", "homework"]) == 0
@@ -81,7 +94,8 @@ def test_a_learner_keeps_their_work_through_a_new_build_and_is_graded(course: Pa
     assert contents(course / "public") == before
     edit(course / TASK_FILE, "gaols:", "goals:")
     assert main(["course", "build"]) == 0
-    assert [name for name, _ in before.items() - contents(course / "public").items()] == [f".course/{LESSON}"]
+    changed = {name for name, _ in before.items() - contents(course / "public").items()}
+    assert changed == {MANIFEST, f".course/{LESSON}"}
     sync_work_folder(work)
     assert "Every new Pod" in (work / LESSON).read_text("utf-8")
 

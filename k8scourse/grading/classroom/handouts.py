@@ -82,7 +82,7 @@ def hand_out(course: Course, assignment: Assignment) -> list[Path]:
         if name.endswith(".ipynb"):
             files[PREVIEW_FOLDER + name.removeprefix(first.folder)] = content
     target = course.folder / "handouts" / assignment.name
-    with OutputFolder(target, "k8scourse course assign").rebuild() as staging:
+    with OutputFolder(target, "k8scourse course assign", course.folder).rebuild() as staging:
         for name, content in files.items():
             (staging / name).parent.mkdir(parents=True, exist_ok=True)
             (staging / name).write_bytes(content)

@@ -13,8 +13,13 @@ from k8scourse.grading.lms.grade_entry import format_number
 from k8scourse.grading.reports.exports import Cell, write_csv
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrades
+from k8scourse.host.edits import keeping_edits
 
 FILE = "course-total.csv"
+
+_OUTDATED = "no total until this grade is up to date (run `k8scourse course grade`)"
+_NOT_DUE = "no total yet, because this work was not due when it was last graded"
+_PENDING = "no total while this grade is pending (run `k8scourse course review`)"
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,6 +31,8 @@ class _Result:
     """None while a grade is pending."""
     weight: float
     is_excused: bool
+    obstacle: str
+    """Why there is no percentage, if there is none."""
 
 
 def write_course_total(path: Path, course: Course, gradebook: Gradebook) -> Attention:
@@ -48,16 +55,13 @@ def write_course_total(path: Path, course: Course, gradebook: Gradebook) -> Atte
     marks = gradebook.final_grades([learner.id for learner in learners])
     results = [[_result(item, learner, own) for item in graded] for learner, own in zip(learners, marks, strict=True)]
     header = ["learner", "name", "email", *(f"{item.name} (percent)" for item in graded), "total (percent)"]
-    write_csv(path, header, (list(_row(*pair)) for pair in zip(learners, results, strict=True)))
-    attention = {
-        "not graded yet, so not part of the total": [item.name for item in assignments if item not in graded],
-        "no total until this grade is final (run `k8scourse course grade`)": [
-            f"{learner.id}, {result.assignment}"
-            for learner, own in zip(learners, results, strict=True)
-            for result in own
-            if result.percent is None and not result.is_excused
-        ],
-    }
+    with keeping_edits(path, course.folder):
+        write_csv(path, header, (list(_row(*pair)) for pair in zip(learners, results, strict=True)))
+    attention = {"not graded yet, so not part of the total": [item.name for item in assignments if item not in graded]}
+    for learner, own in zip(learners, results, strict=True):
+        for result in own:
+            if result.percent is None and not result.is_excused:
+                attention.setdefault(result.obstacle, []).append(f"{learner.id}, {result.assignment}")
     return {problem: items for problem, items in attention.items() if items}
 
 
@@ -69,7 +73,8 @@ def _result(assignment: Assignment, learner: Learner, grades: FinalGrades) -> _R
     is_current = len(own.marks) == len(ids) and not is_outdated
     percent = 100 * own.earned / own.points if is_current and own.earned is not None and own.points else None
     weight = own.points if assignment.weight is None else assignment.weight
-    return _Result(assignment.name, percent, weight, is_current and own.state == "excused")
+    obstacle = _OUTDATED if not is_current else _NOT_DUE if own.state == "not due" else _PENDING
+    return _Result(assignment.name, percent, weight, is_current and own.state == "excused", obstacle)
 
 
 def _row(learner: Learner, results: Sequence[_Result]) -> Iterator[Cell]:

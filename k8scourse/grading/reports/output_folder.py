@@ -31,7 +31,7 @@ def open_output(path: Path) -> OutputFolder:
     """Open a folder for grades without changing it.
 
     Args:
-        path: The folder, which need not exist.
+        path: The folder `grades/ASSIGNMENT` of a course, which need not exist.
 
     Returns:
         The folder with the files of earlier runs.
@@ -39,7 +39,7 @@ def open_output(path: Path) -> OutputFolder:
     Raises:
         OutputConflictError: If the folder cannot be used for grades.
     """
-    return OutputFolder(path, "k8scourse course grade")
+    return OutputFolder(path, "k8scourse course grade", home=path.parent.parent)
 
 
 def remove_leftovers(path: Path) -> None:

@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.folders import kept_texts
 from tests.support.grading.classes import PLACE_ID, PREDICT_ID, write
 from tests.support.grading.downloads import MOODLE_HEADER, Course, download
 
@@ -32,6 +33,17 @@ def test_assignments_count_with_their_weights_or_their_points(course, homework, 
     grade_homework_and_quiz(course)
     assert totals(course) == {"ada": ada, "bob": bob, "cyd": "0", "eve": "0"}
     assert ("bob, homework" in course.attention) == (not bob)
+
+
+def test_an_edited_total_is_kept_and_work_that_is_not_due_needs_no_new_run(course) -> None:
+    course.assignment["due"] = "2099-03-01"
+    course.submit({"ada/a.ipynb": course.notebook("ada")})
+    course.grade()
+    totals(course)
+    Path("grades/course-total.csv").write_text("mine")
+    assert totals(course) == totals(course)
+    assert kept_texts(Path()) == {"1/grades/course-total.csv": "mine"}
+    assert "not due" in course.attention and "course grade" not in course.attention
 
 
 def test_a_missing_weight_is_an_error(course) -> None:

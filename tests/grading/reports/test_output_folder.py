@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli.main import main
-from tests.support.folders import snapshot, user_file
+from tests.support.folders import kept_texts, snapshot, user_file
 from tests.support.grading.classes import PLACE_ID, archive, place, solved, write
 from tests.support.grading.workshop import OUT, write_workshop
 
@@ -38,6 +38,19 @@ def test_rerun_keeps_gradebook_and_added_files(tmp_path, submissions, grade):
     assert "1.25" in (out / "final-grades.csv").read_text()
     assert {path.read_text() for path in added} == {"mine"}
     assert not list(out.rglob("*.ipynb"))
+
+
+def test_edited_results_are_kept_when_they_are_replaced(tmp_path, submissions, grade):
+    out = tmp_path / OUT
+    grade(submissions)
+    user_file(out / "final-grades.csv")
+    report = (out / "reports/ada.html").read_text("utf-8").replace("<body>", "<body>Well done!")
+    user_file(out / "reports/ada.html", report)
+    grade(submissions)  # The report is still up to date, so it stays.
+    assert kept_texts(tmp_path) == {f"1/{OUT}/final-grades.csv": "mine"}
+    assert main(["gradebook", "points", "ada", PLACE_ID, "1", "--reason", "appeal", "-C", str(tmp_path)]) == 0
+    grade(submissions)
+    assert kept_texts(tmp_path) == {f"1/{OUT}/final-grades.csv": "mine", f"2/{OUT}/reports/ada.html": report}
 
 
 def test_preview_does_not_claim_files_it_never_wrote(tmp_path, submissions, grade):
