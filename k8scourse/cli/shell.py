@@ -28,7 +28,8 @@ from k8scourse.kube.terminal.session import TerminalSession
 
 _POLL_SECONDS = 0.25
 _BANNER = (
-    "The cluster is simulated, but the files are real: / is your current directory. Type help, course or exit.\n"
+    "The cluster is simulated. Type help, course or exit.\n"
+    "/work is your current directory. All other directories, such as ~ and /tmp, last only until you exit.\n"
     "Time passes only while a command waits, so give new Pods a moment with `sleep 10`."
 )
 

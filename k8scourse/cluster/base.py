@@ -20,6 +20,7 @@ from k8scourse.cluster.origins import Reference
 from k8scourse.cluster.pod_reference import pod_reference
 from k8scourse.cluster.snapshot import ClusterSnapshot
 from k8scourse.host.workspace import HostWorkspace, MemoryWorkspace, Workspace
+from k8scourse.host.workspace.mounted import MountedWorkspace, new_system_files
 from k8scourse.kube.addons.addon import find
 from k8scourse.kube.apiserver.audit.log import AuditLog
 from k8scourse.kube.apiserver.audit.policy import LOG_ALL_POLICY, AuditPolicy
@@ -817,8 +818,8 @@ class BaseCluster:
             )
         known = len(self._container_notes())
         output = program.run(command, stdin)
-        if assumed := self._container_notes()[known:]:
-            output = replace(output, notes=(*output.notes, *assumed))
+        if notes := (*self._container_notes()[known:], *self.workspace.take_notes()):
+            output = replace(output, notes=(*output.notes, *notes))
         self._record_origins(output)
         return _checked(output) if check else output
 
@@ -833,8 +834,8 @@ class BaseCluster:
     ) -> Output:
         """Run a script in the cluster's simulated shell; see docs/shell.md. No host process is started.
 
-        Variables, aliases, functions and the working directory persist between calls. Commands read, write and delete
-        the files in the workspace's current directory, which appears as `/`.
+        Variables, aliases, functions and the working directory persist between calls. The shell starts in the
+        workspace's current directory. `HostWorkspace` says how your own files are protected there.
 
         Args:
             script: One or more command lines.
@@ -935,11 +936,13 @@ class BaseCluster:
 
         internals, kubectl = self.internals, partial(self._kubectl, user, groups, guard=guard, place=place)
         nodes = internals.etcd_backend.hosts
+        files = files or self.workspace
+        own_files = self._as_seen_by_shell(files)
 
         def log_in(host: str) -> tuple[str, Workspace] | None:
-            return None if nodes is None else nodes.log_in(files or self.workspace, host)
+            return None if nodes is None else nodes.log_in(own_files, host)
 
-        hostname, workspace = log_in("controlplane") or ("workstation", files or self.workspace)
+        hostname, workspace = log_in("controlplane") or ("workstation", own_files)
         return ClusterAccess(
             internals,
             workspace,
@@ -952,7 +955,16 @@ class BaseCluster:
             log_in,
             self._container_notes,
             partial(self._surroundings, place),
+            files.shell_directory,
+            self.workspace.take_notes,
         )
+
+    def _as_seen_by_shell(self, workspace: Workspace) -> Workspace:
+        """Return the files below a shell's `/`."""
+        if workspace.shell_directory == "/":
+            return workspace
+        self.internals.system_files = self.internals.system_files or new_system_files()
+        return MountedWorkspace(workspace, self.internals.system_files)
 
     def _container_notes(self) -> Sequence[str]:
         """Return everything that has been assumed about containers so far."""
@@ -969,7 +981,7 @@ class BaseCluster:
 
     def _run_on_machine(self, name: str, words: list[str], stdin: str, machine: Machine) -> Output:
         nodes = self.internals.etcd_backend.hosts
-        if nodes is None or (login := nodes.log_in(self.workspace, machine.hostname)) is None:
+        if nodes is None or (login := nodes.log_in(self._as_seen_by_shell(self.workspace), machine.hostname)) is None:
             return self.etcdctl(words, stdin) if name == "etcdctl" else self.etcdutl(words)
         output = nodes.run(words, stdin, *login, machine.path)
         self.internals.settle()

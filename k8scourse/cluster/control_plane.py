@@ -15,7 +15,7 @@ from k8scourse.cluster.config import ClusterConfig
 from k8scourse.cluster.interfaces import ComponentT
 from k8scourse.cluster.origins import Origins, Reference
 from k8scourse.cluster.write_limit import WriteLimit
-from k8scourse.host.workspace import Workspace
+from k8scourse.host.workspace import MemoryWorkspace, Workspace
 from k8scourse.kube.addons.addon import Addon, find, recognize
 from k8scourse.kube.apiserver.authorization.authorizer import Authorizer
 from k8scourse.kube.apiserver.authorization.policy import Policy
@@ -98,6 +98,8 @@ class ControlPlane:
 
     def __init__(self, config: ClusterConfig, seed: int, max_steps: int | None, workspace: Workspace) -> None:
         self.workspace = workspace
+        self.system_files: MemoryWorkspace | None = None
+        """The shell's directories around the user's own files, such as `/tmp`. They are created on first use."""
         self.config = config
         self._image_builder: ImageBuilder | None = None
         self.workstation: Workstation | None = None
@@ -520,6 +522,7 @@ class ControlPlane:
         clone.config = replace(self.config, images={**self.config.images})
         clone._image_builder = self._image_builder and self._image_builder.fork(clone.config.images)
         clone.workspace = self.workspace.fork()
+        clone.system_files = self.system_files and self.system_files.fork()
         clone.workstation = self.workstation and self.workstation.fork()
         clone.origins = self.origins.fork()
         clone.lock = YieldingLock()

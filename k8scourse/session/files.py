@@ -65,7 +65,9 @@ class TrackedFiles:
         """Undo all recorded changes. Raises OSError."""
         workspace = self._workspace
         for path in sorted(self._originals, reverse=True):
-            if workspace.kind(path) == "file" or (self._originals[path] != "directory" and self._is_empty(path)):
+            original = self._originals[path]
+            is_new_file = workspace.kind(path) == "file" and not isinstance(original, bytes)
+            if is_new_file or (original != "directory" and self._is_empty(path)):
                 workspace.remove(path)
         for path, entry in sorted(self._originals.items()):
             if isinstance(entry, bytes):

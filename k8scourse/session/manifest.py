@@ -101,7 +101,8 @@ class _ManifestSession(Session):
 
     def _finish_command(self, command: Step, processes: Sequence[ProcessRecord]) -> str:
         self.last_result = replace(self.terminal.take_result(), stdout=self.terminal.take_stdout())
-        if any((process.submits or process.runs) and f"/{self._name}" in process.files for process in processes):
+        path = self.shell_path(self._name)
+        if any((process.submits or process.runs) and path in process.files for process in processes):
             self.submissions += 1
         return ""
 

@@ -169,7 +169,11 @@ class Session:
 
     def relative_path(self, path: str) -> str:
         """Return a path in the workspace as seen from the terminal's directory."""
-        return posixpath.relpath(f"/{path}", self.terminal.directory)
+        return posixpath.relpath(self.shell_path(path), self.terminal.directory)
+
+    def shell_path(self, path: str) -> str:
+        """Return the absolute path at which the terminal sees a path in the workspace."""
+        return posixpath.join(self.workspace.shell_directory, path.lstrip("/"))
 
     def is_manifest(self, path: str) -> bool:
         """Return whether a YAML file should have complete objects, unlike a patch, a template or values."""

@@ -12,9 +12,11 @@ from tests.support.exports import as_file, exported, load
 
 
 def test_script_uses_the_current_directory(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    assert main(["shell", "--nodes=1", "-c", "k get nodes -o name > ../nodes; exit 3"]) == 3
-    assert (tmp_path / "nodes").read_text() == "node/n1\n"
+    (tmp_path / "project").mkdir()
+    monkeypatch.chdir(tmp_path / "project")
+    assert main(["shell", "--nodes=1", "-c", "k get nodes -o name | tee nodes ../nodes; exit 3"]) == 3
+    assert (tmp_path / "project/nodes").read_text() == "node/n1\n"
+    assert not (tmp_path / "nodes").exists()
 
 
 def test_editor_comes_from_the_host_environment(monkeypatch, capsys):

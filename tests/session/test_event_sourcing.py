@@ -6,7 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse import Cluster, HostWorkspace
+from k8scourse import Cluster
+from k8scourse.host.workspace.disk import DiskWorkspace
 from k8scourse.session.actions import Action
 from k8scourse.session.event_sourcing import Sandbox
 from k8scourse.session.session import Session
@@ -14,7 +15,7 @@ from tests.support.editing import open_model
 
 
 def sandbox_in(folder: Path) -> Sandbox:
-    return Sandbox(Cluster(nodes=1, workspace=HostWorkspace(folder)))
+    return Sandbox(Cluster(nodes=1, workspace=DiskWorkspace(folder)))
 
 
 def test_undo_restores_deleted_files_and_removes_new_ones(tmp_path: Path) -> None:
@@ -47,7 +48,7 @@ def test_undo_never_takes_back_what_a_cell_did(tmp_path: Path) -> None:
 
 
 def test_a_note_of_the_simulator_does_not_make_a_write_fail(tmp_path: Path) -> None:
-    cluster = Cluster(nodes=1, workspace=HostWorkspace(tmp_path))
+    cluster = Cluster(nodes=1, workspace=DiskWorkspace(tmp_path))
     sandbox = Sandbox(cluster)
     spec = {"containers": [{"name": "main", "image": "hashicorp/http-echo:1.0", "command": ["/unknown", "-x"]}]}
     cluster.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "tool"}, "spec": spec})

@@ -28,8 +28,9 @@ from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from k8scourse import Cluster, HostWorkspace
+from k8scourse import Cluster
 from k8scourse.course.outline import course_notebooks
+from k8scourse.host.workspace.disk import DiskWorkspace
 from k8scourse.kube.shell.machine import ProgramResult
 from tools import ROOT
 from tools.parity.transfer import code_cells, copy_folder, run_python
@@ -181,7 +182,7 @@ def _give_up(*_: object) -> None:
 def run_built_in(command: Command) -> Run:
     """Run a command with the built-in kubectl, on a fork of its cluster."""
     cluster = command.cluster.fork()
-    cluster.internals.workspace = HostWorkspace(command.directory, network=False)
+    cluster.internals.workspace = DiskWorkspace(command.directory, network=False)
     signal.signal(signal.SIGVTALRM, _give_up)
     signal.setitimer(signal.ITIMER_VIRTUAL, _CPU_SECONDS, 1)
     try:

@@ -27,10 +27,11 @@ from typing import Any
 
 import yaml
 
-from k8scourse import Cluster, HostWorkspace
+from k8scourse import Cluster
 from k8scourse.course.learner.lesson_start import lesson_cluster, lesson_start
 from k8scourse.course.learner.namespace import preloaded_names
 from k8scourse.course.outline import course_notebooks
+from k8scourse.host.workspace.disk import DiskWorkspace
 from tools import ROOT
 
 DIFFERENCES = ROOT / "tests" / "notebooks" / "transfer_differences.yaml"
@@ -52,7 +53,7 @@ class RealShell:
         stack.enter_context(cluster.serve(kubeconfig=self._home / "config"))
         work = self._home / "work"
         copy_folder(cluster, "/", work)  # The files of the lesson's stage.
-        cluster.internals.workspace = HostWorkspace(work, network=False)
+        cluster.internals.workspace = DiskWorkspace(work, network=False)
         self._bash: Any = stack.enter_context(
             subprocess.Popen("bash", cwd=work, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, bufsize=1)
         )

@@ -96,7 +96,7 @@ class ClusterMagics(Magics):
                 workspace.write_text(path, cell)
         except OSError as error:
             raise UsageError(f"cannot save {path}: {error.strerror}") from None
-        print(f"Saved {path}")
+        print(f"Saved {path}", *workspace.take_notes(), sep="\n")
 
     @no_var_expand
     @cell_magic("shell")

@@ -9,7 +9,7 @@ from contextlib import contextmanager, suppress
 from itertools import count
 from pathlib import Path, PurePosixPath
 
-from k8scourse.host.workspace import HostWorkspace
+from k8scourse.host.workspace.disk import DiskWorkspace
 
 RECORD_SUFFIX = ".written"
 """Appended to a folder's name for the file that lists a hash of each file version that a cell wrote there."""
@@ -18,7 +18,7 @@ PREVIOUS_SUFFIX = ".previous"
 """Appended to a folder's name for the folder that receives what cells wrote in earlier runs of the lesson."""
 
 
-class LessonFolder(HostWorkspace):
+class LessonFolder(DiskWorkspace):
     """A folder in which a cell never overwrites an edited file without keeping a copy.
 
     Args:

@@ -47,6 +47,9 @@ class Workspace(ABC):
     before_change: Callable[[str], None] | None = None
     """Called with the absolute path of an entry before it is written, created or removed. Forks do not inherit it."""
 
+    shell_directory = "/"
+    """Where a shell sees the workspace's current directory, and starts. Any directory outside it is in memory."""
+
     @abstractmethod
     def absolute(self, path: str) -> str:
         """Return the normalized absolute form of *path*, with forward slashes. The path need not exist."""
@@ -97,6 +100,10 @@ class Workspace(ABC):
     def host_path(self, path: str) -> str | None:
         """Return the file on the host that a write to *path* would change, or None if there is none."""
         return None
+
+    def take_notes(self) -> list[str]:
+        """Return and forget the sentences that tell the user what was done to protect their files."""
+        return []
 
     def _announce(self, path: str) -> None:
         if self.before_change is not None:

@@ -12,6 +12,7 @@ class FolderWorkspace(Workspace):
     def __init__(self, base: Workspace, folder: str) -> None:
         self._base = base
         self._folder = base.absolute(folder).rstrip("/")
+        self.shell_directory = base.shell_directory
 
     def absolute(self, path: str) -> str:
         return rooted(path)

@@ -1,46 +1,27 @@
-"""A workspace backed by the host's file system and network."""
+"""The user's own files, of which a practice command loses none."""
 
 from __future__ import annotations
 
 import errno
+import filecmp
+import hashlib
 import os
-import stat
-import sys
+import shutil
+from itertools import count
 from pathlib import Path
 
-from k8scourse.host.locks import retry_if_locked
-from k8scourse.host.workspace.base import (
-    DownloadError,
-    FileInfo,
-    FileKind,
-    NetworkDisabledError,
-    Workspace,
-    os_error,
-    rooted,
-)
-from k8scourse.host.workspace.memory import MemoryWorkspace
+from k8scourse.host.atomic import atomic_write_binary
+from k8scourse.host.workspace.disk import DiskWorkspace
 
-DOWNLOAD_TIMEOUT_SECONDS = 30
-MAX_DOWNLOAD_BYTES = 32 * 1024 * 1024
-_HAS_SYMLINKS = sys.platform != "emscripten"
-"""A browser's storage has none, and looking for them takes a slow request to the page for each folder of a path."""
-_KINDS: dict[int, FileKind] = {stat.S_IFREG: "file", stat.S_IFDIR: "directory", stat.S_IFLNK: "symlink"}
+BACKUP_FOLDER = ".k8scourse-backups"
 
 
-def _resolve(path: Path) -> Path:
-    """Resolve the links in a path that need not exist."""
-    if sys.platform == "emscripten":
-        # A browser's storage has no links, and asking about each parent takes a round trip to the page.
-        return path
-    try:
-        # Without `strict`, links are silently left unresolved once the result exceeds PATH_MAX.
-        return Path(os.path.realpath(path, strict=True))
-    except (FileNotFoundError, NotADirectoryError):
-        return Path(os.path.realpath(path))
-
-
-class HostWorkspace(Workspace):
+class HostWorkspace(DiskWorkspace):
     """The user's own files. Do not give it to a cluster that runs untrusted input.
+
+    It removes only what it has written. Before it replaces any other file, it copies that file into the folder
+    `.k8scourse-backups`, and the command's notes say so. A shell sees these files in `/work`. The shell's other
+    directories, such as `~` and `/tmp`, are in memory.
 
     Args:
         root: A directory to confine the workspace to. It appears as `/`, and symbolic links that lead out of it are
@@ -53,89 +34,79 @@ class HostWorkspace(Workspace):
         '/deploy/web.yaml'
     """
 
+    shell_directory = "/work"
+
     def __init__(self, root: str | os.PathLike[str] | None = None, *, network: bool = True) -> None:
-        self._root = None if root is None else Path(root).resolve()
-        self._network = network
+        super().__init__(root, network=network)
+        # A file that the user has edited since we wrote it is theirs, so its name alone would not be enough.
+        self._written: dict[Path, bytes] = {}
+        self._directories: set[Path] = set()
+        self._notes: list[str] = []
 
-    def absolute(self, path: str) -> str:
-        return rooted(path) if self._root else Path(os.path.normpath(Path(path).absolute())).as_posix()
-
-    def host_path(self, path: str) -> str | None:
-        return f"{self._root.as_posix() if self._root else ''}{self.absolute(path)}"
-
-    def stat(self, path: str, *, follow_symlinks: bool = True) -> FileInfo:
-        target = self._locate(path, follow_symlinks=follow_symlinks)
-        status = target.stat(follow_symlinks=follow_symlinks)
-        kind = _KINDS.get(stat.S_IFMT(status.st_mode), "other")
-        link_target = str(target.readlink()) if kind == "symlink" else ""
-        # Write access for others depends on the umask and the platform, and would change the digests of built images.
-        return FileInfo(kind, status.st_size, stat.S_IMODE(status.st_mode) & ~0o022, link_target)
-
-    def read_bytes(self, path: str) -> bytes:
-        return self._locate(path).read_bytes()
+    def take_notes(self) -> list[str]:
+        notes, self._notes = self._notes, []
+        return notes
 
     def write_bytes(self, path: str, content: bytes) -> None:
-        target = self._locate(path)
-        self._announce(path)
-        retry_if_locked(lambda: target.write_bytes(content))
+        file = self._changeable(path).resolve()
+        digest = hashlib.sha256(content).digest()
+        if file.is_file() and not self._is_own(file):
+            if _digest(file) == digest:
+                self._announce(path)
+                return
+            self._back_up(file)
+        super().write_bytes(path, content)
+        self._written[file] = digest
 
     def listdir(self, path: str = ".") -> list[str]:
-        return sorted(entry.name for entry in self._locate(path).iterdir())
+        # Otherwise, `docker build` and `grep -r` would find the backups.
+        return [name for name in super().listdir(path) if name != BACKUP_FOLDER]
 
     def mkdir(self, path: str) -> None:
-        target = self._locate(path)
-        self._announce(path)
-        target.mkdir()
+        directory = self._changeable(path)
+        super().mkdir(path)
+        self._directories.add(directory.resolve())
 
     def remove(self, path: str) -> None:
-        target = self._locate(path, follow_symlinks=False)
-        if target == self._root:
-            raise os_error(errno.EBUSY, path)
-        self._announce(path)
-        if stat.S_ISDIR(target.lstat().st_mode):
-            target.rmdir()
-        else:
-            target.unlink()
+        kind = self.stat(path, follow_symlinks=False).kind
+        if kind == "symlink" or not self._is_own(self._locate(path).resolve()):
+            raise PermissionError(errno.EPERM, "the simulator removes only what it has created", path)
+        super().remove(path)
 
-    def download(self, url: str) -> bytes:
-        if not self._network:
-            raise NetworkDisabledError
-        # urllib would also open file: URLs, which would bypass the root.
-        if not url.startswith(("http://", "https://")):
-            raise DownloadError("only http and https URLs are supported")
-        # These modules are slow to import, and most clusters never download anything.
-        from http.client import HTTPException
-        from urllib.error import HTTPError, URLError
-        from urllib.request import urlopen
-
-        try:
-            with urlopen(url, timeout=DOWNLOAD_TIMEOUT_SECONDS) as response:
-                content = response.read(MAX_DOWNLOAD_BYTES + 1)
-                truncated = bool(getattr(response, "length", None))
-        except HTTPError as error:
-            error.close()
-            raise DownloadError(f"{error.code} {error.reason}", error.code) from error
-        except (OSError, HTTPException, ValueError) as error:
-            raise DownloadError(str(error.reason if isinstance(error, URLError) else error)) from error
-        if len(content) > MAX_DOWNLOAD_BYTES:
-            raise DownloadError(f"the response is larger than {MAX_DOWNLOAD_BYTES} bytes")
-        if truncated:
-            raise DownloadError("the connection was closed before the response was complete")
-        return content
-
-    def fork(self) -> MemoryWorkspace:
-        return MemoryWorkspace(base=self)
-
-    def _locate(self, path: str, *, follow_symlinks: bool = True) -> Path:
-        """Return the host path for *path*, or raise PermissionError if it is outside the root."""
-        if not path or "\0" in path:
-            raise os_error(errno.ENOENT, path)
-        if self._root is None:
-            return Path(path)
-        # Normalized again because Windows also interprets backslashes and drive letters.
-        target = Path(os.path.normpath(self._root / rooted(path).lstrip("/")))
-        checked = target if follow_symlinks or target == self._root else target.parent
-        resolved = _resolve(checked) if _HAS_SYMLINKS and target.is_relative_to(self._root) else target
-        if not resolved.is_relative_to(self._root):
-            raise os_error(errno.EACCES, path)
+    def _changeable(self, path: str) -> Path:
+        """Return the host path for *path*. Raises PermissionError if it is among the backups."""
+        target = self._locate(path)
+        if BACKUP_FOLDER in target.resolve().parts:
+            raise PermissionError(errno.EPERM, "the simulator does not change its backups of your files", path)
         return target
+
+    def _is_own(self, entry: Path) -> bool:
+        if entry.is_dir():
+            return entry in self._directories
+        return entry in self._written and self._written[entry] == _digest(entry)
+
+    def _back_up(self, file: Path) -> None:
+        current = self._root or Path.cwd().resolve()
+        base = current if file.is_relative_to(current) else file.parent
+        folder = base / BACKUP_FOLDER
+        folder.mkdir(mode=0o700, exist_ok=True)
+        (folder / ".gitignore").write_text("*\n", "utf-8")  # The original may be ignored because it has passwords.
+        backup = _copy_under_new_number(file, folder / file.relative_to(base))
+        old, new = (one.relative_to(current) if base == current else one for one in (file, backup))
+        self._notes.append(f"Your earlier {old.as_posix()} is kept as {new.as_posix()}.")
+
+
+def _copy_under_new_number(file: Path, target: Path) -> Path:
+    """Copy *file* to *target* with a number as its extension, unless such a copy exists. Return the copy."""
+    target.parent.mkdir(parents=True, exist_ok=True)
+    copies = (target.with_name(f"{target.name}.{number}") for number in count(1))
+    copy = next(one for one in copies if not one.exists() or filecmp.cmp(file, one, shallow=False))
+    if not copy.exists():
+        with file.open("rb") as original, atomic_write_binary(copy) as written:
+            shutil.copyfileobj(original, written)
+    return copy
+
+
+def _digest(file: Path) -> bytes:
+    with file.open("rb") as content:
+        return hashlib.file_digest(content, "sha256").digest()

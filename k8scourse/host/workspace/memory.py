@@ -33,6 +33,7 @@ class MemoryWorkspace(Workspace):
 
     def __init__(self, files: Mapping[str, str | bytes] | None = None, *, base: Workspace | None = None) -> None:
         self._base = base
+        self.shell_directory = base.shell_directory if base else "/"
         self.version = 0
         self._entries: dict[str, bytes | _Marker] = {} if base else {"/": _Marker.DIRECTORY}
         for path, content in (files or {}).items():
@@ -102,7 +103,7 @@ class MemoryWorkspace(Workspace):
         if found is None or found is _Marker.REMOVED:
             error = os_error(errno.ENOENT, path)
             if self._base is None:
-                error.add_note("This workspace is in memory. To use your files: cluster.workspace = HostWorkspace()")
+                error.add_note("This workspace is in memory. To use your files, pass workspace=HostWorkspace()")
             raise error
         return found
 

@@ -45,6 +45,10 @@ def search(machine: Machine, start: str, depth: int = -1) -> Iterator[tuple[str,
         yield path, node
 
 
+class _SourceNotRemovedError(OSError):
+    """`mv` has copied a file, but could not remove the original."""
+
+
 def _for_each(
     name: str, verb: str, paths: Sequence[str], machine: Machine, action: Callable[[str], str | None]
 ) -> ProgramResult:
@@ -57,6 +61,7 @@ def _for_each(
             output.append(action(path) or "")
         except OSError as error:
             failed = "create" if verb == "stat" and error.filename != path else verb
+            failed = "remove" if isinstance(error, _SourceNotRemovedError) else failed
             is_plain = verb in ("access", "touch") and not machine.gnu
             subject = error.filename if is_plain else f"{cannot} {failed} '{error.filename}'"
             errors.append(f"{name}: {subject}: {error.strerror}\n")
@@ -138,7 +143,10 @@ def copy_or_move(argv: Sequence[str], machine: Machine, elapsed: int) -> Program
         if argv[0] == "install" and (copy := files.load(machine.path(destination))):
             machine.create(destination, with_permissions(copy, 0o755, copy.owner))
         if moves:
-            _remove_tree(machine, source)
+            try:
+                _remove_tree(machine, source)
+            except OSError as error:
+                raise _SourceNotRemovedError(error.errno, error.strerror, error.filename) from None
 
     return _for_each(argv[0], "stat", sources, machine, transfer)
 

@@ -78,7 +78,7 @@ class TerminalSession:
 
     @property
     def directory(self) -> str:
-        """The shell's working directory. The workspace is `/`."""
+        """The shell's working directory. The workspace is at its `shell_directory`."""
         return self._current().shell.machine.directory
 
     @property

@@ -7,6 +7,7 @@ from dataclasses import replace
 from posixpath import basename
 
 from k8scourse.host.workspace import Workspace
+from k8scourse.host.workspace.mounted import HOME
 from k8scourse.kube.next_steps import INSTEAD_OF_ADMINISTRATION
 from k8scourse.kube.shell.events import Process
 from k8scourse.kube.shell.interpreter import Shell
@@ -18,8 +19,6 @@ from k8scourse.kube.terminal.files import WorkspaceFileSystem
 
 LogIn = Callable[[str], tuple[str, Workspace] | None]
 """Returns the name and the files of a control plane node, given its name or address."""
-
-HOME = "/root"
 
 
 def _connect(destination: str, machine: Machine, log_in: LogIn) -> Machine:

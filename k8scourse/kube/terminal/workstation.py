@@ -7,11 +7,12 @@ from collections import Counter
 from collections.abc import Callable, Collection, Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
-from posixpath import basename
+from posixpath import basename, join
 from urllib.parse import urlsplit
 
 from k8scourse.host.encoding import decode_text
 from k8scourse.host.workspace import DownloadError, NetworkDisabledError, Workspace
+from k8scourse.host.workspace.mounted import HOME
 from k8scourse.kube.apiserver.pod_connections import PortTarget
 from k8scourse.kube.images.builder.image_builder import ImageBuilder
 from k8scourse.kube.kubectl.kubectl import ClientProgram, Kubectl, advance
@@ -50,7 +51,7 @@ _FOREGROUND_NOTE = "This command cannot wait in the background here, so the shel
 _SYSTEM_FILES_NOTE = "Most system files are not simulated, so a file that is missing here may exist on a real machine."
 _IGNORED_VARIABLES = ("KUBECONFIG", "KUBE_EDITOR", "KUBECTL_")
 """The prefixes of the environment variables that only real kubectl reads."""
-_KUBECONFIG = "/.kube/config"
+_KUBECONFIG = ".kube/config"
 """A real workstation has this file, but the simulator keeps kubectl's configuration in memory."""
 _UNKNOWN_HOST_NOTE = (
     "In the simulator, a name under .example resolves once an Ingress has that host. "
@@ -85,6 +86,9 @@ class ClusterAccess:
     container_notes: Callable[[], Sequence[str]]
     """Returns everything that has been assumed about the cluster's containers."""
     surroundings: Callable[[], Surroundings]
+    first_directory: str
+    """Where the shell starts, and sees the user's files."""
+    take_file_notes: Callable[[], Sequence[str]]
 
 
 class Workstation(Kernel):
@@ -107,9 +111,11 @@ class Workstation(Kernel):
         """The assumptions about containers that have been shown. Several may read the same."""
         self._notes_of_line: set[str] = set()
         self._files = WorkspaceFileSystem(access.workspace)
-        variables = {"HOME": "/", "PATH": "/usr/bin", "SHELL": "/bin/bash"}
+        home = "/" if access.first_directory == "/" else HOME
+        variables = {"HOME": home, "PATH": "/usr/bin", "SHELL": "/bin/bash"}
         self.shell = Shell(Machine(variables, self._files, access.hostname, network=self, listed=True, gnu=True), self)
-        self.shell.machine.is_unlisted = lambda path: path == _KUBECONFIG
+        self.shell.machine.is_unlisted = lambda path: path == join(home, _KUBECONFIG)
+        self.shell.machine.directory = access.first_directory
         self.shell.machine.may_assume = self.shell.machine.is_main = False
         self.shell.machine.process = ProcessRecord()
         self.shell.aliases["k"] = "kubectl"
@@ -144,7 +150,7 @@ class Workstation(Kernel):
         self.notes.clear()
         self._shown_notes.update(on_containers)
         self._notes_of_line.update(on_command)
-        return tuple(dict.fromkeys((*on_containers, *on_command)))
+        return tuple(dict.fromkeys((*on_containers, *on_command, *self.access.take_file_notes())))
 
     def take_result(self, stderr: str) -> Output:
         """Return and forget what the API server has answered and what commands have lacked."""
@@ -249,7 +255,8 @@ class Workstation(Kernel):
     def prompt(self, machine: Machine) -> str:
         if machine.files is not self._files:
             return f"root@{machine.hostname}:{machine.directory}# "
-        return f"{machine.directory[1:]} $ ".lstrip()
+        first = self.access.first_directory
+        return "$ " if machine.directory == first else f"{machine.directory.removeprefix(join(first, ''))} $ "
 
     def execute(self, argv: list[str], machine: Machine) -> Process:
         name = basename(argv[0])

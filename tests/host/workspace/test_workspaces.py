@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.host.workspace import DownloadError, HostWorkspace, MemoryWorkspace, Workspace
+from k8scourse.host.workspace.disk import DiskWorkspace
 
 
 @pytest.fixture(params=["memory", "host", "confined", "memory-fork", "host-fork", "confined-fork"])
@@ -68,7 +69,7 @@ def test_a_confined_workspace_cannot_leave_its_root(tmp_path: Path):
     secret.write_text("secret")
     for name, target in {"file": secret, "up": tmp_path, "dangling": tmp_path / "new"}.items():
         (root / name).symlink_to(target)
-    workspace = HostWorkspace(root)
+    workspace = DiskWorkspace(root)
     for path in ("../secret", str(secret)):
         with pytest.raises(FileNotFoundError):
             workspace.read_text(path)

@@ -63,7 +63,7 @@ def test_a_bad_response_applies_nothing(url: str, path: str, reason: str):
 
 
 def test_an_oversized_response_is_rejected(url: str, monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.setattr("k8scourse.host.workspace.host.MAX_DOWNLOAD_BYTES", 10)
+    monkeypatch.setattr("k8scourse.host.workspace.disk.MAX_DOWNLOAD_BYTES", 10)
     assert "10 bytes" in Cluster(nodes=0).kubectl(f"apply -f {url}/app.yaml").stderr
 
 
