@@ -19,6 +19,7 @@ from k8scourse.course.learner.course_source import course_of
 from k8scourse.course.learner.jupyter_profile import separate_profile
 from k8scourse.course.learner.kernel_transport import transport_options
 from k8scourse.course.learner.progress import WORK_FOLDER
+from k8scourse.course.learner.real_clusters import remove_cluster_access, terminal_option
 from k8scourse.course.learner.stray_work import merge_stray_attempts, merge_stray_lesson_files
 from k8scourse.course.learner.work_folder import OUTLINE_FILE, SEARCH_FILE, copy_course, fingerprint
 from k8scourse.course.outline import START_PAGE, notebook_files, outline_data, read_outline
@@ -70,6 +71,7 @@ def open_lab(
         os.environ.clear()
         os.environ.update(environment)
         os.environ.update(lab_environment())
+        remove_cluster_access(os.environ)
         os.environ[_TOKEN_ENV_VAR] = environment.get(_TOKEN_ENV_VAR) or secrets.token_hex(24)
         # JupyterLab reads the environment while it is imported, and rejects proxy addresses that pip and curl accept.
         proxies = {name: os.environ.pop(name) for name in environment if name.lower().endswith("_proxy")}
@@ -99,8 +101,9 @@ def open_in_hub(folder: Path = Path(WORK_FOLDER), options: Sequence[str] = ()) -
         print(line, flush=True)
     first_page = quote((folder / FIRST_PAGE).relative_to(root).as_posix())
     environment = {**os.environ, **lab_environment(), "JUPYTERHUB_ROOT_DIR": str(root)}
+    remove_cluster_access(environment)
     environment.setdefault("JUPYTERHUB_DEFAULT_URL", f"/lab/tree/{first_page}")
-    options = _with_defaults(options, [*transport_options(), *_encryption_options(), *_root_options()])
+    options = _with_defaults(options, [*transport_options(), *_server_options()])
     # The hub watches and signals the process that it started.
     os.execve(sys.executable, [sys.executable, "-m", "jupyterhub.singleuser", *options], environment)
 
@@ -161,13 +164,18 @@ def original_notebooks() -> dict[str, Path]:
 def lab_options(folder: Path, options: Sequence[str] = ()) -> list[str]:
     """Return *options*, and those with which JupyterLab opens on the start page in *folder*."""
     place = [f"--ServerApp.root_dir={folder.resolve()}", f"--LabApp.default_url=/lab/tree/{FIRST_PAGE}"]
-    return _with_defaults(options, [*SETTINGS, *place, *_encryption_options(), *_root_options()])
+    return _with_defaults(options, [*SETTINGS, *place, *_server_options()])
 
 
 def _with_defaults(options: Sequence[str], defaults: Sequence[str]) -> list[str]:
     """Return *options* and those *defaults* that they do not set. Jupyter rejects an option that is given twice."""
     given = {option.partition("=")[0] for option in options}
     return [*(default for default in defaults if default.partition("=")[0] not in given), *options]
+
+
+def _server_options() -> list[str]:
+    """Return the options that JupyterLab gets both on a computer and on a hub."""
+    return [terminal_option(), *_encryption_options(), *_root_options()]
 
 
 def _root_options() -> list[str]:

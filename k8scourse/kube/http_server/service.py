@@ -38,6 +38,7 @@ MAX_CONNECTIONS = 1000
 MAX_BYTES_TO_SKIP = 32 * 1024 * 1024
 """How much of an oversized body to read and discard so that the client gets a clear error."""
 KUBECONFIG_ENV = "KUBECONFIG"
+_servers: list[ServedCluster] = []
 _THREAD_TIMEOUT = 10
 """The timeout in seconds for starting and stopping the server thread."""
 
@@ -92,6 +93,7 @@ class ServedCluster:
         # `stop` restores the previous value.
         self._previous_kubeconfig = os.environ.get(KUBECONFIG_ENV)
         os.environ[KUBECONFIG_ENV] = str(self.kubeconfig)
+        _servers.append(self)
         atexit.register(self.stop)
 
     def __repr__(self) -> str:
@@ -118,6 +120,11 @@ class ServedCluster:
         self._running.end()
         self._thread.join(_THREAD_TIMEOUT)
         self._file.remove()
+        _servers.remove(self)
+        # With the name of a deleted file, kubectl would try localhost:8080, where a proxy may listen.
+        for later in _servers:
+            if later._previous_kubeconfig == str(self.kubeconfig):
+                later._previous_kubeconfig = self._previous_kubeconfig
         # Restore KUBECONFIG only if it has not been changed since.
         if os.environ.get(KUBECONFIG_ENV) == str(self.kubeconfig):
             del os.environ[KUBECONFIG_ENV]

@@ -1,3 +1,4 @@
+import asyncio
 import json
 import os
 import signal
@@ -13,9 +14,11 @@ from urllib.request import urlopen
 
 import pytest
 from jupyter_server.services.config import ConfigManager
+from tornado.websocket import websocket_connect
 
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner.lab import lab_environment, lab_options, sync_work_folder
+from k8scourse.course.learner.real_clusters import TERMINAL_HINT
 
 
 def test_the_lab_opens_on_the_first_chapter(tmp_path: Path) -> None:
@@ -76,6 +79,38 @@ def test_personal_settings_do_not_reach_the_course(tmp_path: Path, obstacle: str
 def test_a_proxy_address_that_jupyterlab_rejects_does_not_stop_it(tmp_path: Path) -> None:
     with started_lab(tmp_path, http_proxy="127.0.0.1:9", HTTPS_PROXY="socks://127.0.0.1:9") as (url, _):
         assert read_api(url, "contents/notebooks/00-start.ipynb")["type"] == "notebook"
+
+
+def output_of_terminal(printed: str, command: str) -> str:
+    """Type *command* in a new terminal of the server, and return everything that the terminal shows."""
+    address = urlsplit(printed)
+    with urlopen(address._replace(path="/api/terminals").geturl(), b"{}") as response:
+        name = json.load(response)["name"]
+
+    async def converse() -> str:
+        terminal = await websocket_connect(address._replace(scheme="ws", path=f"/terminals/websocket/{name}").geturl())
+        await terminal.write_message(json.dumps(["stdin", f"{command}; echo $((6 * 7))-done\r"]))
+        shown = ""
+        while "42-done" not in shown:
+            kind, text = json.loads(await terminal.read_message())
+            shown += text if kind == "stdout" else ""
+        terminal.close()
+        return shown
+
+    return asyncio.run(converse())
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(os.name != "posix", reason="it writes the startup files of bash")
+def test_the_servers_terminal_and_kernels_inherit_no_access_to_a_cluster(tmp_path: Path) -> None:
+    for name in (".bashrc", ".bash_profile", ".profile"):
+        (tmp_path / name).write_text("export KUBECONFIG=employer\n")
+    access = dict.fromkeys(("KUBECONFIG", "KUBERNETES_SERVICE_HOST", "HELM_KUBETOKEN"), "employer")
+    with started_lab(tmp_path, SHELL="/bin/bash", **access) as (url, _):
+        shown = output_of_terminal(url, 'env | grep KUBE; test -d "$KUBECONFIG" && echo unusable-$?')
+    assert TERMINAL_HINT in shown
+    assert "unusable-0" in shown
+    assert "employer" not in shown
 
 
 def redirection(url: str, user: int | None = None) -> str:

@@ -100,6 +100,16 @@ def test_a_shell_escape_gets_no_access_and_one_hint(shell: Any, tmp_path: Path, 
     assert capsys.readouterr().out.count(HINT) == 1
 
 
+def test_servers_that_stop_in_any_order_leave_the_lesson_without_access(shell: Any) -> None:
+    run(shell, LESSON)
+    unusable = os.environ["KUBECONFIG"]
+    first, second = (shell.user_ns["cluster"].fork().serve() for _ in range(2))
+    first.stop()
+    assert os.environ["KUBECONFIG"] == str(second.kubeconfig)
+    second.stop()
+    assert os.environ["KUBECONFIG"] == unusable
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("command", [["kubectl", "get", "namespaces"], ["helm", "list"]])
 def test_real_clients_reach_only_a_served_cluster(shell: Any, tmp_path: Path, capsys, command: list[str]) -> None:
