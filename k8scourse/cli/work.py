@@ -27,6 +27,7 @@ from k8scourse.course.learner.work_folder import OUTLINE_FILE
 from k8scourse.course.tasks.assignment_file import AssignmentError
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.sanitize import printable
+from k8scourse.host.atomic import write_new_file
 from k8scourse.session.event_sourcing import STYLE
 
 
@@ -109,7 +110,8 @@ def _hand_in(args: argparse.Namespace, folder: Path) -> None:
         if not path.exists():
             break
         path = first.with_stem(f"{first.stem} ({number})")
-    _write_new(path, submission.archive_without_lesson_answers if args.without_lesson_answers else submission.archive)
+    archive = submission.archive_without_lesson_answers if args.without_lesson_answers else submission.archive
+    write_new_file(path, archive)
     for status in submission.items:
         print(f"{status.state:8} {status.title}: {status.detail}")
     print(HISTORY_NOTE)
@@ -123,7 +125,7 @@ def _hand_in(args: argparse.Namespace, folder: Path) -> None:
 
 def _download(args: argparse.Namespace, folder: Path) -> None:
     archive, notes = pack_work(folder)
-    _write_new(args.file, archive)
+    write_new_file(args.file, archive)
     print(f"Your work is saved in {args.file}.", *notes, sep="\n")
 
 
@@ -141,11 +143,6 @@ def _replay(args: argparse.Namespace) -> int:
     except K8sCourseError as error:
         return _fail(printable(f"{args.file}: {error}"))
     return 0
-
-
-def _write_new(path: Path, content: bytes) -> None:
-    with path.open("xb") as file:  # An existing file may be the only copy of other work.
-        file.write(content)
 
 
 def _fail(message: str) -> int:

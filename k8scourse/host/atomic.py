@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -35,6 +36,14 @@ def atomic_write_binary(path: Path, *, durable: bool = True) -> Iterator[BinaryI
             os.fsync(file.fileno())
 
 
+def write_new_file(path: Path, content: bytes) -> None:
+    """Create a file that is whole, or else absent. Raises FileExistsError if *path* exists, and other OSError."""
+    if os.path.lexists(path):
+        raise FileExistsError(errno.EEXIST, os.strerror(errno.EEXIST), str(path))
+    with atomic_write_binary(path) as file:
+        file.write(content)
+
+
 def remove_unfinished_writes(folder: Path) -> None:
     """Delete the temporary files that a killed process has left in a folder. No other may be writing there."""
     for path in folder.glob(".k8scourse-*.part"):
@@ -49,7 +58,7 @@ def _staging_path(path: Path) -> Iterator[Path]:
         yield temporary
         _replace(temporary, path)
     except OSError as error:
-        if error.filename == str(temporary):
+        if error.filename == str(temporary) or (error.errno and not error.filename):
             error.filename = str(path)
         raise
     finally:

@@ -1,5 +1,6 @@
 """Waits for other processes: for our own, and for a virus scanner or sync client that locks a file on Windows."""
 
+import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager, suppress
@@ -18,7 +19,10 @@ def exclusive_lock(path: Path) -> Iterator[None]:
 
     SQLite's lock works on every system, and ends with a process that is killed.
     """
-    import sqlite3  # The static site's Python lacks it.
+    if sys.platform == "emscripten":  # A browser's storage cannot be locked, and its Python lacks SQLite.
+        yield
+        return
+    import sqlite3
 
     path.parent.mkdir(parents=True, exist_ok=True)
     try:

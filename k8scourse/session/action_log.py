@@ -144,11 +144,14 @@ class ActionLog:
             self.path.parent.mkdir(parents=True, exist_ok=True)
             with self.path.open("ab") as file:
                 file.write(line)
+                file.flush()
+                end = file.tell()
             if self.path.stat().st_size != self._size + len(line):
                 content = self.path.read_bytes()
-                was_first = content[self._size :].startswith(line)
+                # Lines that readers ignore may precede ours, so only the sequence number shows who was first.
+                before, after = (ActionLog.from_bytes(content[:size]) for size in (end - len(line), end))
                 self._load(content)
-                return was_first
+                return after._count > before._count
             self._size += len(line)
             self._is_torn = False
         self._apply(record)

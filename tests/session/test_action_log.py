@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import random
 from pathlib import Path
 
 import pytest
@@ -67,6 +68,19 @@ def test_the_second_of_two_simultaneous_writers_is_told_to_try_again(tmp_path: P
     assert second.append(["line", "second"])
     assert first.refresh()
     assert lines_of(first) == lines_of(second) == ["first", "second"]
+
+
+@pytest.mark.parametrize("seed", range(20))
+def test_a_writer_is_told_that_it_saved_exactly_what_readers_find(tmp_path: Path, seed: int) -> None:
+    """None of the writers refreshes, so the file has many lines that lost their race, and some equal ones."""
+    chance = random.Random(seed)
+    writers = [ActionLog(tmp_path / "log") for _ in range(3)]
+    saved = []
+    for _ in range(30):
+        action = Action("line", chance.choice("ab"))
+        if chance.choice(writers).append(action.to_json()):
+            saved.append(action)
+    assert ActionLog(tmp_path / "log").actions == saved
 
 
 def test_merging_keeps_the_file_that_continues_the_other(tmp_path: Path) -> None:

@@ -15,11 +15,12 @@ from k8scourse.course.content import COURSE_FILE, PUBLISHED_FOLDER
 from k8scourse.course.learner.work_folder import HASH_RECORD_FILE, OUTLINE_FILE, PREFERENCES_FILE
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.host.atomic import atomic_write
-from k8scourse.host.locks import retry_if_locked
+from k8scourse.host.locks import exclusive_lock, retry_if_locked
 
 FOLDER = "my-work"
 """The folder, inside the working folder, that holds the attempts and the summary."""
 FILE = "progress.json"
+_LOCK_FILE = ".k8scourse-progress-lock"
 
 WORK_FOLDER = "work"
 """The working folder that `k8scourse lab` creates."""
@@ -168,17 +169,22 @@ class Progress:
 
     def merge(self, entries: object) -> None:
         """Add entries, which may be hostile, keeping the higher of each value. Raises OSError."""
+        added = valid_entries(entries)
         before = self._read()
-        after = dict(before)
-        for key, entry in valid_entries(entries).items():
-            after[key] = _merged(before.get(key, {}), entry)
-        if after != before:
+        if _with_entries(before, added) == before:
+            return
+        with exclusive_lock(self.folder.with_name(_LOCK_FILE)):
+            before = self._read()  # Another kernel may have written in the meantime.
             self.folder.mkdir(parents=True, exist_ok=True)
             if not before:  # This tells a newcomer from a learner with older work.
                 with suppress(FileExistsError), self._preferences.open("x", encoding="utf-8") as file:
                     file.write("{}")
             with atomic_write(self.path, durable=False) as file:
-                file.write(json.dumps(after, indent=1, sort_keys=True) + "\n")
+                file.write(json.dumps(_with_entries(before, added), indent=1, sort_keys=True) + "\n")
+
+
+def _with_entries(known: dict[str, Entry], added: dict[str, Entry]) -> dict[str, Entry]:
+    return known | {key: _merged(known.get(key, {}), entry) for key, entry in added.items()}
 
 
 def _merged(known: Entry, entry: Entry) -> Entry:

@@ -241,12 +241,12 @@ def test_a_lesson_is_reset_to_the_learners_first_copy_and_no_other_file_is_read(
 
 
 def stored_by_browser(folder: Path, pristine: Path) -> dict[str, str]:
-    """The static site stores only the files that differ from those that it serves."""
+    """The static site stores only the files that differ from those that it serves. It takes no locks."""
     served = {path.relative_to(pristine): content for path, content in contents(pristine).items()}
     return {
         path.relative_to(folder).as_posix(): base64.b64encode(content).decode()
         for path, content in contents(folder).items()
-        if served.get(path.relative_to(folder)) != content
+        if served.get(path.relative_to(folder)) != content and not path.name.endswith("-lock")
     }
 
 

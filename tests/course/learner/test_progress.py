@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
 
@@ -13,6 +14,16 @@ from k8scourse.course.learner.progress import Progress, working_folder
 RESULT = TaskResult(
     "taints/x", "v1", "self-study", "0.1.0", (GoalResult("a", "passed", 3, "s"), GoalResult("b", "failed", 2, "s"))
 )
+
+
+def test_two_writers_lose_no_entry(tmp_path: Path) -> None:
+    def write(chapter: str) -> None:
+        for number in range(30):
+            Progress(tmp_path).merge({f"{chapter}/{number}": {"solved": True}})
+
+    with ThreadPoolExecutor() as writers:
+        list(writers.map(write, ("rbac", "taints")))
+    assert len(Progress(tmp_path).read()) == 60
 
 
 def test_a_lower_score_never_replaces_a_higher_one(tmp_path: Path) -> None:
