@@ -27,7 +27,8 @@ from k8scourse.grading.classroom.assigned import with_record, write_record
 from k8scourse.grading.classroom.course import Assignment, Course
 from k8scourse.grading.classroom.lesson_tasks import PROJECT
 from k8scourse.grading.classroom.policy import GradingPolicy
-from k8scourse.grading.classroom.roster import Learner, read_roster, read_secret
+from k8scourse.grading.classroom.roster import Learner, read_roster
+from k8scourse.grading.classroom.secret import read_secret
 from k8scourse.grading.execution.batch import entries_of
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.workers import Worker
@@ -173,7 +174,7 @@ def grade_submission(home: Path) -> dict[str, Any]:
     """Grade the submission in *home*, which has the layout of /autograder. Raises OSError."""
     source = home / "source"
     settings = json.loads((source / SETTINGS).read_text("utf-8"))
-    secret = read_secret(source / SECRET) if (source / SECRET).is_file() else None
+    secret = read_secret(source / SECRET, source) if (source / SECRET).is_file() else None
     exercises = []
     for name, penalty in settings["penalties"].items():
         task = find_task(settings["incidents"].get(name, name))

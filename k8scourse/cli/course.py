@@ -245,6 +245,8 @@ def _assign(args: argparse.Namespace) -> int:
     files = hand_out(course, assignment)
     for name in sorted(earlier.keys() - {*assignment.graded_ids, *assignment.dropped}):
         print(f"{name} is no longer part of the assignment. Whoever has worked on it is pending until you `drop` it.")
+    if earlier and (added := [name for name in assignment.graded_ids if name not in earlier]):
+        print(f"New in this assignment: {', '.join(added)}. Tell your class, or list these under `drop`.")
     if any(map(is_built_in, assignment.exercises)):
         print(PRACTICE_NOTICE)
     for one in assignment.exercises:

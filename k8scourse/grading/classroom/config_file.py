@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from k8scourse.host.encoding import decode_text
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 from k8scourse.scenario import grammar
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDiagnostic
@@ -44,12 +45,13 @@ def read_config_file(path: Path, schema: dict[str, Any]) -> ConfigFile:
         return InvalidScenarioFileError([ScenarioDiagnostic(str(path), line, "", "", text)])
 
     try:
-        text = path.read_text("utf-8-sig")
+        text = decode_text(path.read_bytes())
         documents = read_documents(text, str(path))
     except UnicodeDecodeError as error:
-        raise invalid(1, "is not valid UTF-8") from error
+        raise invalid(1, "is not valid UTF-8; save it with that encoding") from error
     except ManifestError as error:
-        raise invalid(error.line, f"is not YAML: {error.message}") from error
+        remedy = f"; {error.remedy}" if error.remedy else ""
+        raise invalid(error.line, f"is not YAML: {error.message}{remedy}") from error
     if len(documents) != 1 or not isinstance(documents[0].value, dict):
         raise invalid(1, "must contain a single mapping of keys to values")
     file = ConfigFile(path, documents[0])

@@ -36,14 +36,17 @@ from k8scourse.grading.classroom.policy import (
     parse_deadline,
     parse_policy,
 )
-from k8scourse.grading.classroom.roster import Learner, read_roster, read_secret
+from k8scourse.grading.classroom.roster import Learner, read_roster
+from k8scourse.grading.classroom.secret import read_secret
 from k8scourse.grading.classroom.written import Criterion, WrittenQuestion
+from k8scourse.host.characters import is_safe_line
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, suggest
 from k8scourse.scenario.model import Path as KeyPath
 
 OVERRIDES_FILE = "overrides.yaml"
 EXERCISES_FOLDER = "exercises"
 SUBMISSIONS_FOLDER = "submissions"
+_MAX_TITLE_LENGTH = 300
 _PRIVATE_FILES = {"roster": "roster.csv", "secret_file": "secret.txt"}
 
 
@@ -200,11 +203,11 @@ def _load_course(file: ConfigFile, assigning: str) -> Course:
     gradebook = file.value.get("gradebook", _default_gradebook(folder))
     return Course(
         folder,
-        file.value["title"],
+        _title(file, ("title",), file.value["title"]),
         roster,
         secret,
         learners,
-        secret and read_secret(secret),
+        secret and read_secret(secret, folder),
         gradebook,
         own,
         assignments,
@@ -217,6 +220,13 @@ def check_worksheet(course: Course, assignment: Assignment) -> None:
         text = f"{assignment.worksheet} does not exist; download it from your LMS, or remove this key"
         file = read_config_file(course.folder / COURSE_FILE, course_schema())
         raise file.error(("assignments", assignment.name, "worksheet"), text)
+
+
+def _title(file: ConfigFile, key: KeyPath, text: str) -> str:
+    if not (0 < len(text.strip()) <= _MAX_TITLE_LENGTH and is_safe_line(text.strip())):
+        problem = f"must be one line of at most {_MAX_TITLE_LENGTH} characters, without tabs or control characters"
+        raise file.error(key, f"{problem}, got {text[:80]!r}")
+    return text
 
 
 def _check_weights(file: ConfigFile, assignments: Mapping[str, Assignment]) -> None:
@@ -299,7 +309,7 @@ def _selected_lesson_tasks(
     key = ("assignments", name, "tasks")
     assignments = file.value["assignments"]
     listed = assignments[name].get("tasks", ())
-    select = partial(select_tasks, issued=recorded if is_issued else ())
+    select = partial(select_tasks, issued=recorded, is_final=is_issued)
     try:
         tasks = _select(file, key, listed, _lesson_task_ids(file), select)
     except InvalidScenarioFileError:
@@ -436,7 +446,8 @@ def _question(
     if f"{assignment}/{slug}" in known or any(name.endswith(f"/{slug}") for name in assigned):
         raise file.error(key, "has the name of an exercise; choose another name")
     rubric = tuple(Criterion(name, item["points"], item["description"]) for name, item in value["rubric"].items())
-    return WrittenQuestion(f"{assignment}/{slug}", value["title"], value["question"], rubric)
+    title = _title(file, (*key, "title"), value["title"])
+    return WrittenQuestion(f"{assignment}/{slug}", title, value["question"], rubric)
 
 
 def _select(

@@ -48,6 +48,8 @@ class CsvTable:
     rows: tuple[CsvRow, ...]
     guessed: bool
     """Whether decoding fell back to Windows-1252, so non-ASCII characters may be wrong."""
+    line: int = 1
+    """The number of the header's line."""
 
     def column(self, *names: str) -> int:
         """Return the column index of the first of *names* that exists, ignoring case, or -1."""
@@ -55,24 +57,41 @@ class CsvTable:
         return next((found.index(name.casefold()) for name in names if name.casefold() in found), -1)
 
 
-def read_table(path: Path) -> CsvTable:
-    """Read a CSV file, skipping blank rows. Raises UnreadableTableError or OSError."""
+def read_table(path: Path, key: str = "") -> CsvTable:
+    """Read a CSV file, skipping blank rows. Raises UnreadableTableError or OSError.
+
+    The header is the first row, or a later one if only that has the column *key*, as in a sheet with a title.
+    """
     if path.stat().st_size > MAX_BYTES:
         raise UnreadableTableError(f"is larger than {MAX_BYTES} bytes")
     text, guessed = _decode(path.read_bytes())
     named = _SEPARATOR_LINE.match(text)
-    text = text[named.end() :] if named else text
-    separator = named[1] if named else _separator(text)
-    before = 1 if named else 0
-    reader = csv.reader(io.StringIO(text, newline=""), delimiter=separator)
-    try:
-        rows = [CsvRow(reader.line_num + before, tuple(map(_unquote_cell, cells))) for cells in reader]
-    except csv.Error as error:
-        raise UnreadableTableError(f"is not valid CSV: line {reader.line_num + before}: {error}") from error
+    start = named.end() if named else 0
+    if key and (header := _header_pattern(key).search(text, start)):
+        start = header.start()
+    rows = _read_rows(text[start:], named[1] if named else _separator(text[start:]), text.count("\n", 0, start))
     filled = [row for row in rows if any(cell.strip() for cell in row.cells)]
     if not filled:
         raise UnreadableTableError("is empty")
-    return CsvTable(filled[0].cells, tuple(filled[1:]), guessed)
+    return CsvTable(filled[0].cells, tuple(filled[1:]), guessed, filled[0].line)
+
+
+def _header_pattern(key: str) -> re.Pattern[str]:
+    """Return a pattern for a line that has the cell *key*."""
+    return re.compile(rf'(?im)^(?:.*[{_SEPARATORS}])?[ "]*{re.escape(key)}[ "]*(?:[{_SEPARATORS}\r]|$)')
+
+
+def _read_rows(text: str, separator: str, lines_before: int) -> list[CsvRow]:
+    # The added empty lines end up in a cell if its quotes are not closed.
+    reader = csv.reader(io.StringIO(f"{text}\n\n", newline=""), delimiter=separator)
+    try:
+        rows = [CsvRow(reader.line_num + lines_before, tuple(map(_unquote_cell, cells))) for cells in reader]
+    except csv.Error as error:
+        raise UnreadableTableError(f"is not valid CSV: line {reader.line_num + lines_before}: {error}") from error
+    if rows[-1].cells:
+        line = rows[-2].line if len(rows) > 1 else lines_before
+        raise UnreadableTableError(f"is not valid CSV: line {line + 1}: a double quote is not closed")
+    return rows
 
 
 def _decode(data: bytes) -> tuple[str, bool]:
@@ -88,6 +107,7 @@ def _decode(data: bytes) -> tuple[str, bool]:
 def _separator(text: str) -> str:
     """Return the separator that splits the first line into the most columns, preferring the comma."""
     first = next((line for line in text.splitlines() if line.strip()), "")
+    first = first[: csv.field_size_limit()]  # Reading the rows reports a longer cell.
     return max(_SEPARATORS, key=lambda sign: len(next(csv.reader([first], delimiter=sign), [])))
 
 

@@ -1,4 +1,4 @@
-"""The class roster (a CSV file) and the secret from which variants are derived.
+"""The class roster, a CSV file.
 
 The `learner` column (the learner's ID) is required; `name` and `email` are optional. Other columns, such as
 extensions, groups and LMS IDs, are preserved.
@@ -6,6 +6,7 @@ extensions, groups and LMS IDs, are preserved.
 
 from __future__ import annotations
 
+import re
 import unicodedata
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -16,13 +17,23 @@ from k8scourse.course.exam.model import Exam
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant, derive_seed
 from k8scourse.errors import K8sCourseError
-from k8scourse.grading.classroom.csv_tables import CsvTable, UnreadableTableError, read_table
+from k8scourse.grading.classroom.csv_tables import CsvRow, CsvTable, UnreadableTableError, read_table
 from k8scourse.scenario.diagnostics import one_of
 
 COLUMNS = ("learner", "name", "email")
 MAX_ID_LENGTH = 200
-MIN_SECRET_LENGTH = 16
-"""In characters. Shorter secrets can be brute-forced."""
+
+_GROUP = "group"
+_OTHER_SPELLINGS = {
+    "learner": "learner",
+    "name": "name|(full|display|student|learner)name",
+    "email": "(student|learner)?e?mail(address)?",
+    "first name": "(first|given|fore)names?",
+    "last name": "(last|family|sur)name",
+}
+"""A pattern for the headings of each column, which are compared in lowercase and without spaces or punctuation."""
+_LIKE_GROUP = re.compile("groups|teams?|(group|team)(name|id|number)")
+_SHORTENED_NUMBER = re.compile(r"\d[.,]\d+E\+\d+")
 
 
 class InvalidRosterError(K8sCourseError, ValueError):
@@ -58,36 +69,70 @@ def read_roster(path: Path) -> list[Learner]:
         OSError: If the file cannot be read.
     """
     try:
-        table = read_table(path)
+        table = read_table(path, key="learner")
     except UnreadableTableError as error:
         raise InvalidRosterError(f"{path}:1: {error}; expected a line with {', '.join(COLUMNS)}") from error
-    header = [cell.strip().lower() for cell in table.header]
-    if "learner" not in header:
-        raise InvalidRosterError(f"{path}:1: has no column learner; found {one_of(header)}")
-    return _parse_learners(path, header, table)
-
-
-def _parse_learners(path: Path, header: Sequence[str], table: CsvTable) -> list[Learner]:
-    found: dict[str, Learner] = {}
+    columns = _column_names(table.header)
+    if error := _header_error(columns, table):
+        raise InvalidRosterError(f"{path}:{table.line}: {error}")
+    learners: dict[str, Learner] = {}
     errors: list[str] = []
     for row in table.rows:
-        values = {name: cell.strip() for name, cell in zip(header, row.cells, strict=False) if cell.strip()}
-        identity = unicodedata.normalize("NFC", values.get("learner", ""))
-        more = {name: value for name, value in values.items() if name not in COLUMNS and name}
-        learner = Learner(identity, values.get("name", ""), values.get("email", ""), more)
-        error = _learner_error(learner, found)
-        if table.guessed and not identity.isascii():
-            error = f"{identity!a} may be decoded incorrectly: the file is not valid UTF-8; save it as CSV UTF-8"
-        if error:
+        if row.cells == table.header:  # Two lists were pasted together.
+            continue
+        learner = _parse_learner(columns, row)
+        if error := _row_error(columns, row, table.guessed) or _learner_error(learner, learners):
             errors.append(f"{path}:{row.line}: {error}")
-        found[learner.id] = learner
+        learners[learner.id] = learner
     if errors:
         raise InvalidRosterError("\n".join(errors))
-    teams: defaultdict[str | None, list[str]] = defaultdict(list)
-    for identity in sorted(found):
-        teams[found[identity].more.get("group")].append(identity)
-    teams[None] = []
-    return [replace(found[name], team=tuple(teams[found[name].more.get("group")])) for name in sorted(found)]
+    return _with_teams([learners[identity] for identity in sorted(learners)])
+
+
+def _column_names(header: Sequence[str]) -> list[str]:
+    """Return the headings in lowercase. One such as `Email address` gets our name, unless a column has that name."""
+    names = [" ".join(cell.lower().split()) for cell in header]
+    for standard, pattern in _OTHER_SPELLINGS.items():
+        matches = [index for index, name in enumerate(names) if re.fullmatch(pattern, _letters(name))]
+        if matches and standard not in names:
+            names[matches[0]] = standard
+    return names
+
+
+def _letters(heading: str) -> str:
+    return re.sub(r"[\W_]", "", heading)
+
+
+def _header_error(columns: Sequence[str], table: CsvTable) -> str:
+    if "learner" not in columns:
+        return f"has no column learner; found {one_of(columns)}. Give that name to the column with the learners' IDs"
+    for index, name in enumerate(columns):
+        if not any(row.cell(index).strip() for row in table.rows):
+            continue
+        if columns.count(name) > 1 and (name in (*COLUMNS, _GROUP) or name.startswith("extension")):
+            return f"has two columns {name}; remove or rename one"
+        # An LMS also calls a section a group, and the members of a section must not share one grade.
+        if _GROUP not in columns and _LIKE_GROUP.fullmatch(_letters(name)):
+            remedy = f"rename it to `{_GROUP}` if their members hand in together, or else to `section`"
+            return f'the column "{table.header[index].strip()}" seems to list groups; {remedy}'
+    return ""
+
+
+def _parse_learner(columns: Sequence[str], row: CsvRow) -> Learner:
+    values = {name: cell.strip() for name, cell in zip(columns, row.cells, strict=False) if cell.strip()}
+    identity = unicodedata.normalize("NFC", values.get("learner", ""))
+    joined_name = f"{values.get('first name', '')} {values.get('last name', '')}".strip()
+    more = {name: value for name, value in values.items() if name not in COLUMNS and name}
+    return Learner(identity, values.get("name", joined_name), values.get("email", ""), more)
+
+
+def _row_error(columns: Sequence[str], row: CsvRow, is_encoding_guessed: bool) -> str:
+    if any(cell.strip() for cell in row.cells[len(columns) :]):
+        return "has more cells than there are columns; put double quotes around a cell that contains a comma"
+    for name, cell in zip(columns, row.cells, strict=False):
+        if is_encoding_guessed and name in (*_OTHER_SPELLINGS, _GROUP) and not cell.strip().isascii():
+            return f"{cell!a} may be decoded incorrectly: the file is not valid UTF-8; save it as CSV UTF-8"
+    return ""
 
 
 def _learner_error(learner: Learner, found: dict[str, Learner]) -> str:
@@ -95,23 +140,34 @@ def _learner_error(learner: Learner, found: dict[str, Learner]) -> str:
         return "has no learner"
     if len(learner.id) > MAX_ID_LENGTH:
         return f"the learner's id has {len(learner.id)} characters; the maximum is {MAX_ID_LENGTH}"
-    if not learner.id.isprintable() or set(learner.id) & set("/\\") or learner.id.startswith("."):
+    if not learner.id.isprintable():  # A learner must be able to type it.
+        return f"the ID {learner.id!a} has an invisible character or a special space; type it again"
+    if set(learner.id) & set("/\\") or learner.id.startswith("."):
         return f"{learner.id!a} cannot be the name of a learner's folder"
+    if _SHORTENED_NUMBER.fullmatch(learner.id):
+        return f"a spreadsheet has shortened the ID to {learner.id}; format the column as text, and enter the IDs again"
     if learner.id in found:
         return f"{learner.id} is on the roster twice"
     return ""
 
 
-def read_secret(path: Path) -> str:
-    """Read the class secret, stripping surrounding whitespace. Raises InvalidRosterError or OSError."""
-    try:
-        secret = path.read_text("utf-8").strip()
-    except UnicodeDecodeError as error:
-        raise InvalidRosterError(f"{path}: is not valid UTF-8") from error
-    if len(secret) < MIN_SECRET_LENGTH:
-        advice = "python3 -c 'import secrets; print(secrets.token_hex(16))' prints a good one"
-        raise InvalidRosterError(f"{path}: the secret has fewer than {MIN_SECRET_LENGTH} characters; {advice}")
-    return secret
+def group_key(name: str) -> str:
+    """Return the form in which the names of groups are compared, because people type them."""
+    return " ".join(unicodedata.normalize("NFKC", name).casefold().split()).removesuffix(".")
+
+
+def _with_teams(learners: Sequence[Learner]) -> list[Learner]:
+    """Give each member of a group the IDs of all members, and the first one's spelling of its name."""
+    groups: defaultdict[str, list[Learner]] = defaultdict(list)
+    for learner in learners:
+        if _GROUP in learner.more:
+            groups[group_key(learner.more[_GROUP])].append(learner)
+    joined = {}
+    for members in groups.values():
+        team = tuple(member.id for member in members)
+        for member in members:
+            joined[member.id] = replace(member, more={**member.more, _GROUP: members[0].more[_GROUP]}, team=team)
+    return [joined.get(learner.id, learner) for learner in learners]
 
 
 def variant_for(task: Task, learner: str, secret: str | None) -> Variant:

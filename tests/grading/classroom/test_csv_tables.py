@@ -15,8 +15,7 @@ ROWS = 'learner;name;extension\r\nada;"Lovelace; Ada";3d\r\nzoe;Zoë Müller;\r\
         b"\xef\xbb\xbf" + ROWS.encode(),
         ROWS.encode("utf-16"),
         ROWS.replace(";", "\t").replace("\t Ada", "; Ada").encode("utf-16"),
-        ROWS.encode("cp1252"),
-        b"sep=;\r\n" + ROWS.encode("cp1252"),
+        b"sep=;\r\n" + ROWS.encode(),
         b'\r\n"sep=;"\r\n'.lstrip() + ROWS.replace("ada;", '="ada";').encode(),
         ROWS.replace("\r\n", "\r\n;;\r\n").encode(),
     ],
@@ -26,6 +25,12 @@ def test_a_roster_is_the_same_however_a_spreadsheet_saved_it(tmp_path, data: byt
     path.write_bytes(data)
     found = [(learner.id, learner.name, dict(learner.more)) for learner in read_roster(path)]
     assert found == [("ada", "Lovelace; Ada", {"extension": "3d"}), ("zoe", "Zoë Müller", {})]
+
+
+def test_a_table_in_a_legacy_encoding_says_that_it_was_guessed(tmp_path) -> None:
+    (tmp_path / "t.csv").write_bytes(ROWS.encode("cp1252"))
+    table = read_table(tmp_path / "t.csv")
+    assert (table.rows[-1].cell(1), table.guessed) == ("Zoë Müller", True)
 
 
 def test_letters_are_not_guessed_where_a_folder_has_them(tmp_path) -> None:

@@ -34,6 +34,11 @@ def test_a_chapter_selects_its_core_tasks_once_and_in_order(names: list[str], ex
     assert lesson_tasks.select_tasks(names, KNOWN) == expected
 
 
+def test_a_chapter_keeps_a_task_that_was_handed_out_before_its_lesson_became_optional() -> None:
+    issued = ["pods/extra", "pods/exercise", "pods/run"]
+    assert lesson_tasks.select_tasks(["pods"], KNOWN, issued) == ["pods/run", "pods/label", "pods/extra"]
+
+
 def test_a_name_that_selects_nothing_is_an_error() -> None:
     with pytest.raises(TaskNotFoundError, match="did you mean pods"):
         lesson_tasks.select_tasks(["pods", "pod"], KNOWN)

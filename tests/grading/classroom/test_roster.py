@@ -1,4 +1,4 @@
-"""Rosters, secrets and what is handed out."""
+"""Rosters and what is handed out."""
 
 from dataclasses import replace
 from pathlib import Path
@@ -7,7 +7,7 @@ import pytest
 
 from k8scourse.course.loader import TaskNotFoundError, exercise_ids, select_exercises
 from k8scourse.course.tasks.variants import SELF_STUDY, AssignedVariant
-from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, read_roster, read_secret, variant_for
+from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, read_roster, variant_for
 from tests.support.exams import example_exam
 from tests.support.grading.classes import PLACE_ID, PREDICT_ID, make_exercises
 from tests.support.small_tasks import small_task
@@ -63,13 +63,35 @@ def test_a_roster_without_learners_is_rejected(tmp_path, text: str, expected: st
         read_roster(roster(tmp_path, text))
 
 
-def test_a_secret_that_can_be_guessed_is_rejected(tmp_path) -> None:
-    path = tmp_path / "secret"
-    path.write_text("12345\n", "utf-8")
-    with pytest.raises(InvalidRosterError, match="fewer than 16 characters"):
-        read_secret(path)
-    path.write_text(f"{SECRET}\n", "utf-8")
-    assert read_secret(path) == SECRET
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Learner,Full name,Email address,Group\nada,Ada King,a@example.org,Red\nbob,,,red\n",
+        "Spring term, 2030\n\nFirst name;Surname;E-mail;learner;group\nAda;King;a@example.org;ada;Red\n;;;bob; RED\n",
+        "learner,name,email,group\nada,Ada King,a@example.org,Red\nlearner,name,email,group\nbob,,,Red,,\n",
+    ],
+)
+def test_headings_and_groups_may_be_spelled_as_people_spell_them(tmp_path, text: str) -> None:
+    learners = read_roster(roster(tmp_path, text))
+    assert learners == [Learner("ada", "Ada King", "a@example.org"), Learner("bob")]
+    assert {(learner.team, learner.more["group"]) for learner in learners} == {(("ada", "bob"), "Red")}
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Title\nlearner,Groups\nada,Red\n", ':2: the column "Groups" seems to list groups; rename it to `group`'),
+        ("learner,email,Email\nada,a,b\n", ":1: has two columns email"),
+        ("learner,name,email\nada,King, Ada,a@example.org\n", ":2: has more cells than there are columns"),
+        ('learner,name\nada,Ada\nbob,"Bob\ncyd,Cyd\n', "line 3: a double quote is not closed"),
+        ("learner\n1.23457E+11\n", ":2: a spreadsheet has shortened the ID"),
+        ("learner\nada\u200b\n", ":2: the ID .* has an invisible character"),
+        pytest.param("learner," + "x" * 200_000, "line 1: field larger than field limit", id="huge heading"),
+    ],
+)
+def test_a_roster_that_could_be_misread_is_refused_with_the_cause(tmp_path, text: str, expected: str) -> None:
+    with pytest.raises(InvalidRosterError, match=expected):
+        read_roster(roster(tmp_path, text))
 
 
 def test_exercises_are_chosen_by_chapter_or_by_id(root) -> None:
@@ -87,10 +109,10 @@ def test_a_group_shares_its_variants_except_in_an_exam(tmp_path) -> None:
     assert learners[1].variant_owners(example_exam()) == ("bob",)
 
 
-def test_an_id_with_an_accent_is_normalized_and_needs_utf_8(tmp_path) -> None:
+def test_an_id_with_an_accent_is_normalized_and_a_name_needs_utf_8(tmp_path) -> None:
     path = roster(tmp_path, "learner\nzoe\u0308\n")
     assert read_roster(path) == [Learner("zoë")]
-    path.write_text("learner,name\nzoe,Zoë\nzoë,Zoë\n", "cp1252")
+    path.write_text("learner,name,notes\nzoe,Zoe,Łódź\nlw,Łukasz\n", "cp1250")
     with pytest.raises(InvalidRosterError, match=r"^.*:3: .* save it as CSV UTF-8$"):
         read_roster(path)
 
