@@ -7,44 +7,30 @@ Gradescope builds an image from the zip archive by running `setup.sh`. For each 
 from __future__ import annotations
 
 import json
+import os
 import shutil
 import stat
+import subprocess
 import sys
 import zipfile
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Sequence
 from importlib import metadata
 from pathlib import Path
-from typing import Any
+from tempfile import TemporaryDirectory
+from typing import BinaryIO
 
 import k8scourse
+from k8scourse.cli import autograder_run
+from k8scourse.cli.autograder_run import ROSTER, SECRET, SELF_TEST, SETTINGS
 from k8scourse.course.content import content_dir
-from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.model import Task
-from k8scourse.grading.audit import GradeAudit
-from k8scourse.grading.classroom.accounts import Account
-from k8scourse.grading.classroom.assigned import with_record, write_record
+from k8scourse.errors import K8sCourseError
+from k8scourse.grading.classroom.assigned import write_record
 from k8scourse.grading.classroom.course import Assignment, Course
 from k8scourse.grading.classroom.lesson_tasks import PROJECT
-from k8scourse.grading.classroom.policy import GradingPolicy
-from k8scourse.grading.classroom.roster import Learner, read_roster
-from k8scourse.grading.classroom.secret import read_secret
-from k8scourse.grading.execution.batch import entries_of
-from k8scourse.grading.execution.grader import Grader, GradingEntry
-from k8scourse.grading.execution.workers import Worker
-from k8scourse.grading.lms.gradescope import SYSTEM, results
-from k8scourse.grading.lms.layout import SingleSubmissionLayout
-from k8scourse.grading.sanitize import printable
-from k8scourse.grading.scores.final_grades import compute_final_grades
-from k8scourse.grading.scores.grades import LearnerGrades
-from k8scourse.grading.submissions.archives import ExtractionResult
-from k8scourse.grading.submissions.discovery import Submission, find_submissions
-from k8scourse.grading.submissions.receipts import find_hand_ins
-from k8scourse.host.atomic import atomic_write, atomic_write_binary
+from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.host.output import OutputFolder, check_replaceable
 
-SETTINGS = "settings.json"
-ROSTER, SECRET = "roster.csv", "secret.txt"
 PACKAGE = "lib"
 _ZIP_COMMENT = b"Created by k8scourse course autograder"
 _ZIP_UNIX = 3
@@ -83,10 +69,14 @@ RUN = """\
 set -euo pipefail
 home="${AUTOGRADER:-/autograder}"
 export PYTHONPATH="$home/source/lib"
-exec "${PYTHON:-$home/venv/bin/python}" -m k8scourse.cli.autograder "$home"
+exec "${PYTHON:-$home/venv/bin/python}" -m k8scourse.cli.autograder_run "$home"
 """
 
 SCRIPTS = {"setup.sh": SETUP, "run_autograder": RUN}
+
+
+class BrokenAutograderError(K8sCourseError):
+    """A finished autograder could not grade one of its tasks."""
 
 
 def write_autograder(folder: Path, course: Course, assignment: Assignment) -> Path:
@@ -102,6 +92,7 @@ def write_autograder(folder: Path, course: Course, assignment: Assignment) -> Pa
 
     Raises:
         OutputConflictError: If the folder or the archive would replace other files.
+        BrokenAutograderError: If the archive fails its test. It is then not written.
     """
     output, archive = OutputFolder(folder, "k8scourse course autograder"), Path(f"{folder.resolve()}.zip")
     check_replaceable(archive, lambda content: content.endswith(_ZIP_COMMENT))
@@ -118,28 +109,50 @@ def write_autograder(folder: Path, course: Course, assignment: Assignment) -> Pa
             "known": sorted(course.exercise_ids),
         }
         (staging / SETTINGS).write_text(json.dumps(settings) + "\n", "utf-8")
-    with (
-        atomic_write_binary(archive) as file,
-        zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED, strict_timestamps=False) as packed,
-    ):
+    with atomic_write_binary(archive) as file:
         Path(file.name).chmod(0o600)
+        _pack(folder, output.files, file)
+        file.flush()
+        _test(Path(file.name))
+    return archive
+
+
+def _pack(folder: Path, names: Iterable[str], file: BinaryIO) -> None:
+    with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED, strict_timestamps=False) as packed:
         packed.comment = _ZIP_COMMENT
-        for name in output.files:
+        for name in names:
             packed.write(folder / name, name)
             if name in SCRIPTS:
                 # Windows has no execute permission to copy.
                 entry = packed.getinfo(name)
                 entry.create_system, entry.external_attr = _ZIP_UNIX, (stat.S_IFREG | 0o755) << 16
-    return archive
+
+
+def _test(archive: Path) -> None:
+    """Unpack an archive, and let its own copy of k8scourse grade each task. Raises BrokenAutograderError."""
+    with TemporaryDirectory() as home:
+        shutil.unpack_archive(archive, Path(home, "source"), "zip")
+        environment = {**os.environ, "PYTHONPATH": str(Path(home, "source", PACKAGE)), "PYTHONUTF8": "1"}
+        command = [sys.executable, "-m", autograder_run.__name__, home, SELF_TEST]
+        test = subprocess.run(command, cwd=home, env=environment, capture_output=True, encoding="utf-8")
+    if test.returncode:
+        cause = test.stderr.strip().rpartition("\n")[2].replace(home, "")
+        raise BrokenAutograderError(
+            f"The autograder failed its test, so no new archive was written: {cause}\n"
+            "Run `k8scourse course check`. If that passes, report this as a bug in k8scourse."
+        )
 
 
 def _populate(folder: Path, exercises: Sequence[Task], roster: Path | None, secret: Path | None) -> None:
     package = Path(k8scourse.__file__).parent
     unneeded = shutil.ignore_patterns("__pycache__", "widgets", "notebooks", "*.pyc", ".*")
     shutil.copytree(package, folder / PACKAGE / "k8scourse", ignore=unneeded)
-    # Copy the selected exercises next to the package, as in a source checkout.
+    # Copy the selected exercises next to the package, as in a source checkout. Most start from a stage of the project.
+    shutil.copytree(content_dir("exercises") / PROJECT, folder / PACKAGE / "exercises" / PROJECT, ignore=unneeded)
     for exercise in exercises:
         write_record(exercise, folder, (), None)
+        if exercise.policy.is_from_pool:
+            continue
         source, name = _needed_folder(exercise)
         shutil.copytree(source, folder / PACKAGE / "exercises" / name, ignore=unneeded, dirs_exist_ok=True)
     shutil.rmtree(folder / PACKAGE / "k8scourse" / "course" / "data", ignore_errors=True)
@@ -155,8 +168,6 @@ def _populate(folder: Path, exercises: Sequence[Task], roster: Path | None, secr
 
 def _needed_folder(task: Task) -> tuple[Path, str]:
     """Return the folder from which a task is loaded, and its path under `exercises`."""
-    if task.policy.is_from_pool:
-        return content_dir("exercises") / PROJECT, PROJECT
     if task.policy.has_notebook:
         return task.folder, task.id
     return task.folder.parent, task.folder.parent.name  # A milestone needs the rest of its project.
@@ -165,97 +176,3 @@ def _needed_folder(task: Task) -> tuple[Path, str]:
 def _requirements() -> list[str]:
     """Return the dependencies of k8scourse, excluding extras."""
     return [item for item in metadata.requires("k8scourse") or () if "extra ==" not in item]
-
-
-# inside Gradescope
-
-
-def grade_submission(home: Path) -> dict[str, Any]:
-    """Grade the submission in *home*, which has the layout of /autograder. Raises OSError."""
-    source = home / "source"
-    settings = json.loads((source / SETTINGS).read_text("utf-8"))
-    secret = read_secret(source / SECRET, source) if (source / SECRET).is_file() else None
-    exercises = []
-    for name, penalty in settings["penalties"].items():
-        task = find_task(settings["incidents"].get(name, name))
-        exercises.append(with_record(task if task.id == name else replace(task, id=name), source).with_penalty(penalty))
-    assignment = Assignment(
-        name=settings["assignment"],
-        exercises=tuple(exercises),
-        submissions=home / "submission",
-        policy=GradingPolicy(regrade=frozenset(settings["regrade"])),
-        dropped=frozenset(settings["omitted"]),
-        dropped_faults=frozenset(settings["dropped_faults"]),
-    )
-    grader = Grader(
-        assignment.exercises,
-        settings["known"],
-        secret,
-        regrade=assignment.policy.regrade,
-        dropped_faults=assignment.dropped_faults,
-        accept_variant=frozenset(settings["accept_variant"]),
-    )
-    entry = _entry(home, source / ROSTER)
-    worker = Worker()
-    try:
-        record = grader.grade(entry, worker)
-    finally:
-        worker.close()
-    return results(_audited(record, entry, assignment), {task.id: task for task in assignment.exercises})
-
-
-def _audited(record: LearnerGrades, entry: GradingEntry, assignment: Assignment) -> LearnerGrades:
-    """Return the grades, with those made pending whose lost points have no reason."""
-    hand_ins = find_hand_ins(entry.submission, assignment.name) if entry.submission else []
-    attempts = {grade.exercise: record.attempts(grade) for grade in record.grades}
-    final = compute_final_grades(entry.learner, attempts, {}, assignment.policy.for_tasks(assignment.exercises))
-    final = GradeAudit(assignment, {entry.learner.id: hand_ins}).review(entry.learner, record, final, {})
-    grades = []
-    for grade, mark in zip(record.grades, final.marks, strict=True):
-        if mark.earned is None and grade.earned is not None:
-            # Only the instructor sees this output, which may reveal the result of a hidden goal.
-            print(printable(f"ATTENTION: {grade.exercise}: {mark.attention}"))
-            reason = "your instructor has to confirm this result"
-            grades.append(replace(grade, earned=None, reason=reason, reason_code=""))
-        else:
-            grades.append(grade)
-    return replace(record, grades=tuple(grades))
-
-
-def _entry(home: Path, roster: Path) -> GradingEntry:
-    """Match the submission to a learner. For a group, use the first member who is on the roster."""
-    about = json.loads((home / "submission_metadata.json").read_text("utf-8"))
-    accounts = [
-        Account(
-            SYSTEM,
-            str(user.get("sid") or user.get("email") or user.get("id")),
-            user.get("name", ""),
-            user.get("email", ""),
-        )
-        for user in about.get("users", ())
-    ]
-    found = find_submissions(
-        home,
-        layout=SingleSubmissionLayout(home / "submission"),
-        extract_dir=home / "unpacked",
-        unpacked=ExtractionResult(),
-    )
-    submission = found[0] if found else Submission("", (), home)
-    if not roster.is_file():
-        return GradingEntry(Learner(accounts[0].id if accounts else "learner"), submission)
-    own = [replace(submission, learner=account.id, account=account) for account in accounts]
-    entries = entries_of(own, read_roster(roster))
-    known = [entry for entry in entries if entry.submission and entry.on_roster]
-    return (
-        known
-        or [entry for entry in entries if entry.submission]
-        or [GradingEntry(Learner("?"), submission, on_roster=False)]
-    )[0]
-
-
-if __name__ == "__main__":
-    place = Path(sys.argv[1])
-    (place / "results").mkdir(exist_ok=True)
-    text = json.dumps(grade_submission(place), indent=1)
-    with atomic_write(place / "results" / "results.json") as file:
-        file.write(text)

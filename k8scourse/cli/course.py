@@ -125,7 +125,7 @@ def main(args: argparse.Namespace) -> int:
         has_course = "course" in args and (args.course / COURSE_FILE).is_file()
         with using_course(args.course if has_course else None):
             return args.action(args)
-    except (*grade.FATAL_ERRORS, BrokenTaskError) as error:
+    except (*grade.FATAL_ERRORS, BrokenTaskError, autograder.BrokenAutograderError) as error:
         print(error, file=sys.stderr)
         return 2
 
@@ -371,6 +371,7 @@ def _autograder(args: argparse.Namespace) -> int:
     course, assignment = _load_assignment(args)
     folder = course.folder / "autograders" / assignment.name
     folder.parent.mkdir(exist_ok=True)
+    print("Building the autograder, and testing it with each task's solution...", flush=True)
     archive = autograder.write_autograder(folder, course, assignment)
     print(f"{archive} is ready: upload it as the assignment's autograder")
     return 0

@@ -10,9 +10,11 @@ from pathlib import Path
 import pytest
 
 import k8scourse.cli.main
-from k8scourse.cli.autograder import write_autograder
+from k8scourse.cli.autograder import BrokenAutograderError, write_autograder
+from k8scourse.cli.main import main
 from k8scourse.course.learner.archive import hand_in
 from k8scourse.grading.classroom.course import load_course
+from k8scourse.grading.classroom.scaffold import PLANS
 from tests.support.grading.classes import PLACE_ID, PREDICT_ID, write
 from tests.support.grading.downloads import Course, open_attempt, opened
 
@@ -39,10 +41,10 @@ def course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Course:
     return course
 
 
-def autograde(name: str, content: bytes) -> tuple[dict, str]:
-    """Return the results for a file from Ada, and the output that only the instructor sees."""
+def autograde(name: str, content: bytes, email: str = "Ada@example.org") -> tuple[dict, str]:
+    """Return the results for a file from an account, and the output that only the instructor sees."""
     write(HOME / "submission" / name, content)
-    users = [{"id": 1, "name": "Ada", "email": "Ada@example.org"}]
+    users = [{"id": 1, "name": email.partition("@")[0], "email": email}]
     write(HOME / "submission_metadata.json", {"id": 5, "users": users})
     environment = {**os.environ, "AUTOGRADER": str(HOME.resolve()), "PYTHON": sys.executable}
     output = subprocess.check_output([SOURCE / "run_autograder"], env=environment, text=True, timeout=120)
@@ -74,11 +76,47 @@ def test_points_that_the_learners_check_also_withheld_are_lost(course: Course) -
     assert (results["score"], output) == (1, "")
 
 
-def test_a_score_is_withheld_if_the_learner_worked_on_a_task_that_the_autograder_lacks(course: Course) -> None:
+def test_a_score_is_not_final_if_the_learner_worked_on_a_task_that_the_autograder_lacks(course: Course) -> None:
     course.assignment["exercises"] = [PLACE_ID, PREDICT_ID]
     course.hand_out()
     opened("ada", "ada")
     open_attempt(Path("ada"), PREDICT_ID).adopt({"": "node: n1"})
     results, output = autograde("work.zip", hand_in_partial_answer(course))
-    assert "score" not in results
+    assert results["output"].startswith("THIS SCORE IS NOT FINAL")
+    assert results["score"] == 0
     assert PREDICT_ID in output
+
+
+def test_an_instructor_who_is_not_on_the_roster_gets_the_score_of_the_hand_in(course: Course) -> None:
+    results, _ = autograde("work.zip", hand_in_partial_answer(course), "instructor@example.org")
+    assert (results["score"], results["extra_data"]) == (1, {"pending": 0})
+    assert "counts only as a test" in results["output"]
+
+
+def test_an_archive_that_lacks_a_file_is_not_written(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    write(Path("course.yaml"), b"title: A class\nassignments: {homework: {tasks: [concepts/room-for-the-sale]}}")
+    write(Path("roster.csv"), b"learner\nada\n")
+    write(Path("secret.txt"), b"0123456789abcdef")
+    loaded = load_course(Path())
+    ignore_patterns = shutil.ignore_patterns
+    monkeypatch.setattr(shutil, "ignore_patterns", lambda *patterns: ignore_patterns(*patterns, "stages.yaml"))
+    with pytest.raises(BrokenAutograderError, match=r"stages\.yaml"):
+        write_autograder(Path("broken"), loaded, loaded.assignments["homework"])
+    assert not Path("broken.zip").exists()
+
+
+@pytest.mark.long
+@pytest.mark.timeout(3600)
+@pytest.mark.parametrize("options", [[], ["--demo"], *(["--plan", plan] for plan in PLANS)], ids=" ".join)
+def test_every_assignment_that_we_supply_has_a_working_autograder(options, tmp_path, monkeypatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    assert main(["course", "init", "course", *options]) == 0
+    for name, assignment in load_course(Path("course")).assignments.items():
+        assert main(["course", "assign", name, "-C", "course"]) == 0
+        assert main(["course", "autograder", name, "-C", "course"]) == 0
+        shutil.unpack_archive(f"course/autograders/{name}.zip", SOURCE)
+        (SOURCE / "run_autograder").chmod(0o755)
+        results, _ = autograde("notes.txt", b"hello", "instructor@example.org")
+        assert len(results["tests"]) == len(assignment.exercises)
+        shutil.rmtree(HOME)

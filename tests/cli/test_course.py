@@ -12,7 +12,7 @@ from zipfile import ZipFile
 import pytest
 
 from k8scourse.cli import grade
-from k8scourse.cli.autograder import grade_submission
+from k8scourse.cli.autograder_run import grade_submission
 from k8scourse.cli.main import main
 from k8scourse.course import loader
 from k8scourse.course.authoring.notebook_runner import read_notebook, run_notebook

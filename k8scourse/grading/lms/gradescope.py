@@ -22,6 +22,7 @@ from k8scourse.grading.sanitize import label, printable
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 
 SYSTEM = "gradescope"
+_NOT_FINAL = "THIS SCORE IS NOT FINAL. Each answer that is marked PENDING counts as 0 until your instructor grades it."
 
 
 class GradescopeLayout:
@@ -73,16 +74,19 @@ def _read(text: str) -> dict[str, Any]:
 # results.json
 
 
-def results(record: LearnerGrades, exercises: Mapping[str, Task]) -> dict[str, Any]:
-    """Return Gradescope results with one test per goal. All output is plain text, never HTML.
+def results(record: LearnerGrades, exercises: Mapping[str, Task], notices: Sequence[str] = ()) -> dict[str, Any]:
+    """Return Gradescope results with one test per goal, below the *notices*. All output is plain text, never HTML.
 
-    A pending grade has no score, and then the total has none either.
+    Gradescope requires a score, so a pending answer has 0, and the output says that this is not its grade.
     """
     tests = [test for number, grade in enumerate(record.grades, 1) for test in _tests(grade, number, exercises)]
-    rejected_files = "\n".join(f"{rejected.file} {rejected.reason}".strip() for rejected in record.rejected_files)
+    lines = [*notices, *(f"{rejected.file} {rejected.reason}".strip() for rejected in record.rejected_files)]
+    # Whether an answer is pending can depend on a hidden goal.
+    if any(grade.earned is None and not _is_hidden(grade, exercises) for grade in record.grades):
+        lines.insert(0, _NOT_FINAL)
     return {
-        **({} if record.pending else {"score": record.earned}),
-        "output": printable(rejected_files),
+        "score": sum(grade.earned or 0 for grade in record.grades),
+        "output": printable("\n".join(lines)),
         "output_format": "text",
         "test_output_format": "text",
         "test_name_format": "text",
@@ -93,20 +97,24 @@ def results(record: LearnerGrades, exercises: Mapping[str, Task]) -> dict[str, A
     }
 
 
+def _is_hidden(grade: Grade, exercises: Mapping[str, Task]) -> bool:
+    """Learners can resubmit, so immediate results would reveal hidden goals. Gradescope then hides the total too."""
+    return grade.exercise in exercises and exercises[grade.exercise].has_hidden_goals
+
+
 def _tests(grade: Grade, number: int, exercises: Mapping[str, Task]) -> Iterator[dict[str, Any]]:
     exercise = exercises.get(grade.exercise)
     title = exercise.title if exercise else grade.exercise
-    # Learners can resubmit, so immediate results would reveal hidden goals. Gradescope then hides the total too.
-    is_hidden = exercise is not None and exercise.has_hidden_goals
-    visibility = "after_published" if is_hidden else "visible"
+    visibility = "after_published" if _is_hidden(grade, exercises) else "visible"
     for test in _goal_tests(grade, number, title):
         yield {**test, "visibility": visibility}
 
 
 def _goal_tests(grade: Grade, number: int, title: str) -> Iterator[dict[str, Any]]:
     if grade.earned is None:
-        output = printable(f"Pending: ask your instructor to grade this answer. Reason: {grade.reason}")
-        yield {"number": str(number), "name": title, "max_score": grade.points, "output": output}
+        output = printable(f"This answer is not graded yet, so its 0 is not a grade. Reason: {grade.reason}")
+        score = {"score": 0, "max_score": grade.points}
+        yield {"number": str(number), "name": f"PENDING: {title}", **score, "output": output}
         return
     goals = (grade.result or {}).get("goals") or ()
     if not goals or grade.result is None or grade.result["problem"]:

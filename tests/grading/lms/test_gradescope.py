@@ -75,10 +75,12 @@ def test_each_check_is_a_test_and_the_score_is_their_sum(tmp_path, root, here) -
     assert "b.png" in data["output"]
 
 
-def test_a_pending_grade_has_no_score(tmp_path, root, here) -> None:
+def test_a_pending_answer_has_the_required_score_and_says_that_it_is_no_grade(tmp_path, root, here) -> None:
     (submission,) = collect(archive(tmp_path / "s.zip", {"ada/b.ipynb": b"{"}), tmp_path / "out")
     data = results(grader(root).grade(entries_of([submission], None)[0], here), {})
-    assert not any("score" in item for item in (data, *data["tests"]))
+    assert {item["score"] for item in (data, *data["tests"])} == {0}
+    assert all(test["name"].startswith("PENDING") for test in data["tests"])
+    assert data["output"].startswith("THIS SCORE IS NOT FINAL")
     assert "b.ipynb is not valid JSON" in data["output"]
 
 
@@ -91,6 +93,12 @@ def test_only_an_exercise_with_a_hidden_goal_waits_for_publication(root) -> None
         ("visible", "failed"),
         ("after_published", "failed"),
     ]
+
+
+def test_the_visible_output_does_not_say_that_an_answer_with_a_hidden_goal_is_pending(root) -> None:
+    task = replace(place(root), raw=set_path(place(root).raw, "goals[1].hidden", True))
+    data = results(LearnerGrades("ada", (Grade("a", "", "", 3, None, "ambiguous"),)), {"a": task})
+    assert (data["output"], data["tests"][0]["visibility"]) == ("", "after_published")
 
 
 def test_a_penalty_is_a_test_with_a_negative_score() -> None:
