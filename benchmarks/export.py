@@ -9,7 +9,8 @@ from pathlib import Path
 
 import yaml
 
-from benchmarks.measure import Measurement, report
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
+from benchmarks.measure import Measurement, report, side_by_side
 from k8scourse.api import Cluster
 
 MEMORY_LIMIT = 2000
@@ -30,6 +31,10 @@ spec:
       containers:
       - name: main
         image: corp.example/NAME:1
+        env:
+        - {name: DB_URL, value: "postgres://app:made-up-NAME@db.SPACE:5432/app"}
+        - {name: API_TOKEN, value: made-up-token-NAME}
+        - {name: LOG_LEVEL, value: info}
         ports: [{containerPort: 8080}]
         readinessProbe: {httpGet: {port: 8080}}
         resources: {requests: {cpu: 10m, memory: 16Mi}}
@@ -45,8 +50,9 @@ import resource, sys, time, yaml
 from k8scourse import Cluster
 start = time.process_time()
 {}
-print(time.process_time() - start, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024)
+print(time.process_time() - start)
 """
+MEMORY = "print(resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024)"
 LOAD = "assert not Cluster.from_export(sys.argv[1], progress=lambda *_: None).view.config.copy.changes"
 PARSE = "yaml.load(open(sys.argv[1], encoding='utf-8').read(), yaml.CSafeLoader)"
 
@@ -67,7 +73,7 @@ def write_export(path: Path, pods: int, nodes: int) -> None:
 
 def measure(statement: str, path: Path) -> tuple[float, int]:
     """Return the CPU seconds of *statement* in a new process, and that process's peak memory in megabytes."""
-    command = [sys.executable, "-c", MEASURE.format(statement), path]
+    command = [sys.executable, "-c", MEASURE.format(statement) + MEMORY, path]
     seconds, memory = subprocess.run(command, capture_output=True, text=True, check=True).stdout.split()
     return float(seconds), int(memory)
 
@@ -79,9 +85,12 @@ def main() -> int:
         write_export(small, 500, 20)
         write_export(large, 5000, 200)
         (tenth, _), (seconds, memory), (parsing, _) = measure(LOAD, small), measure(LOAD, large), measure(PARSE, large)
+        with baseline_checkout() as baseline:
+            now, before = side_by_side([sys.executable, "-c", MEASURE.format(LOAD), str(large)], (ROOT, baseline))
     name = "loading 5,000 Pods on 200 nodes"
     return report(
         [
+            Measurement(name, now, 1.2, BASELINE, before, limit=1.2),
             Measurement(name, seconds, 3, "PyYAML's C loader", parsing, limit=3),
             Measurement(name, seconds, 13, "500 Pods on 20 nodes", tenth, limit=13),
             Measurement("its memory", memory, 1, "the limit", MEMORY_LIMIT, limit=1, unit="MB"),

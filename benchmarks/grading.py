@@ -96,7 +96,7 @@ def main() -> int:
     title = f"{CLASS_SIZE} learners x {EXERCISES} exercises"
     missed = report(
         [
-            Measurement(title, first, 1.25, BASELINE, before, limit=1.25),
+            Measurement(title, first, 1.1, BASELINE, before, limit=1.1),
             Measurement("the same submissions again", second, 0.2, "the first run", first, limit=0.2),
         ]
     )
