@@ -7,10 +7,11 @@ import filecmp
 import hashlib
 import os
 import shutil
+from contextlib import suppress
 from itertools import count
 from pathlib import Path
 
-from k8scourse.host.atomic import atomic_write_binary
+from k8scourse.host.atomic import atomic_write_binary, write_new_file
 from k8scourse.host.workspace.disk import DiskWorkspace
 
 BACKUP_FOLDER = ".k8scourse-backups"
@@ -19,7 +20,7 @@ BACKUP_FOLDER = ".k8scourse-backups"
 class HostWorkspace(DiskWorkspace):
     """The user's own files. Do not give it to a cluster that runs untrusted input.
 
-    It removes only what it has written. Before it replaces any other file, it copies that file into the folder
+    It removes only what it has created. Before it replaces any other file, it copies that file into the folder
     `.k8scourse-backups`, and the command's notes say so. A shell sees these files in `/work`. The shell's other
     directories, such as `~` and `/tmp`, are in memory.
 
@@ -38,9 +39,8 @@ class HostWorkspace(DiskWorkspace):
 
     def __init__(self, root: str | os.PathLike[str] | None = None, *, network: bool = True) -> None:
         super().__init__(root, network=network)
-        # A file that the user has edited since we wrote it is theirs, so its name alone would not be enough.
-        self._written: dict[Path, bytes] = {}
-        self._directories: set[Path] = set()
+        self._created: set[Path] = set()
+        self._digests: dict[Path, bytes] = {}  # These reveal that the user has edited a file since we wrote it.
         self._notes: list[str] = []
 
     def take_notes(self) -> list[str]:
@@ -50,13 +50,17 @@ class HostWorkspace(DiskWorkspace):
     def write_bytes(self, path: str, content: bytes) -> None:
         file = self._changeable(path).resolve()
         digest = hashlib.sha256(content).digest()
-        if file.is_file() and not self._is_own(file):
+        is_new = not file.exists()
+        if self._has_users_content(file):
             if _digest(file) == digest:
                 self._announce(path)
                 return
             self._back_up(file)
+            self._created.discard(file)
         super().write_bytes(path, content)
-        self._written[file] = digest
+        self._digests[file] = digest
+        if is_new:
+            self._created.add(file)
 
     def listdir(self, path: str = ".") -> list[str]:
         # Otherwise, `docker build` and `grep -r` would find the backups.
@@ -65,13 +69,15 @@ class HostWorkspace(DiskWorkspace):
     def mkdir(self, path: str) -> None:
         directory = self._changeable(path)
         super().mkdir(path)
-        self._directories.add(directory.resolve())
+        self._created.add(directory.resolve())
 
     def remove(self, path: str) -> None:
-        kind = self.stat(path, follow_symlinks=False).kind
-        if kind == "symlink" or not self._is_own(self._locate(path).resolve()):
+        is_link = self.stat(path, follow_symlinks=False).kind == "symlink"
+        entry = self._locate(path, follow_symlinks=False).resolve()
+        if is_link or entry not in self._created or self._has_users_content(entry):
             raise PermissionError(errno.EPERM, "the simulator removes only what it has created", path)
         super().remove(path)
+        self._created.remove(entry)
 
     def _changeable(self, path: str) -> Path:
         """Return the host path for *path*. Raises PermissionError if it is among the backups."""
@@ -80,17 +86,16 @@ class HostWorkspace(DiskWorkspace):
             raise PermissionError(errno.EPERM, "the simulator does not change its backups of your files", path)
         return target
 
-    def _is_own(self, entry: Path) -> bool:
-        if entry.is_dir():
-            return entry in self._directories
-        return entry in self._written and self._written[entry] == _digest(entry)
+    def _has_users_content(self, entry: Path) -> bool:
+        return entry.is_file() and (entry not in self._digests or self._digests[entry] != _digest(entry))
 
     def _back_up(self, file: Path) -> None:
         current = self._root or Path.cwd().resolve()
         base = current if file.is_relative_to(current) else file.parent
         folder = base / BACKUP_FOLDER
         folder.mkdir(mode=0o700, exist_ok=True)
-        (folder / ".gitignore").write_text("*\n", "utf-8")  # The original may be ignored because it has passwords.
+        with suppress(FileExistsError):  # Git may ignore the original because it has passwords.
+            write_new_file(folder / ".gitignore", b"*\n")
         backup = _copy_under_new_number(file, folder / file.relative_to(base))
         old, new = (one.relative_to(current) if base == current else one for one in (file, backup))
         self._notes.append(f"Your earlier {old.as_posix()} is kept as {new.as_posix()}.")

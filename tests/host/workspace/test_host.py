@@ -69,6 +69,7 @@ def test_a_replaced_file_is_kept_where_a_note_says(home):
     cluster = Cluster(nodes=0)
     output = cluster.shell("kubectl get nothing > .env; echo KEY=2 > .env")
     assert output.notes == ("Your earlier .env is kept as .k8scourse-backups/.env.1.",)
+    assert not cluster.shell("rm .env").ok
     assert cluster.shell("cat .env .k8scourse-backups/.env.1").stdout == "KEY=2\nKEY=made-up\n"
 
 
