@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
 from k8scourse.grading.classroom.config_file import read_config_file
+from k8scourse.grading.gradebook.entry_file import write_entries
 from k8scourse.grading.scores.final_grades import FinalGrades
-from k8scourse.host.atomic import atomic_write
 from k8scourse.kube.machinery.yaml_writer import dump_yaml
 
 COMMENTS_FILE = "comments.yaml"
 
 _HEADER = """\
-# Written by `k8scourse course review`. You can edit entries, but YAML comments are not kept.
+# Written by `k8scourse course review`. You can edit this file.
 # Each of the `learners` finds the `comment` in their report and in the LMS. It changes no points.
 """
 _TEXT = {"type": "string"}
@@ -57,8 +57,13 @@ GroupComments = Mapping[tuple[str, str], GroupComment]
 """By the ID of the exercise and the key of the mistake."""
 
 
-def read_comments(path: Path) -> GroupComments:
-    """Read the file if it exists. Raises InvalidScenarioFileError, which names the line and the key, or OSError."""
+def read_comments(path: Path, tasks: Collection[str] | None = None) -> GroupComments:
+    """Read the comments on one assignment's *tasks*, or on all. A graded ID belongs to only one assignment.
+
+    Raises:
+        InvalidScenarioFileError: If the file is invalid. The message names the line and the key.
+        OSError: If the file exists and cannot be read.
+    """
     if not path.exists():
         return {}
     file = read_config_file(path, _SCHEMA)
@@ -69,17 +74,17 @@ def read_comments(path: Path) -> GroupComments:
             raise file.error(("comments", index), f"is the second entry for {', '.join(key)}; delete one of them")
         optional = [entry.get(name, "") for name in ("about", "headline", "example")]
         comments[key] = GroupComment(entry["comment"], tuple(entry["learners"]), *optional)
-    return comments
+    return {key: comment for key, comment in comments.items() if tasks is None or key[0] in tasks}
 
 
 def write_comments(path: Path, comments: GroupComments) -> None:
-    """Replace the file, in an order that keeps its diffs small. Raises OSError."""
-    entries = []
-    for (exercise, mistake), (text, learners, about, headline, example) in sorted(comments.items()):
+    """Replace the entries of the file. Raises OSError."""
+    entries = {}
+    for (exercise, mistake), (text, learners, about, headline, example) in comments.items():
         entry = {"exercise": exercise, "mistake": mistake, "about": about, "comment": text, "learners": list(learners)}
-        entries.append(entry | {name: own for name, own in (("headline", headline), ("example", example)) if own})
-    with atomic_write(path) as file:
-        file.write(_HEADER + dump_yaml({"comments": entries}))
+        entry |= {name: own for name, own in (("headline", headline), ("example", example)) if own}
+        entries[exercise, mistake] = dump_yaml([entry])
+    write_entries(path, _HEADER, "comments", ("exercise", "mistake"), entries)
 
 
 def with_group_comments(final: FinalGrades, comments: GroupComments) -> FinalGrades:

@@ -13,14 +13,14 @@ from typing import Any
 import yaml
 
 from k8scourse.grading.classroom.config_file import read_config_file
+from k8scourse.grading.gradebook.entry_file import write_entries
 from k8scourse.grading.scores.final_grades import GradeOverride
-from k8scourse.host.atomic import atomic_write
 
 Overrides = dict[tuple[str, str], GradeOverride]
 """Overrides by learner and exercise."""
 
 _HEADER = """\
-# Written by `k8scourse gradebook points` and `withdraw`. You can edit entries, but YAML comments are not kept.
+# Written by `k8scourse gradebook points` and `withdraw`. You can edit this file.
 # `answer` identifies the answer that the points and the comment are about.
 """
 
@@ -73,12 +73,12 @@ def read_overrides(path: Path) -> Overrides:
 
 
 def write_overrides(path: Path, overrides: Mapping[tuple[str, str], GradeOverride]) -> None:
-    """Replace the file, in an order that keeps its diffs small. Raises OSError."""
-    with atomic_write(path) as file:
-        file.write(f"{_HEADER}overrides:\n")
-        for (learner, exercise), override in sorted(overrides.items()):
-            lines = [f"{key}: {_scalar(value)}" for key, value in _entry(learner, exercise, override).items()]
-            file.write("- " + "\n  ".join(lines) + "\n")
+    """Replace the entries of the file. Raises OSError."""
+    entries = {}
+    for (learner, exercise), override in overrides.items():
+        lines = [f"{key}: {_scalar(value)}" for key, value in _entry(learner, exercise, override).items()]
+        entries[learner, exercise] = "- " + "\n  ".join(lines) + "\n"
+    write_entries(path, _HEADER, "overrides", ("learner", "exercise"), entries)
 
 
 def _entry(learner: str, exercise: str, override: GradeOverride) -> dict[str, Any]:

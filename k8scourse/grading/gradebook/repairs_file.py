@@ -5,14 +5,14 @@ from __future__ import annotations
 from pathlib import Path
 
 from k8scourse.grading.classroom.config_file import read_config_file
+from k8scourse.grading.gradebook.entry_file import write_entries
 from k8scourse.grading.scores.repairs import RepairDecision, RepairDecisions
-from k8scourse.host.atomic import atomic_write
 from k8scourse.kube.machinery.yaml_writer import dump_yaml
 
 REPAIRS_FILE = "repairs.yaml"
 
 _HEADER = """\
-# Written by `k8scourse course review`. You can edit entries, but YAML comments are not kept.
+# Written by `k8scourse course review`. You can edit this file.
 # A `case` stands for all answers that differ from your application in the same way.
 """
 _TEXT = {"type": "string"}
@@ -45,10 +45,9 @@ def read_repairs(path: Path) -> RepairDecisions:
 
 
 def write_repairs(path: Path, decisions: RepairDecisions) -> None:
-    """Replace the file, in an order that keeps its diffs small. Raises OSError."""
-    entries = [
-        {"exercise": exercise, "case": case, "accepted": decision.is_accepted, "about": decision.about}
-        for (exercise, case), decision in sorted(decisions.items())
-    ]
-    with atomic_write(path) as file:
-        file.write(_HEADER + dump_yaml({"repairs": entries}))
+    """Replace the entries of the file. Raises OSError."""
+    entries = {}
+    for (exercise, case), decision in decisions.items():
+        entry = {"exercise": exercise, "case": case, "accepted": decision.is_accepted, "about": decision.about}
+        entries[exercise, case] = dump_yaml([entry])
+    write_entries(path, _HEADER, "repairs", ("exercise", "case"), entries)
