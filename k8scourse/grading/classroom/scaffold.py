@@ -24,20 +24,36 @@ from k8scourse.scenario import grammar
 PLANS = ("day", "week", "term")
 
 _GITIGNORE = """\
-# The secret determines every learner's variant. The other files contain personal data.
-secret.txt
-roster.csv
-records/
-handouts/
-submissions/
-grades/
-autograders/
-slides/
-experiments.html
-# These are generated.
-public/
-site/
-work/
+# Git ignores everything except the course's sources, so that no grade, roster, secret or download is committed.
+# The sources include your solutions, so use a private repository. To add another file, run `git add --force FILE`.
+*
+!*/
+!/.gitignore
+!/course.yaml
+!/*.md
+!/reading/*.md
+!/schemas/*.schema.json
+!/exercises/*/order.txt
+!/exercises/*/*/*.yaml
+!/notebooks/*/*.ipynb
+!/notebooks/*/*.md
+!/notebooks/*/*.yaml
+!/notebooks/**/*.gif
+!/notebooks/**/*.jpg
+!/notebooks/**/*.png
+!/notebooks/**/*.svg
+
+# Learners' files have these names in Hand in, Moodle, Canvas, Gradescope and nbgrader, also among your sources.
+*.handin*
+*_assignsubmission_*
+*_[0-9]*_[0-9]*_*
+submission_[0-9]*
+submissions*/
+submitted/
+*+*+*
+comments.yaml
+overrides.yaml
+repairs.yaml
 .ipynb_checkpoints/
 """
 _IGNORE_ALL = """\
@@ -55,6 +71,7 @@ def create_course(folder: Path, plan: str | None = None) -> None:
     _require_empty(folder)
     template = Path(str(resources.files("k8scourse.grading.classroom").joinpath("template")))
     shutil.copytree(template, folder, dirs_exist_ok=True, copy_function=shutil.copyfile)
+    folder.chmod(0o700)  # It will have solutions and grades. Copying has given it the template's permissions.
     if plan is not None:
         text = (template.with_name("plans") / f"{plan}.yaml").read_text("utf-8")
         (folder / COURSE_FILE).write_text(_with_route(text, plan) if plan == "day" else text, "utf-8")

@@ -1,11 +1,13 @@
 """A new course folder."""
 
+import os
 import subprocess
 from pathlib import Path
 
 import pytest
 
 from k8scourse.grading.classroom import scaffold
+from tests.support.folders import user_file
 
 
 @pytest.mark.parametrize(("repository", "has_exercises"), [("clone", False), ("private", True)])
@@ -18,3 +20,30 @@ def test_git_sees_a_teachers_exercises_only_outside_the_clone(
     added = subprocess.check_output(["git", "add", "--all", "--dry-run"], cwd=tmp_path / repository, text=True)
     assert ("exercise.yaml" in added) is has_exercises
     assert "secret.txt" not in added
+
+
+def test_git_takes_the_sources_and_nothing_about_a_learner(tmp_path: Path) -> None:
+    scaffold.create_course(tmp_path, "term")
+    scaffold.add_chapter(tmp_path, "labs")
+    user_file(tmp_path / "notebooks/labs/images/figure.png")
+    sources = {path.relative_to(tmp_path).as_posix() for path in tmp_path.rglob("*") if path.is_file()}
+    private = [
+        *("overrides.yaml", "comments.yaml", "repairs.yaml", "grades.csv", "download.zip", "lab_ada.handin.zip"),
+        *("lab_ada.handin/why.md", "Ada L_7_assignsubmission_file/web.yaml", "Ada L_7_assignsubmission_file_why.md"),
+        *("lovelaceada_LATE_5_88_web.ipynb", "export/submission_12/web.yaml", "submitted/ada/lab/web.ipynb"),
+        "ada+lab+2030-03-01/web.ipynb",
+    ]
+    for folder in ("", "moodle", "exercises", "exercises/labs", "exercises/labs/tasks", "notebooks", "notebooks/labs"):
+        for name in private:
+            user_file(tmp_path / folder / name)
+    user_file(tmp_path / "week 1/ada/why.md")
+    subprocess.run(["git", "init", "--quiet"], cwd=tmp_path, check=True)
+    subprocess.run(["git", "add", "--all"], cwd=tmp_path, check=True)
+    staged = subprocess.check_output(["git", "ls-files"], cwd=tmp_path, text=True).splitlines()
+    assert set(staged) == sources - {"roster.csv", "secret.txt"}
+
+
+@pytest.mark.skipif(os.name != "posix", reason="Windows has no such permissions")
+def test_only_its_owner_can_open_a_new_course(tmp_path: Path) -> None:
+    scaffold.create_course(tmp_path / "course")
+    assert (tmp_path / "course").stat().st_mode & 0o777 == 0o700
