@@ -55,10 +55,10 @@ def _add_subcommands(parser: argparse.ArgumentParser) -> None:
     drafting.add_parsers(verbs)
     check = verbs.add_parser(
         "check",
-        help="check your own notebook, or validate tasks",
+        help="score a notebook, or validate tasks",
         description=(
-            "For a notebook (.ipynb), run every cell and report the score; exit code 0 means full points. For a "
-            "folder or a task's file, validate that correct answers are accepted and incorrect ones rejected."
+            "For a notebook (.ipynb), score its answers without running any cell; exit code 0 means full points. "
+            "For a folder or a task's file, validate that correct answers are accepted and incorrect ones rejected."
         ),
     )
     text = f"number of variants to validate (default: {VARIANTS})"
@@ -70,7 +70,7 @@ def _add_subcommands(parser: argparse.ArgumentParser) -> None:
     test = add_verb(verbs, "test", "let nbval check that each solution earns full points, and an empty answer does not")
     test.add_argument("--write", type=Path, metavar="DIR", help="only write the notebooks, for `pytest --nbval DIR`")
     for verb in (check, test, build, listing):
-        notebooks = ", or notebooks to run" if verb in (check, test) else ""
+        notebooks = ", or notebooks with answers" if verb in (check, test) else ""
         verb.add_argument(
             "paths", nargs="*", type=Path, metavar="PATH", help=f"task files or folders (default: all){notebooks}"
         )
@@ -143,18 +143,22 @@ def _run_nbval(files: Sequence[Path]) -> int:
 
 
 def _check_notebooks(paths: Sequence[Path], out: TextIO) -> int:
-    """Run a learner's notebooks and print their scores."""
-    from k8scourse.course.authoring.notebook_runner import InvalidNotebookError, read_notebook, run_notebook
+    """Print the scores of the answers in notebooks."""
+    from k8scourse.grading.notebook_check import check_notebook
+    from k8scourse.grading.sanitize import printable
+    from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
 
     bad = 0
     for path in paths:
         try:
-            found = run_notebook(read_notebook(path))
-        except (InvalidNotebookError, IsADirectoryError) as error:
-            print(error, file=sys.stderr)
+            results = check_notebook(path)
+        except UnreadableNotebookError as error:
+            print(printable(f"{path} {error}"), file=sys.stderr)
             return 2
-        print(f"{'ok  ' if found.passed else 'FAIL'} {path}\n    " + str(found).replace("\n", "\n    "), file=out)
-        bad += not found.passed
+        has_failed = any(result.first_failure or result.penalty or result.problem for result in results)
+        feedback = "\n\n".join(map(str, results)).replace("\n", "\n    ")
+        print(printable(f"{'FAIL' if has_failed else 'ok  '} {path}\n    {feedback}"), file=out)
+        bad += has_failed
     return 1 if bad else 0
 
 

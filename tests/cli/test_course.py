@@ -15,7 +15,6 @@ from k8scourse.cli import grade
 from k8scourse.cli.autograder_run import grade_submission
 from k8scourse.cli.main import main
 from k8scourse.course import loader
-from k8scourse.course.authoring.notebook_runner import read_notebook, run_notebook
 from k8scourse.course.exam.model import Exam
 from k8scourse.course.loader import load_solution
 from k8scourse.course.questions import asked_beside
@@ -27,6 +26,7 @@ from k8scourse.grading.execution.dask_pool import _remote_request
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import make_check_request
 from k8scourse.grading.gradebook import history
+from k8scourse.grading.notebook_check import check_notebook
 from tests.support.exams import EXAMPLE
 from tests.support.folders import snapshot
 from tests.support.grading.classes import PREDICT, fill_in
@@ -199,7 +199,7 @@ def test_a_hidden_question_is_asked_but_not_marked() -> None:
     feedback = set()
     for choice in ("n1", "n2"):
         fill_in(path, f"node: {choice}")
-        feedback.add(str(run_notebook(read_notebook(path))))
+        feedback.update(map(str, check_notebook(path)))
     assert feedback == {"quiz/node: your instructor checks this answer for 1 point"}
 
 

@@ -1,12 +1,11 @@
 """Runs a course notebook in this process and reports cell errors and answer scores.
 
-This executes arbitrary code, so use it only on trusted notebooks. Grading reads submitted notebooks as data.
+This executes arbitrary code, so use it only on trusted notebooks. Learners' notebooks are read as data.
 """
 
 from __future__ import annotations
 
 import atexit
-import json
 import os
 import tempfile
 from collections.abc import Iterator, Mapping
@@ -25,11 +24,6 @@ from k8scourse.course.learner.magics import register_course_magics
 from k8scourse.course.tasks.answer_cells import answer_source
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import Variant
-from k8scourse.errors import K8sCourseError
-
-
-class InvalidNotebookError(K8sCourseError, ValueError):
-    """The file is not a valid notebook."""
 
 
 @dataclass(slots=True)
@@ -55,17 +49,6 @@ class NotebookRun:
     def __str__(self) -> str:
         parts = [*self.errors, *(str(result) for result in self.results.values())]
         return "\n\n".join(parts) or "all cells ran; there are no answers to check"
-
-
-def read_notebook(path: Path) -> Mapping[str, Any]:
-    """Read a notebook file. Raises InvalidNotebookError or OSError."""
-    try:
-        content = json.loads(path.read_text(encoding="utf-8"))
-    except ValueError as error:
-        raise InvalidNotebookError(f"{path} is not a notebook: {error}") from None
-    if not isinstance(content, dict) or not isinstance(content.get("cells"), list):
-        raise InvalidNotebookError(f"{path} is not a notebook: it has no list of cells")
-    return content
 
 
 @contextmanager

@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import json
-from pathlib import Path
 
 import pytest
 
-from k8scourse.cli.main import main
-from k8scourse.course.authoring.notebook_runner import read_notebook, run_notebook, with_answers
+from k8scourse.course.authoring.notebook_runner import run_notebook, with_answers
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner.exercise_notebook import notebook_name
 from k8scourse.course.loader import exercise_ids, find_task, load_solution
@@ -29,7 +27,7 @@ def solved(task: Task) -> dict[str, object]:
 @pytest.mark.parametrize("name", CASES)
 def test_a_notebook_runs_as_handed_out_and_says_what_is_missing(name: str) -> None:
     task = find_task(name)
-    found = run_notebook(read_notebook(task.folder / notebook_name(task)))
+    found = run_notebook(json.loads((task.folder / notebook_name(task)).read_bytes()))
     assert found.errors == []
     assert found.results[name].earned == 0
     assert not found.passed
@@ -43,21 +41,6 @@ def test_a_notebook_with_the_solution_in_its_cells_runs_and_earns_all_points(nam
     assert list(found.results) == [name]
 
 
-def test_learners_check_their_own_copy(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    task = find_task(NAMES[0])
-    copy = tmp_path / "my.ipynb"
-    copy.write_text(json.dumps(solved(task)))
-    assert main(["task", "check", "my.ipynb"]) == 0
-    assert capsys.readouterr().out.startswith(f"ok   my.ipynb\n    {task.id}: {task.points} of {task.points} points\n")
-    copy.write_text((task.folder / notebook_name(task)).read_text())
-    assert main(["task", "check", "my.ipynb"]) == 1
-    assert capsys.readouterr().out.startswith("FAIL my.ipynb\n")
-    assert sorted(path.name for path in tmp_path.iterdir()) == ["my.ipynb"], "a check is no attempt"
-
-
 @pytest.mark.slow
 def test_a_cell_that_fails_is_named_and_the_others_still_run() -> None:
     cells = [{"cell_type": "code", "source": text} for text in ("1 / 0", "%%answer a/b\nx", "print(2)", "1 +")]
@@ -66,10 +49,3 @@ def test_a_cell_that_fails_is_named_and_the_others_still_run() -> None:
     assert faults[0] == "cell 1 failed: ZeroDivisionError: division by zero"
     assert faults[1].startswith('cell 2 failed: UsageError: there is no task "a/b"')
     assert faults[2].startswith("cell 4 failed: SyntaxError: invalid syntax")
-
-
-@pytest.mark.parametrize("text", ["", "{", "[]", '{"cells": 1}'])
-def test_an_invalid_notebook_exits_with_code_2(tmp_path: Path, text: str, capsys: pytest.CaptureFixture[str]) -> None:
-    (tmp_path / "x.ipynb").write_text(text)
-    assert main(["task", "check", str(tmp_path / "x.ipynb")]) == 2
-    assert f"{tmp_path / 'x.ipynb'} is not a notebook: " in capsys.readouterr().err

@@ -1,0 +1,61 @@
+"""Scores the answers in a notebook for `k8scourse task check`. The notebook is data, and none of its cells is run."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.checking.result import TaskResult
+from k8scourse.course.loader import TaskNotFoundError, find_task
+from k8scourse.course.tasks.handout import parse_handout
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.grading.submissions.discovery import read_file
+from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
+
+_OPENING = re.compile(r"^%(handout|exercise|task|workbench) +(\S.*)", re.MULTILINE)
+
+
+def check_notebook(path: Path) -> list[TaskResult]:
+    """Return the result of each task that a notebook answers.
+
+    Raises:
+        UnreadableNotebookError: If the file is invalid, has no answer, or has one that cannot be checked.
+    """
+    content = read_file(path.resolve())
+    notebook = read_notebook(content)
+    if notebook.has_unread_answer or not notebook.answers:
+        raise UnreadableNotebookError("; ".join(notebook.warnings))
+    opened = {name: (handout, seed) for name, handout, seed in _opened_tasks(content)}
+    results = []
+    for name, answers in notebook.answers.items():
+        handout, seed = opened.get(name, (None, SELF_STUDY))
+        try:
+            task = handout or find_task(name)
+        except TaskNotFoundError as error:
+            raise UnreadableNotebookError(f"cannot be checked: {error}") from error
+        for part in answers:
+            if task.part(part) is None:
+                raise UnreadableNotebookError(f'answers the part "{part}", which {name} does not have')
+        results.append(check_answer(task, task.variant(seed), answers, diagnoses=not task.policy.is_timed))
+    return results
+
+
+def _opened_tasks(content: bytes) -> Iterator[tuple[str, Task | None, str]]:
+    """Yield the ID, any handout and the seed of each task that a line of the notebook opens."""
+    for cell in json.loads(content)["cells"]:
+        source = cell.get("source") if isinstance(cell, dict) and cell.get("cell_type") == "code" else None
+        text = "".join(map(str, source)) if isinstance(source, list) else str(source)
+        for magic, argument in _OPENING.findall(text):
+            if magic != "handout":
+                name, *seed = argument.split()
+                yield name, None, seed[0] if seed else SELF_STUDY
+                continue
+            try:
+                handout = parse_handout(argument)
+            except ValueError as error:
+                raise UnreadableNotebookError(f"has a damaged %handout cell ({error}); get a new copy") from error
+            yield handout.id, handout, handout.raw["variant"]
