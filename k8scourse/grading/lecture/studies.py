@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+import json
 import time
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from k8scourse.course.authoring.misconceptions import known_result
 from k8scourse.course.checking.checker import log_of
+from k8scourse.course.checking.objects import stored_objects
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 from k8scourse.grading.lecture.example import authors_example, build_example
 from k8scourse.grading.lecture.history import History, Log, read_history
+from k8scourse.grading.lecture.invented_names import InventedNames
 from k8scourse.grading.lecture.mistakes import TooLongError, WorkState, replayed
 from k8scourse.grading.lecture.names import NameFilter, given_text
 from k8scourse.session.actions import Action, ActionError
@@ -49,9 +53,9 @@ def _reply(task: Task, variant: Variant, question: Mapping[str, Any], content: b
             case {"wrong_answer": position, "has_pictures": has_pictures}:
                 return {"example": authors_example(task, variant, position, has_pictures=has_pictures)}
             case {"key": key, "log": log, "later": later, "names": names, "has_pictures": has_pictures}:
-                nameless = [_without_names(task, variant, one, names) for one in (log, later)]
+                nameless = _without_names(task, variant, [_actions(log), _actions(later)], names)
                 return {"example": build_example(task, variant, key, *nameless, has_pictures=has_pictures)}
-        return _mistakes(WorkState(replayed(task, variant, _actions(question["log"]))), question.get("confirm"))
+        return _mistakes(task, variant, _actions(question["log"]), question.get("confirm"))
     except (ActionError, TooLongError) as error:
         return {"error": str(error)}
 
@@ -60,19 +64,37 @@ def _actions(log: Log) -> list[Action]:
     return list(map(Action.from_json, log))
 
 
-def _mistakes(state: WorkState, tentative_key: str | None) -> dict[str, Any]:
+def _mistakes(task: Task, variant: Variant, log: Sequence[Action], tentative_key: str | None) -> dict[str, Any]:
+    state = WorkState(replayed(task, variant, log))
     mistakes = state.mistakes
     if tentative_key:
         mistakes = list(filter(None, (state.confirm(one) for one in mistakes if one.key == tentative_key)))
+    if any(one.text and not one.misconception for one in mistakes):  # Such a text becomes a headline.
+        invented = InventedNames(log, partial(_known_text, task, variant))
+        mistakes = [one if one.misconception else one._replace(text=invented.rename(one.text)) for one in mistakes]
     met = [goal.id for goal in state.evaluation.goals if goal.verdict == "passed"]
     return {"mistakes": mistakes, "met": met, "distance": len(state.departures)}
 
 
-def _without_names(task: Task, variant: Variant, log: Log, names: Sequence[str]) -> list[Action]:
+def _without_names(
+    task: Task, variant: Variant, logs: Sequence[Sequence[Action]], names: Sequence[str]
+) -> list[list[Action]]:
     """Rename what the learner has typed, so that no output and no picture of its replay can have a name."""
-    rename = NameFilter(names, given_text(task, variant)).rename
-    actions = _actions(log)
-    return [
-        one if one.kind == "choose" else one._replace(text=rename(one.text), target=rename(one.target))
-        for one in actions
-    ]
+    class_names = NameFilter(names, given_text(task, variant))
+    invented = InventedNames([action for log in logs for action in log], partial(_known_text, task, variant))
+
+    def renamed(action: Action) -> Action:
+        if action.kind == "choose":
+            return action
+        text, target = (class_names.rename(invented.rename(one)) for one in (action.text, action.target))
+        return action._replace(text=text, target=target)
+
+    return [list(map(renamed, log)) for log in logs]
+
+
+def _known_text(task: Task, variant: Variant) -> str:
+    """Return what a learner can read in a task and in its cluster, and the wrong answers that its author foresaw."""
+    objects = stored_objects(replayed(task, variant, ()).cluster)
+    foreseen = [known.answer for known in task.solution.wrong] if task.solution else []
+    text = json.dumps([objects, foreseen], default=str, ensure_ascii=False).replace("\\n", " ")
+    return f"{given_text(task, variant)} {text}"

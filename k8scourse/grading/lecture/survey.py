@@ -18,6 +18,7 @@ from k8scourse.grading.execution.workers import WorkerDiedError, WorkerPool, Wor
 from k8scourse.grading.lecture.example import Example
 from k8scourse.grading.lecture.history import Log
 from k8scourse.grading.lecture.mistakes import Mistake
+from k8scourse.grading.lecture.names import names_in
 from k8scourse.grading.sanitize import digest
 from k8scourse.grading.scores.grades import Grade
 from k8scourse.host.build import build_id
@@ -240,9 +241,9 @@ class Survey:
 
     def _example_of(self, group: Group, occurrence: Occurrence, *, has_pictures: bool = False) -> Example | None:
         logs = {"log": occurrence.state.log, "later": group.correction(occurrence) or []}
-        typed = json.dumps(logs, ensure_ascii=False).lower()
+        typed = json.dumps(logs, ensure_ascii=False)
         # A learner who joins the class must not make every example new.
-        names = [name for name in self._names if name in typed]
+        names = names_in(typed, self._names)
         question = {**logs, "key": group.mistake.key, "names": names, "has_pictures": has_pictures}
         return self._ask(group.task, occurrence.story.work.grade.variant, question).get("example")
 

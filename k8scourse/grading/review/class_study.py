@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -19,7 +20,7 @@ from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.workers import WorkerPool
 from k8scourse.grading.gradebook import history
 from k8scourse.grading.lecture.example import Example
-from k8scourse.grading.lecture.names import NameFilter, given_text, name_words
+from k8scourse.grading.lecture.names import NameFilter, given_text, name_words, names_in
 from k8scourse.grading.lecture.survey import Findings, GradedWork, Group, Survey
 from k8scourse.grading.review.assignment import AssignmentReview, ReviewSettings, UnknownAnswerError
 from k8scourse.grading.scores.grades import Grade
@@ -117,8 +118,8 @@ class ClassResults:
         if group.example:
             return group.example["text"]  # It comes from work whose names were replaced before the replay.
         variant = group.task.variant(group.occurrences[0].story.work.grade.variant)
-        typed = " ".join(str(one.state.log) for one in group.occurrences).lower()
-        names = [name for name in name_words(self.graded.people.values()) if name in typed]
+        typed = json.dumps([one.state.log for one in group.occurrences], ensure_ascii=False)
+        names = names_in(typed, name_words(self.graded.people.values()))
         return NameFilter(names, given_text(group.task, variant)).hide(mistake.text)
 
 

@@ -33,7 +33,7 @@ def projector_page(site: Site, results: ClassResults, group: Group, own_headline
         buttons = element("form", back, _another_example(group), method="post")
         message = element("div", element("h1", "There is no example"), element("p", text), buttons, class_="message")
         return site.page("Show the class", message)
-    caution = "Read it first: only the roster's spelling of a name is replaced, and classmates may recognize the work."
+    caution = "Names are replaced, but classmates may still recognize this work."
     bar = element(
         "div",
         element("h1", group.task.title),

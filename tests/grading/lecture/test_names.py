@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.grading.classroom.roster import Learner
-from k8scourse.grading.lecture.names import NameFilter, name_words
+from k8scourse.grading.lecture.names import NameFilter, name_words, names_in
 
 CLASS = [Learner("s48213", "José Okafor", "jo.k@example.org"), Learner("80", "Will Page")]
 
@@ -32,3 +32,22 @@ def test_prose_keeps_an_ordinary_word_that_is_also_a_classmates_name() -> None:
 )
 def test_a_name_goes_when_it_is_typed_in_ascii(name: str, typed: str) -> None:
     assert set(NameFilter(name_words([Learner("s1", name)])).rename(typed).split()) == {"someone"}
+
+
+@pytest.mark.parametrize(
+    ("name", "typed", "shown"),
+    [
+        ("王小明", "我是王小明，小明觉得Pod会重启", "我是…，…觉得Pod会重启"),
+        ("山田\u3000花子", "山田です。花子より", "…です。…より"),
+        ("김민수", "민수는 Pod를", "…는 Pod를"),
+        ("Ada King", "我和Ada一起", "我和…一起"),
+        ("Иван Петров", "сказал ивану", "сказал …у"),
+        ("דוד לוי", "אני ודוד", "אני ו…"),
+        ("राहुल शर्मा", "राहुल ने कहा", "… ने कहा"),
+        ("Zoë Park", "Zoe\u0308 said", "… said"),
+        ("İlker Can", "İlker said", "… said"),
+    ],
+)
+def test_a_name_goes_in_any_script(name: str, typed: str, shown: str) -> None:
+    words = names_in(typed, name_words([Learner("s1", name)]))
+    assert NameFilter(words).hide_capitalized(typed) == shown
