@@ -64,6 +64,7 @@ from k8scourse.grading.reports.output_folder import (
     remove_leftovers,
 )
 from k8scourse.grading.reports.outputs import Outputs, output_names
+from k8scourse.grading.reports.run_inputs import current_inputs, recording_inputs
 from k8scourse.grading.reports.sanity_checks import Attention, grading_warnings
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.submissions.archives import UnreadableArchiveError
@@ -230,13 +231,17 @@ def run(args: argparse.Namespace, job: GradingJob, out: TextIO) -> int:
 
 def _grade(args: argparse.Namespace, job: GradingJob, out: TextIO) -> int:
     folder = open_output(job.out)
+    inputs = current_inputs(job.overrides.parent, job.assignment, job.roster)
     with folder.keeping_edits(partial(print, file=out), untracked=STATE), job.entries(args.system) as entries:
         folder.check(output_names(entries, job.sheet))
         if args.exchange is not None:
             submissions = (entry.submission for entry in entries if entry.submission and entry.on_roster)
             check_release(args.exchange, (path for submission in submissions for path in submission.notebooks))
         folder.claim(STATE)
-        return _grade_entries(args, job, entries, folder, out)
+        if args.dry_run:
+            return _grade_entries(args, job, entries, folder, out)
+        with recording_inputs(job.out, inputs):
+            return _grade_entries(args, job, entries, folder, out)
 
 
 def _received_times(entries: Sequence[GradingEntry], values: Sequence[str], rules: GradingPolicy) -> dict[str, str]:

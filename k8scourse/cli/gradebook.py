@@ -14,12 +14,14 @@ from rich.text import Text
 
 from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.errors import K8sCourseError
+from k8scourse.grading.classroom.assigned import read_task_lists
 from k8scourse.grading.classroom.course import COURSE_FILE, OVERRIDES_FILE, gradebook_url, load_course
 from k8scourse.grading.classroom.written import InvalidRubricScoreError
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.history import GradebookChange, HistoryEntry, current_author
 from k8scourse.grading.lms.grade_entry import parse_number
+from k8scourse.grading.reports.run_inputs import forget_inputs
 from k8scourse.grading.sanitize import printable
 from k8scourse.scenario.diagnostics import suggest
 
@@ -96,6 +98,9 @@ def _run_subcommand(args: argparse.Namespace, gradebook: Gradebook, out: TextIO)
     author = current_author(args.author, args.reason)
     if args.verb == "release":
         changes = gradebook.release(args.exercises, author)
+        for name, tasks in read_task_lists(args.course).items():
+            if any(change.exercise in tasks for change in changes):
+                forget_inputs(args.course / "grades" / name)
     elif args.verb == "deduction":
         new_text = args.text if args.new_text is None else args.new_text
         changes = gradebook.change_deduction(args.exercise, args.text, author, new_text, args.points)

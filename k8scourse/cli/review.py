@@ -5,15 +5,18 @@ from __future__ import annotations
 import argparse
 import asyncio
 import io
+import signal
 import sys
 import threading
-from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from k8scourse.cli import grade
 from k8scourse.grading.classroom.assigned import RECORDS_FOLDER
+from k8scourse.grading.classroom.course import COURSE_FILE, private_files
 from k8scourse.grading.gradebook.history import current_author
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.review.assignment import AssignmentReview, ReviewSettings
@@ -42,21 +45,39 @@ def run(args: argparse.Namespace, title: str, jobs: Mapping[str, grade.GradingJo
         load: Reads an assignment's settings again, with or without its worksheet.
     """
     reviews = [_review(args, name, job, load) for name, job in jobs.items()]
-    with suppress(KeyboardInterrupt):
+    with suppress(KeyboardInterrupt), _interrupted_by_sigterm():
         asyncio.run(_serve(args, title, reviews))
     for review in reviews:
         if review.has_entries:
             print(f"\nWriting your changes to the grade files of {review.name}.", flush=True)
             review.write_grade_files()
             print(review.messages, end="")
-        elif review.unwritten:  # An earlier review was ended before it could write them.
+        elif review.unwritten:  # An earlier review was killed before it could write them.
             print(f"\nThe grade files of {review.name} are out of date. Run `k8scourse course grade {review.name}`.")
     return 0
 
 
+@contextmanager
+def _interrupted_by_sigterm() -> Iterator[None]:
+    """Let SIGTERM act like Ctrl-C, so that the grade files are written."""
+    if threading.current_thread() is not threading.main_thread():
+        yield
+        return
+    previous = signal.signal(signal.SIGTERM, signal.default_int_handler)
+    try:
+        yield
+    finally:
+        signal.signal(signal.SIGTERM, previous)
+
+
 def _settings(args: argparse.Namespace, job: grade.GradingJob) -> ReviewSettings:
     entries = partial(job.entries, args.system, has_lock=False)
-    return ReviewSettings(job.out, job.gradebook, job.overrides, job.grader.items, job.roster, job.assignment, entries)
+    folder = job.overrides.parent
+    sources = [folder / COURSE_FILE, *private_files(folder), folder / RECORDS_FOLDER / f"{job.assignment.name}.json"]
+    sources += (Path(task.file.name) for task in job.assignment.exercises)
+    return ReviewSettings(
+        job.out, job.gradebook, job.overrides, job.grader.items, job.roster, job.assignment, entries, sources
+    )
 
 
 def _review(args: argparse.Namespace, name: str, job: grade.GradingJob, load: JobLoader) -> AssignmentReview:

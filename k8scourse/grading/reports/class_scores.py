@@ -42,10 +42,12 @@ class ExerciseStatistics:
 
     def add(self, grade: Grade, mark: FinalGrade) -> None:
         """Count one learner's latest answer and their final grade."""
-        if mark.state == "excused" or (mark.state == "not due" and grade.status == "missing"):
+        # Hand in includes every task of an assignment, also those that were never begun.
+        is_missing = grade.status == "missing" or grade.reason_code == "untouched"
+        if mark.state == "excused" or (mark.state == "not due" and is_missing):
             return
         # An override or an earlier collection can give points for work that is missing from this one.
-        if grade.status == "missing" and mark.earned == 0:
+        if is_missing and mark.earned == 0:
             self.missing += 1
             return
         self.answered += 1

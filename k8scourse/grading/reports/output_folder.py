@@ -15,8 +15,9 @@ from k8scourse.host.atomic import remove_unfinished_writes
 from k8scourse.host.output import OutputFolder
 
 UNFINISHED_RUN = ".unfinished-run"
+RUN_INPUTS = ".inputs.json"
 UNPACKED_PREFIX = ".unpacked-"
-STATE = (grade_log.FILE, cache.FILE, f"{cache.FILE}-wal", f"{cache.FILE}-shm", UNFINISHED_RUN)
+STATE = (grade_log.FILE, cache.FILE, f"{cache.FILE}-wal", f"{cache.FILE}-shm", UNFINISHED_RUN, RUN_INPUTS)
 RUN_ATTENTION = "attention.json"
 ALL_ATTENTION = "attention.txt"
 LOSSES = "lost-points.csv"

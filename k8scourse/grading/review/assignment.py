@@ -36,6 +36,7 @@ from k8scourse.grading.reports.class_scores import ExerciseStatistics, class_sta
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.losses import loss_warnings
 from k8scourse.grading.reports.output_folder import HAND_INS, RUN_ATTENTION
+from k8scourse.grading.reports.run_inputs import current_inputs, why_outdated
 from k8scourse.grading.reports.sanity_checks import SIMILAR, Attention, grading_warnings
 from k8scourse.grading.reports.similarity import IdenticalLogs
 from k8scourse.grading.sanitize import printable
@@ -51,6 +52,7 @@ from k8scourse.grading.scores.repairs import (
     doubted_goals,
 )
 from k8scourse.grading.submissions.receipts import load_hand_ins
+from k8scourse.kube.machinery.text import pluralize
 
 
 class UnknownAnswerError(K8sCourseError, LookupError):
@@ -58,7 +60,7 @@ class UnknownAnswerError(K8sCourseError, LookupError):
 
 
 class OutdatedFileError(K8sCourseError):
-    """A grade file does not have the points that were entered since it was written."""
+    """Something has changed since a grade file was written."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,6 +76,8 @@ class ReviewSettings:
     assignment: Assignment
     entries: Callable[[], AbstractContextManager[Sequence[GradingEntry]]]
     """Unpacks the submissions."""
+    sources: Sequence[Path] = ()
+    """The files from which these settings were read."""
 
     @property
     def rules(self) -> GradingPolicy:
@@ -153,7 +157,6 @@ class AssignmentReview:
         self.has_entries = False
         self.last_saved: Place | None = None
         self.messages = ""
-        self._commented: set[Place] = set()
         self._grade_log: GradeLog | None = None
         self._overrides: Overrides = {}
         self._repairs: RepairDecisions = {}
@@ -204,7 +207,8 @@ class AssignmentReview:
     def _file_signature(self) -> object:
         out = self.settings.out
         overrides = self.settings.overrides
-        paths = out / GRADE_LOG, out / FINAL_GRADES_FILE, overrides, overrides.with_name(REPAIRS_FILE)
+        paths = [out / GRADE_LOG, out / FINAL_GRADES_FILE, overrides, overrides.with_name(REPAIRS_FILE)]
+        paths += self.settings.sources
         return [(path.stat().st_mtime_ns, path.stat().st_size) if path.exists() else None for path in paths]
 
     def _open_gradebook(self) -> Gradebook:
@@ -214,7 +218,7 @@ class AssignmentReview:
         written = {final.learner: final.marks for final in gradebook.final_grades(learners)}
         self._overrides = gradebook.overrides()
         self._repairs = gradebook.repair_decisions()
-        self.unwritten = {place for place in self.unwritten if place.learner not in written} | self._commented
+        self.unwritten = {place for place in self.unwritten if place.learner not in written}
         settings = self.settings
         records = map(self.record, learners)
         review = self._audit.review
@@ -321,18 +325,28 @@ class AssignmentReview:
         return class_statistics(marked, self.settings.items)
 
     def group_comments(self) -> GroupComments:
-        """Return the comments for those who made the same mistake. Raises InvalidScenarioFileError or OSError."""
-        return read_comments(self.settings.overrides.with_name(COMMENTS_FILE))
+        """Return this assignment's comments on common mistakes. Raises InvalidScenarioFileError or OSError."""
+        return read_comments(self.settings.overrides.with_name(COMMENTS_FILE), self.items)
 
     def unsettled(self, learner: str) -> list[str]:
         """Return the IDs of a learner's pending grades, except for written answers."""
         marks = zip(self.record(learner).grades, self.finals[learner].marks, strict=True)
         return [mark.exercise for grade, mark in marks if mark.state == "pending" and grade.status != "written"]
 
-    def read_grade_file(self, name: str) -> bytes:
-        """Return an output file. Raises OutdatedFileError or OSError."""
+    def why_outdated(self) -> str:
+        """Return a sentence that says why the grade files are out of date, or "". Raises K8sCourseError or OSError."""
         if self.unwritten:
-            raise OutdatedFileError(f"{name} lacks the latest changes; update the grade files first")
+            return f"The grade files lack {pluralize(len(self.unwritten), 'change')}."
+        settings = self.settings
+        inputs = current_inputs(settings.overrides.parent, settings.assignment, settings.roster)
+        return why_outdated(settings.out, inputs)
+
+    def read_grade_file(self, name: str) -> bytes:
+        """Return an output file. Raises K8sCourseError or OSError."""
+        self.close()  # A deadline may have passed, which changes grades and no file.
+        self.refresh()
+        if reason := self.why_outdated():
+            raise OutdatedFileError(f"{reason} Update them on the overview, and download {name} again.")
         return (self.settings.out / name).read_bytes()
 
     # Changing
@@ -358,18 +372,28 @@ class AssignmentReview:
                 )
             self._note_entry(gradebook, place)
 
-    def edit_group(self, task: str, mistake: str, **fields: object) -> None:
-        """Set some fields of the `GroupComment` for a mistake. An empty one is removed. Raises K8sCourseError."""
-        comments = dict(self.group_comments())
-        earlier = comments.pop((task, mistake), GroupComment())
-        comment = earlier._replace(**fields)
+    def edit_group(self, task: str, mistake: str, *, replaces: str = "", **fields: object) -> None:
+        """Set some fields of the `GroupComment` for a mistake. An empty one is removed.
+
+        Args:
+            task: The ID of one of this assignment's tasks.
+            mistake: The key of the mistake.
+            replaces: The key under which an earlier version has stored the comment, or "".
+            fields: The new values.
+
+        Raises:
+            K8sCourseError: If the task is another assignment's, or the file is invalid.
+        """
+        if task not in self.items:
+            raise UnknownAnswerError(f"{task} is not part of {self.name}")
+        path = self.settings.overrides.with_name(COMMENTS_FILE)
+        comments = dict(read_comments(path))
+        earlier = comments.pop((task, replaces), GroupComment())
+        comment = comments.pop((task, mistake), earlier)._replace(**fields)
         if comment.text or comment.headline or comment.example:
             comments[task, mistake] = comment if comment.text else comment._replace(learners=())
-        write_comments(self.settings.overrides.with_name(COMMENTS_FILE), comments)
-        if "text" in fields:
-            self._commented |= {Place(learner, task) for learner in (*earlier.learners, *comment.learners)}
-            self.unwritten |= self._commented
-            self.has_entries = True
+        write_comments(path, comments)
+        self.has_entries |= "text" in fields
 
     def decide_repair(self, place: Place, author: Author, case: str, *, is_accepted: bool) -> None:
         """Decide a doubtful repair of the answer at *place*, and all equal ones. Raises K8sCourseError."""
@@ -427,7 +451,6 @@ class AssignmentReview:
         """Grade new submissions, and write the tables, the reports and the LMS files. Raises K8sCourseError."""
         self.close()
         self.messages = self._grade()
-        self._commented = set()
         self.has_entries = False
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 
 from k8scourse.course.questions import Prediction, Question
 from k8scourse.course.wording.listings import Line, Listing
@@ -63,13 +63,13 @@ def class_page(site: Site, review: AssignmentReview, results: ClassResults) -> H
     )
     side = element("aside", sections, aria_label="The rest of the preparation", tabindex="0")
     panes = element("div", _mistakes(site, review, results), side, class_="panes")
-    return element("div", bar, _unwritten(site, review), panes, class_="class-page")
+    return element("div", bar, _outdated(site, review), panes, class_="class-page")
 
 
-def _unwritten(site: Site, review: AssignmentReview) -> Html | None:
-    if not review.unwritten:
+def _outdated(site: Site, review: AssignmentReview) -> Html | None:
+    if not (reason := review.why_outdated()):
         return None
-    text = element("span", "Your changes are saved. The reports and the LMS files do not have them yet.")
+    text = element("span", f"Your changes are saved. {reason}" if review.has_entries else reason)
     return element(
         "div", text, grade_button(site, "Update the grade files", "secondary"), class_="saved", role="status"
     )
@@ -81,17 +81,18 @@ def _unwritten(site: Site, review: AssignmentReview) -> Html | None:
 def _mistakes(site: Site, review: AssignmentReview, results: ClassResults) -> Html:
     stories, ranked, folded = results.findings
     comments = review.group_comments()
+    earlier = _earlier_keys(comments, [*ranked, *folded])
+    rows = {(group.task.id, key) for group in (*ranked, *folded) for key in (group.mistake.key, earlier.get(group))}
 
     def entries(groups: Iterable[Group]) -> Html:
-        saved = {group: comments.get((group.task.id, group.mistake.key), GroupComment()) for group in groups}
-        items = [_group(site, results, group, comment) for group, comment in saved.items()]
+        items = [_group(site, results, group, comments, earlier.get(group, "")) for group in groups]
         return element("ol", items, class_="mistakes")
 
     content: list[Child] = [entries(ranked) if ranked else element("p", "No two learners made the same mistake.")]
     if folded:
         summary = element("summary", element("b", f"{len(folded)} more:"), " rarer mistakes and typing errors")
         content.append(element("details", summary, entries(folded), class_="folded"))
-    content.append(_earlier_comments(site, comments, [*ranked, *folded]))
+    content.append(_earlier_comments(site, comments, rows))
     if damaged := sum(not story.is_complete for story in stories):
         text = (
             f"The history of {pluralize(damaged, 'answer')} could not be replayed in full, so a count may be too low."
@@ -100,9 +101,21 @@ def _mistakes(site: Site, review: AssignmentReview, results: ClassResults) -> Ht
     return element("section", element("h2", "Mistakes, including those that were corrected"), content, tabindex="0")
 
 
-def _earlier_comments(site: Site, comments: GroupComments, groups: Sequence[Group]) -> Html | None:
+def _earlier_keys(comments: GroupComments, groups: Sequence[Group]) -> dict[Group, str]:
+    """Find the rows of comments whose keys an update has changed: each is the only one with exactly their learners."""
+    rows: defaultdict[tuple[str, frozenset[str]], list[Group]] = defaultdict(list)
+    stray = {key: comment for key, comment in comments.items() if comment.text}
+    for group in groups:
+        if stray.pop((group.task.id, group.mistake.key), None) is None:
+            rows[group.task.id, frozenset(group.learners)].append(group)
+    keys: defaultdict[tuple[str, frozenset[str]], list[str]] = defaultdict(list)
+    for (task, mistake), comment in stray.items():
+        keys[task, frozenset(comment.learners)].append(mistake)
+    return {rows[who][0]: keys[who][0] for who in keys if len(rows[who]) == len(keys[who]) == 1}
+
+
+def _earlier_comments(site: Site, comments: GroupComments, rows: Container[tuple[str, str]]) -> Html | None:
     """Render the comments whose rows are gone, because the hand-ins or this program have changed."""
-    rows = {(group.task.id, group.mistake.key) for group in groups}
     items = []
     for (task, mistake), comment in comments.items():
         if comment.text and (task, mistake) not in rows:
@@ -113,7 +126,8 @@ def _earlier_comments(site: Site, comments: GroupComments, groups: Sequence[Grou
     return element("details", summary, element("ol", items, class_="mistakes"), class_="folded") if items else None
 
 
-def _group(site: Site, results: ClassResults, group: Group, comment: GroupComment) -> Html:
+def _group(site: Site, results: ClassResults, group: Group, comments: GroupComments, earlier_key: str) -> Html:
+    comment = comments.get((group.task.id, group.mistake.key), GroupComment())
     count, unsolved = len(group.learners), len(group.unsolved)
     is_belief = group.mistake.misconception and not comment.headline
     is_lower_bound = any(map(group.may_be_hidden_in, results.findings.stories))
@@ -134,6 +148,9 @@ def _group(site: Site, results: ClassResults, group: Group, comment: GroupCommen
     )
     address = {"task": group.task.id, "mistake": group.mistake.key}
     show = element("a", "▶ Show the class", href=site.url("show", **address), class_="primary")
+    if earlier_key:
+        address["replaces"] = earlier_key
+        comment = comments[group.task.id, earlier_key]
     form = _comment_form(site.url("statistics", **address), group.learners, comment)
     return element(
         "li",
@@ -285,7 +302,7 @@ def _scores(statistics: Sequence[ExerciseStatistics]) -> Html:
             _bar(f"{score:g} of {pluralize(points, 'point')}", count, item.answered, is_good=score >= points)
             for score, count in sorted(item.scores.items(), reverse=True)
         ]
-        counts = {"handed in": item.answered, "missing": item.missing, "pending": item.pending}
+        counts = {"answered": item.answered, "missing": item.missing, "pending": item.pending}
         facts = [f"Mean {item.mean_text}", *(f"{count} {what}" for what, count in counts.items() if count)]
         table = element("table", element("caption", item.exercise.title), rows)
         tables.append(element("div", fragment(table, element("p", " · ".join(facts), class_="facts"))))

@@ -132,8 +132,8 @@ def _mean(review: AssignmentReview, item: GradedItem) -> str:
 
 
 def _files(site: Site, review: AssignmentReview) -> Html:
-    if review.unwritten:
-        text = f"The files lack {pluralize(len(review.unwritten), 'change')}. Update them before you use them."
+    if reason := review.why_outdated():
+        text = f"{reason} Update them before you use them."
         content = [element("p", text, class_="warning"), grade_button(site, "Update the grade files")]
     else:
         names = [name for name in GRADE_FILES if (review.settings.out / name).is_file()]

@@ -223,7 +223,7 @@ class _AboutMistakes(_Page):
         await asyncio.wait([asyncio.wrap_future(study.results)])
         return await self.attempt(lambda: study.results.result().find(self.place.task, self.parameter("mistake")))
 
-    async def edit(self, next_page: str, **fields: object) -> None:
+    async def edit(self, next_page: str, **fields: Any) -> None:
         """Save a comment, a headline or an example for the mistake that the address names."""
         await self.attempt(partial(self.review.edit_group, self.place.task, self.parameter("mistake"), **fields))
         if self.get_status() == 200:
@@ -256,7 +256,8 @@ class _ClassPage(_AboutMistakes):
         elif found := await self.group():
             results, group = found
             page = f"{self.site.url('statistics')}#{group.anchor}"
-            await self.edit(page, text=text, learners=tuple(group.learners), about=results.headline(group))
+            fields = {"text": text, "learners": tuple(group.learners), "about": results.headline(group)}
+            await self.edit(page, replaces=self.parameter("replaces"), **fields)
 
 
 class _Projector(_AboutMistakes):
@@ -277,12 +278,14 @@ class _Projector(_AboutMistakes):
             return
         results, group = found
         page = self.site.url("show", task=group.task.id, mistake=group.mistake.key)
+        fields = {}
+        if "headline" in self.request.body_arguments:
+            headline = printable(self.get_body_argument("headline")).replace("\n", " ")
+            fields["headline"] = "" if headline.split() == results.headline(group).split() else headline
         if "another" in self.request.body_arguments:
-            learner = await asyncio.wrap_future(self.server.studies.next_example(results, group, saved.example))
-            await self.edit(page, example=learner)
-        else:
-            headline = " ".join(printable(self.get_body_argument("headline")).split())
-            await self.edit(page, headline="" if headline == results.headline(group) else headline)
+            following = self.server.studies.next_example(results, group, saved.example)
+            fields["example"] = await asyncio.wrap_future(following)
+        await self.edit(page, **fields)
 
 
 class _Answer(_Page):

@@ -1,5 +1,7 @@
 """The scores of a class."""
 
+from dataclasses import replace
+
 from k8scourse.grading.reports.class_scores import class_statistics
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
@@ -28,3 +30,10 @@ def test_work_that_is_not_due_counts_with_its_points_so_far() -> None:
     marked = [(LearnerGrades("l", (grade,)), FinalGrades("l", (FinalGrade(TASK.id, None, 10, absence="not due"),)))]
     [task] = class_statistics(marked, [TASK])
     assert (task.answered, task.pending, task.scores) == (1, 0, {4: 1})
+
+
+def test_a_task_that_was_handed_in_untouched_is_not_answered() -> None:
+    grade = replace(scored(0, 0), reason_code="untouched")
+    marks = [FinalGrade(TASK.id, 0, 10), FinalGrade(TASK.id, None, 10, absence="not due")]
+    [task] = class_statistics([(LearnerGrades("l", (grade,)), FinalGrades("l", (mark,))) for mark in marks], [TASK])
+    assert (task.answered, task.missing, task.mean) == (0, 1, 0)

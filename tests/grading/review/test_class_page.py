@@ -120,7 +120,7 @@ def test_the_page_counts_learners_and_has_the_rest_of_the_preparation(handed_in)
     text = plain(page)
     assert page.count('class="tally"') == 1
     assert "Visitors find every Pod that runs the shop. A Pod from an empty file 3 of 3 Not corrected: 1" in text
-    assert "3 of 4 have handed in" in text and "3 handed in" in text
+    assert "3 of 4 have handed in" in text and "3 answered" in text
     assert "A second Pod starts. 1 An error says that the Pod exists. 0 ✓ Nothing. 1" in text
     assert text.count("Scaling copies the database, says ….") == 1 and "(2 learners)" in text
     assert re.search(r"\(shows names\) \S+.* lost .*: 0 of 2 .* lost .*: not begun", text)
@@ -168,8 +168,8 @@ def with_draft(course: Course, requests: list[str]) -> Course:
     course.assignment = {"tasks": [TASK]}
     course.hand_out()
     submit("ada", with_old_image("first", title="X"), why="?")
-    submit("bob", with_old_image("second"), why="?")
-    submit("cyd", with_old_image("third-one"), why="Scaling copies\n\n\nthe database too.")
+    submit("bob", with_old_image("c2"), why="?")
+    submit("cyd", with_old_image("c3-vanya"), why="Scaling copies\n\n\nthe database too.")
     course.grade()
     return course
 
@@ -178,14 +178,13 @@ def with_draft(course: Course, requests: list[str]) -> Course:
 def test_a_draft_shows_the_smallest_fix_and_keeps_the_teachers_headline_and_example(with_draft) -> None:
     with reviewing(with_draft) as client:
         address = first_link(client, r'href="([^"]+/show\?[^"]+)"')
-        assert "name: second" in client.request(address).text
-        assert client.request(address, {"headline": "A tag selects the <version>."}).status == 303
-        client.request(address, {"another": ""})
+        assert "name: c2" in client.request(address).text
+        assert client.request(address, {"headline": "A tag selects the <version>.", "another": ""}).status == 303
     with reviewing(with_draft) as client:
         page = client.request(client.site.url("statistics")).text
         slides = client.request(first_link(client, r'href="([^"]+/show\?[^"]+)"')).text
     assert "<h3>A tag selects the &lt;version&gt;.</h3>" in page
-    assert '"cause">A tag selects the &lt;version&gt;.' in slides and "name: third-one" in slides
+    assert '"cause">A tag selects the &lt;version&gt;.' in slides and "name: c3-name1" in slides
 
 
 def test_explanations_are_folded_and_merged_and_the_empty_ones_come_last(with_draft) -> None:
@@ -202,6 +201,26 @@ def test_a_comment_whose_row_is_gone_stays_with_its_learners_and_can_be_edited(h
         assert "Old words." in client.request(client.site.url("report", learner="bob")).text
         client.request(first_link(client, r'action="([^"]+earlier=1)"'), {"comment": "New words."})
     assert read_comments(file) == {(TASK, "0123456789ab"): GroupComment("New words.", ("bob",), "A label")}
+
+
+def test_another_assignment_neither_shows_nor_clears_a_comment(handed_in) -> None:
+    comments = {("other/task", "0123456789ab"): GroupComment("For the quiz.", ("bob",))}
+    write_comments(Path("comments.yaml"), comments)
+    with reviewing(handed_in) as client:
+        assert "For the quiz." not in client.request(client.site.url("statistics")).text
+        clearing = client.site.url("statistics", task="other/task", mistake="0123456789ab", earlier=1)
+        assert client.request(clearing, {"comment": ""}).status == 404
+        client.request(first_link(client, r'action="([^"]+/statistics\?[^"]+)"'), {"comment": "For the homework."})
+    assert comments.items() < read_comments(Path("comments.yaml")).items()
+
+
+def test_a_comment_with_an_earlier_key_is_in_the_row_of_its_learners(handed_in) -> None:
+    write_comments(Path("comments.yaml"), {(TASK, "0123456789ab"): GroupComment("Old words.", ("ada", "bob", "cyd"))})
+    with reviewing(handed_in) as client:
+        page = client.request(client.site.url("statistics")).text
+        assert "Old words." in page and "earlier comment" not in page
+        client.request(first_link(client, r'action="([^"]+/statistics\?[^"]+)"'), {"comment": "New words."})
+    assert [comment.text for comment in read_comments(Path("comments.yaml")).values()] == ["New words."]
 
 
 def test_a_history_that_has_used_up_its_time_costs_only_its_own_entry(handed_in, requests, monkeypatch) -> None:
