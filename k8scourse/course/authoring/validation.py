@@ -42,8 +42,8 @@ MIN_MUTATION_SCORE = 95
 """The percentage of solution mutants that must be rejected or listed as equivalent."""
 
 _DRAFT_AGAIN = (
-    "note: no goal of this draft tests the whole outcome, so an application that does not work can earn most points. "
-    "If release 0.6.0 drafted it, draft it again in a new folder before you next assign it"
+    "no goal of this draft tests the whole outcome, so an application that does not work can earn most points. "
+    "Add a goal with `works` or `responds`, or draft it again in a new folder"
 )
 _SEEDS = 200
 _WEAKER_REMEDY = "add a goal that tests the behavior which it lacks, or list it in `equivalent_mutants`"
@@ -109,7 +109,9 @@ def blocking_errors(task: Task, solution: Solution) -> list[str]:
     """Return the errors of an instructor's own exercise quickly. After the first variant, only its solution runs."""
     validator = _Validator(task, solution, VARIANTS, 1, 1, is_own=True)
     validator.is_thorough = False
-    return validator.run().errors
+    errors = validator.run().errors
+    # An assignment that is already running must still reach a learner who joins it.
+    return [*errors, _DRAFT_AGAIN] if _is_early_draft(task) and not task.assigned else errors
 
 
 def validate_task(
@@ -172,7 +174,7 @@ class _Validator:
         if any("TODO" in text for text in texts):
             self._add_error("the task or a goal still says TODO; write its text in the task's file")
         if self.is_own and _is_draft_without_outcome(self.task):
-            self.report.notes.append(_DRAFT_AGAIN)
+            self.report.notes.append(f"note: {_DRAFT_AGAIN}")
         return self._finish_report()
 
     def _check_counts(self) -> None:
@@ -407,6 +409,13 @@ def _is_draft_without_outcome(task: Task) -> bool:
         and not has_outcome
         and not kinds.isdisjoint((*WORKLOADS, "Pod", "Job", "CronJob", "Service", "Ingress"))
     )
+
+
+def _is_early_draft(task: Task) -> bool:
+    """Return whether release 0.6.0 drafted a task. A later draft lacks an outcome only if its solution has none."""
+    goals = [goal for goal in task.raw["goals"] if str(goal.get("id")).endswith("-ready")]
+    tests_readiness = any("all_ready" in step for goal in goals for step in goal.get("expect", ()))
+    return tests_readiness and _is_draft_without_outcome(task)
 
 
 def _has_failed_command(result: TaskResult) -> bool:

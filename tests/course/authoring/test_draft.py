@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import re
 import shlex
+import zipfile
 from pathlib import Path
 
 import pytest
 
+from k8scourse.grading.classroom.assigned import with_record
 from k8scourse.cli.main import main
-from k8scourse.course.authoring.validation import validate_task
+from k8scourse.course.authoring.validation import blocking_errors, validate_task
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.loader import load_solution, load_task
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
@@ -93,6 +95,15 @@ def test_validation_recommends_drafting_again_if_no_goal_tests_the_outcome(capsy
     edit(r"(?s)- id: outcome\n.*?(?=- id: )", "")
     assert run(f"{CHECK} --quick") == 0
     assert "draft it again" in capsys.readouterr().out
+
+
+def test_a_draft_of_0_6_0_is_not_handed_out_for_the_first_time() -> None:
+    with zipfile.ZipFile(Path(__file__).parents[2] / "releases/term-0.6.0.zip") as term:
+        term.extractall()
+    task = load_task("course" / FOLDER)
+    [error] = blocking_errors(task, load_solution(task))
+    assert "draft it again" in error
+    assert blocking_errors(with_record(task, Path("course")), load_solution(task)) == []
 
 
 def test_a_solution_can_end_with_exit() -> None:
