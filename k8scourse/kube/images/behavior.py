@@ -19,7 +19,13 @@ from k8scourse.kube.images.builder.config import Config
 from k8scourse.kube.images.builder.known_images import known_image
 from k8scourse.kube.images.catalog import CATALOG, WITHOUT_UTILITIES, for_version, missing_programs
 from k8scourse.kube.images.image import Image, Ports
-from k8scourse.kube.images.published import is_missing_tag, is_misspelling, is_newer_than_known, suggest_image_name
+from k8scourse.kube.images.published import (
+    has_typo_in_tag,
+    is_missing_tag,
+    is_misspelling,
+    is_newer_than_known,
+    suggest_image_name,
+)
 from k8scourse.kube.images.reference import ImageReferenceError, parse_image, short_name
 from k8scourse.kube.images.starting import installed_programs
 from k8scourse.kube.machinery.duration import parse_duration
@@ -113,9 +119,22 @@ def image_of(name: str, images: Images) -> Image:
 
 def image_for(container: Container, images: Images) -> Image:
     """Resolve a container's image as `image_of` does, unless an export has that container."""
-    if exported_name(container.get("name", ""), container["image"]) in images:
+    name = container["image"]
+    if exported_name(container.get("name", ""), name) in images and (_pulls(name) or exported_tag(name) in images):
         return EXPORTED
-    return image_of(container["image"], images)
+    return image_of(name, images)
+
+
+@lru_cache(maxsize=4096)
+def _pulls(name: str) -> bool:
+    """Return False if a known image has no such tag."""
+    image = _from_catalog(name)
+    return image.pulls or not image.exists
+
+
+def exported_tag(image: str) -> str:
+    """Return the key with which an export vouches for a tag that looks misspelled."""
+    return f"tag of /{image}"
 
 
 @lru_cache(maxsize=4096)
@@ -242,7 +261,8 @@ def _from_catalog(name: str) -> Image:
     # Registries return different errors for a missing repository and a missing tag.
     if suggest_image_name(reference):
         return replace(found, pulls=False, exists=False)
-    if is_missing_tag(reference):
+    is_known = short in CATALOG or known_image(reference.repository) is not None
+    if is_missing_tag(reference) or (is_known and has_typo_in_tag(reference)):
         return replace(found, pulls=False)
     if is_newer_than_known(reference):
         found = replace(found, has_unknown_tag=True)

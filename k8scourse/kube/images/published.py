@@ -115,6 +115,10 @@ _MIN_OWNER_SIMILARITY = 0.875
 _TUTORIAL_TAGS = {"gcr.io/google-samples/kubernetes-bootcamp": ("v1",)}
 """The Kubernetes Basics tutorial relies on a missing tag to show a failed rollout."""
 _WITHOUT_LATEST = ("docker.io/nvidia/cuda",)
+_COMMON_WORDS = ("alpine", "bookworm", "debug", "latest", "mainline", "nonroot", "stable")
+"""The words whose typos are recognized in the tags of any known image."""
+_MIN_WORD_SIMILARITY = 0.82
+"""Above the similarity of `test` and `latest`."""
 
 
 def is_missing_tag(image: ImageReference) -> bool:
@@ -139,6 +143,14 @@ def is_missing_tag(image: ImageReference) -> bool:
         if major > newest[0] * _MAX_VERSION_FACTOR or minor > max_minor:
             return True
     return any(_is_misspelled(part) for part in others)
+
+
+def has_typo_in_tag(image: ImageReference) -> bool:
+    """Return whether a tag misspells a common word. Unlike `is_missing_tag`, this needs no list of the image's tags."""
+    if image.digest:
+        return False
+    words = set(re.findall("[A-Za-z]+", image.tag)).difference(_KNOWN_VARIANTS, _COMMON_WORDS)
+    return any(get_close_matches(word.lower(), _COMMON_WORDS, 1, _MIN_WORD_SIMILARITY) for word in words)
 
 
 def is_newer_than_known(image: ImageReference) -> bool:

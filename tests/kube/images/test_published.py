@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from k8scourse.kube.images.behavior import image_of
 from k8scourse.kube.images.published import is_missing_tag, suggest_image_name
 from k8scourse.kube.images.reference import parse_image
 
@@ -48,3 +49,25 @@ def test_tags(image: str, missing: bool):
 )
 def test_names(image: str, meant: str):
     assert suggest_image_name(parse_image(image)) == meant
+
+
+@pytest.mark.parametrize(
+    ("image", "pulls"),
+    [
+        ("curlimages/curl:lastest", False),
+        ("docker.io/curlimages/curl:Latest", False),
+        ("hashicorp/http-echo:latets", False),
+        ("nginxinc/nginx-unprivileged:1.27-apline", False),
+        ("gcr.io/distroless/static-debian13:nonrot", False),
+        ("curlimages/curl:latest", True),
+        ("curlimages/curl:7.88.1", True),
+        ("curlimages/curl:curl-7_65_3", True),
+        ("curlimages/curl:test", True),
+        ("nginxinc/nginx-unprivileged:stable-alpine3.21-slim", True),
+        ("registry.k8s.io/ingress-nginx/controller:v1.12.0-beta.0", True),
+        ("gcr.io/distroless/static-debian13:debug-nonroot", True),
+        ("corp.example/app:lastest", True),
+    ],
+)
+def test_a_known_image_pulls_unless_its_tag_is_misspelled(image: str, pulls: bool):
+    assert image_of(image, {}).pulls is pulls

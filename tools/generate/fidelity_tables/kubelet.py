@@ -105,7 +105,7 @@ DIFFERENCES: Mapping[str, str] = {
     ),
     "tags": (
         "of official images are validated by format and latest version; an image that is built here has no other tags, "
-        "and a misspelling of a known image does not exist; any other image is assumed to exist. A name has one "
+        "and a misspelling of a known image or its tag does not exist; any other is assumed to exist. A name has one "
         "image at a time: a new build takes effect when a container of that name next starts, and then for all of them"
     ),
     "heartbeats": "lease renewals are computed when the Lease is read, so idle time creates no revisions",
