@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.kubectl.output import CommandError
     from k8scourse.kube.machinery.manifest_error import ManifestError
     from k8scourse.kube.machinery.status import ApiError
+    from k8scourse.kube.machinery.unknown import Unknown, UnknownResultError
     from k8scourse.simulation.engine import StepLimitError
 
 __version__ = "0.8.0"
@@ -41,6 +42,8 @@ __all__ = [
     "Output",
     "RevisionCompactedError",
     "StepLimitError",
+    "Unknown",
+    "UnknownResultError",
     "Watch",
     "Workspace",
     "__version__",
@@ -61,6 +64,8 @@ _EXPORTS = {
     "ClusterSnapshot": "k8scourse.cluster.snapshot",
     "RevisionCompactedError": "k8scourse.kube.etcd.store",
     "StepLimitError": "k8scourse.simulation.engine",
+    "Unknown": "k8scourse.kube.machinery.unknown",
+    "UnknownResultError": "k8scourse.kube.machinery.unknown",
     "Watch": "k8scourse.kube.client.watches",
     "Workspace": "k8scourse.host.workspace",
 }

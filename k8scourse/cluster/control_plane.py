@@ -62,6 +62,7 @@ if TYPE_CHECKING:
     from k8scourse.cluster.config import VisitorsConfig
     from k8scourse.cluster.export.caveats import Caveats
     from k8scourse.cluster.export.copy import Copy
+    from k8scourse.cluster.export.coverage import Coverage
     from k8scourse.cluster.export.reading import Progress
     from k8scourse.cluster.visitors import Visit, Visitors
     from k8scourse.kube.apiserver.authorization.rbac import AccessCheck
@@ -161,10 +162,26 @@ class ControlPlane:
         progress("Starting the controllers", 1)
         changes = tuple(changed_pods(copy, self.informers, later.informers))
         self.config = replace(self.config, copy=replace(copy, changes=changes))
+        self._network = None
+
+    def make_export_authoritative(self) -> None:
+        """Make a copy the cluster of a task: what the export lacks does not exist, and a changed container runs."""
+        if (copy := self.config.copy) is None:
+            return
+        coverage = copy.coverage._replace(is_whole_cluster=True)
+        self.config = replace(self.config, copy=replace(copy, coverage=coverage))
+        self._network = None
+        if (kubelet := self.find_component(Kubelet)) is not None:
+            kubelet.tools.observations = kubelet.tools.observations.with_assumed_repairs()
+
+    @property
+    def coverage(self) -> Coverage | None:
+        """What the export of a copy shows, and what it leaves unknown. None for any other cluster."""
+        return None if self.config.copy is None else self.config.copy.coverage
 
     @property
     def caveats(self) -> Caveats | None:
-        """What a copy of a real cluster cannot know. None for any other cluster."""
+        """The notes about what a copy of a real cluster assumes. None for any other cluster."""
         if self.config.copy is None:
             return None
         from k8scourse.cluster.export.caveats import Caveats
@@ -374,7 +391,7 @@ class ControlPlane:
         if known is None or known[0] != self.revision:
             from k8scourse.kube.networking.policies.network import network_of
 
-            found = network_of(self.informers, self.config.network_policy, known[1] if known else None)
+            found = network_of(self.informers, self.config.network_policy, known[1] if known else None, self.coverage)
             known = self._network = (self.revision, found)
         return known[1]
 
@@ -578,9 +595,8 @@ class ControlPlane:
             self.etcd_backend.wait(self._advance_to)
         if self.visitors is not None and request.path.endswith("/exec"):
             self.visitors.note_change()
-        caveats = None if self.engine.running else self.caveats
-        response = self.server.handle(request) if caveats is None else caveats.serve(request, self.server.handle)
-        if not (response.ok or self.engine.running):
+        response = self.server.handle(request) if self.engine.running else self._serve_client(request)
+        if not (response.ok or self.engine.running or response.unknown):
             self._record_rejection(request, response)
         if (
             response.code == HTTPStatus.CREATED
@@ -595,6 +611,14 @@ class ControlPlane:
         if request.method != "GET" or "authorization" in request.headers:  # using a legacy token updates its Secret
             self.settle()
         return response
+
+    def _serve_client(self, request: Request) -> Response:
+        caveats, coverage = self.caveats, self.coverage
+        if caveats is None or coverage is None:
+            return self.server.handle(request)
+        from k8scourse.cluster.export.decisions import Decisions
+
+        return caveats.serve(request, Decisions(coverage, self.server).handle)
 
     def _record_rejection(self, request: Request, response: Response) -> None:
         # Clients provoke other errors on purpose, for example to learn whether an object exists.

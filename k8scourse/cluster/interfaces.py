@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 if TYPE_CHECKING:
     from k8scourse.cluster.config import ClusterConfig, VisitorsConfig
     from k8scourse.cluster.export.caveats import Caveats
+    from k8scourse.cluster.export.coverage import Coverage
     from k8scourse.cluster.origins import Origins, Reference
     from k8scourse.cluster.visitors import Visit, Visitors
     from k8scourse.kube.apiserver.authorization.authorizer import Authorizer
@@ -53,7 +54,12 @@ class ClusterView(Protocol):
 
     @property
     def caveats(self) -> Caveats | None:
-        """What a copy of a real cluster cannot know. None for any other cluster."""
+        """The notes about what a copy of a real cluster assumes. None for any other cluster."""
+        ...
+
+    @property
+    def coverage(self) -> Coverage | None:
+        """What the export of a copy shows, and what it leaves unknown. None for any other cluster."""
         ...
 
     @property
@@ -270,6 +276,10 @@ class ClusterControl(Protocol):
 
     def run_until(self, predicate: Callable[[], bool], timeout: int) -> bool:
         """Advance virtual time until *predicate* is true or *timeout* has passed, and return its value."""
+        ...
+
+    def make_export_authoritative(self) -> None:
+        """Make a copy the cluster of a task: what the export lacks does not exist, and a changed container runs."""
         ...
 
     def set_visitors(self, config: VisitorsConfig | None) -> None:

@@ -34,6 +34,7 @@ from k8scourse.kube.kinds.registry import ResourceInfo, UnknownResourceError
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.status import ApiError, unsimulated_feature
 from k8scourse.kube.machinery.timestamps import format_time
+from k8scourse.kube.machinery.unknown import UNKNOWN_REASON, Unknown
 from k8scourse.kube.networking import dns
 from k8scourse.kube.networking.connectivity import check_connectivity, describe_connectivity
 from k8scourse.kube.networking.ingress_routing import find_backend
@@ -133,6 +134,7 @@ class ClusterBackend:
         output = self.cluster.shell(script)
         if output.missing:
             raise NotSimulatedError(output.missing)
+        _raise_if_unknown(output.unknown)
         return ActionResponse.from_command(output)
 
     def kubectl(
@@ -143,6 +145,7 @@ class ClusterBackend:
         if output.missing:
             raise NotSimulatedError(output.missing)
         _raise_if_not_simulated(output.status)
+        _raise_if_unknown(output.unknown)
         return ActionResponse.from_command(output)
 
     def _run_kubectl(self, command: str, stdin: str | None, user: str, groups: tuple[str, ...]) -> Output:
@@ -322,6 +325,7 @@ class ClusterBackend:
         found = check_connectivity(
             self.cluster.view.informers, self.cluster.view.network, source, target, port, protocol
         )
+        _raise_if_unknown(found.unknown)
         return ConnectionResult(
             True if found.is_allowed else False if found.is_denied else None,
             describe_connectivity(found),
@@ -341,6 +345,14 @@ def _raise_if_not_simulated(answer: Any) -> None:
     """Raise NotSimulated if a Status reports an unsimulated feature, so that no expectation is evaluated against it."""
     if what := unsimulated_feature(answer):
         raise NotSimulatedError(what)
+    if isinstance(answer, dict) and answer.get("reason") == UNKNOWN_REASON:
+        raise NotSimulatedError(answer["message"])
+
+
+def _raise_if_unknown(unknown: Unknown | None) -> None:
+    """Raise NotSimulated if the copy of a real cluster cannot know a result, which then meets no expectation."""
+    if unknown is not None:
+        raise NotSimulatedError(f"the result is unknown. {unknown}")
 
 
 def _identity(user: str | None, groups: Sequence[str]) -> tuple[str, tuple[str, ...]]:

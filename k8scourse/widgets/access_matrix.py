@@ -66,8 +66,8 @@ class AccessMatrix(CellExplorer):
 
     @property
     def has_subjects(self) -> bool:
-        """Whether there is anyone to show."""
-        return bool(self._matrix.subjects)
+        """Whether there is anyone to show, or may be on the real cluster."""
+        return bool(self._matrix.subjects or self._matrix.unknown)
 
     def refresh(self) -> None:
         form = self._form_values
@@ -77,7 +77,6 @@ class AccessMatrix(CellExplorer):
             form["who"] = ""
         baseline = access.matrix(self.cluster, f"group {AUTHENTICATED_GROUP}", namespace=form["namespace"])
         found = matrix_table.select_rows(self._matrix, baseline, who=form["who"], resources=form["resources"])
-        caveats = self.cluster.view.caveats.of_access() if self.cluster.view.caveats else []
         with self.hold_sync():
             self.title = "Access matrix"
             self.fields = [
@@ -85,7 +84,7 @@ class AccessMatrix(CellExplorer):
                 field("who", "Who", "select", form["who"], [["", "All subjects"], *suggestions(names)]),
                 field("resources", "Resources", "search", form["resources"]),
             ]
-            self.summary = " ".join([matrix_table.summary(found), *caveats, "Select a cell to see the reason."])
+            self.summary = f"{matrix_table.summary(found)} Select a cell to see the reason."
             self.html = matrix_table.to_html(self._matrix, found)
             self.answer = self._reason()
 

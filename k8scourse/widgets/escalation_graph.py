@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Unpack
 
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.machinery.unknown import UNKNOWN
 from k8scourse.views.access import who_could_become_admin
 from k8scourse.views.access.graphs import escalations_graph
-from k8scourse.views.drawing.markup import Html, paragraphs, view
+from k8scourse.views.drawing.markup import Html, view
 from k8scourse.widgets.arguments import WidgetOptions, checked
 from k8scourse.widgets.base import Synced, ViewWidget
 
@@ -43,15 +44,12 @@ class EscalationGraph(ViewWidget):
         super().__init__(cluster, **options)
 
     def __repr__(self) -> str:
-        return f"<EscalationGraph {pluralize(len(self._result.to_dict()['escalations']), 'path')}>"
+        return f"<EscalationGraph {UNKNOWN if self._result.unknown else pluralize(len(self._result), 'path')}>"
 
     def refresh(self) -> None:
         self._result = who_could_become_admin(self.cluster, *self._subjects)
         graph = escalations_graph(self._result.to_dict())
-        content = graph.figure(Html(self._result._repr_html_()))
-        if caveats := self.cluster.view.caveats:
-            content = Html(paragraphs(caveats.of_access()) + content)
-        self.html = view("rbac", "Escalation paths", content)
+        self.html = view("rbac", "Escalation paths", graph.figure(Html(self._result._repr_html_())))
 
     def describe(self) -> str:
         """Return the content as plain text."""

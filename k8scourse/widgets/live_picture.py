@@ -34,7 +34,7 @@ from k8scourse.views.live.disclosure import AUTHORED, Disclosure, SymptomsOnly
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
 from k8scourse.views.live.metadata import MetadataSceneBuilder
 from k8scourse.views.live.owners import OwnerSceneBuilder
-from k8scourse.views.live.preview import Preview, preview_caption
+from k8scourse.views.live.preview import Preview, connection_lists, preview_caption
 from k8scourse.views.live.roles import RoleSceneBuilder
 from k8scourse.views.live.scene import Caption, Objects, Scene, SceneBuilder
 from k8scourse.views.live.story import Step, Write, before_last_command, objects_at, steps_since, writes_since
@@ -349,7 +349,8 @@ class LivePicture(CourseWidget):
         }
         if self.namespace:
             caveats = list(dict.fromkeys([*preview.notes, *builder.caveats(fork)]))
-            frame["heading"] = copy_heading(namespace_choices(fork), self.namespace, caveats)
+            changes = connection_lists(self._scene, scene)
+            frame["heading"] = copy_heading(namespace_choices(fork), self.namespace, caveats, changes)
         return frame
 
     def _new_story(self) -> list[StoryStep]:

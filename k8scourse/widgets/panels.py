@@ -345,7 +345,7 @@ def _permissions_html(cluster: BaseCluster) -> Html:
 
     namespace = _namespace_of_last_binding(cluster) or ""
     matrix = access.matrix(cluster, namespace=namespace)
-    if not matrix.subjects:
+    if not matrix.subjects and not matrix.unknown:
         return element("p", "Nobody would be bound to a role.")
     everyone = access.matrix(cluster, f"group {AUTHENTICATED_GROUP}", namespace=namespace)
     return Html(matrix_table.to_html(matrix, matrix_table.select_rows(matrix, everyone, who="", resources="")))

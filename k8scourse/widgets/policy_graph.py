@@ -27,4 +27,6 @@ class PolicyGraph(LivePicture):
     _builder_type = ConnectionSceneBuilder
 
     def __repr__(self) -> str:
+        if self._scene.unknown_connections:
+            return f"<PolicyGraph {len(self._scene.unknown_connections)} unknown>"
         return f"<PolicyGraph {sum(not is_allowed for is_allowed in self._scene.connections.values())} blocked>"

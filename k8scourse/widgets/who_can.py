@@ -8,6 +8,7 @@ from k8scourse.analysis.access.grid import rows_of
 from k8scourse.analysis.access.hints import RESOURCE_VERBS, hints
 from k8scourse.analysis.access.matches import abbreviate_list
 from k8scourse.analysis.access.subjects import subjects_of
+from k8scourse.kube.machinery.unknown import UNKNOWN
 from k8scourse.views import access
 from k8scourse.views.access.graphs import who_can_graph
 from k8scourse.views.drawing.markup import Html, paragraphs, view
@@ -60,7 +61,8 @@ class WhoCan(Explorer):
         super().__init__(cluster, form, answer_first=True, **options)
 
     def __repr__(self) -> str:
-        return f"<WhoCan {self._result.question}: {abbreviate_list(self._result.non_default_subjects) or 'nobody'}>"
+        subjects = UNKNOWN if self._result.unknown else abbreviate_list(self._result.non_default_subjects)
+        return f"<WhoCan {self._result.question}: {subjects or 'nobody'}>"
 
     def refresh(self) -> None:
         form = self._form_values
@@ -77,11 +79,10 @@ class WhoCan(Explorer):
             except ValueError as error:
                 notes.append(str(error))
         self._notes = notes
-        caveats = self.cluster.view.caveats.of_access() if self.cluster.view.caveats else []
         with self.hold_sync():
             self.title = "Who can"
             self.fields = self._fields()
-            self.summary = " ".join([self._result.summary(), *caveats])
+            self.summary = self._result.summary()
             graph = who_can_graph(self._result.to_dict())
             self.html = view("rbac", "Authorized subjects", graph.figure(Html(self._result._repr_html_())))
             self.answer = paragraphs(notes)

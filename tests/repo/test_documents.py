@@ -72,9 +72,11 @@ def test_the_failing_check_that_explains_our_words_shows_the_real_output(tmp_pat
     assert replayed(console, attempt.run) == console
 
 
-@pytest.mark.parametrize("document", ["README.md", "docs/your-own-cluster.md"])
-def test_the_example_on_a_copy_shows_the_real_output(document: str) -> None:
-    console = fences((ROOT / document).read_text(encoding="utf-8"), "console")[-1]
+@pytest.mark.parametrize(
+    ("document", "index"), [("README.md", -1), ("docs/your-own-cluster.md", 0), ("docs/your-own-cluster.md", 1)]
+)
+def test_the_example_on_a_copy_shows_the_real_output(document: str, index: int) -> None:
+    console = fences((ROOT / document).read_text(encoding="utf-8"), "console")[index]
     copy = Cluster.from_export(ROOT / "k8scourse/cluster/export/recorded/print-lab.yaml")
     assert replayed(console, sandbox_terminal(copy).run) == console
 

@@ -71,12 +71,14 @@ def test_stand_ins_and_owners_that_were_not_exported_are_marked():
     assert 'data-state="terminating"' not in owners
 
 
-def test_the_pictures_of_connections_and_roles_show_the_copys_caveats():
+def test_the_pictures_of_connections_and_roles_say_what_is_unknown():
     copy = load(exported(kinds="nodes,all"))
-    assert copy.view.caveats.of_network("shop")[0] in PolicyGraph(copy).present["heading"]
-    assert copy.view.caveats.of_access()[0] in RoleGraph(copy).present["heading"]
-    assert copy.view.caveats.of_access()[0] in WhoCan(copy).summary
-    assert copy.view.caveats.of_access()[0] in EscalationGraph(copy).html
+    connections = PolicyGraph(copy).present
+    assert connections["heading"].count("which NetworkPolicies exist") == 1
+    assert "is allowed" not in connections["scene"]
+    assert "which Roles, RoleBindings" in RoleGraph(copy).present["heading"]
+    assert "is unknown" in WhoCan(copy).summary
+    assert "which Roles, RoleBindings" in EscalationGraph(copy).html
 
 
 def test_an_edit_is_previewed_in_its_namespace_with_what_applying_would_note(copy):

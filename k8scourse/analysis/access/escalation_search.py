@@ -13,6 +13,7 @@ from k8scourse.analysis.access.matches import MatchingRule
 from k8scourse.analysis.access.subjects import Subject
 from k8scourse.analysis.display import Displayable
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.machinery.unknown import Unknown, require_known
 
 MAX_ACTORS = 2000
 """Maximum number of identities to explore per subject."""
@@ -33,7 +34,10 @@ class EscalationStep:
 
 @dataclass(frozen=True, slots=True, repr=False)
 class Escalation(Displayable):
-    """A subject's escalation path to cluster-admin. Truthy if the subject is or can become cluster-admin."""
+    """A subject's escalation path to cluster-admin. Truthy if the subject is or can become cluster-admin.
+
+    If that is `unknown`, using it as a truth value raises UnknownResultError.
+    """
 
     subject: Subject
     steps: tuple[EscalationStep, ...]
@@ -42,8 +46,16 @@ class Escalation(Displayable):
     """Whether the subject already has all permissions."""
     reached: tuple[str, ...]
     """The other identities that the search reached, whether or not it found a path."""
+    unknown: Unknown | None = None
+    """On the copy of a real cluster, why the real one may have a path although none was found. Otherwise None."""
 
     def __bool__(self) -> bool:
+        require_known(self.unknown)
+        return self.has_path
+
+    @property
+    def has_path(self) -> bool:
+        """Whether the search has shown that the subject is or can become cluster-admin."""
         return self.is_admin or bool(self.steps)
 
     def to_dict(self) -> dict[str, Any]:
@@ -53,6 +65,7 @@ class Escalation(Displayable):
             "is_admin": self.is_admin,
             "steps": [step.to_dict() for step in self.steps],
             "reached": list(self.reached),
+            "unknown": self.unknown and self.unknown.to_dict(),
         }
 
     @property
@@ -62,6 +75,8 @@ class Escalation(Displayable):
             return f"{self.subject} already has all permissions."
         if self.steps:
             return f"{self.subject} can become cluster-admin in {pluralize(len(self.steps), 'step')}:"
+        if self.unknown:
+            return f"It is unknown whether {self.subject} can become cluster-admin. {self.unknown}"
         others = f", but can act as {', '.join(self.reached)}" if self.reached else ""
         return f"{self.subject} cannot become cluster-admin{others}."
 
@@ -77,21 +92,35 @@ class Escalation(Displayable):
 
 @dataclass(frozen=True, slots=True, repr=False)
 class Escalations(Displayable):
-    """The escalation paths of several subjects. Iteration skips subjects without a path."""
+    """The escalation paths of several subjects. Iteration skips subjects without a path.
+
+    It is truthy if there is a path. If none was found but that is `unknown`, using it as a truth value raises
+    UnknownResultError.
+    """
 
     all: tuple[Escalation, ...]
+    unknown: Unknown | None = None
+    """On the copy of a real cluster, why the real one may have further paths. Otherwise None."""
+
+    def __bool__(self) -> bool:
+        if len(self):
+            return True
+        require_known(self.unknown)
+        return False
 
     def __iter__(self) -> Iterator[Escalation]:
-        return (one for one in self.all if one)
+        return (one for one in self.all if one.has_path)
 
     def __len__(self) -> int:
         return sum(1 for _ in self)
 
     def to_dict(self) -> dict[str, Any]:
         """Return a JSON-serializable dict that includes the subjects without a path."""
-        return {"escalations": [one.to_dict() for one in self.all]}
+        return {"escalations": [one.to_dict() for one in self.all], "unknown": self.unknown and self.unknown.to_dict()}
 
     def omitted_note(self) -> str:
+        if self.unknown:
+            return f"It is unknown who {'else ' if len(self) else ''}can become cluster-admin. {self.unknown}"
         number = len(self.all) - len(self)
         return f"{pluralize(number, 'subject')} cannot become cluster-admin." if number else ""
 

@@ -44,6 +44,9 @@ def describe_grants(cluster: BaseCluster, obj: Object) -> str:
     if obj["kind"] == SERVICE_ACCOUNT:
         account = Subject(SERVICE_ACCOUNT, obj["metadata"]["name"], obj["metadata"]["namespace"])
         grants = [grant for grant in policy.grants(account.user) if not is_default(grant.binding)]
+        coverage = cluster.view.coverage
+        if not grants and coverage is not None and coverage.unknown_access(account.namespace):
+            return f"The permissions of {title(reference(obj))} are unknown."
         if not grants:
             return f"No binding gives {title(reference(obj))} more permissions than every ServiceAccount has."
     else:

@@ -7,11 +7,12 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from k8scourse.analysis.access.grid import Axes, PermissionMask
+from k8scourse.analysis.access.grid import NO, Axes, PermissionMask
 from k8scourse.analysis.access.subjects import Subject, parse_subject
 from k8scourse.analysis.display import Displayable
 from k8scourse.kube.apiserver.authorization.policy import Policy
 from k8scourse.kube.kubectl.printers import tabwriter
+from k8scourse.kube.machinery.unknown import UNKNOWN, Unknown
 
 SOME_LEGEND = "some: only for objects listed in resourceNames"
 EMPTY = "empty: the resource does not support this verb"
@@ -29,15 +30,20 @@ class Matrix(Displayable):
     """One entry per subject."""
     are_rows_chosen: bool = False
     """Whether the caller selected the rows. If so, rows without any permissions are shown too."""
+    unknown: Unknown | None = None
+    """On the copy of a real cluster, why the real one may allow more. No cell then says "no". Otherwise None."""
 
     def cell(self, who: Subject | str, resource: str, verb: str) -> str:
-        """Return "yes", "some" (named objects only), "no", or "" if the resource does not support the verb.
+        """Return "yes", "some" (named objects only), "no", "unknown", or "" if the resource lacks the verb.
 
         *resource* has the form pods, pods/log or deployments.apps. Raises KeyError if an argument is not in the matrix.
         """
-        return self.axes.cell(
-            self.permissions[self._indexes[parse_subject(who)]], self._indexes[resource], self._indexes[verb]
-        )
+        permissions = self.permissions[self._indexes[parse_subject(who)]]
+        return self._cell(permissions, self._indexes[resource], self._indexes[verb])
+
+    def _cell(self, permissions: PermissionMask, y: int, x: int) -> str:
+        text = self.axes.cell(permissions, y, x)
+        return UNKNOWN if self.unknown and text == NO else text
 
     @cached_property
     def _indexes(self) -> dict[Any, int]:
@@ -52,7 +58,7 @@ class Matrix(Displayable):
         permissions, width = self.permissions[self._indexes[parse_subject(who)]], len(self.axes.verbs)
         full = (1 << width) - 1
         return [
-            [row.text, *(self.axes.cell(permissions, y, x) for x in range(width))]
+            [row.text, *(self._cell(permissions, y, x) for x in range(width))]
             for y, row in enumerate(self.axes.rows)
             if whole or (permissions.every | permissions.some) >> (y * width) & full
         ]
@@ -61,14 +67,15 @@ class Matrix(Displayable):
         """Return one row per subject for *resource*. Raises KeyError if the resource is not in the matrix."""
         y = self._indexes[resource]
         return [
-            [str(who), *(self.axes.cell(permissions, y, x) for x in range(len(self.axes.verbs)))]
+            [str(who), *(self._cell(permissions, y, x) for x in range(len(self.axes.verbs)))]
             for who, permissions in zip(self.subjects, self.permissions, strict=True)
         ]
 
     def to_dict(self) -> dict[str, Any]:
-        """Return the displayed rows as ``{namespace, verbs, subjects: [{subject, rows}]}``."""
+        """Return the displayed rows as ``{namespace, verbs, subjects: [{subject, rows}], unknown}``."""
         subjects = [{"subject": str(who), "rows": self._visible_rows(who)} for who in self.subjects]
-        return {"namespace": self.namespace, "verbs": list(self.axes.verbs), "subjects": subjects}
+        unknown = self.unknown and self.unknown.to_dict()
+        return {"namespace": self.namespace, "verbs": list(self.axes.verbs), "subjects": subjects, "unknown": unknown}
 
     @property
     def title(self) -> str:
@@ -89,7 +96,7 @@ class Matrix(Displayable):
     def __str__(self) -> str:
         lines = [f"{self.title}:"]
         for caption, header, rows in self.tables():
-            lines.append(f"{caption}:" if rows else f"{caption}: nothing")
+            lines.append(f"{caption}:" if rows else f"{caption}: {UNKNOWN if self.unknown else 'nothing'}")
             if rows:
                 cells = [[word.upper() for word in header], *([cell or "-" for cell in row] for row in rows)]
                 drawn = tabwriter.table("".join("\t".join(row) + "\n" for row in cells))
@@ -99,7 +106,13 @@ class Matrix(Displayable):
     __repr__ = __str__
 
     def legend(self) -> list[str]:
-        return [SOME_LEGEND] if any(permissions.some for permissions in self.permissions) else []
+        lines = [SOME_LEGEND] if any(permissions.some for permissions in self.permissions) else []
+        return [*lines, self.unknown_note] if self.unknown else lines
+
+    @property
+    def unknown_note(self) -> str:
+        """What the matrix may lack, or an empty string."""
+        return f"Further subjects and permissions are unknown. {self.unknown}" if self.unknown else ""
 
 
 def access_matrix(

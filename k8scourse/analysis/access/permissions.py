@@ -25,6 +25,7 @@ from k8scourse.kube.apiserver.authorization.rules import (
 from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.apiserver.users import UserInfo
 from k8scourse.kube.machinery.go_format import go_quote
+from k8scourse.kube.machinery.unknown import Unknown, require_known
 from k8scourse.simulation.journal import Reason
 
 SUBJECT, SCOPE, ROLE, VERB, GROUP, RESOURCE, NAME = "subject", "scope", "role", "verb", "group", "resource", "name"
@@ -74,11 +75,15 @@ class BindingCheck:
 
 @dataclass(frozen=True, slots=True, repr=False)
 class Permission(Displayable):
-    """An authorization decision with its explanation. Truthy if the request is allowed."""
+    """An authorization decision with its explanation. Truthy if the request is allowed.
+
+    If it is `unknown`, using it as a truth value raises UnknownResultError.
+    """
 
     user: str
     question: str
-    allowed: bool
+    allowed: bool | None
+    """None if it is unknown."""
     reason: str
     """The reason reported by the API server, often empty for a denial."""
     trials: tuple[BindingCheck, ...] = ()
@@ -86,10 +91,13 @@ class Permission(Displayable):
     cause: Reason | None = None
     """Why no rule matches a denied request, if that was asked."""
     hints: tuple[str, ...] = ()
-    """Warnings about likely mistakes in the query, and about what the copy of a real cluster lacks."""
+    """Warnings about likely mistakes in the query."""
+    unknown: Unknown | None = None
+    """On the copy of a real cluster, why the real one may allow what the copy does not. Otherwise None."""
 
     def __bool__(self) -> bool:
-        return self.allowed
+        require_known(self.unknown)
+        return bool(self.allowed)
 
     def to_dict(self) -> dict[str, Any]:
         """Return a JSON-serializable dict."""
@@ -101,14 +109,19 @@ class Permission(Displayable):
             "trials": [trial.to_dict() for trial in self.trials],
             "cause": self.cause and in_full(self.cause),
             "hints": list(self.hints),
+            "unknown": self.unknown and self.unknown.to_dict(),
         }
 
     @property
     def headline(self) -> str:
         """The decision in one sentence."""
+        if self.unknown:
+            return f"Unknown: the copy cannot tell whether {self.user} can {self.question}."
         return f"{'Yes' if self.allowed else 'No'}: {self.user} {'can' if self.allowed else 'cannot'} {self.question}."
 
     def note_lines(self) -> list[str]:
+        if self.unknown:
+            return [str(self.unknown)]
         if self.cause:
             return [in_full(self.cause)]
         if self.reason:

@@ -21,6 +21,7 @@ from k8scourse.kube.apiserver.request import SUPERUSER, SUPERUSER_GROUPS, Reques
 from k8scourse.kube.apiserver.users import UserInfo
 from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.machinery.unknown import Unknown
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -50,12 +51,8 @@ def can_i(
     Returns:
         The decision, with each binding and the first check that it fails.
     """
-    return _check_permission(
-        cluster,
-        _user(user, groups),
-        build_request_info(cluster.view.registry, verb, resource, namespace, name),
-        explains=False,
-    )
+    info, unknown = _question(cluster, verb, resource, namespace, name)
+    return _check_permission(cluster, _user(user, groups), info, unknown, explains=False)
 
 
 def why(
@@ -84,9 +81,9 @@ def why(
         resource), it contains a correction instead of a cause.
     """
     corrections = tuple(hints(cluster.view.registry, verb, resource))
-    info = build_request_info(cluster.view.registry, verb, resource, namespace, name)
-    found = _check_permission(cluster, _user(user, groups), info, explains=not corrections)
-    return replace(found, hints=(*corrections, *found.hints))
+    info, unknown = _question(cluster, verb, resource, namespace, name)
+    found = _check_permission(cluster, _user(user, groups), info, unknown, explains=not corrections)
+    return replace(found, hints=corrections)
 
 
 def why_denied(
@@ -106,7 +103,30 @@ def why_denied(
         ValueError: If the message is not an authorization error.
     """
     user, info = parse_forbidden_message(refusal.message if isinstance(refusal, ApiError) else str(refusal))
-    return _check_permission(cluster, _user(user, groups), info, explains=True)
+    return _check_permission(
+        cluster, _user(user, groups), info, _unknown_access(cluster, info.namespace), explains=True
+    )
+
+
+def _question(
+    cluster: BaseCluster, verb: str, resource: str, namespace: str | None, name: str
+) -> tuple[RequestInfo, Unknown | None]:
+    """Return the request about which a query asks, and why the copy of a real cluster cannot rule it out."""
+    view, undefined = cluster.view, None
+    if view.coverage is not None and not resource.startswith("/"):
+        from k8scourse.cluster.export.decisions import lacks_definition, qualified_resource
+
+        word, slash, subresource = resource.partition("/")
+        if lacks_definition(word, view.coverage, view.registry):
+            word, undefined = qualified_resource(word, view.policy)
+            resource = f"{word}{slash}{subresource}"
+    info = build_request_info(view.registry, verb, resource, namespace, name)
+    return info, _unknown_access(cluster, info.namespace) or undefined
+
+
+def _unknown_access(cluster: BaseCluster, namespace: str) -> Unknown | None:
+    coverage = cluster.view.coverage
+    return None if coverage is None else coverage.unknown_access(namespace)
 
 
 def _user(name: str | Subject, groups: tuple[str, ...] | None) -> UserInfo:
@@ -117,14 +137,17 @@ def _user(name: str | Subject, groups: tuple[str, ...] | None) -> UserInfo:
     return user_info(name, groups)
 
 
-def _check_permission(cluster: BaseCluster, user: UserInfo, info: RequestInfo, *, explains: bool) -> Permission:
+def _check_permission(
+    cluster: BaseCluster, user: UserInfo, info: RequestInfo, unknown: Unknown | None, *, explains: bool
+) -> Permission:
     verdict = cluster.view.authorizer.authorize(user, info)
     found = check_bindings(cluster.view.policy, user, info, cluster.view.origins)
-    cause = denial_reason(cluster.view.policy, user, info) if explains and not verdict.allowed else None
     who = user.name or f"group {user.groups[0]}"
-    caveats = cluster.view.caveats
-    hints = tuple(caveats.of_access()) if caveats and not verdict.allowed else ()
-    return Permission(who, describe_request(info), verdict.allowed, verdict.reason, found, cause, hints)
+    # RBAC only adds permissions, so what the copy allows is certain.
+    if unknown is not None and not verdict.allowed:
+        return Permission(who, describe_request(info), None, "", found, unknown=unknown)
+    cause = denial_reason(cluster.view.policy, user, info) if explains and not verdict.allowed else None
+    return Permission(who, describe_request(info), verdict.allowed, verdict.reason, found, cause)
 
 
 def who_can(
@@ -142,11 +165,8 @@ def who_can(
     Returns:
         The subjects, each with the binding, role, rule, and manifest line that grant access.
     """
-    return find_authorized_subjects(
-        cluster.view.policy,
-        build_request_info(cluster.view.registry, verb, resource, namespace, name),
-        cluster.view.origins,
-    )
+    info, unknown = _question(cluster, verb, resource, namespace, name)
+    return replace(find_authorized_subjects(cluster.view.policy, info, cluster.view.origins), unknown=unknown)
 
 
 def matrix(
@@ -175,7 +195,8 @@ def matrix(
         known = {row.text: row for row in rows}
         rows = tuple(known[_row_name(cluster, word)] for word in resources)
     subjects = [parse_subject(one) for one in who] or subjects_of(cluster.view.policy)
-    return access_matrix(cluster.view.policy, subjects, Axes(rows), namespace or "", are_rows_chosen=bool(resources))
+    found = access_matrix(cluster.view.policy, subjects, Axes(rows), namespace or "", are_rows_chosen=bool(resources))
+    return replace(found, unknown=_unknown_access(cluster, namespace or ""))
 
 
 def _row_name(cluster: BaseCluster, word: str) -> str:
@@ -197,4 +218,9 @@ def who_could_become_admin(cluster: BaseCluster, *who: str | Subject) -> Escalat
         The paths, with the grant that allows each step.
     """
     surface = attack_surface(cluster)
-    return escalations(surface, [parse_subject(one) for one in who] or surface.subjects)
+    found = escalations(surface, [parse_subject(one) for one in who] or surface.subjects)
+    coverage = cluster.view.coverage
+    unknown = None if coverage is None else coverage.unknown_escalation()
+    if unknown is None or (who and len(found) == len(found.all)):
+        return found
+    return Escalations(tuple(one if one.has_path else replace(one, unknown=unknown) for one in found.all), unknown)

@@ -16,6 +16,7 @@ from k8scourse.kube.apiserver.authorization.policy import Grant, Policy
 from k8scourse.kube.apiserver.authorization.rules import rule_allows
 from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.machinery.unknown import Unknown, require_known
 
 _KUBELETS = "each kubelet, limited to what its own node needs"
 
@@ -47,11 +48,20 @@ class AuthorizedSubject:
 
 @dataclass(frozen=True, slots=True, repr=False)
 class AuthorizedSubjects(Displayable):
-    """The subjects that may perform an action. Notebooks display it as a table."""
+    """The subjects that may perform an action. Notebooks display it as a table.
+
+    If there may be `unknown` others, using it as a truth value raises UnknownResultError.
+    """
 
     question: str
     """The action, such as ``delete pods in namespace prod``."""
     holders: tuple[AuthorizedSubject, ...]
+    unknown: Unknown | None = None
+    """On the copy of a real cluster, why the real one may have further such subjects. Otherwise None."""
+
+    def __bool__(self) -> bool:
+        require_known(self.unknown)
+        return bool(self.holders)
 
     @property
     def subjects(self) -> tuple[str, ...]:
@@ -60,10 +70,18 @@ class AuthorizedSubjects(Displayable):
 
     def summary(self) -> str:
         """Return a one-line summary."""
+        if self.unknown:
+            known = abbreviate_list(self.non_default_subjects)
+            return f"{known} can {self.question}. Who else can is unknown." if known else f"{self.title}."
         return (
             f"{abbreviate_list(self.non_default_subjects) or 'Only administrators and system components'} can "
             f"{self.question}."
         )
+
+    @property
+    def title(self) -> str:
+        """A title that names the action."""
+        return f"Who can {self.question} is unknown" if self.unknown else f"Who can {self.question}"
 
     @property
     def non_default_subjects(self) -> tuple[str, ...]:
@@ -82,10 +100,10 @@ class AuthorizedSubjects(Displayable):
             }
             for one in self.holders
         ]
-        return {"question": self.question, "holders": holders}
+        return {"question": self.question, "holders": holders, "unknown": self.unknown and self.unknown.to_dict()}
 
     def __str__(self) -> str:
-        lines = [f"Who can {self.question}:"]
+        lines = [f"{self.title}. {self.unknown}", "At least these can:"] if self.unknown else [f"{self.title}:"]
         for holder in self._visible_subjects:
             lines.append(f"  {holder}")
             lines += [f"    {one}" for one in holder.matches]

@@ -19,7 +19,7 @@ from k8scourse.kube.component_helpers.project_images import KEDA_OPERATOR
 from k8scourse.kube.component_helpers.secret_stores import EXTERNAL_STORES
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.addresses import key_of
-from k8scourse.kube.networking.request_trace import LEFT, NO_SUCH_NAME, REACHED
+from k8scourse.kube.networking.request_trace import LEFT, NO_SUCH_NAME, REACHED, UNKNOWN
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -137,5 +137,5 @@ def unreachable_hosts(cluster: BaseCluster, obj: Object) -> Iterator[str]:
             with suppress(ValueError):  # The port is missing or invalid.
                 trace = cluster.request(key_of(operator), f"tcp://{host}:{port}")
                 # An unknown name may belong to a Service that is installed separately.
-                if trace.outcome not in (REACHED, LEFT, NO_SUCH_NAME):
+                if trace.outcome not in (REACHED, LEFT, NO_SUCH_NAME, UNKNOWN):
                     yield f"the KEDA operator cannot reach {host}:{port} ({key}): {trace.cause}"

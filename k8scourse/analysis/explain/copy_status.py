@@ -117,7 +117,7 @@ def _assumed_repairs(cluster: BaseCluster, copy: Copy, namespace: str) -> Iterat
             failures = [observations.failure_of(old, one) for one in all_containers(old) if one["name"] in changed]
             if codes := {failure.code for failure in failures if failure}:
                 verb = "crashed" if Code.OBSERVED_CRASH in codes else "failed"
-                yield _target(obj), f"It {verb} in the export. With its new settings, it is only assumed to work."
+                yield _target(obj), f"It {verb} in the export. Whether it works with its new settings is unknown."
 
 
 def _errors(cluster: BaseCluster, obj: Object) -> list[Finding]:

@@ -14,7 +14,7 @@ from k8scourse.analysis.explain.neighbors import with_neighbors
 from k8scourse.analysis.explain.object import explain_outage
 from k8scourse.analysis.explain.surprises import explain_with_surprises
 from k8scourse.analysis.manifests.lineage import owned_pods
-from k8scourse.analysis.tones import BAD
+from k8scourse.analysis.tones import BAD, PLAIN
 from k8scourse.cluster.manifests import MANIFEST_SUFFIXES, Manifest
 from k8scourse.kube.kinds.registry import ResourceInfo, UnknownResourceError
 from k8scourse.kube.kubectl.output import Output
@@ -67,6 +67,8 @@ def _explain_named(cluster: BaseCluster, resource: ResourceInfo, name: str, name
 
 def _explain_error(cluster: BaseCluster, error: DeniedRequest) -> Explanation:
     """Explain a failed request: a denial by RBAC, or a rejection by admission, validation or etcd."""
+    if isinstance(error, Output) and error.unknown is not None:
+        return Explanation("request", f"The result is unknown. {error.unknown}", PLAIN)
     try:
         return explain_denial(cluster, error)
     except ApiError:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from k8scourse.analysis.display import Displayable
 from k8scourse.analysis.policies.evidence import DirectionEvidence, PolicyExplainer
 from k8scourse.kube.machinery.fieldpath import format_path
+from k8scourse.kube.machinery.unknown import Unknown, require_known
 from k8scourse.kube.networking.connectivity import ConnectivityResult, check_connectivity
 from k8scourse.kube.networking.policies import verdict as reasons
 from k8scourse.kube.networking.policies.behavior import PLUGIN_DIFFERENCES, alternatives
@@ -21,23 +22,34 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, repr=False)
 class ConnectionCheck(Displayable):
-    """The result of a connectivity check, with its explanation. Truthy if the connection is allowed."""
+    """The result of a connectivity check, with its explanation. Truthy if the connection is allowed.
+
+    If it is `unknown`, using it as a truth value raises UnknownResultError.
+    """
 
     source: str
     target: str
     port: int
     protocol: str
-    allowed: bool
-    """Whether connections to all destination endpoints are allowed."""
+    allowed: bool | None
+    """Whether connections to all destination endpoints are allowed. None if it is unknown."""
     headline: str
     evidence: tuple[tuple[str, tuple[DirectionEvidence, ...]], ...]
     """The name of each destination endpoint, with the egress and ingress explanations."""
     to_stop: tuple[str, ...] = ()
     """The changes that would block an allowed connection."""
     notes: tuple[str, ...] = ()
+    unknown: Unknown | None = None
+    """On the copy of a real cluster, why its policies may decide otherwise. Otherwise None."""
 
     def __bool__(self) -> bool:
-        return self.allowed
+        require_known(self.unknown)
+        return bool(self.allowed)
+
+    @property
+    def unknown_lines(self) -> list[str]:
+        """Why the result is unknown, and what the evidence then shows."""
+        return [str(self.unknown), "The policies in the copy alone would decide as follows:"] if self.unknown else []
 
     def to_dict(self) -> dict[str, Any]:
         """Return a JSON-serializable dict."""
@@ -51,10 +63,11 @@ class ConnectionCheck(Displayable):
             "endpoints": [{"name": name, "sides": [side.to_dict() for side in sides]} for name, sides in self.evidence],
             "to_stop": list(self.to_stop),
             "notes": list(self.notes),
+            "unknown": self.unknown and self.unknown.to_dict(),
         }
 
     def __str__(self) -> str:
-        lines = [self.headline]
+        lines = [self.headline, *self.unknown_lines]
         for name, sides in self.evidence:
             if len(self.evidence) > 1:
                 lines.append(f"endpoint {name}:")
@@ -92,11 +105,12 @@ def connect(cluster: BaseCluster, source: str, target: str, port: int, protocol:
         target,
         port,
         protocol,
-        found.is_allowed,
+        None if found.unknown else found.is_allowed,
         _headline(found),
         tuple((str(verdict.connection.destination), prover.sides(verdict)) for verdict in found.verdicts),
         tuple(_blocking_changes(found.verdicts[0])) if found.is_allowed else (),
         (*_notes(found, network), *(caveats.of_network() if (caveats := cluster.view.caveats) else ())),
+        found.unknown,
     )
 
 
@@ -104,6 +118,8 @@ def _headline(found: ConnectivityResult) -> str:
     what = f"{found.source} -> {found.target}, port {found.port}/{found.protocol}"
     if found.obstacle:
         return f"No: {what}: {found.obstacle}."
+    if found.unknown:
+        return f"Unknown: the copy cannot tell whether {what} is allowed."
     passing = sum(verdict.allowed for verdict in found.verdicts)
     if 0 < passing < len(found.verdicts):
         return f"Partly allowed: {what}: {passing} of {len(found.verdicts)} endpoints can be reached."

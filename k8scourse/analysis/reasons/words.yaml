@@ -1007,6 +1007,13 @@ observed_unschedulable:
     - That is observed in the export. The copy would find a node, so the cause is something that the export lacks.
     - The real scheduler reported "{error:clause}".
   severity: error
+repair_unknown:
+  symptom: It is unknown whether the container `{container}` of {subject} works.
+  cause:
+    - It failed in the exported Pod **{original}**, and its settings have changed since.
+    - The copy cannot run its program, so it neither starts the container nor lets it fail.
+  remedy: Only a real cluster can show whether the change repairs it.
+  severity: error
 metrics_not_exported:
   symptom: The **HorizontalPodAutoscaler** only keeps **{target}** between its minimum and its maximum.
   cause: An export has no metrics, so the copy does not know what the real one will decide.

@@ -2,5 +2,6 @@
 
     files --reading--> Export --decoding--> objects --stand_ins, addresses--> Copy --restoring--> a cluster at rest
 
-`coverage` says what the export shows and what it lacks, and `caveats` says so where an answer depends on it.
+`coverage` says what the export shows and what it lacks. `decisions` makes a response unknown that depends on what it
+lacks, and `caveats` adds notes about what is assumed.
 """

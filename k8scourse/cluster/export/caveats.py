@@ -1,14 +1,15 @@
-"""Says where an answer of the copy depends on something that the export lacks, or that does not act here."""
+"""Says where a result of the copy rests on an assumption, or on something that does not act here."""
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from http import HTTPStatus
 from itertools import chain
 
-from k8scourse.cluster.export.copy import BINDINGS, BUDGETS, IPV6_NOTE, POLICIES, WEBHOOKS, Copy
-from k8scourse.cluster.export.coverage import listing
+from k8scourse.cluster.export.copy import IPV6_NOTE, Copy
+from k8scourse.cluster.export.coverage import POLICIES, WEBHOOKS, listing
 from k8scourse.cluster.export.stand_ins import is_stand_in, merged_needs, pod_spec_of, stand_in
 from k8scourse.kube.apiserver.custom_resources.versions import DEFINITIONS
 from k8scourse.kube.apiserver.request import SUPERUSER, SUPERUSER_GROUPS, Request, RequestInfo, Response
@@ -16,9 +17,12 @@ from k8scourse.kube.client.client import Client
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.component_helpers.pod_references import claim_names
 from k8scourse.kube.kinds.registry import Registry, ResourceInfo, UnknownResourceError
+from k8scourse.kube.kubelet.observations import OUTCOME_UNKNOWN, workload_of
 from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.networking.objects import INGRESSES
 from k8scourse.kube.scheduler.profile import DEFAULT_SCHEDULER
 from k8scourse.kube.storage.well_known import CLAIMS, NO_PROVISIONER, STORAGE_PROVISIONERS, VOLUMES
@@ -63,11 +67,13 @@ class Caveats:
             return handler(request)
         before = self._informers.get(resource.group_resource, info.name, info.namespace if resource.namespaced else "")
         response = handler(request)
-        if resource.group == "authorization.k8s.io":
-            notes = [*self.of_access(), *self._of_review(response)]
-        elif info.subresource == "exec":
-            notes = self.of_network(info.namespace)
+        notes = []
+        if response.unknown is not None:
+            return response
+        if info.subresource == "exec":
+            notes = self.of_network()
         elif request.method == "GET":
+            response = replace(response, unknown=self._unknown_about_read(request, resource, response))
             notes = list(self._of_read(info, resource, response))
         elif response.ok:
             has_object = isinstance(response.body, dict) and response.body.get("kind") == resource.kind
@@ -75,8 +81,6 @@ class Caveats:
             notes = list(self._of_write(info, resource, written)) if written else []
             if written and info.verb != "delete" and "dryRun" not in request.query:
                 notes += self._assume_references(written, handler)
-        else:
-            notes = self.of_access() if response.code == HTTPStatus.FORBIDDEN and request.headers else []
         return replace(response, notes=tuple(notes))
 
     def of_object(self, obj: Object, pods: list[Object]) -> list[str]:
@@ -85,10 +89,14 @@ class Caveats:
         notes = list(self._of_owner(obj))
         if is_stand_in(obj):
             notes.insert(0, f"The {kind} {obj['metadata']['name']} is not in the export. This is a stand-in for it.")
+        unknown = None
         if kind in ("Service", "Ingress", "HTTPRoute", "NetworkPolicy"):
-            notes += self.of_network(namespace)
+            unknown = self._coverage.unknown_in(namespace, POLICIES)
+            notes += self.of_network()
         if kind in ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding", "ServiceAccount"):
-            notes += self.of_access()
+            unknown = self._coverage.unknown_access(namespace)
+        if unknown is not None:
+            notes.append(str(unknown))
         notes += self._of_provider(obj)
         for pod in [obj] if kind == "Pod" else pods:
             if not pod["spec"].get("nodeName"):
@@ -97,11 +105,9 @@ class Caveats:
                 notes += chain(self._of_placement(pod), self._of_room())
         return list(dict.fromkeys(notes))
 
-    def of_network(self, namespace: str = "") -> list[str]:
-        """Return what may decide about a connection in *namespace*, apart from the policies in the copy."""
-        notes = self._of_damage(POLICIES)
-        if not self._coverage.covers(POLICIES, namespace):
-            notes.append("The export has no NetworkPolicies. If the real cluster has any, they may block connections.")
+    def of_network(self) -> list[str]:
+        """Return what may decide about a connection, apart from NetworkPolicies."""
+        notes = []
         if products := self._copy.network_products:
             notes.append(f"The copy does not enforce the policies of {listing(products)}, which may decide otherwise.")
         elif self._copy.has_flannel and self._informers.list(POLICIES):
@@ -110,28 +116,40 @@ class Caveats:
             notes.append(IPV6_NOTE)
         return notes
 
-    def of_access(self) -> list[str]:
-        """Return a note if the real cluster may have roles and bindings that the copy lacks."""
-        resources = (*BINDINGS, *(binding.replace("binding", "") for binding in BINDINGS))
-        if self._coverage.has_all_namespaces and all(map(self._coverage.covers, resources)):
-            return self._of_damage(*resources)
-        return ["The export may lack some roles and bindings, so the real cluster may allow more than the copy."]
+    def _unknown_about_read(self, request: Request, resource: ResourceInfo, response: Response) -> Unknown | None:
+        """Return why the real cluster may have objects that a response lacks, or why their state is unknown."""
+        info, name = request.info, resource.group_resource
+        namespace = info.namespace if resource.namespaced else ""
+        if info.subresource or resource.kind in _DERIVED:
+            return None
+        if response.ok and info.name:
+            return self._unknown_repair(resource, namespace, info.name)
+        if not response.ok and response.code != HTTPStatus.NOT_FOUND:
+            return None
+        # A resource that was defined in the copy has only the objects that were created there.
+        if resource.columns and not self._copy.objects.find(DEFINITIONS, name):
+            return None
+        # A drain lists the Pods of a node in this way.
+        if name == "pods" and not namespace and "spec.nodeName=" in request.query.get("fieldSelector", ""):
+            return self._coverage.unknown_anywhere(name)
+        return None if self._coverage.covers(name, namespace) else self._coverage.unknown_in(namespace, name)
 
-    def _of_review(self, response: Response) -> Iterator[str]:
-        """Yield a note if an access review is about a resource whose definition may not have been exported."""
-        review = response.body if isinstance(response.body, dict) else {}
-        asked = get_path(review, "spec.resourceAttributes.resource")
-        if not asked or asked == "*" or get_path(review, "status.allowed") or self._coverage.covers(DEFINITIONS):
-            return
-        if all(resource.plural != asked for resource in self._registry):
-            yield (
-                f"The export has no definition of {asked}, so kubectl cannot find its group, and `no` may be wrong. "
-                "Use `kubectl auth can-i --list`, or export `crds` too."
-            )
-
-    def _of_damage(self, *resources: str) -> list[str]:
-        plurals = [resource.partition(".")[0] for resource in resources if resource in self._coverage.damaged]
-        return [f"Invalid {listing(plurals)} were left out of the copy, and may decide otherwise."] if plurals else []
+    def _unknown_repair(self, resource: ResourceInfo, namespace: str, name: str) -> Unknown | None:
+        """Return why it is unknown whether a Pod or a workload becomes ready."""
+        obj = self._informers.get(resource.group_resource, name, namespace)
+        if obj is None or pod_spec_of(obj) is None:
+            return None
+        pods = [obj]
+        if obj["kind"] != "Pod":
+            pods = [pod for pod in self._informers.list("pods", namespace) if workload_of(pod) == name]
+        for pod in pods:
+            for status in (
+                *pod["status"].get("initContainerStatuses", ()),
+                *pod["status"].get("containerStatuses", ()),
+            ):
+                if get_path(status, "state.waiting.reason") == OUTCOME_UNKNOWN:
+                    return Unknown("changed container", namespace=namespace, name=status["name"])
+        return None
 
     def _of_read(self, info: RequestInfo, resource: ResourceInfo, response: Response) -> Iterator[str]:
         name, namespace = resource.group_resource, info.namespace if resource.namespaced else ""
@@ -139,14 +157,16 @@ class Caveats:
             return
         if any(map(is_stand_in, self._informers.list(name, namespace))) and not self._coverage.knows(name, namespace):
             yield f"The export has no {resource.plural} here. The copy has stand-ins for those that are referred to."
-        elif not self._coverage.covers(name, namespace) and (info.verb == "list" or not response.ok):
-            # `kubectl get all` asks for each of these, and gets one note.
-            related = self._registry.category("all") if "all" in resource.categories else [resource]
-            unknown = [one.plural for one in related if not self._coverage.covers(one.group_resource, namespace)]
-            place = " in this namespace" if self._coverage.covers(name) else ""
-            yield f"The export has no {listing(unknown, 8)}{place}, so the copy does not know whether any exist."
+        elif (unknown := response.unknown) is not None:
+            if unknown.cause == "kinds not exported" and "all" in resource.categories:
+                # `kubectl get all` asks for each of these, and gets one note.
+                related = [one.group_resource for one in self._registry.category("all")]
+                unknown = self._coverage.unknown_in(namespace, *related)
+            yield str(unknown)
 
     def _of_write(self, info: RequestInfo, resource: ResourceInfo, obj: Object) -> Iterator[str]:
+        if resource.group_resource == POLICIES and info.verb != "delete":
+            yield from self._of_misplaced_policy(obj)
         yield from self._of_owner(obj)
         if resource.columns:
             yield f"The copy only stores {resource.kind} objects. Their operator does not run here."
@@ -160,15 +180,24 @@ class Caveats:
             yield from chain(self._of_placement(obj), self._of_room())
         yield from self._of_admission(calls)
         yield from self._of_provider(obj)
-        if info.subresource == "eviction" and not self._coverage.covers(BUDGETS, info.namespace):
-            yield "The export has no PodDisruptionBudgets. If the real cluster has any, they may refuse an eviction."
-        if info.subresource == "eviction":
-            yield from self._of_damage(BUDGETS)
         if resource.kind == "Node":
             yield from chain(self._of_room(), self._of_node_autoscaler())
         if resource.group_resource == POLICIES:
             yield "The copy assumes that the real cluster's network plugin enforces NetworkPolicies."
-            yield from self.of_network(info.namespace)
+            yield from self.of_network()
+
+    def _of_misplaced_policy(self, policy: Object) -> Iterator[str]:
+        """Yield a note if a policy in `default`, where one without a namespace goes, selects only Pods elsewhere."""
+        if policy["metadata"]["namespace"] != "default":
+            return
+        selector = selector_from(policy["spec"].get("podSelector") or {})
+        selected = [pod for pod in self._informers.list("pods") if selector.matches(pod["metadata"].get("labels"))]
+        namespaces = [name for name, _ in Counter(pod["metadata"]["namespace"] for pod in selected).most_common()]
+        if namespaces and "default" not in namespaces:
+            yield (
+                f"The policy {policy['metadata']['name']} is in the namespace default, where it selects no Pod. "
+                f"It would select Pods in {listing(namespaces)}. Add `namespace: {namespaces[0]}` to its metadata."
+            )
 
     def _of_owner(self, obj: Object) -> Iterator[str]:
         """Yield a note if something that does not run here owns *obj*, directly or through its controllers."""
@@ -228,8 +257,9 @@ class Caveats:
             yield f"The nodes run {listing(sorted(platforms))}. The copy assumes that every image works on each."
 
     def _of_room(self) -> Iterator[str]:
-        yield from self._of_damage("pods")
-        if any(map(is_stand_in, self._copy.objects.all("nodes"))):
+        if "pods" in self._coverage.damaged:
+            yield "Invalid Pods were left out of the copy, so the real nodes may have more Pods."
+        if not self._copy.exported("nodes"):
             yield "The export lacks nodes. Their stand-ins have no taints and no limit, so Pods may not really fit."
         elif not self._coverage.has_all_namespaces or not self._coverage.covers("pods"):
             yield "The export may lack the Pods of some namespaces, so the real nodes may have more Pods."

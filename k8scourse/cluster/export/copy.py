@@ -10,12 +10,12 @@ from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
 from k8scourse.cluster.export.addresses import replace_redacted_addresses
-from k8scourse.cluster.export.coverage import Coverage, coverage_of, listing
+from k8scourse.cluster.export.coverage import BUDGETS, CLUSTER_RBAC, POLICIES, WEBHOOKS, Coverage, coverage_of, listing
 from k8scourse.cluster.export.decoding import Objects, decode_export
 from k8scourse.cluster.export.reading import Export, Progress
 from k8scourse.cluster.export.stand_ins import Reference, add_stand_ins, is_stand_in, pod_spec_of
 from k8scourse.host.export_files import ExportError
-from k8scourse.kube.images.behavior import EXPORTED, exported_name
+from k8scourse.kube.images.behavior import EXPORTED, exported_name, exported_tag
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.machinery.objects import Object
@@ -23,10 +23,6 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.timestamps import format_time, parse_time
 from k8scourse.kube.scheduler.profile import DEFAULT_SCHEDULER
 
-BUDGETS = "poddisruptionbudgets.policy"
-POLICIES = "networkpolicies.networking.k8s.io"
-WEBHOOKS = tuple(f"{kind}webhookconfigurations.admissionregistration.k8s.io" for kind in ("mutating", "validating"))
-BINDINGS = tuple(f"{kind}bindings.rbac.authorization.k8s.io" for kind in ("role", "clusterrole"))
 IPV6_NOTE = "IPv6 is not simulated. A Service with an IPv6 address has no endpoints here, so requests to it fail."
 
 _IMPORTANT = {
@@ -39,7 +35,7 @@ _IMPORTANT = {
     BUDGETS: "PodDisruptionBudgets",
     POLICIES: "NetworkPolicies",
     "resourcequotas": "ResourceQuotas",
-    BINDINGS[1]: "ClusterRoleBindings",
+    CLUSTER_RBAC[1]: "ClusterRoleBindings",
     WEBHOOKS[1]: "webhooks",
 }
 """The kinds whose absence the summary mentions."""
@@ -102,7 +98,9 @@ class Copy:
         """Return the entries for a cluster's images with which the exported containers do not run their commands."""
         specs = filter(None, map(pod_spec_of, self.objects.everything()))
         containers = [container for spec in specs for container in all_containers({"spec": spec})]
-        return {exported_name(container["name"], container["image"]): EXPORTED for container in containers}
+        names = [exported_name(container["name"], container["image"]) for container in containers]
+        tags = [exported_tag(container["image"]) for container in containers]
+        return dict.fromkeys((*names, *tags), EXPORTED)
 
     @property
     def headline(self) -> str:
@@ -122,7 +120,7 @@ class Copy:
             is_complete: Whether to list every object that was left out or that changes, and not only the first few.
         """
         lines = [self.headline, *self._gaps(), *self._bystanders()]
-        lines.append("No program runs here. Containers behave as observed, and a changed one is assumed to work.")
+        lines.append("No program runs here. A changed container is assumed to work, unless it failed in the export.")
         for heading, entries in (("Left out as invalid", self.invalid), ("Changes by itself", self.changes)):
             shown = entries if is_complete or len(entries) <= _MAX_LISTED + 1 else entries[:_MAX_LISTED]
             lines += [f"{heading}:", *(f"  {entry}" for entry in shown)] if entries else []

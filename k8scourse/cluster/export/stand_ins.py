@@ -21,7 +21,7 @@ from k8scourse.kube.kubelet.sources import CONFIG_MAPS, SECRETS, used_by_volume
 from k8scourse.kube.machinery.copying import copy_json, sorted_json
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
-from k8scourse.kube.machinery.well_known import HOSTNAME_LABEL
+from k8scourse.kube.machinery.well_known import HOSTNAME_LABEL, NOT_EXPORTED_TAINT
 from k8scourse.kube.networking.nginx_settings import CONTROLLER as NGINX
 from k8scourse.kube.networking.objects import INGRESS_CLASSES
 from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, CSI_NODES, STORAGE_PROVISIONERS, VOLUMES
@@ -262,7 +262,11 @@ def _add_revisions(objects: Objects) -> None:
 
 
 def _add_nodes(objects: Objects) -> None:
-    """Add the nodes on which Pods run, with the labels that those ask for."""
+    """Add the nodes on which Pods run, with the labels that those ask for.
+
+    Beside exported nodes, such a node has probably been removed. It keeps its Pods, and takes no others.
+    """
+    is_closed = bool(objects.get("nodes"))
     labels: dict[str, dict[str, str]] = {}
     addresses = {}
     for pod in objects.all("pods"):
@@ -270,16 +274,17 @@ def _add_nodes(objects: Objects) -> None:
         if name and objects.find("nodes", name) is None:
             labels.setdefault(name, {}).update(pod["spec"].get("nodeSelector") or {})
             addresses[name] = pod["status"].get("hostIP") or addresses.get(name)
-    if not labels and not objects.get("nodes"):
+    if not labels and not is_closed:
         labels = {f"n{number}": {} for number in (1, 2, 3)}
     for name, asked in labels.items():
         status = {
             "addresses": [{"type": "InternalIP", "address": addresses.get(name) or "unknown"}],
-            "allocatable": _ROOM,
+            "allocatable": {**_ROOM, "pods": "0"} if is_closed else _ROOM,
             "capacity": _ROOM,
             "conditions": [{"type": "Ready", "status": "True", "reason": "KubeletReady"}],
         }
-        node = stand_in("nodes", "", name, spec={}, status=status)
+        spec = {"taints": [{"key": NOT_EXPORTED_TAINT, "effect": "NoSchedule"}]} if is_closed else {}
+        node = stand_in("nodes", "", name, spec=spec, status=status)
         node["metadata"]["labels"] = {HOSTNAME_LABEL: name, "kubernetes.io/os": "linux", **asked}
         objects.add("nodes", node)
 

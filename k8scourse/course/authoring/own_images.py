@@ -48,7 +48,7 @@ def declare_images(solved: Cluster, own_text: str) -> tuple[dict[str, Any], list
     images = {}
     sentences = []
     if has_exported:
-        sentences.append("The programs in the exported images. Each behaves as observed, and works after a change.")
+        sentences.append("The programs in the exported images. Your solution is trusted to repair one that fails.")
     for name, numbers in sorted(ports.items()):
         if numbers:
             images[name] = {"listens": sorted(numbers), **users.get(name, {})}

@@ -17,6 +17,7 @@ from k8scourse.course.checking.failure_reasons import failed_goal, wrong_choice
 from k8scourse.course.checking.keywords.effect_steps import differing_effect
 from k8scourse.course.checking.objects import as_manifest
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
+from k8scourse.course.checking.repairs import is_about_settings
 from k8scourse.course.checking.result import AnswerProblem, GoalResult
 from k8scourse.course.checking.rules.evidence import Violation
 from k8scourse.course.checking.starting_state import (
@@ -28,7 +29,7 @@ from k8scourse.course.checking.starting_state import (
     starting_state,
 )
 from k8scourse.course.checking.task_session import Checkpoint, TaskSession
-from k8scourse.course.checking.undecided import OwnAssumptions, is_about_settings
+from k8scourse.course.checking.undecided import OwnAssumptions
 from k8scourse.course.tasks.keywords import keyword_of
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, AnswerPart, Goal, Task, TaskInstance
 from k8scourse.errors import K8sCourseError

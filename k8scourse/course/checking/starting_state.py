@@ -76,6 +76,9 @@ def _starting_state(key: _Key) -> AnswerBackend:
     task = key.task
     instance = key.instance
     backend = AnswerBackend.with_max_steps(instance.config, DEFAULT_MAX_STEPS * task.max_steps_factor)
+    # A lesson about the recorded export shows what a copy cannot know. A task needs verdicts.
+    if instance.goals or isinstance(instance.config.get("export"), list):
+        backend.cluster.control.make_export_authoritative()
     backend.managed_fields = task.mentions("managedFields")
     _set_up(key, backend, instance.do[: first_answer_index(instance)], instance.given)
     add_application_data(backend.cluster)

@@ -14,17 +14,18 @@ from functools import cached_property, lru_cache
 from k8scourse.analysis.explain.network_checks import selected_pods
 from k8scourse.analysis.pod_names import workload_name
 from k8scourse.api import Cluster
+from k8scourse.course.checking.answer_cluster import AnswerBackend
+from k8scourse.course.checking.repairs import vouches_for
 from k8scourse.course.checking.result import AnswerProblem
 from k8scourse.course.checking.task_session import Checkpoint
-from k8scourse.course.tasks.keywords import applies, keyword_of
 from k8scourse.course.tasks.model import Task
+from k8scourse.kube.component_helpers.pod_status import is_terminating
 from k8scourse.kube.images.behavior import repository
 from k8scourse.kube.images.reference import ImageReferenceError, parse_image, short_name
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.queries import AssumedPart
 from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.scenario.model import LocatedValue
 
 _WORD = re.compile(r"[\w./:@-]*\w")
 _SIMULATED = {
@@ -61,8 +62,14 @@ class OwnAssumptions:
             return
         for pod in cluster.view.informers.list("pods"):
             for container in all_containers(pod):
-                if self._may_be_own(cluster, container) and not self._is_apart(cluster, pod):
+                if kubelet.tools.failure_to_repair(pod, container):
+                    if not is_terminating(pod) and not self._vouches_for(cluster, pod, container):
+                        yield AssumedPart("repair", container["name"])
+                elif self._may_be_own(cluster, container) and not self._is_apart(cluster, pod):
                     yield from kubelet.queries.assumed_parts(pod, container)
+
+    def _vouches_for(self, cluster: Cluster, pod: Object, container: Object) -> bool:
+        return vouches_for(self._task, self._checkpoint.evidence.instance, AnswerBackend(cluster), pod, container)
 
     def _may_be_own(self, cluster: Cluster, container: Object) -> bool:
         """Spare the replay of processes that the task has given."""
@@ -77,6 +84,8 @@ class OwnAssumptions:
         return not any(pod in selected_pods(cluster, service) for service in services)
 
     def _is_own(self, part: AssumedPart) -> bool:
+        if part.kind == "repair":
+            return True
         if part.name in self._given or (part.kind != "program" and _reference(part.name) in self._given_images):
             return False
         if part.kind == "image" and repository(short_name(part.name)) in self._stated_images:
@@ -100,13 +109,12 @@ class OwnAssumptions:
         return _words("\n".join([*typed, *self._checkpoint.files.values(), self._dockerfile]))
 
 
-def is_about_settings(expectation: LocatedValue) -> bool:
-    """Return whether an expectation looks only at what was configured, and not at what runs."""
-    return applies(keyword_of(expectation.value).is_about_settings, expectation.value)
-
-
 def undecided_problem(part: AssumedPart) -> AnswerProblem:
     """Return what Check says about a verdict that rests on *part*."""
+    if part.kind == "repair":
+        text = f"it is unknown whether your change repairs the container `{part.name}`, so the goals that depend on it"
+        remedy = "the simulator cannot run its program, so make the change that the task describes"
+        return AnswerProblem("not simulated", f"{text} are undecided", remedy=remedy)
     text = f"the {part.kind} `{part.name}` is only assumed to work, so the goals that depend on it are undecided"
     if part.kind == "program":
         return AnswerProblem("not simulated", text, remedy="use the task's command, or a simple one such as `sleep`")

@@ -38,9 +38,7 @@ def evict(call: RequestContext) -> tuple[int, Any]:
     writing.validating_admission(attributes)
     pod = call.server.read(call.resource, call.namespace, call.info.name)
     options = dict(eviction.get("deleteOptions") or {})
-    # A terminating pod has already been counted.
-    ignored = pod.get("status", {}).get("phase") in _IGNORED_PHASES or "deletionTimestamp" in pod["metadata"]
-    budgets = [] if ignored else _budgets_of(call, pod)
+    budgets = _budgets_of(call, pod) if counts_for_budgets(pod) else []
     # Kubernetes does not support evicting a pod that matches several budgets.
     if len(budgets) > 1:
         raise status.internal_error(MULTIPLE_BUDGETS_MESSAGE)
@@ -53,6 +51,11 @@ def evict(call: RequestContext) -> tuple[int, Any]:
     pod = _mark_disrupted(call, pod)
     writing.delete_object(call, pod, options)
     return 201, _success()
+
+
+def counts_for_budgets(pod: Object) -> bool:
+    """Return whether a budget can refuse to evict *pod*. A terminating pod has already been counted."""
+    return pod.get("status", {}).get("phase") not in _IGNORED_PHASES and "deletionTimestamp" not in pod["metadata"]
 
 
 def _success() -> Object:

@@ -12,6 +12,7 @@ from k8scourse.kube.apiserver.request_context import RequestContext
 from k8scourse.kube.machinery import field, status
 from k8scourse.kube.machinery.field import FieldError
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.shell.events import Process
 from k8scourse.kube.shell.machine import NetworkReply
 
@@ -47,6 +48,9 @@ class Connection(PortTarget, Protocol):
 
     @property
     def missing(self) -> str: ...
+
+    @property
+    def unknown(self) -> Unknown | None: ...
 
     def execute(self, command: Sequence[str], stdin: str = "", *, terminal: bool = False) -> Process: ...
 

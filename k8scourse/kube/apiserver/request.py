@@ -20,6 +20,7 @@ from k8scourse.kube.machinery.labels import (
     parse_selector,
 )
 from k8scourse.kube.machinery.names import is_path_segment_name
+from k8scourse.kube.machinery.unknown import Unknown
 
 JSON = "application/json"
 YAML = "application/yaml"
@@ -116,6 +117,8 @@ class Response:
     """The effective user after authentication and impersonation. Empty if authentication failed."""
     notes: tuple[str, ...] = ()
     """What the simulator has to say about the response. A real server has no such field."""
+    unknown: Unknown | None = None
+    """In the copy of a real cluster, why the response is an error, or why it may lack objects."""
 
     @property
     def ok(self) -> bool:

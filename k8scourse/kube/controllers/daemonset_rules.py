@@ -15,7 +15,7 @@ from k8scourse.kube.component_helpers.tolerations import NO_EXECUTE, NO_SCHEDULE
 from k8scourse.kube.controllers.scaled_values import scaled_value
 from k8scourse.kube.controllers.template_hash import REVISION_HASH
 from k8scourse.kube.machinery.timestamps import parse_time
-from k8scourse.kube.machinery.well_known import NOT_READY_TAINT, UNREACHABLE_TAINT
+from k8scourse.kube.machinery.well_known import NOT_EXPORTED_TAINT, NOT_READY_TAINT, UNREACHABLE_TAINT
 
 TEMPLATE_GENERATION = "deprecated.daemonset.template.generation"
 """The annotation of a DaemonSet that counts the changes of its template."""
@@ -55,7 +55,8 @@ class DaemonPod(NamedTuple):
         if self.node_name not in ("", node["metadata"]["name"]) or not self.affinity.matches(node):
             return NodeEligibility(run=False, keep=False)
         present = node["spec"].get("taints") or ()
-        if find_untolerated_taint(present, self.tolerations) is None:
+        is_closed = any(taint["key"] == NOT_EXPORTED_TAINT for taint in present)
+        if not is_closed and find_untolerated_taint(present, self.tolerations) is None:
             return NodeEligibility(run=True, keep=True)
         drives_out = find_untolerated_taint(present, self.tolerations, (NO_EXECUTE,))
         return NodeEligibility(run=False, keep=drives_out is None)

@@ -9,11 +9,13 @@ from urllib.parse import quote
 
 from k8scourse.kube.apiserver.request import AS_TABLE, JSON, Request, Response, resource_path
 from k8scourse.kube.kinds.registry import ResourceInfo
+from k8scourse.kube.kubectl.errors import UnknownOutcomeError
 from k8scourse.kube.kubectl.output import Terminal
 from k8scourse.kube.kubectl.simulator_notes import not_found_notes, response_notes
 from k8scourse.kube.machinery.go_format import in_go_order
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError, unknown_path
+from k8scourse.kube.machinery.unknown import UNKNOWN_REASON, Unknown
 from k8scourse.kube.machinery.version import GIT_VERSION
 
 Handler = Callable[[Request], Response]
@@ -45,6 +47,8 @@ class Api:
         """Simulator notes about the responses, including duplicates."""
         self.failure_notes: list[str] = []
         """Simulator notes about the last failed request. They apply only if the command fails too."""
+        self.unknown: Unknown | None = None
+        """What the copy of a real cluster does not know about the last response."""
 
     @property
     def user(self) -> str:
@@ -102,12 +106,15 @@ class Api:
         response = self._handler(request)
         self._warn(response.warnings)
         self.notes += response.notes
+        self.unknown = response.unknown
         if response.code < 400:
             self.object = response.body
             self.notes += response_notes(request, response.body)
             return response.body
         error = _response_error(method, response)
         self.status = error.status
+        if response.unknown is not None and error.reason == UNKNOWN_REASON:
+            raise UnknownOutcomeError(response.unknown)
         self.failure_notes = not_found_notes(request) if error.reason == "NotFound" else []
         raise error
 

@@ -13,11 +13,12 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from k8scourse.kube.kubectl.errors import KubectlError
+from k8scourse.kube.kubectl.errors import KubectlError, UnknownOutcomeError
 from k8scourse.kube.kubectl.session import SECOND, Session
 from k8scourse.kube.kubectl.waiting import Waiter, Waiting
 from k8scourse.kube.machinery import duration, timestamps
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.machinery.well_known import MIRROR_POD_ANNOTATION
 
 Pod = dict[str, Any]
@@ -85,6 +86,8 @@ class Drainer:
         self._options = options
         self.failed_while_deleting = False
         """Whether a direct delete (--disable-eviction) failed. Its error is not aggregated."""
+        self._unlisted: Unknown | None = None
+        """Why the real node may have more Pods than its copy."""
         self._pods = session.resource("pods")
         self._daemon_sets = session.resource_of("apps/v1", "DaemonSet")
 
@@ -112,12 +115,15 @@ class Drainer:
         self.failed_while_deleting = bool(failed) and options.disable_eviction
         if failed:
             self._report_pending(node, failed)
+        elif self._unlisted is not None:
+            raise UnknownOutcomeError(self._unlisted)
         return failed
 
     def _filter_pods(self, node: str) -> Iterator[tuple[Pod, PodDeleteStatus]]:
         listed = self._session.api.list(
             self._pods, fieldSelector=f"spec.nodeName={node}", labelSelector=self._options.pod_selector
         )
+        self._unlisted = self._session.api.unknown
         for pod in listed.get("items") or []:
             yield pod, self._apply_filters(pod)
 
@@ -160,8 +166,10 @@ class Drainer:
             # An owner that is gone can't bring the pod back.
             self._session.api.get(self._daemon_sets, pod["metadata"]["namespace"], owner["name"])
         except ApiError as error:
-            orphan = error.reason == "NotFound" and self._options.force
-            return PodDeleteStatus(orphan, "warning" if orphan else "error", error.message)
+            # If DaemonSets were not exported, the owner reference shows that this one exists.
+            if error.reason != "NotFound" or self._session.api.unknown is None:
+                orphan = error.reason == "NotFound" and self._options.force
+                return PodDeleteStatus(orphan, "warning" if orphan else "error", error.message)
         if not self._options.ignore_daemon_sets:
             return PodDeleteStatus(False, "error", _DAEMON_SET_FATAL)
         return PodDeleteStatus(False, "warning", _DAEMON_SET_WARNING)

@@ -21,6 +21,7 @@ from k8scourse.kube.kubectl.errors import (
     NotSimulatedError,
     PreformattedError,
     SilentExitError,
+    UnknownOutcomeError,
     UsageError,
     exit_code,
     flatten,
@@ -157,6 +158,7 @@ class Kubectl:
         api = Api(self._handler, terminal, self._user, self._groups)
         code, missing = 0, ""
         failures: tuple[CommandFailure, ...] = ()
+        unknown, stated = None, ""
         # Filled incrementally, so that writes before a failure are reported too.
         written: list[WrittenObject] = []
         try:
@@ -179,7 +181,11 @@ class Kubectl:
             code, missing = exit_code(error), missing_feature(error)
             console.notes += (*unsimulated_kind_notes(error), *api.failure_notes)
             failures = tuple(map(_as_failure, flatten(error)))
-        console.notes += dict.fromkeys(api.notes)
+            unknown = api.unknown
+            if isinstance(error, UnknownOutcomeError):
+                unknown, stated = error.unknown, str(error.unknown)
+        # An error that states what is unknown needs no note about it.
+        console.notes += (note for note in dict.fromkeys(api.notes) if note != stated)
         yield from (Write(text, is_error) for is_error, text in terminal.take())
         return Output(
             stdout=terminal.stdout,
@@ -189,6 +195,7 @@ class Kubectl:
             warnings=tuple(api.warnings),
             object=api.object,
             missing=missing or console.missing,
+            unknown=unknown,
             failures=failures,
             notes=tuple(console.notes),
             written=tuple(written),

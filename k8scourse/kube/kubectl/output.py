@@ -7,6 +7,7 @@ from typing import Any, NamedTuple, Protocol
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.machinery.yaml import Document
 
 
@@ -48,6 +49,7 @@ class Output:
         stdout: The text written to standard output.
         stderr: The text written to standard error.
         exit_code: The exit code; 0 means success.
+        unknown: On the copy of a real cluster, why the command could not tell its result. Otherwise None.
 
     Example:
         >>> output = Cluster().kubectl("get pod web")
@@ -68,6 +70,7 @@ class Output:
     """The unsimulated feature that made the command fail, or ""."""
     notes: tuple[str, ...] = ()
     """What the simulator had to assume. A real command would not print this, so it is in neither stream."""
+    unknown: Unknown | None = field(default=None, repr=False)
     is_unknown_command: bool = field(default=False, repr=False)
     """Whether `missing` is a command that the shell does not have, which may be a typing error."""
     failures: tuple[CommandFailure, ...] = field(default=(), repr=False)

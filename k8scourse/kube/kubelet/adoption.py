@@ -13,7 +13,7 @@ from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_termina
 from k8scourse.kube.kubelet.dependencies import KUBELET, Dependencies
 from k8scourse.kube.kubelet.environment import missing_source
 from k8scourse.kube.kubelet.mounting import bound_volumes, find_mount_failure, volumes_in_use
-from k8scourse.kube.kubelet.observations import Observation, Observations, failure_in
+from k8scourse.kube.kubelet.observations import Observation, Observations, failure_in, workload_of
 from k8scourse.kube.kubelet.reasons import open_reasons
 from k8scourse.kube.kubelet.runtime import (
     CONTAINERS,
@@ -63,8 +63,8 @@ def adopt_pods(tools: Dependencies, runtimes: dict[ObjectKey, PodRuntime], templ
             runtime.exported = pod
         if _speaks_for_replacements(pod, informers):
             specs = (pod["spec"], templates[uid]) if uid in templates else (pod["spec"],)
-            namespace = pod["metadata"]["namespace"]
-            observations += [Observation(namespace, name, specs, runtime.containers[name].failure) for name in observed]
+            place = pod["metadata"]["namespace"], workload_of(pod)
+            observations += [Observation(*place, name, specs, runtime.containers[name].failure) for name in observed]
     tools.observations = Observations(observations)
 
 

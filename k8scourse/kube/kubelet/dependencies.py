@@ -8,7 +8,7 @@ from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.client.events import EventRecorder
 from k8scourse.kube.kubelet.observations import Observations
 from k8scourse.kube.kubelet.processes import Processes
-from k8scourse.kube.kubelet.runtime import ContainerRuntime
+from k8scourse.kube.kubelet.runtime import ContainerRuntime, ObservedFailure
 from k8scourse.kube.machinery.objects import Object
 
 KUBELET = "kubelet"
@@ -40,6 +40,11 @@ class Dependencies:
     def now(self) -> int:
         """The virtual time in ns since the Unix epoch."""
         return self.engine.now
+
+    def failure_to_repair(self, pod: Object, container: Object) -> ObservedFailure | None:
+        """Return how a changed container failed in the export, if the simulator cannot tell whether it works now."""
+        is_simulated = not self.observations or not self.processes.servers.is_assumed(container)
+        return None if is_simulated else self.observations.failure_before_change(pod, container)
 
     def event(
         self, pod: Object, container: Object, state: ContainerRuntime, kind: str, reason: str, message: str

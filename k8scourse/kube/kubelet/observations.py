@@ -1,16 +1,20 @@
 """What an export of a real cluster shows about containers, whose programs the simulator cannot run.
 
-A container's observed behavior also holds for a new container with the same settings. Any other is assumed to run.
+A container's observed behavior also holds for a new container with the same settings. A changed one is assumed to run,
+unless it failed in the export: then its outcome is unknown.
 """
 
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterable, Mapping
+from copy import copy
 from typing import Any, NamedTuple
 
 from k8scourse.kube.component_helpers.container_restart import container_should_restart
 from k8scourse.kube.component_helpers.pod_requests import is_sidecar
+from k8scourse.kube.images.behavior import repository
 from k8scourse.kube.kubelet.restarts import BACK_OFF_RESET
 from k8scourse.kube.kubelet.runtime import (
     INIT_CONTAINERS,
@@ -20,9 +24,12 @@ from k8scourse.kube.kubelet.runtime import (
     ContainerRuntime,
     ObservedFailure,
 )
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.shell.commands import ProcessExit
+
+OUTCOME_UNKNOWN = "OutcomeUnknown"
+"""The reason with which a changed container waits. To let it become ready or fail would be a guess."""
 
 _SETTINGS = ("name", "image", "command", "args", "env", "envFrom", "livenessProbe", "readinessProbe", "startupProbe")
 """The fields of a container whose change may cure a failure. A restart, a label or a toleration does not."""
@@ -35,9 +42,18 @@ class Observation(NamedTuple):
     """The behavior of one container. *specs* are its Pod's spec, and that of the template from which it was made."""
 
     namespace: str
+    workload: str
     container: str
     specs: tuple[Object, ...]
     failure: ObservedFailure | None
+
+
+class _Identity(NamedTuple):
+    """What a change to a container's settings rarely changes all at once."""
+
+    workload: str
+    container: str
+    repository: str
 
 
 class Observations:
@@ -45,12 +61,17 @@ class Observations:
 
     def __init__(self, observations: Iterable[Observation] = ()) -> None:
         self._failures: dict[str, ObservedFailure | None] = {}
-        for namespace, name, specs, failure in observations:
+        self._by_namespace: dict[str, dict[_Identity, set[str]]] = {}
+        self.assumes_repairs = False
+        """Whether a changed container runs although it failed. Check then decides whether the task vouches for it."""
+        for namespace, workload, name, specs, failure in observations:
             for spec in specs:
                 for container in (*(spec.get("initContainers") or ()), *spec["containers"]):
                     if container["name"] != name:
                         continue
                     key = _settings(namespace, spec, container)
+                    identity = _Identity(workload, name, repository(container["image"]))
+                    self._by_namespace.setdefault(namespace, {}).setdefault(identity, set()).add(key)
                     # If one replica works, the settings are not what makes another fail.
                     if failure is None or key not in self._failures:
                         self._failures[key] = failure
@@ -69,6 +90,42 @@ class Observations:
     def failure_of(self, pod: Object, container: Object) -> ObservedFailure | None:
         """Return how all exported containers with the same settings failed, or None."""
         return self._failures.get(_settings(pod["metadata"]["namespace"], pod["spec"], container)) if self else None
+
+    def failure_before_change(self, pod: Object, container: Object) -> ObservedFailure | None:
+        """Return how a container failed with other settings, if the export does not show it with its present ones."""
+        if not self or self.covers(pod, container):
+            return None
+        observed = self._by_namespace.get(pod["metadata"]["namespace"], {})
+        workload, image = workload_of(pod), repository(container["image"])
+        in_workload = [identity for identity in observed if identity.workload == workload]
+        same = [identity for identity in in_workload if identity.container == container["name"]]
+        # The container may have been renamed.
+        same = same or [identity for identity in in_workload if identity.repository == image]
+        related = same or [identity for identity in observed if identity.repository == image]
+        failures = [self._failures[key] for identity in related for key in sorted(observed[identity])]
+        # A new workload has no history, apart from that of its image.
+        return next(filter(None, failures), None) if same or all(failures) else None
+
+    def with_assumed_repairs(self) -> Observations:
+        """Return the same observations with `assumes_repairs` set."""
+        clone = copy(self)
+        clone.assumes_repairs = True
+        return clone
+
+
+def workload_of(pod: Object) -> str:
+    """Return the name that a Pod shares with its replacements, without a template's hash or a scheduled time."""
+    owner = controller_of(pod)
+    if owner is None:
+        return pod["metadata"]["name"]
+    if owner["kind"] == "Job":
+        return re.sub(r"-\d{8,}$", "", owner["name"])
+    return owner["name"].removesuffix(f"-{(pod['metadata'].get('labels') or {}).get('pod-template-hash', '')}")
+
+
+def settings_of(pod: Object, container: Object) -> str:
+    """Return a text that is equal for two containers if they behave alike."""
+    return _settings(pod["metadata"]["namespace"], pod["spec"], container)
 
 
 def _settings(namespace: str, spec: Object, container: Object) -> str:

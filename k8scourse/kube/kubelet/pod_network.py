@@ -24,6 +24,7 @@ from k8scourse.kube.images.listening import ContainerServers
 from k8scourse.kube.kubelet.etcd_access import call_etcd
 from k8scourse.kube.kubelet.runtime import ContainerRuntime, ObservedResponse, PodRuntime
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.networking import request_trace as outcomes
 from k8scourse.kube.networking.dns import host_name
 from k8scourse.kube.networking.request_trace import RequestTrace
@@ -40,6 +41,7 @@ _OUTCOMES = {
     outcomes.TIMED_OUT: TIMED_OUT,
     outcomes.NO_SUCH_NAME: UNKNOWN,
     outcomes.NO_DNS: DNS_TIMEOUT,
+    outcomes.UNKNOWN: TIMED_OUT,
 }
 MAX_BACKENDS = 20
 """How many responses are recorded for one URL. Each is requested again whenever the network changes."""
@@ -79,6 +81,8 @@ class PodNetwork:
         self._informers = context.informers
         self._servers = servers
         self.was_asked = False
+        self.unknown: Unknown | None = None
+        """Why the result of a request so far was unknown."""
         self.logged_requests: list[ObservedResponse] = []
         """The requests so far that went to a server with an access log."""
 
@@ -95,6 +99,7 @@ class PodNetwork:
         else:
             reply = self.reply(url, self.exec_requests[url])
             self.exec_requests[url] += 1
+        self.unknown = self.unknown or reply.unknown
         if reply.served_by is not None or reply.effects:
             self.logged_requests.append(ObservedResponse(url, at, reply))
         return reply
@@ -173,6 +178,8 @@ class PodNetwork:
         return self._reply_to(url, found)
 
     def _reply_to(self, url: str, found: RequestTrace) -> NetworkReply:
+        if found.unknown is not None:
+            return reply_of(found, self._servers)
         if found.reaches_api_server and url.startswith("http:"):
             return NetworkReply(OPEN, found.name, found.addresses, 400, _NOT_TLS)
         if found.reaches_api_server and url.startswith("https:"):
@@ -227,6 +234,8 @@ def connection_outcome(trace: RequestTrace) -> str:
 
 def reply_of(found: RequestTrace, servers: ContainerServers) -> NetworkReply:
     """Return what the client of a traced request receives."""
+    if found.unknown is not None:
+        return NetworkReply(TIMED_OUT, found.name, found.addresses, unknown=found.unknown)
     if (response := found.response) is not None:
         headers = "".join(f"{name}: {value}\r\n" for name, value in response.headers)
         reply = NetworkReply(OPEN, found.name, found.addresses, response.status, response.body, headers)

@@ -75,6 +75,7 @@ from k8scourse.kube.kubelet.written_files import (
     write,
 )
 from k8scourse.kube.machinery.objects import Object, ObjectKey, controller_of, key_of
+from k8scourse.kube.machinery.unknown import require_known
 from k8scourse.kube.networking.dns import host_name
 from k8scourse.kube.shell.assumed import Assumed
 from k8scourse.kube.shell.builtins import COMMAND_RUNNERS, SHELLS
@@ -795,6 +796,8 @@ class Processes:
         machine = self.machine_now(pod, container, runtime, state, network)
         machine.may_assume = not for_client
         found = exec_command(command, machine)
+        if for_client and (found is None or found.code):
+            require_known(network.unknown)
         return found and found._replace(uses_network=network.was_asked)
 
     def _network_now(

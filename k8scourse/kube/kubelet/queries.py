@@ -37,7 +37,7 @@ _STANDARD_TOOLS = {*KNOWN_PROGRAMS} - {*INTERPRETERS}
 class AssumedPart(NamedTuple):
     """Something that a started container needs, and about which the simulator knows nothing."""
 
-    kind: Literal["image", "base image", "program"]
+    kind: Literal["image", "base image", "program", "repair"]
     name: str
 
 

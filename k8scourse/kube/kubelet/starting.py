@@ -15,6 +15,7 @@ from k8scourse.kube.kubelet import messages, restarts
 from k8scourse.kube.kubelet.dependencies import SECOND, Dependencies
 from k8scourse.kube.kubelet.environment import missing_source, variables_at_start
 from k8scourse.kube.kubelet.error_hints import error_hints
+from k8scourse.kube.kubelet.observations import OUTCOME_UNKNOWN
 from k8scourse.kube.kubelet.probe_actions import Prober
 from k8scourse.kube.kubelet.probing import ProbeManager
 from k8scourse.kube.kubelet.pulling import ImagePuller
@@ -94,6 +95,11 @@ class ContainerStarter:
             state.why = reason_for(pod, Code.CONTAINER_NOT_CREATED, container=container["name"], error=text)
             self._tools.event(pod, container, state, "Warning", "Failed", messages.ERROR.format(reason=error[1]))
             self._tools.requeue_at(pod, self._tools.now + restarts.SYNC_RETRY)
+            return
+        if not self._tools.observations.assumes_repairs and (failed := self._tools.failure_to_repair(pod, container)):
+            state.state, state.reason, state.message = WAITING, OUTCOME_UNKNOWN, ""
+            original = failed.pod["metadata"]["name"]
+            state.why = reason_for(pod, Code.REPAIR_UNKNOWN, container=container["name"], original=original)
             return
         # From here on it has been created, even if its process cannot be started.
         self._begin(pod, container, runtime, state)

@@ -13,6 +13,7 @@ from k8scourse.kube.kubelet.logs import format_timestamp
 from k8scourse.kube.kubelet.runtime import RUNNING, PodRuntime
 from k8scourse.kube.machinery.objects import Object, key_of
 from k8scourse.kube.machinery.status import internal_error
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.shell.assumed import Assumed, Kind
 from k8scourse.kube.shell.commands import ProcessExit, is_bare_shell
 from k8scourse.kube.shell.events import Events, Process, Request, Wait, Write
@@ -44,6 +45,8 @@ class ContainerConnection:
         self._kernel = Kernel(reports_unsupported=True)
         self._assumed: list[Assumed] = []
         self._reported = 0
+        self.unknown: Unknown | None = None
+        """Why the result of a request that a command has sent is unknown."""
         self._save_files: Callable[[], None] = lambda: None
 
     def take_notes(self) -> list[str]:
@@ -188,6 +191,7 @@ class ContainerConnection:
         # Forks share the old mapping.
         state.exec_requests = {**sent, url: sent.get(url, 0) + 1}
         reply = self._tools.processes.network(pod, runtime, state).reply(url, sent.get(url, 0))
+        self.unknown = self.unknown or reply.unknown
         self._tools.processes.deliver(url, reply, runtime.ip)
         return reply
 

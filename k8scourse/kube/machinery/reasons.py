@@ -319,4 +319,5 @@ class Code(StrEnum):
     OBSERVED_FAILURE = auto()
     OBSERVED_TERMINATING = auto()
     OBSERVED_UNSCHEDULABLE = auto()
+    REPAIR_UNKNOWN = auto()
     METRICS_NOT_EXPORTED = auto()

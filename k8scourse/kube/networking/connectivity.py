@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from k8scourse.kube.machinery.status import bad_request, not_found
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.networking import dns, service_routing
 from k8scourse.kube.networking.addresses import is_address, is_loopback, key_of
 from k8scourse.kube.networking.objects import Object, Objects
@@ -37,16 +38,18 @@ class ConnectivityResult:
     """One decision, or one per endpoint if the target is a Service."""
     obstacle: str = ""
     """Why no policy was evaluated: the Service has no such port or no endpoints."""
+    unknown: Unknown | None = None
+    """Why policies that an export lacks may decide otherwise. The connection is then neither allowed nor denied."""
 
     @property
     def is_allowed(self) -> bool:
         """Whether the connection is allowed to every endpoint."""
-        return bool(self.verdicts) and all(verdict.allowed for verdict in self.verdicts)
+        return self.unknown is None and bool(self.verdicts) and all(verdict.allowed for verdict in self.verdicts)
 
     @property
     def is_denied(self) -> bool:
         """Whether the connection is allowed to no endpoint."""
-        return not any(verdict.allowed for verdict in self.verdicts)
+        return self.unknown is None and not any(verdict.allowed for verdict in self.verdicts)
 
     @property
     def deciding_policy(self) -> Mapping[str, Any] | None:
@@ -92,7 +95,9 @@ def check_connectivity(
     if service is None:
         destination = client if is_loopback(target) else find_endpoint(objects, network, target)
         connection = Connection(client, destination, port, protocol)
-        return ConnectivityResult(source, target, port, protocol, (network.evaluate(connection),))
+        return ConnectivityResult(
+            source, target, port, protocol, (network.evaluate(connection),), unknown=network.unknown_about(connection)
+        )
     if alias := service["spec"].get("externalName"):
         record = dns.resolve(objects, f"{alias.rstrip('.')}.", dns.namespace_resolver(client.namespace)).record
         if record.kind == dns.OUTSIDE or record.addresses:
@@ -103,7 +108,8 @@ def check_connectivity(
     # Some plugins match policies against the cluster IP.
     through = "" if address == "None" else address
     verdicts = tuple(network.evaluate(Connection(client, end, number, protocol, through)) for end, number in ends)
-    return ConnectivityResult(source, target, port, protocol, verdicts, obstacle)
+    unknown = next(filter(None, (network.unknown_about(verdict.connection) for verdict in verdicts)), None)
+    return ConnectivityResult(source, target, port, protocol, verdicts, obstacle, unknown)
 
 
 def _service(objects: Objects, target: str) -> Object | None:

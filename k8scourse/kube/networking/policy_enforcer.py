@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import lru_cache
 
 from k8scourse.kube.machinery.fieldpath import format_path
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.networking.policies import verdict as reasons
 from k8scourse.kube.networking.policies.behavior import PluginBehavior
 from k8scourse.kube.networking.policies.endpoints import POD, Endpoint
@@ -12,7 +13,7 @@ from k8scourse.kube.networking.policies.messages import describe_side, mismatch_
 from k8scourse.kube.networking.policies.mismatches import mismatches
 from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.policy_index import PolicyIndex
-from k8scourse.kube.networking.policies.rules import EGRESS
+from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS
 from k8scourse.kube.networking.policies.verdict import Connection, evaluate_connection
 from k8scourse.kube.networking.policy_denial import Denial, denial_facts
 from k8scourse.kube.networking.request_trace import POLICY, Hop
@@ -29,6 +30,8 @@ class PolicyEnforcer:
         self.source = source
         self.service_address = ""
         """The cluster IP that the request was sent to."""
+        self.unknown: Unknown | None = None
+        """Why policies that an export lacks may have decided otherwise about a connection so far."""
         self._through: Endpoint | None = None
         self._has_left = False
 
@@ -43,9 +46,14 @@ class PolicyEnforcer:
         """Record that the request passed the client's egress check at a node port, so it is not checked again."""
         self._has_left = True
 
-    def evaluate(self, target: Endpoint, port: int, protocol: str) -> tuple[list[Hop], Denial | None]:
-        """Evaluate a connection, and return the policy hops and why it is denied, if it is."""
-        if not self.network.policies or not self.network.behaviour.enforces:
+    def evaluate(
+        self, target: Endpoint, port: int, protocol: str, *, is_lookup: bool = False
+    ) -> tuple[list[Hop], Denial | None]:
+        """Evaluate a connection, and return the policy hops and why it is denied, if it is.
+
+        *is_lookup* says that the target is a DNS server, which a working cluster keeps open for its Pods.
+        """
+        if not (self.network.policies or self.network.coverage) or not self.network.behaviour.enforces:
             return [], None
         source = self.source
         # Pods keep their source IP; only other sources are rewritten.
@@ -53,6 +61,10 @@ class PolicyEnforcer:
             source = self._through
         connection = Connection(source, target, port, protocol, self.service_address)
         hops, denial = _policy_hops(connection, self.network.book, self.network.behaviour, self._has_left)
+        if self.network.coverage is not None:
+            unknown = self.network.unknown_about(connection, (EGRESS,) if is_lookup else DIRECTIONS)
+            # A certain denial ends the request, whatever came before it.
+            self.unknown = unknown if denial else self.unknown or unknown
         return list(hops), denial
 
 

@@ -21,6 +21,7 @@ from k8scourse.kube.component_helpers.services import API_SERVER_ADDRESS, API_SE
 from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import bad_request, not_found
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.networking import dns, ingress_entry, ingress_nginx, service_routing
 from k8scourse.kube.networking import request_trace as outcomes
 from k8scourse.kube.networking.addresses import (
@@ -58,6 +59,8 @@ WORKSTATION = "your computer"
 EXTERNAL_CLIENTS = {OUTSIDE: "198.51.100.1", WORKSTATION: "192.0.2.200"}
 """A stranger and the learner's terminal have public addresses in different networks (RFC 5737)."""
 _ADDRESS = re.compile(r"\d+\.\d+\.\d+\.\d+")
+_SERVICE_NAME = re.compile(r"[\w-]+((\.[\w-]+)??\.(?P<namespace>[\w-]+)(\.svc(\.cluster\.local)?\.?)?)??")
+"""The name of a Service or of one of its Pods, as a client in the cluster writes it."""
 _CONTROL_PLANE_PORTS = (2379, 2380, 6443, 8443, 10250)
 CONTROLLER = Client("ingress-controller", "")
 """The client identity for requests that the Ingress controller originates."""
@@ -69,6 +72,10 @@ class _TraceResult(NamedTuple):
     code: int | None = None
     why: Reason | None = None
     is_assumed: bool = False
+
+
+def _has_succeeded(end: _TraceResult) -> bool:
+    return outcomes.is_success(end.outcome, end.code)
 
 
 class Tracer:
@@ -117,6 +124,9 @@ class Tracer:
     def trace(self) -> RequestTrace:
         """Send the request and return its trace."""
         end = self._send()
+        unknown = self._unknown_about(end)
+        if unknown is not None:
+            end = _TraceResult(outcomes.UNKNOWN, str(unknown))
         return RequestTrace(
             self.source,
             self._url.text,
@@ -134,11 +144,26 @@ class Tracer:
             end.why or self._general_reason(end),
             end.is_assumed,
             self._doubt,
+            unknown,
         )
+
+    def _unknown_about(self, end: _TraceResult) -> Unknown | None:
+        """Return why a request may end otherwise on the real cluster of which this is a copy."""
+        coverage = self._gate.network.coverage
+        if coverage is None:
+            return None
+        if end.outcome == outcomes.NO_SUCH_NAME and self._pod is not None:
+            service = _SERVICE_NAME.fullmatch(self._url.host)
+            return service and coverage.unknown_in(
+                service["namespace"] or self._pod["metadata"]["namespace"], "services"
+            )
+        # A request that fails for another reason fails with any policies.
+        is_dropped = end.why is not None and end.why.code in (Code.POLICY_DROPS, Code.POLICY_DROPS_DNS)
+        return self._gate.unknown if is_dropped or _has_succeeded(end) else None
 
     def _general_reason(self, end: _TraceResult) -> Reason | None:
         """Return the reason for a failure that has no code of its own. It quotes the hop at which the request ended."""
-        if end.outcome in (outcomes.REACHED, outcomes.LEFT) and (end.code or 0) < HTTPStatus.BAD_REQUEST:
+        if _has_succeeded(end) or end.outcome == outcomes.UNKNOWN:
             return None
         if self._server is not None:
             return reason_for(self._server[0], Code.PAGE_ERROR, path=self._path, status=end.code, hints=())
@@ -277,7 +302,7 @@ class Tracer:
             servers = [(network.at(address), 53) for address in ([chosen] if chosen else upstream)]
         for server, port in servers:
             # The resolver tries each server, so one reachable server is enough.
-            hops, denial = self._gate.evaluate(server, port, "UDP")
+            hops, denial = self._gate.evaluate(server, port, "UDP", is_lookup=True)
             if denial is None:
                 return None
             stopped.append((hops, denial))

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from http import HTTPStatus
 from typing import Any, NamedTuple
 
 from k8scourse.kube.component_helpers.http_messages import HttpResponse
+from k8scourse.kube.machinery.unknown import Unknown, require_known
 from k8scourse.kube.networking.objects import Object
 from k8scourse.simulation.journal import Reason
 
@@ -16,12 +18,18 @@ NO_SUCH_NAME = "no such name"
 NO_ENDPOINTS = "no endpoints"
 LEFT = "left the cluster"
 NO_DNS = "no answer from DNS"
+UNKNOWN = "unknown"
 
 # Views, the journal and exercises compare against these values; update them when adding one.
 CLIENT, DNS, INGRESS, SERVICE, ENDPOINT, CONTAINER = "client", "DNS", "Ingress", "Service", "endpoint", "container"
 GATEWAY, ROUTE, POLICY = "Gateway", "HTTPRoute", "policy"
 API_SERVER = "the API server"
 """The message of the last hop of a request that the API server accepts."""
+
+
+def is_success(outcome: str, code: int | None) -> bool:
+    """Return whether a request has arrived or left the cluster, and has not got an HTTP error."""
+    return outcome in (REACHED, LEFT) and (code or 0) < HTTPStatus.BAD_REQUEST
 
 
 class Hop(NamedTuple):
@@ -47,13 +55,14 @@ class Hop(NamedTuple):
 class RequestTrace:
     """The outcome and path of a request.
 
-    `str()` prints one line per hop. Exercises check `outcome` and `hops`.
+    It is truthy if the request has arrived or left the cluster, and has not got a status of 400 or more. If it is
+    `unknown`, using it as a truth value raises UnknownResultError. `str()` prints one line per hop.
     """
 
     source: str
     url: str
     outcome: str
-    """reached, refused, timed out, no such name, no endpoints, left the cluster, or no answer from DNS."""
+    """reached, refused, timed out, no such name, no endpoints, left the cluster, no answer from DNS, or unknown."""
     reason: str
     hops: tuple[Hop, ...]
     code: int | None = None
@@ -78,6 +87,12 @@ class RequestTrace:
     """Whether the request reached a program whose response is not simulated. It then has no status code."""
     doubt: str = ""
     """Why the port that is assumed to be open probably is not."""
+    unknown: Unknown | None = None
+    """On the copy of a real cluster, why the outcome is unknown. Otherwise None."""
+
+    def __bool__(self) -> bool:
+        require_known(self.unknown)
+        return is_success(self.outcome, self.code)
 
     @property
     def cause(self) -> str:
@@ -103,6 +118,7 @@ class RequestTrace:
             "reason": self.reason,
             "code": self.code,
             "hops": [hop.as_data() for hop in self.hops],
+            **({"unknown": self.unknown.to_dict()} if self.unknown else {}),
         }
 
     def __repr__(self) -> str:

@@ -9,6 +9,7 @@ from contextlib import closing
 from dataclasses import dataclass, field
 from posixpath import basename
 
+from k8scourse.kube.machinery.unknown import UnknownResultError
 from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.events import Completion, Events, InfiniteLoop, Process, ReadLine, Wait, Write
 from k8scourse.kube.shell.file_programs import PROGRAMS as FILE_PROGRAMS
@@ -256,6 +257,9 @@ class Kernel:
             raise UnsupportedScriptError(f"a long option of {argv[0]} in BusyBox")
         try:
             return program([basename(argv[0]), *argv[1:]], machine, self.elapsed)
+        except UnknownResultError as error:
+            # Unlike a program that is not simulated, it must not be assumed to succeed.
+            return ProgramResult(2, errors=f"{basename(argv[0])}: the result is unknown. {error.unknown}\n")
         except UnsupportedScriptError:
             raise
         except (ValueError, OverflowError) as error:

@@ -11,6 +11,7 @@ from posixpath import dirname
 from typing import NamedTuple, Protocol
 
 from k8scourse.kube.component_helpers.http_messages import Effect
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.shell.assumed import Assumed, Kind
 from k8scourse.kube.shell.filesystem import NOT_FOUND, FileSystem, file_error
 from k8scourse.kube.shell.limits import Budget
@@ -74,6 +75,8 @@ class NetworkReply(NamedTuple):
     """The name of the ExternalName Service through which `name` was found."""
     missing: str = ""
     """What the response depends on that is not simulated. If this is set, the client must not report a result."""
+    unknown: Unknown | None = None
+    """Why the copy of a real cluster cannot know the result. The client must then not report one either."""
     is_from_application: bool = False
     """Whether an application has computed the response from the whole request, including its credentials."""
     effects: tuple[Effect, ...] = ()

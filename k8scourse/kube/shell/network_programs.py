@@ -11,6 +11,7 @@ from base64 import b64encode
 from collections.abc import Sequence
 from urllib.parse import quote, unquote, urlencode
 
+from k8scourse.kube.machinery.unknown import require_known
 from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.etcd_programs import SNAPSHOT
 from k8scourse.kube.shell.filesystem import encode
@@ -89,6 +90,7 @@ def _send_request(machine: Machine, url: str, elapsed: int) -> NetworkReply:
         raise UnsupportedScriptError(f"a request to {url}")
     _check_resolver_files(_host_and_port(url.partition("#")[0])[0], machine)
     reply = machine.network.ask(url, machine.now + elapsed)
+    require_known(reply.unknown)
     if reply.missing:
         raise UnsupportedScriptError(reply.missing)
     return reply

@@ -454,6 +454,7 @@ def _combine(outputs: list[Output], *, text: bool = True) -> Output:
         status=next((each.status for each in reversed(outputs) if each.status), None),
         object=next((each.object for each in reversed(outputs) if each.object), None),
         missing=incomplete.missing,
+        unknown=next((each.unknown for each in outputs if each.unknown), None),
         is_unknown_command=incomplete.is_unknown_command,
         notes=tuple(dict.fromkeys(note for each in printed for note in each.notes)),
         failures=tuple(failure for each in outputs for failure in each.failures),

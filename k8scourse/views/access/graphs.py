@@ -29,6 +29,8 @@ def escalations_graph(data: Mapping[str, Any]) -> Graph:
     """Return a graph of escalation paths with one box per distinct step. *data* comes from `Escalations.to_dict`."""
     graph = Graph("Privilege escalation paths to cluster-admin")
     for path in data["escalations"]:
+        if path["unknown"]:
+            continue
         admin = graph.node("ClusterRole", "cluster-admin", tone="bad")
         actors = [_named_node(graph, step["as"], "warn") for step in path["steps"]]
         for step, start, end in zip(path["steps"], actors, [*actors[1:], admin], strict=False):

@@ -7,7 +7,8 @@ from typing import NamedTuple
 from k8scourse.analysis.access.matrices import EMPTY, SOME_LEGEND, Matrix
 from k8scourse.analysis.access.subjects import Subject
 from k8scourse.kube.machinery.text import pluralize
-from k8scourse.views.drawing.markup import Child, Html, breakable, element, groups_table, muted_paragraph, view
+from k8scourse.kube.machinery.unknown import UNKNOWN
+from k8scourse.views.drawing.markup import Child, Html, breakable, element, groups_table, muted_paragraph, prose, view
 
 MAX_ROWS = 150
 """The row limit. Use a filter to see the remaining rows."""
@@ -57,14 +58,15 @@ def to_html(matrix: Matrix, found: list[SubjectRows]) -> str:
     bodies: list[Child] = []
     left = MAX_ROWS
     for part in found:
-        nothing = "" if part.rows else ": no permissions"
+        nothing = "" if part.rows else f": {UNKNOWN if matrix.unknown else 'no permissions'}"
         title = element("th", part.subject, nothing, class_="k8s-who", colspan=len(head), scope="rowgroup")
         bodies.append(element("tbody", element("tr", title), [_row(part.subject, row) for row in part.rows[:left]]))
         left -= len(part.rows)
         if left <= 0:
             break
     table = element("div", groups_table(head, bodies, caption=matrix.title), class_="k8s-scroll", tabindex=0)
-    return view("matrix", matrix.title, table, muted_paragraph(_LEGEND), style="access")
+    unknown = element("p", prose(matrix.unknown_note)) if matrix.unknown else None
+    return view("matrix", matrix.title, unknown, table, muted_paragraph(_LEGEND), style="access")
 
 
 def _row(subject: str, row: list[str]) -> Html:

@@ -9,7 +9,9 @@ from k8scourse.analysis.access.matrices import Matrix
 from k8scourse.analysis.access.permissions import Permission
 from k8scourse.analysis.access.who_can import AuthorizedSubjects
 from k8scourse.analysis.display import render_html
+from k8scourse.kube.machinery.unknown import UNKNOWN
 from k8scourse.views.drawing.markup import (
+    UNKNOWN_GLYPH,
     Child,
     Glyph,
     Html,
@@ -32,8 +34,11 @@ def _render_escalation(result: Escalation) -> str:
 
 def escalation_html(result: Escalation) -> Html:
     """Render an escalation path as a list without the enclosing view."""
-    sign = Glyph("cross", "bad") if result else Glyph("check", "good")
-    return fragment(status(sign, result.headline), element("ol", map(_step, result.steps)) if result.steps else None)
+    sign = _GLYPHS[None if result.unknown else not result.has_path]
+    return fragment(
+        status(sign, prose(result.headline) if result.unknown else result.headline),
+        element("ol", map(_step, result.steps)) if result.steps else None,
+    )
 
 
 def _step(step: EscalationStep) -> Html:
@@ -43,7 +48,7 @@ def _step(step: EscalationStep) -> Html:
 
 @render_html.register
 def _render_escalations(result: Escalations) -> str:
-    rest = element("p", result.omitted_note()) if result.omitted_note() else None
+    rest = element("p", prose(result.omitted_note())) if result.omitted_note() else None
     return view(
         "escalation", "Who could become cluster-admin", *(escalation_html(one) for one in result), rest, style="access"
     )
@@ -51,15 +56,16 @@ def _render_escalations(result: Escalations) -> str:
 
 @render_html.register
 def _render_matrix(result: Matrix) -> str:
+    nothing = UNKNOWN if result.unknown else "no permissions"
     drawn = [
-        table([header[0].capitalize(), *header[1:]], rows, caption=caption if rows else f"{caption}: no permissions")
+        table([header[0].capitalize(), *header[1:]], rows, caption=caption if rows else f"{caption}: {nothing}")
         for caption, header, rows in result.tables()
     ]
-    legend = [muted_paragraph(line) for line in result.legend()]
+    legend = [muted_paragraph(prose(line)) for line in result.legend()]
     return view("matrix", result.title, element("p", result.title), *drawn, *legend, style="access")
 
 
-_GLYPHS = {True: Glyph("check", "good"), False: Glyph("cross", "bad")}
+_GLYPHS = {True: Glyph("check", "good"), False: Glyph("cross", "bad"), None: UNKNOWN_GLYPH}
 
 
 @render_html.register
@@ -77,7 +83,10 @@ def _items(items: Sequence[Child]) -> Html | None:
 @render_html.register
 def _render_authorized_subjects(result: AuthorizedSubjects) -> str:
     header, *rows = result.to_table()
-    title = f"Who can {result.question}"
-    drawn = table([word.capitalize() for word in header], rows, caption=title)
+    caption = "At least these can" if result.unknown else result.title
+    drawn = table([word.capitalize() for word in header], rows, caption=caption)
+    unknown = result.unknown and fragment(
+        status(UNKNOWN_GLYPH, f"{result.title}."), element("p", prose(str(result.unknown)))
+    )
     others = [muted_paragraph(line.strip()) for line in result.omitted_lines()]
-    return view("holders", title, drawn, others, style="access")
+    return view("holders", result.title, unknown, drawn, others, style="access")

@@ -102,6 +102,8 @@ class Glyph(NamedTuple):
     role: str
 
 
+UNKNOWN_GLYPH = Glyph("ring", "plain")
+"""Marks a result that the copy of a real cluster cannot know."""
 _GLYPH_SHAPES = {
     "disc": element("circle", cx=6, cy=6, r=4.5),
     "ring": element("circle", cx=6, cy=6, r=4, fill="none", stroke_dasharray="2.2 1.6"),

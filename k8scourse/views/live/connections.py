@@ -17,13 +17,14 @@ from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.machinery.unknown import UNKNOWN
 from k8scourse.kube.networking.policies.endpoints import Endpoint
 from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.verdict import NO_RULE, RULE, DirectionVerdict, RuleMatch
 from k8scourse.kube.shell.machine import TIMED_OUT
 from k8scourse.views.live.diagram import Box, Row
 from k8scourse.views.live.placed import Part, placed_scene
-from k8scourse.views.live.scene import Caption, Knows, Note, Objects, Scene, SceneBuilder, key_of
+from k8scourse.views.live.scene import UNKNOWN_EFFECT, Caption, Knows, Note, Objects, Scene, SceneBuilder, key_of
 from k8scourse.views.live.story import writes_since
 from k8scourse.views.live.walls import CENTER, Aim, Lane, Side
 from k8scourse.views.policies.connection_graph import INTERNET_ID, Arrow, ConnectionGraph, Peer, connection_graph
@@ -64,7 +65,9 @@ class ConnectionSceneBuilder(SceneBuilder):
         self._is_chosen = True
 
     def caveats(self, cluster: BaseCluster) -> list[str]:
-        notes = cluster.view.caveats.of_network(self.namespace) if cluster.view.caveats else []
+        unknown = next((arrow.unknown for arrow in self._graph.arrows if arrow.unknown), None) if self._graph else None
+        notes = [str(unknown)] if unknown else []
+        notes += cluster.view.caveats.of_network() if cluster.view.caveats else ()
         if self._graph and self._graph.omitted:
             notes.append(f"This picture leaves out {pluralize(self._graph.omitted, 'workload')}, which may connect.")
         return notes
@@ -89,6 +92,8 @@ class ConnectionSceneBuilder(SceneBuilder):
         return f"intruder={peer.name}" in self.fields
 
     def _aim(self, arrow: Arrow, is_ingress: bool) -> Aim:
+        if arrow.unknown:
+            return "untried"
         if not self._has_adversary:
             return "wanted"
         is_suspect = self._is_intruder(arrow.client) if is_ingress else arrow.server.is_outside
@@ -120,7 +125,13 @@ class ConnectionSceneBuilder(SceneBuilder):
         kubelet = cluster.view.find_component(Kubelet)
         request = kubelet and kubelet.tools.processes.last_request
         is_new, self._request = request is not self._request, request
-        if request and is_new and self._graph and (arrow := _arrow_of(cluster, self._graph, request)):
+        if (
+            request
+            and is_new
+            and not request.reply.unknown
+            and self._graph
+            and (arrow := _arrow_of(cluster, self._graph, request))
+        ):
             self._tried = _ends(arrow)
             self._turn_to([arrow.server, arrow.client])
             self._has_timed_out = request.reply.outcome == TIMED_OUT
@@ -139,6 +150,10 @@ class ConnectionSceneBuilder(SceneBuilder):
         earlier = {_ends(arrow): arrow.allowed for arrow in before.arrows}
         changed = [arrow for arrow in graph.arrows if earlier.get(_ends(arrow), True) != arrow.allowed]
         yield from self._captions_by_cause(changed)
+        if any(arrow.unknown for arrow in graph.arrows):
+            if not before.arrows:
+                yield Caption("It is **unknown** which connections the real cluster allows.")
+            return
         if is_edited and before.arrows and not changed:
             yield Caption("None of these connections changes. Select a workload for the details.")
         if not before.arrows and all(arrow.is_unrestricted for arrow in graph.arrows):
@@ -157,11 +172,10 @@ class ConnectionSceneBuilder(SceneBuilder):
             ).append(arrow)
         for (is_allowed, cause, is_named_range), arrows in by_cause.items():
             pairs = enumeration([f"**{arrow.client.name} → {arrow.server.name}**" for arrow in arrows])
-            yield Caption(
-                f"The **network plugin** now {'allows' if is_allowed else 'blocks'} {pairs}.",
-                cause=cause,
-                is_finding=is_named_range,
-            )
+            text = f"The **network plugin** now {'allows' if is_allowed else 'blocks'} {pairs}."
+            if any(arrow.unknown for arrow in arrows):
+                text = f"The policies in the copy {'allow' if is_allowed else 'block'} {pairs}. {UNKNOWN_EFFECT}"
+            yield Caption(text, cause=cause, is_finding=is_named_range)
 
     def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:
         earlier = _network_at(cluster, self.moment.revision) if self.moment else None
@@ -189,7 +203,9 @@ class ConnectionSceneBuilder(SceneBuilder):
             scene = placed_scene("one side", list(chosen[0].alone(box)))
         else:
             scene = placed_scene("connections", [box, *sides["ingress"].parts(), *sides["egress"].parts()])
-        return replace(scene, connections=_results(graph), from_outside=partial(self._from_outside, graph, center))
+        from_outside = partial(self._from_outside, graph, center)
+        unknown = frozenset(_results(graph._replace(arrows=[arrow for arrow in graph.arrows if arrow.unknown])))
+        return replace(scene, connections=_results(graph), unknown_connections=unknown, from_outside=from_outside)
 
     def _closed_entrance(self, cluster: BaseCluster, time: int, center: Peer) -> Side | None:
         """Return the wall at which the visitors' requests to *center* are dropped, if they are."""
@@ -236,10 +252,12 @@ class ConnectionSceneBuilder(SceneBuilder):
         details = [f"This picture leaves out {pluralize(omitted, 'workload')}."] if omitted else []
         for arrow in sorted(arrows, key=lambda arrow: (arrow.is_unrestricted, arrow.allowed)):
             cause = "" if arrow.is_unrestricted else _cause(arrow).replace("**", "")
-            details.append(f"{_sentence(arrow)} on port {arrow.server.port}. {cause}")
+            port = f"port {arrow.port}" if arrow.port and (arrow.allowed or arrow.server.port) else "every port"
+            details.append(f"{_sentence(arrow)} on {port}. {'' if arrow.unknown else cause}")
         if "plain" in self.fields:
             return _workload_box(center, [], details)
-        return _workload_box(center, [*map(Row, labels[:2]), Row(f"port {center.port}")], details)
+        own_port = Row(f"port {center.port}" if center.port else "no known port")
+        return _workload_box(center, [*map(Row, labels[:2]), own_port], details)
 
     def _side(self, arrows: Sequence[Arrow], *, is_ingress: bool) -> Side:
         here, there = (1, 0) if is_ingress else (0, 1)
@@ -254,6 +272,8 @@ class ConnectionSceneBuilder(SceneBuilder):
         lanes.sort(key=lambda lane: (lane.is_stopped_here, lane.door, lane.is_stopped_there, lane.aim))
         if "plain" in self.fields:
             lanes = [replace(lane, ports="" if lane.ports == _ANY_PORT else f"port {lane.ports}") for lane in lanes]
+        if not policies and any(arrow.unknown for arrow in arrows):
+            return Side(is_ingress, lanes, None, "its policies are unknown", "plain" in self.fields)
         return Side(is_ingress, lanes, bool(policies), self._remark(policies), "plain" in self.fields)
 
     def _lanes(self, arrows: Sequence[Arrow], is_ingress: bool, lane_of: Callable[[Arrow], Lane]) -> list[Lane]:
@@ -348,6 +368,8 @@ def _has_addon(arrow: Arrow) -> bool:
 
 def _sentence(arrow: Arrow) -> str:
     result = "allowed" if arrow.allowed else "blocked"
+    if arrow.unknown:
+        result = UNKNOWN
     return f"{arrow.client.name} → {arrow.server.name} is {result}"
 
 

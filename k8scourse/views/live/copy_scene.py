@@ -135,8 +135,10 @@ def namespace_choices(cluster: BaseCluster) -> dict[str, str]:
     return labels
 
 
-def copy_heading(choices: Mapping[str, str], namespace: str, caveats: Sequence[str]) -> Html:
-    """Render the chooser for the namespace, and what may be different on the real cluster."""
+def copy_heading(
+    choices: Mapping[str, str], namespace: str, caveats: Sequence[str], changes: Html | None = None
+) -> Html:
+    """Render the chooser for the namespace, what may be different on the real cluster, and a preview's *changes*."""
     options = []
     for name, label in {**choices, namespace: choices.get(namespace, namespace)}.items():
         options.append(element("option", label, value=name, selected="" if name == namespace else None))
@@ -146,4 +148,4 @@ def copy_heading(choices: Mapping[str, str], namespace: str, caveats: Sequence[s
     if rest := notes[_MAX_SHOWN_CAVEATS:]:
         more = element("details", element("summary", f"{len(rest)} more"), element("ul", rest))
     shown = element("ul", notes[:_MAX_SHOWN_CAVEATS]) if notes else None
-    return element("div", chooser, element("div", shown, more, class_="k8s-lp-caveats"), class_="k8s-lp-copy")
+    return element("div", chooser, element("div", shown, more, class_="k8s-lp-caveats"), changes, class_="k8s-lp-copy")

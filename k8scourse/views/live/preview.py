@@ -12,10 +12,12 @@ from k8scourse.analysis.manifests.dry_run import MAX_STEPS
 from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.cluster.origins import Reference
+from k8scourse.kube.kubelet.observations import OUTCOME_UNKNOWN
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.engine import StepLimitError
-from k8scourse.views.live.scene import Scene, key_of, pod_state
+from k8scourse.views.drawing.markup import Html, element, fragment
+from k8scourse.views.live.scene import UNKNOWN_EFFECT, Scene, key_of, pod_state, pod_status_text
 from k8scourse.views.live.story import Write, writes_since
 
 if TYPE_CHECKING:
@@ -23,6 +25,7 @@ if TYPE_CHECKING:
 
 _STEP_SECONDS = 10
 _MAX_SECONDS = 60
+_MAX_NAMED_CONNECTIONS = 3
 _MAX_NAMED_NODES = 6
 
 
@@ -101,16 +104,46 @@ def _placements(pods: Sequence[Object]) -> str:
             places["be ready"] += 1
         elif state == "ready":
             places[f"be ready on **{pod['spec']['nodeName']}**"] += 1
+        elif state != "terminating" and pod_status_text(pod).endswith(OUTCOME_UNKNOWN):
+            places["get a node, with an unknown outcome"] += 1
         elif state not in ("terminating", "done"):
             places["not be ready"] += 1
     clauses = [f"{pluralize(count, 'Pod')} would {place}" for place, count in sorted(places.items())]
     return enumeration(clauses) if clauses else ""
 
 
-def _connection_changes(present: Scene, scene: Scene) -> Iterator[str]:
+def _changed_connections(present: Scene, scene: Scene) -> Iterator[tuple[str, list[tuple[str, str]]]]:
+    """Yield "block" and "allow", each with the connections to which a preview does that, if there are any."""
     changed = [
         pair for pair, is_allowed in scene.connections.items() if present.connections.get(pair, True) != is_allowed
     ]
     for verb, is_allowed in (("block", False), ("allow", True)):
-        if pairs := [f"**{' → '.join(pair)}**" for pair in changed if scene.connections[pair] == is_allowed]:
-            yield f"That would {verb} {enumeration(pairs)}."
+        if pairs := [pair for pair in changed if scene.connections[pair] == is_allowed]:
+            yield verb, pairs
+
+
+def _connection_changes(present: Scene, scene: Scene) -> Iterator[str]:
+    is_unknown = False
+    for verb, pairs in _changed_connections(present, scene):
+        names = enumeration([f"**{' → '.join(pair)}**" for pair in pairs])
+        is_unknown |= not scene.unknown_connections.isdisjoint(pairs)
+        yield f"In the copy, that would {verb} {names}." if is_unknown else f"That would {verb} {names}."
+    if is_unknown:
+        yield UNKNOWN_EFFECT
+
+
+def connection_lists(present: Scene, scene: Scene) -> Html:
+    """Render the complete list of the connections of which the caption of a preview names only the first."""
+    lists = []
+    for verb, pairs in _changed_connections(present, scene):
+        if len(pairs) <= _MAX_NAMED_CONNECTIONS:
+            continue
+        clients: dict[str, list[str]] = {}
+        for client, server in pairs:
+            clients.setdefault(server, []).append(client)
+        items = [
+            element("li", f"{', '.join(names)} → ", element("strong", server)) for server, names in clients.items()
+        ]
+        summary = element("summary", f"The {len(pairs)} connections that Apply would {verb}")
+        lists.append(element("details", summary, element("ul", items), class_="k8s-lp-changes"))
+    return fragment(lists)

@@ -145,7 +145,9 @@ class RoleSceneBuilder(SceneBuilder):
         self._next_decision = cluster.view.journal.end
 
     def caveats(self, cluster: BaseCluster) -> list[str]:
-        return cluster.view.caveats.of_access() if cluster.view.caveats else []
+        coverage = cluster.view.coverage
+        unknown = None if coverage is None else coverage.unknown_access(self.namespace)
+        return [f"Further permissions are unknown. {unknown}"] if unknown else []
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         ordered = [objects[key] for key in sorted(objects)]

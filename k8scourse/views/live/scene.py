@@ -51,6 +51,7 @@ OWNERS = ("Deployment", "StatefulSet", "DaemonSet", "CronJob", "Job", "ReplicaSe
 SCALERS = ("ScaledObject", "ScaledJob", "HorizontalPodAutoscaler")
 DATA = ("PersistentVolumeClaim", "ConfigMap", "Secret")
 ASSUMED = "assumed"
+UNKNOWN_EFFECT = "The effect on the real cluster is unknown."
 BUDGET = "PodDisruptionBudget"
 _KINDS = ("Node", "Namespace", "Pod", "Service", "EndpointSlice", BUDGET, *ROUTES, *OWNERS, *SCALERS, *DATA)
 _QUEUE_PLACES = 20
@@ -180,6 +181,8 @@ class Scene:
     figure: Figure | None = None
     connections: Mapping[tuple[str, str], bool] = field(default_factory=dict)
     """Whether each client may connect to each server, including those that are not drawn."""
+    unknown_connections: frozenset[tuple[str, str]] = frozenset()
+    """Those about which a real cluster may decide otherwise than the policies in its copy."""
     style: str = ""
     """Selects rules in drawing/styles/scenes."""
     max_cards: int = MAX_CARDS

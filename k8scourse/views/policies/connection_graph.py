@@ -8,14 +8,16 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.pod_names import pod_key, workload_name
 from k8scourse.analysis.policies.bounds import is_public, outside_connections
+from k8scourse.analysis.policies.ports import known_ports, verdict_on
 from k8scourse.analysis.system_objects import is_system_namespace
-from k8scourse.kube.images.listening import image_for
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.networking.connectivity import OUTSIDE_ADDRESS, find_endpoint
 from k8scourse.kube.networking.name_server import name_servers
 from k8scourse.kube.networking.policies.endpoints import Endpoint
 from k8scourse.kube.networking.policies.network import ClusterNetwork
-from k8scourse.kube.networking.policies.verdict import Connection, DirectionVerdict
+from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS
+from k8scourse.kube.networking.policies.verdict import DirectionVerdict
 from k8scourse.views.live.scene import label_of
 
 if TYPE_CHECKING:
@@ -40,7 +42,8 @@ class Peer(NamedTuple):
     group: str
     name: str
     endpoint: Endpoint
-    port: int
+    port: int | None
+    """None for a workload that declares no port. A connection to it is allowed if it is on any port."""
     protocol: str = "TCP"
     replicas: int = 0
     """The number of a workload's Pods."""
@@ -75,6 +78,10 @@ class Arrow(NamedTuple):
     """Whether no policy applies to either side."""
     sides: Sequence[DirectionVerdict]
     """The decisions about the client's egress and the server's ingress."""
+    port: int
+    """The port to which they apply, or 0 if the server has none and no rule's port makes a difference."""
+    unknown: Unknown | None = None
+    """Why the real cluster may decide otherwise. The other fields then hold for the policies in the copy alone."""
 
 
 class ConnectionGraph(NamedTuple):
@@ -113,10 +120,12 @@ def connection_graph(
         for server in shown if client is internet else graph.servers:
             if client is server:
                 continue
-            connection = Connection(client.endpoint, server.endpoint, server.port, server.protocol)
-            verdict = network.evaluate(connection)
+            verdict = verdict_on(network, client.endpoint, server.endpoint, server.port, server.protocol)
+            unknown = network.unknown_about(verdict.connection, (EGRESS,) if server.is_name_server else DIRECTIONS)
             is_unrestricted = verdict.allowed and not any(side.policies or side.findings for side in verdict.sides)
-            arrow = Arrow(client, server, verdict.allowed, is_unrestricted, verdict.sides)
+            arrow = Arrow(
+                client, server, verdict.allowed, is_unrestricted, verdict.sides, verdict.connection.port, unknown
+            )
             if server is internet and not arrow.allowed:
                 arrow = _other_way_out(network, arrow, ranges)
             graph.arrows.append(arrow)
@@ -132,7 +141,7 @@ def _other_way_out(network: ClusterNetwork, blocked: Arrow, ranges: Sequence[Pee
             continue
         if (verdict := network.evaluate(connection)).allowed:
             server = blocked.server._replace(endpoint=target, port=connection.port, protocol=connection.protocol)
-            return blocked._replace(server=server, allowed=True, sides=verdict.sides)
+            return blocked._replace(server=server, allowed=True, sides=verdict.sides, port=connection.port)
     return blocked
 
 
@@ -162,19 +171,6 @@ def _first_address(block: Object | None) -> str:
     return "" if IPv4Address(OUTSIDE_ADDRESS) in network else str(network[0])
 
 
-def _first_port(cluster: BaseCluster, containers: Sequence[Object]) -> tuple[int, str]:
-    """Return the number and the protocol of the port on which a workload is tested."""
-    declared = [
-        (one["containerPort"], one["protocol"]) for container in containers for one in container.get("ports") or ()
-    ]
-    # A program listens whether or not the manifest declares its port.
-    opened = [(number, "TCP") for one in containers for number in sorted(cluster.view.servers.ports(one) or ())]
-    images = [image_for(container, cluster.view.config.images) for container in containers]
-    exposed = [(number, "TCP") for image in images for number in sorted(image.exposed)]
-    known = declared or opened or exposed
-    return known[0] if known else (80, "TCP")
-
-
 def _workloads(cluster: BaseCluster, network: ClusterNetwork, chosen: str) -> list[Peer]:
     """Return one peer for each set of Pods with the same owner and labels."""
     pods = {pod_key(pod): pod for pod in network.pods}
@@ -186,8 +182,7 @@ def _workloads(cluster: BaseCluster, network: ClusterNetwork, chosen: str) -> li
             groups.setdefault((endpoint.namespace, name, str(sorted(endpoint.labels.items()))), []).append(endpoint)
     peers: list[Peer] = []
     for (namespace, name, _), endpoints in sorted(groups.items()):
-        containers = pods[str(endpoints[0])]["spec"]["containers"]
-        number, protocol = _first_port(cluster, containers)
+        number, protocol = next(known_ports(cluster, pods[str(endpoints[0])]), (None, "TCP"))
         if any(peer.id == f"{namespace}/{name}" for peer in peers):
             name = label_of(pods[str(endpoints[0])])
         is_addon = namespace != chosen and is_system_namespace(namespace)

@@ -8,8 +8,9 @@ from k8scourse.analysis.display import render_html
 from k8scourse.analysis.policies.connections import ConnectionCheck
 from k8scourse.analysis.policies.evidence import DirectionEvidence, EvidenceLine
 from k8scourse.analysis.policies.linter import PolicyWarnings
-from k8scourse.analysis.policies.matrices import MAX_ENDPOINTS, PLUGIN_LEGEND, SELF, ReachMatrix
+from k8scourse.analysis.policies.matrices import MAX_ENDPOINTS, SELF, ReachMatrix
 from k8scourse.views.drawing.markup import (
+    UNKNOWN_GLYPH,
     Child,
     Glyph,
     Html,
@@ -18,17 +19,21 @@ from k8scourse.views.drawing.markup import (
     glyph,
     join_html,
     muted_paragraph,
+    prose,
     rows_table,
     status,
     view,
 )
 
-_SIGNS = {True: Glyph("check", "good"), False: Glyph("cross", "bad")}
+_SIGNS = {True: Glyph("check", "good"), False: Glyph("cross", "bad"), None: UNKNOWN_GLYPH}
 
 
 @render_html.register
 def _render_connection_check(result: ConnectionCheck) -> str:
-    parts: list[Child] = [status(_SIGNS[result.allowed], result.headline)]
+    parts: list[Child] = [
+        status(_SIGNS[result.allowed], result.headline),
+        [element("p", prose(line)) for line in result.unknown_lines],
+    ]
     for name, sides in result.evidence:
         if len(result.evidence) > 1:
             parts.append(element("p", "endpoint ", element("code", name), ":"))
@@ -51,13 +56,13 @@ def _line_html(line: EvidenceLine) -> Html:
 @render_html.register
 def _render_reach_matrix(result: ReachMatrix) -> str:
     names = result.names[:MAX_ENDPOINTS]
-    head = [element("th", breakable(name), scope="col") for name in ("from \\ to", *names)]
+    head = [element("th", breakable(name), scope="col") for name in ("from \\ to", *map(result.heading, names))]
     body = [_html_row(result, source, names) for source in names]
-    notes = [PLUGIN_LEGEND] if result.differing else []
+    notes = result.legend()
     if len(result.names) > MAX_ENDPOINTS:
         notes.append(f"Showing the first {MAX_ENDPOINTS} of {len(result.names)} endpoints")
     table = element("div", rows_table(head, body, caption=result.title), class_="k8s-scroll", tabindex=0)
-    return view("reach", result.title, table, map(muted_paragraph, notes), style="access")
+    return view("reach", result.title, table, [muted_paragraph(prose(note)) for note in notes], style="access")
 
 
 def _html_row(result: ReachMatrix, source: str, names: Sequence[str]) -> Html:

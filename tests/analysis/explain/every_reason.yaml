@@ -441,6 +441,7 @@ reasons:
 
   # A copy of a real cluster
   exported-crash: {script: kubectl create deployment web --image=mysql:8.0; sleep 90, export: cat, ask: {deploy/web: [observed_crash]}}
+  exported-repair: {script: kubectl create deployment web --image=mysql:8.0; sleep 90, export: cat, on_copy: kubectl set env deploy/web A=b, ask: {deploy/web: [repair_unknown]}}
   exported-pull: {script: kubectl create deployment web --image=nginx:99; sleep 90, export: cat, ask: {deploy/web: [observed_waiting]}}
   exported-probe: {script: "workload Deployment '' '' 'readinessProbe: {tcpSocket: {port: 81}}'; sleep 600", export: cat, ask: {deploy/web: [observed_unready]}}
   exported-failure: {script: kubectl run web --image=busybox --restart=Never -- false; sleep 30, export: cat, ask: {pod/web: [observed_failure]}}

@@ -38,11 +38,11 @@ def test_a_problem_says_how_many_pods_are_ready(workload: str) -> None:
     assert f"{ready} of 30" in sandbox_terminal(cluster).run("course status").stdout
 
 
-def test_a_crashing_workload_stays_listed_while_its_repair_is_only_assumed() -> None:
+def test_a_crashing_workload_stays_listed_while_its_repair_is_unknown() -> None:
     cluster = load(exported())
     cluster.shell("kubectl set env deployment/mailer deployment/web FOO=bar -n shop; sleep 60", check=True)
-    assert [pod["status"]["containerStatuses"][0]["ready"] for pod in pods_of(cluster, "mailer")] == [True]
-    assert targets(cluster) == ["deployment/trainer -n shop", "deployment/mailer -n shop"]
+    assert targets(cluster) == ["deployment/mailer -n shop", "deployment/trainer -n shop"]
+    assert "It is unknown whether the container `mailer`" in sandbox_terminal(cluster).run("course status").stdout
     assert not targets(cluster, "-n kube-system")
     cluster.shell("kubectl rollout undo deployment/mailer -n shop; sleep 60", check=True)
     assert targets(cluster).count("deployment/mailer -n shop") == 1

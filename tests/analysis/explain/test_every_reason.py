@@ -41,6 +41,7 @@ def provoked(sandbox: Cluster, case: dict, folder: Path) -> Cluster:
         text = cluster.shell(f"kubectl get nodes,all -o yaml | {case['export']}", check=True).stdout
         export.write_text(text, encoding="utf-8")
         cluster = Cluster.from_export(export)
+        cluster.shell(case.get("on_copy", "true"), check=True)
         cluster.run("30s")
     return cluster
 

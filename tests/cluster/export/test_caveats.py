@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable
 
 import pytest
@@ -63,10 +64,6 @@ def with_cilium_policy(items: list[Object]) -> None:
     items.append({**POLICY, "apiVersion": "cilium.io/v2", "kind": "CiliumNetworkPolicy"})
 
 
-def with_invalid_policy(items: list[Object]) -> None:
-    items.append({**POLICY, "spec": {"ingress": [{"from": [{"ipBlock": {"cidr": "redacted"}}]}]}})
-
-
 def with_ipv6(items: list[Object]) -> None:
     pick(items, "Service", "web")["spec"] |= {"clusterIP": "fd00::1", "clusterIPs": ["fd00::1"], "ipFamilies": ["IPv6"]}
 
@@ -93,15 +90,11 @@ def only_the_shop(items: list[Object]) -> None:
         (labeled("Node", "n1", "flannel.alpha.coreos.com/backend-type"), REQUEST, "Flannel"),
         (with_ipv6, REQUEST, "IPv6"),
         (with_windows, SCALE, "windows"),
-        (with_invalid_policy, REQUEST, "networkpolicies"),
-        (without("NetworkPolicy"), REQUEST, "NetworkPolicies"),
-        (without("PodDisruptionBudget"), DRAIN, "PodDisruptionBudgets"),
         (without("PersistentVolume"), "kubectl delete pod db-0 -n shop", "data-db-0"),
         (without("StatefulSet"), "kubectl delete pod db-0 -n shop", "StatefulSet db"),
         (without("Node"), SCALE, "nodes"),
         (without("Secret"), "kubectl get secrets -n shop", "secrets"),
         (without("Secret"), "kubectl get secret other -n shop", "secrets"),
-        (without("RoleBinding", "ClusterRoleBinding"), "kubectl auth can-i get pods --as=ann", "bindings"),
         (only_the_shop, DRAIN, "namespaces"),
     ],
 )
@@ -161,12 +154,6 @@ def test_settings_that_are_observed_to_work_raise_no_suspicion_until_they_change
     assert "8181" in " ".join(cluster.explain("deployment/web", namespace="shop").warnings)
 
 
-def test_the_python_questions_have_the_caveats_too() -> None:
-    cluster = load(exported(kinds="all", scope="-n shop"))
-    assert cluster.connect("shop/db-0", "svc/shop/web", 80).notes
-    assert "bindings" in str(cluster.can_i("get", "pods", user="ann"))
-
-
 def test_a_local_service_is_not_blamed_because_no_application_runs() -> None:
     items = [item for item in complete() if item["metadata"]["name"].startswith(("web", "n"))]
     pick(items, "Service", "web")["spec"]["internalTrafficPolicy"] = "Local"
@@ -176,11 +163,11 @@ def test_a_local_service_is_not_blamed_because_no_application_runs() -> None:
     assert load(items).explain("service/web", namespace="kube-system").result != "error"
 
 
-def test_a_refusal_about_a_resource_without_a_definition_may_be_wrong() -> None:
+def test_a_policy_without_a_namespace_is_told_where_it_would_select_pods() -> None:
     cluster = load(complete())
-    assert not cluster.kubectl("auth can-i list deployments --as=ann").notes
-    (note,) = cluster.kubectl("auth can-i list sites.corp.example --as=ann").notes
-    assert "sites.corp.example" in note
+    misplaced = json.dumps({**POLICY, "metadata": {"name": "lost"}})
+    assert "Add `namespace: shop`" in cluster.kubectl("apply -f -", misplaced).notes[0]
+    assert "Add `namespace" not in " ".join(cluster.kubectl("apply -n shop -f -", misplaced).notes)
 
 
 def test_each_change_to_a_container_says_once_that_it_is_assumed_to_work() -> None:

@@ -99,15 +99,16 @@ def test_revisions_with_the_hashes_of_another_version_start_no_rollout() -> None
     assert not copy.changes
 
 
-def test_a_crash_holds_for_a_restart_but_not_for_another_image() -> None:
+def test_a_crash_holds_for_a_restart_and_is_unknown_for_another_image() -> None:
     cluster = load(exported())
     assert codes(cluster, pods_of(cluster, "mailer")[0]) == {Code.OBSERVED_CRASH}
     cluster.shell("kubectl rollout restart deployment/mailer -n shop; sleep 120", check=True)
     statuses = [pod["status"]["containerStatuses"][0] for pod in pods_of(cluster, "mailer")]
     assert [(status["ready"], status["lastState"]["terminated"]["exitCode"]) for status in statuses] == [(False, 3)] * 2
-    output = cluster.shell("kubectl set image deployment/mailer mailer=corp.example/mailer:2 -n shop; sleep 60")
-    assert list(map(is_pod_ready, pods_of(cluster, "mailer"))) == [True]
-    assert any("mailer" in note for note in output.notes)
+    cluster.shell("kubectl set image deployment/mailer mailer=corp.example/mailer:2 -n shop; sleep 60")
+    (changed,) = [pod for pod in pods_of(cluster, "mailer") if pod["spec"]["containers"][0]["image"].endswith(":2")]
+    assert not is_pod_ready(changed)
+    assert codes(cluster, changed) == {Code.REPAIR_UNKNOWN}
 
 
 def with_container_status(items: list[Object], prefix: str, **fields: Any) -> Object:
@@ -179,15 +180,15 @@ def test_what_the_kubelet_reported_as_missing_is_missing_and_can_be_repaired(fau
 
 
 def test_a_name_is_missing_if_its_kind_was_exported_and_otherwise_assumed() -> None:
-    script = "kubectl set env deployment/mailer -n shop --prefix=X A=b; kubectl patch deployment mailer -n shop -p "
-    script += """'{"spec": {"template": {"spec": {"containers": [{"name": "mailer", "envFrom": [{"secretRef": {"name": "smtp"}}]}]}}}}'"""  # noqa: E501
+    script = "kubectl patch deployment web -n shop -p "
+    script += """'{"spec": {"template": {"spec": {"containers": [{"name": "web", "envFrom": [{"secretRef": {"name": "smtp"}}]}]}}}}'"""  # noqa: E501
     for kinds, starts in ((KINDS, True), (f"{KINDS},secrets", False)):
         cluster = load(exported(kinds=kinds))
         cluster.shell(f"{script}; sleep 60", check=True)
         secrets = [secret for secret in cluster.list("secrets", namespace="shop") if is_stand_in(secret)]
         assert ("smtp" in [secret["metadata"]["name"] for secret in secrets]) == starts
         assert (
-            any("envFrom" in pod["spec"]["containers"][0] and is_pod_ready(pod) for pod in pods_of(cluster, "mailer"))
+            any("envFrom" in pod["spec"]["containers"][0] and is_pod_ready(pod) for pod in pods_of(cluster, "web"))
             == starts
         )
 

@@ -793,5 +793,6 @@ PREDICATES: dict[Code, Callable[[Moment], object]] = {
     Code.OBSERVED_FAILURE: lambda m: m.field("status.phase") == "Failed",
     Code.OBSERVED_TERMINATING: lambda m: seconds_since(m, m.field("metadata.deletionTimestamp")) > 0,
     Code.OBSERVED_UNSCHEDULABLE: lambda m: condition(m.obj, "PodScheduled")["message"] == m["error"],
+    Code.REPAIR_UNKNOWN: lambda m: "OutcomeUnknown" in repr(m.field("status")),
     Code.METRICS_NOT_EXPORTED: lambda m: m.field("spec.scaleTargetRef.name") == m["target"],
 }

@@ -5,6 +5,7 @@ import json
 import pytest
 
 from k8scourse import Cluster
+from k8scourse.views import policies
 from k8scourse.views.policies.connection_graph import MAX_WORKLOADS, ConnectionGraph, connection_graph
 
 INTO_DB = {("web", "db"), ("Internet", "db")}
@@ -77,3 +78,19 @@ def test_an_addon_is_a_peer_only_once_an_object_makes_it_connect():
     assert [peer.name for peer in connection_graph(cluster).clients] == ["Internet"]
     cluster.kubectl("create ingress web --rule=/=web:80")
     assert [peer.group for peer in connection_graph(cluster).clients] == ["ingress-nginx", "outside"]
+
+
+def test_a_workload_without_a_known_port_is_tested_on_the_ports_that_the_policies_allow():
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl run web --image=nginx; kubectl run db --image=corp.example/db:1; sleep 10")
+    rule = {"from": [{"podSelector": {"matchLabels": {"run": "web"}}}], "ports": [{"port": 5432}]}
+    spec = {"podSelector": {"matchLabels": {"run": "db"}}, "ingress": [rule]}
+    cluster.apply(
+        {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "a"}, "spec": spec}
+    )
+    arrows = {arrow.client.name: arrow for arrow in connection_graph(cluster).arrows if arrow.server.name == "db"}
+    assert (arrows["web"].allowed, arrows["web"].port) == (True, 5432)
+    assert not arrows["Internet"].allowed
+    matrix = policies.matrix(cluster, "web", "db", "outside")
+    assert (matrix.ports["web"], matrix.ports["db"]) == (80, None)
+    assert [matrix.cell(source, "db") for source in ("web", "outside")] == ["yes", "no"]

@@ -12,7 +12,13 @@ from k8scourse.kube.apiserver.request import read_url
 from k8scourse.kube.kinds.registry import ResourceInfo
 from k8scourse.kube.kubectl import streaming
 from k8scourse.kube.kubectl.commands import watching
-from k8scourse.kube.kubectl.errors import KubectlError, NotSimulatedError, SilentExitError, raise_all
+from k8scourse.kube.kubectl.errors import (
+    KubectlError,
+    NotSimulatedError,
+    SilentExitError,
+    UnknownOutcomeError,
+    raise_all,
+)
 from k8scourse.kube.kubectl.printers import tabwriter
 from k8scourse.kube.kubectl.printers.objects import ObjectPrinter, object_printer
 from k8scourse.kube.kubectl.printers.sorting import sort_objects, sort_rows
@@ -136,6 +142,8 @@ def _print_tables(session: Session, result: BuilderResult) -> None:
     text = separator.join(tabwriter.table(block) for block in blocks if block)
     session.terminal.out(text)
     # Report an empty result on stderr to keep stdout clean for pipes.
+    if not text and not errors:
+        _reject_unknown_absence(session)
     if not text and not result.ignore_not_found and not errors:
         _print_nothing_found(session, [info.resource for info in infos])
     raise_all(errors)
@@ -162,6 +170,12 @@ def _sort_tables(infos: list[Info], path: str) -> list[Info]:
     return shown
 
 
+def _reject_unknown_absence(session: Session) -> None:
+    """Raise UnknownOutcomeError if a result is empty only because the export of a real cluster lacks its kind."""
+    if session.api.unknown is not None:
+        raise UnknownOutcomeError(session.api.unknown)
+
+
 def _print_nothing_found(session: Session, resources: list[ResourceInfo]) -> None:
     # Omit the namespace if any resource is cluster-scoped.
     if not session.flag("all-namespaces") and all(resource.namespaced for resource in resources):
@@ -175,6 +189,8 @@ def _print_objects(session: Session, result: BuilderResult, printer: ObjectPrint
     # One object was asked for by name, so there is nothing else to show.
     if errors and result.single:
         raise_all(errors)
+    if not infos and not errors:
+        _reject_unknown_absence(session)
     if not infos and result.ignore_not_found:
         return raise_all(errors)
     objects = [info.obj or {} for info in infos]

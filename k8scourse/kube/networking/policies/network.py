@@ -6,9 +6,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from operator import attrgetter
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.networking.objects import CLUSTER_POLICIES, POLICIES, Objects
 from k8scourse.kube.networking.policies.behavior import PluginBehavior
 from k8scourse.kube.networking.policies.endpoints import (
@@ -19,12 +20,21 @@ from k8scourse.kube.networking.policies.endpoints import (
     pod_endpoint,
 )
 from k8scourse.kube.networking.policies.policy_index import PolicyIndex, index_policies
-from k8scourse.kube.networking.policies.verdict import Connection, ConnectionVerdict, evaluate_connection
+from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS
+from k8scourse.kube.networking.policies.verdict import Connection, ConnectionVerdict, evaluate_connection, is_exempt
 
-_inputs = attrgetter("pods", "namespaces", "nodes", "policies", "behaviour")
+_inputs = attrgetter("pods", "namespaces", "nodes", "policies", "behaviour", "coverage")
 
 EndpointCache = Mapping[int, tuple[Object, Object | None, Endpoint]]
 """Caches (pod, namespace, endpoint) by `id(pod)`, which is safe because stored objects are never mutated."""
+
+
+class ExportCoverage(Protocol):
+    """What the export of a real cluster leaves unknown."""
+
+    def unknown_in(self, namespace: str, *resources: str) -> Unknown | None:
+        """Return why the real cluster may have more objects of *resources* in *namespace*, or None."""
+        ...
 
 
 class ParsedNetwork(NamedTuple):
@@ -46,6 +56,8 @@ class ClusterNetwork:
     behaviour: PluginBehavior = field(default_factory=PluginBehavior)
     earlier: ParsedNetwork | None = field(default=None, repr=False)
     """The parse results of an earlier state, reused for unchanged objects."""
+    coverage: ExportCoverage | None = field(default=None, repr=False)
+    """None unless this is the copy of a real cluster."""
 
     @cached_property
     def read(self) -> ParsedNetwork:
@@ -106,9 +118,33 @@ class ClusterNetwork:
         """Evaluate a connection and return the decision with the rules behind it."""
         return evaluate_connection(connection, self.book, self.behaviour)
 
+    def unknown_about(self, connection: Connection, directions: Sequence[str] = DIRECTIONS) -> Unknown | None:
+        """Return why policies that were not exported may decide about a connection in *directions*, or None.
+
+        A further policy can isolate a Pod, and it can also allow what the others deny.
+        """
+        if self.coverage is None:
+            return None
+        unknown = None
+        decided = []
+        for direction in directions:
+            pod = connection.source if direction == EGRESS else connection.destination
+            missing = self.coverage.unknown_in(pod.namespace, POLICIES)
+            if missing is None or is_exempt(connection, self.book, self.behaviour, direction):
+                decided.append(direction)
+            else:
+                unknown = unknown or missing
+        if unknown is None or not decided:
+            return unknown
+        is_denied = any(side.direction in decided for side in self.evaluate(connection).denying_sides)
+        return None if is_denied else unknown
+
 
 def network_of(
-    objects: Objects, behaviour: PluginBehavior | None = None, before: ClusterNetwork | None = None
+    objects: Objects,
+    behaviour: PluginBehavior | None = None,
+    before: ClusterNetwork | None = None,
+    coverage: ExportCoverage | None = None,
 ) -> ClusterNetwork:
     """Build the network from a cluster's *objects*, reusing the parse results of *before*."""
     network = ClusterNetwork(
@@ -118,6 +154,7 @@ def network_of(
         policies=[*objects.list(POLICIES), *objects.list(CLUSTER_POLICIES)],
         behaviour=behaviour or PluginBehavior(),
         earlier=before.read if before else None,
+        coverage=coverage,
     )
     # Most writes are to other objects, and *before* has already built its indexes.
     return before if before and _inputs(before) == _inputs(network) else network

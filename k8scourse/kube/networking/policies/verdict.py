@@ -133,6 +133,11 @@ def evaluate_connection(connection: Connection, book: PolicyIndex, behaviour: Pl
     return ConnectionVerdict(connection, egress, ingress)
 
 
+def is_exempt(connection: Connection, book: PolicyIndex, behaviour: PluginBehavior, direction: str) -> bool:
+    """Return whether no NetworkPolicy could deny one direction of a connection."""
+    return _DirectionEvaluator(connection, book, behaviour, direction).is_exempt()
+
+
 class _DirectionEvaluator:
     """Evaluates one direction of a connection."""
 
@@ -152,6 +157,10 @@ class _DirectionEvaluator:
             return DirectionVerdict(self._direction, allowed=True, reason=exempt)
         decided = self._by_tier(ADMIN) or self._by_network_policies() or self._by_tier(BASELINE)
         return decided or DirectionVerdict(self._direction, allowed=True, reason=NOT_ISOLATED)
+
+    def is_exempt(self) -> bool:
+        """Return whether NetworkPolicies do not apply to this direction."""
+        return bool(self._exemption() or self._local_exemption())
 
     def _exemption(self) -> str:
         """Return why the connection is exempt from all policies, or ""."""

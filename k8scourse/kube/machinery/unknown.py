@@ -1,0 +1,126 @@
+"""Why the copy of a real cluster cannot answer a question. A result that is unknown carries this as its `unknown`."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, Literal
+
+from k8scourse.errors import K8sCourseError
+
+UNKNOWN = "unknown"
+"""The outcome of such a request, and the text of such a cell in a matrix."""
+UNKNOWN_REASON = "UnknownInCopy"
+"""The reason of the Status with which the API server of a copy declines to answer."""
+
+Cause = Literal[
+    "kinds not exported", "namespaces not exported", "invalid objects", "no definition", "changed container"
+]
+
+_NAMES = {
+    "clusterrolebindings": "ClusterRoleBindings",
+    "clusterroles": "ClusterRoles",
+    "configmaps": "ConfigMaps",
+    "daemonsets": "DaemonSets",
+    "networkpolicies": "NetworkPolicies",
+    "poddisruptionbudgets": "PodDisruptionBudgets",
+    "pods": "Pods",
+    "rolebindings": "RoleBindings",
+    "roles": "Roles",
+    "secrets": "Secrets",
+    "serviceaccounts": "ServiceAccounts",
+    "services": "Services",
+}
+_ALWAYS_LISTED = ("networkpolicies", "poddisruptionbudgets", "rolebindings", "roles")
+"""The kinds that a cluster can do without. Of these, only a typed list proves that there are none."""
+
+
+@dataclass(frozen=True, slots=True)
+class Unknown:
+    """Why the copy of a real cluster cannot know a result. `str()` says what is missing, and how to get it.
+
+    Attributes:
+        cause: "kinds not exported", "namespaces not exported", "invalid objects", "no definition" (of a custom
+            resource) or "changed container" (that failed in the export).
+        resources: The resources on which the result depends, such as "poddisruptionbudgets.policy".
+        namespace: The namespace in which they are needed, or "" for the whole cluster.
+        name: The name of the changed container.
+
+    Example:
+        >>> Cluster(export="print-lab").can_i("get", "secrets", user="ann").unknown.cause
+        'kinds not exported'
+    """
+
+    cause: Cause
+    resources: tuple[str, ...] = ()
+    namespace: str = ""
+    name: str = ""
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return a JSON-serializable dict."""
+        return {"cause": self.cause, "resources": list(self.resources), "namespace": self.namespace, "name": self.name}
+
+    def __str__(self) -> str:
+        return f"{self._problem()} {self._remedy()}"
+
+    @property
+    def _plurals(self) -> list[str]:
+        return [resource.partition(".")[0] for resource in self.resources]
+
+    def _problem(self) -> str:
+        if self.cause == "changed container":
+            return f"The container {self.name} failed in the export, and the copy cannot run it with its new settings."
+        if self.cause == "no definition":
+            return f"The export has no definition of the resource {self.resources[0]}."
+        *first, last = (_NAMES.get(plural, plural) for plural in self._plurals)
+        kinds = f"{', '.join(first)} and {last}" if first else last
+        if self.cause == "invalid objects":
+            return f"Some {kinds} of the export are invalid, and were left out."
+        if self.cause == "namespaces not exported":
+            place = f"the namespace {self.namespace}" if self.namespace else "some namespaces"
+            return f"The export lacks the {kinds} of {place}."
+        return f"The export does not show which {kinds} exist."
+
+    def _remedy(self) -> str:
+        if self.cause == "changed container":
+            return "Only a real cluster can show whether the change repairs it."
+        if self.cause == "no definition":
+            return (
+                "Write its plural name with its API group, as in `certificates.cert-manager.io`, or export `crds` too."
+            )
+        if self.cause == "invalid objects":
+            return "`course status --verbose` lists them. Correct them in the file, or export the cluster again."
+        if self.cause == "namespaces not exported":
+            return "Export again with `-A`, which includes all namespaces."
+        plurals = self._plurals
+        if len(plurals) > 1 or plurals[0] not in _ALWAYS_LISTED:
+            return f"Export again with `-A`, and with `{','.join(plurals)}` among the kinds."
+        path = f"/apis/{self.resources[0].partition('.')[2]}/v1/{plurals[0]}"
+        return f"Load the output of `kubectl get --raw {path}` with it, or use the guide's complete export command."
+
+
+class UnknownResultError(K8sCourseError, TypeError):
+    """An unknown result was used as true or false. Either would be a guess, so `assert` and `assert not` both fail.
+
+    Attributes:
+        unknown: Why the result is unknown.
+
+    Example:
+        >>> try:
+        ...     assert not Cluster(export="print-lab").can_i("get", "secrets", user="ann")
+        ... except UnknownResultError as error:
+        ...     error.unknown.cause
+        'kinds not exported'
+    """
+
+    def __init__(self, unknown: Unknown) -> None:
+        super().__init__(unknown)
+        self.unknown = unknown
+
+    def __str__(self) -> str:
+        return f"The result is unknown. {self.unknown}"
+
+
+def require_known(unknown: Unknown | None) -> None:
+    """Raise UnknownResultError if there is a reason why a result is unknown."""
+    if unknown is not None:
+        raise UnknownResultError(unknown)
