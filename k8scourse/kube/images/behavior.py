@@ -120,7 +120,7 @@ def image_of(name: str, images: Images) -> Image:
 def image_for(container: Container, images: Images) -> Image:
     """Resolve a container's image as `image_of` does, unless an export has that container."""
     name = container["image"]
-    if exported_name(container.get("name", ""), name) in images and (_pulls(name) or exported_tag(name) in images):
+    if exported_name(container.get("name", ""), name) in images and (exported_tag(name) in images or _pulls(name)):
         return EXPORTED
     return image_of(name, images)
 

@@ -105,17 +105,16 @@ class Api:
         )
         response = self._handler(request)
         self._warn(response.warnings)
-        self.notes += response.notes
         self.unknown = response.unknown
         if response.code < 400:
             self.object = response.body
-            self.notes += response_notes(request, response.body)
+            self.notes += (*response.notes, *response_notes(request, response.body))
             return response.body
         error = _response_error(method, response)
         self.status = error.status
         if response.unknown is not None and error.reason == UNKNOWN_REASON:
             raise UnknownOutcomeError(response.unknown)
-        self.failure_notes = not_found_notes(request) if error.reason == "NotFound" else []
+        self.failure_notes = [*response.notes, *(not_found_notes(request) if error.reason == "NotFound" else ())]
         raise error
 
     def get(self, resource: ResourceInfo, namespace: str, name: str, *, table: bool = False, **query: str) -> Any:
@@ -126,14 +125,14 @@ class Api:
     def find(self, resource: ResourceInfo, namespace: str, name: str) -> Object | None:
         """Return an object or None. Only another error than 404 changes `status`."""
         # An existence check must not make a 404 the result of the command.
-        kept = self.status, self.object
+        kept = self.status, self.object, self.unknown
         try:
             obj = self.get(resource, namespace, name)
         except ApiError as error:
             if error.reason != "NotFound":
                 raise
             obj = None
-        self.status, self.object = kept
+        self.status, self.object, self.unknown = kept
         return obj
 
     def list(self, resource: ResourceInfo, namespace: str = "", *, table: bool = False, **query: str) -> Any:

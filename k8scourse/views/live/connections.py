@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 
 _MAX_STEPS = 4
 _ANY_PORT = "any port"
-_GENERATED_LABELS = ("pod-template-hash", "controller-revision-hash")
+_GENERATED_LABELS = ("pod-template-hash", "controller-revision-hash", "pod-template-generation")
 
 
 class ConnectionSceneBuilder(SceneBuilder):

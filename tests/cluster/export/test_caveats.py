@@ -164,7 +164,7 @@ def test_a_local_service_is_not_blamed_because_no_application_runs() -> None:
 
 
 def test_a_policy_without_a_namespace_is_told_where_it_would_select_pods() -> None:
-    cluster = load(complete())
+    cluster = load(exported(kinds="nodes,all"))
     misplaced = json.dumps({**POLICY, "metadata": {"name": "lost"}})
     assert "Add `namespace: shop`" in cluster.kubectl("apply -f -", misplaced).notes[0]
     assert "Add `namespace" not in " ".join(cluster.kubectl("apply -n shop -f -", misplaced).notes)
