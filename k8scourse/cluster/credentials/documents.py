@@ -1,0 +1,309 @@
+"""Masks the credentials in objects, and in YAML or JSON text, which keeps its comments and its layout."""
+
+from __future__ import annotations
+
+import base64
+import json
+import re
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import yaml
+
+from k8scourse.cluster.credentials.masks import Masks, encoded, has_no_value
+from k8scourse.cluster.credentials.names import describes_credential, is_credential, words_of
+from k8scourse.cluster.credentials.private_files import is_env_file, is_key_file
+from k8scourse.cluster.credentials.texts import (
+    HINT,
+    is_url,
+    looks_random,
+    mask_arguments,
+    mask_confidential,
+    mask_env_file,
+    mask_text,
+)
+
+_IDENTIFYING = frozenset(
+    (
+        *("apiVersion", "kind", "name", "namespace", "generateName", "uid", "resourceVersion", "ownerReferences"),
+        *("labels", "selector", "matchLabels", "matchExpressions", "nodeSelector", "nodeName", "finalizers"),
+        *("hard", "used", "imageID", "containerID", "involvedObject", "openAPIV3Schema", "mountPath"),
+        *("creationTimestamp", "lastTransitionTime", "startedAt", "startTime", "podIP", "podIPs", "hostIP", "hostIPs"),
+        *("secretKeyRef", "configMapKeyRef", "secretName", "serviceAccountName"),
+    )
+)
+"""The fields by which objects find each other, and others that are frequent and have no credentials."""
+_GROUPS = (("secrets",), ("credentials",), ("passwords",), ("tokens",), ("secret", "env"), ("env", "secrets"))
+"""How the name of a mapping ends if a chart's values have only credentials in it."""
+_PUBLIC_ANNOTATION = re.compile(r"kubernetes\.io/service-account\.|(meta\.)?helm\.sh/|kubectl\.kubernetes\.io/")
+_REGISTRY_LOGINS = (".dockerconfigjson", ".dockercfg")
+_SECRET = re.compile(r"kind\W{1,8}Secret\b")
+_SECRET_DATA = re.compile(r"(\b|\\n)(data|stringData)\W{0,2}:")
+_DATA_BLOCK = re.compile(r"^( *)(?:data|stringData):.*\n(?:(?:\1 .*|\s*\{\{.*)\n?)+", re.MULTILINE)
+_YAML_LINE = re.compile(r"""^[ -]*["']?[\w./-]+["']?:\s""", re.MULTILINE)
+_DIRECTIVES = re.compile(r"^[ \t]*(?:\{\{(?:(?!\}\}).)*\}\}[ \t]*)+\r?$", re.MULTILINE)
+_EXPRESSION = re.compile(r"\{\{.*?\}\}")
+_FILLER = "\ue000"
+_MAX_NESTING = 60
+_PARSER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+
+
+class _Scalar(str):
+    """A string that knows where a text has it."""
+
+    __slots__ = ("span",)
+    span: tuple[int, int]
+
+
+class DocumentMasker:
+    """Replaces credentials with the placeholders of *masks*. It changes no argument, and shares what is unchanged."""
+
+    def __init__(self, masks: Masks) -> None:
+        self._masks = masks
+        self._strings: dict[tuple[str, str], str] = {}
+        self._repeats: dict[str, str] = {}
+
+    def mask(self, value: Any, name: str = "") -> Any:
+        """Return parsed YAML or JSON without its credentials. *name* is that of the field with *value*."""
+        if isinstance(value, str):
+            return self._mask_string(name, value)
+        if isinstance(value, dict):
+            return self._mask_mapping(value, name)
+        if isinstance(value, list):
+            return self._mask_list(value, name)
+        if type(value) is int and value > 999 and is_credential(name):
+            return self._masks.password(str(value))
+        return value
+
+    def mask_repeats(self, value: Any) -> Any:
+        """Mask the passwords that `mask` has found, also where nothing else shows what they are."""
+        if isinstance(value, str):
+            if value not in self._repeats:
+                self._repeats[value] = self._masks.mask_repeats(value)
+            return self._repeats[value]
+        if isinstance(value, dict):
+            return {
+                key: entry if key in _IDENTIFYING or key == "image" else self.mask_repeats(entry)
+                for key, entry in value.items()
+            }
+        return [self.mask_repeats(entry) for entry in value] if isinstance(value, list) else value
+
+    def mask_yaml(self, text: str) -> str:
+        """Mask YAML, JSON or a chart's template. What cannot be parsed is masked line by line."""
+        try:
+            documents = parse_with_spans(text)
+        except yaml.YAMLError:
+            return self._mask_unparsed(text)
+        parts = []
+        position = 0
+        pairs = (pair for document in documents for pair in _scalars(document, self.mask(document)))
+        # An alias has the span of its anchor, which is masked if either of them is.
+        for old, new in sorted(pairs, key=lambda pair: (pair[0].span, pair[0] == pair[1])):
+            start, end = old.span
+            if start >= position:
+                parts += [mask_text(text[position:start], self._masks), self._rewrite(text[start:end], old, new)]
+                position = end
+        return "".join(parts) + mask_text(text[position:], self._masks)
+
+    def _mask_unparsed(self, text: str) -> str:
+        if _has_secret(text):
+            text, blocks = _DATA_BLOCK.subn(self._mask_data_block, text)
+            if not blocks:
+                return self._masks.placeholder(text)
+        return mask_text(text, self._masks)
+
+    def _mask_data_block(self, block: re.Match[str]) -> str:
+        heading, _, lines = block[0].partition("\n")
+        return f"{heading}\n{mask_env_file(lines, self._masks)}"
+
+    def _rewrite(self, source: str, old: str, new: str) -> str:
+        """Return the *source* of a scalar with a new value, in the same style if that is simple."""
+        if _FILLER in old:
+            return mask_text(source, self._masks)
+        if new == old:
+            return source
+        if source.startswith(("|", ">")):
+            heading, _, lines = source.partition("\n")
+            indent = lines.lstrip("\r\n").removesuffix(lines.lstrip())
+            block = "\n".join(line and indent + line for line in new.rstrip("\n").split("\n"))
+            return f"{heading}\n{block}{source[len(source.rstrip()) :]}"
+        if source == old:
+            return new
+        anchor = re.match(r"&\S+\s+", source)
+        return (anchor[0] if anchor else "") + json.dumps(new, ensure_ascii=False)
+
+    def _mask_string(self, name: str, value: str) -> str:
+        masked = self._strings.get((name, value))
+        if masked is None:
+            masked = self._strings[name, value] = self._mask_new_string(name, value)
+        return masked
+
+    def _mask_new_string(self, name: str, value: str) -> str:
+        masks = self._masks
+        if masks.is_password(name, value):
+            return mask_confidential(name, value, masks)
+        if is_env_file(name) and "=" in value:
+            return mask_env_file(value, masks)
+        if is_key_file(name):
+            return masks.placeholder(value)
+        if not HINT.search(value.lower()):
+            return value
+        if value.startswith(("{", "[")) or ("\n" in value and _YAML_LINE.search(value)):
+            return self._mask_embedded(value)
+        return masks.placeholder(value) if _has_secret(value) else mask_text(value, masks)
+
+    def _mask_embedded(self, text: str) -> str:
+        try:
+            document = json.loads(text)
+        except ValueError:
+            return self.mask_yaml(text)
+        masked = self.mask(document)
+        if masked == document:
+            return text
+        # Every Deployment has a line of JSON in an annotation, which would take long to parse as YAML.
+        if "\n" in text.strip():
+            return self.mask_yaml(text)
+        return json.dumps(masked, separators=(",", ":"), ensure_ascii=False) + text[len(text.rstrip()) :]
+
+    def _mask_list(self, entries: list[Any], name: str) -> list[Any]:
+        if name in ("args", "command", "extraArgs") and all(isinstance(entry, str) for entry in entries):
+            entries = mask_arguments(entries, self._masks)
+        elif name == "secretGenerator":
+            entries = [self._with_field(entry, "literals", self._mask_literals) for entry in entries]
+        # A list with this name has the names of Secrets.
+        name = "" if words_of(name)[-1:] == ("secrets",) else name
+        return [self.mask(entry, name) for entry in entries]
+
+    def _mask_literals(self, literals: Any) -> Any:
+        if not isinstance(literals, list):
+            return literals
+        return [mask_env_file(entry, self._masks) if isinstance(entry, str) else entry for entry in literals]
+
+    @staticmethod
+    def _with_field(holder: Any, field: str, change: Callable[[Any], Any]) -> Any:
+        return {**holder, field: change(holder[field])} if isinstance(holder, dict) and field in holder else holder
+
+    def _mask_mapping(self, mapping: dict[str, Any], name: str) -> dict[str, Any]:
+        if "kind" in mapping:
+            mapping = self._mask_stored_values(mapping)
+        if "value" in mapping:
+            variable = str(mapping.get("name", name))
+            values = {key: self._mask_variable(variable, mapping[key]) for key in mapping if key.rstrip() == "value"}
+            mapping = {**mapping, **values}
+        elif (words := words_of(name)) and (words[-1:] in _GROUPS or words[-2:] in _GROUPS):
+            mapping = {
+                key: entry if describes_credential(key) else self._mask_confidential(key, entry)
+                for key, entry in mapping.items()
+            }
+        # The keys of a ConfigMap are the user's, even if one is called `name`.
+        skipped = () if name == "data" else _IDENTIFYING
+        return {key: entry if key in skipped else self.mask(entry, key) for key, entry in mapping.items()}
+
+    def _mask_variable(self, name: str, value: Any) -> Any:
+        if isinstance(value, str) and (looks_random(value) or (name == "KEY" and not is_url(value))):
+            return self._masks.password(value)
+        return self.mask(value, name)
+
+    def _mask_confidential(self, name: str, value: Any) -> Any:
+        return mask_confidential(name, value, self._masks) if isinstance(value, str) else value
+
+    def _mask_stored_values(self, obj: dict[str, Any]) -> dict[str, Any]:
+        """Mask the data of a Secret, or of a ConfigMap in which Helm stores a release with its Secrets."""
+        kind = str(obj["kind"]).lower()
+        if kind not in ("secret", "configmap"):
+            return obj
+        metadata = _mapping(obj.get("metadata"))
+        labels = _mapping(metadata.get("labels"))
+        if kind == "configmap" and labels.get("owner") != "helm" and labels.get("OWNER") != "TILLER":
+            return obj
+        obj = dict(obj)
+        for field, mask in (("data", self._mask_encoded), ("stringData", self._mask_secret_value)):
+            if isinstance(obj.get(field), dict):
+                obj[field] = {key: value and mask(key, str(value)) for key, value in obj[field].items()}
+            elif obj.get(field):
+                obj[field] = self._masks.placeholder(str(obj[field]))
+        # The tools of a real cluster copy the values into annotations of their own.
+        if "uid" in metadata and isinstance(annotations := metadata.get("annotations"), dict):
+            annotations = {
+                key: text if _PUBLIC_ANNOTATION.match(key) else self._mask_confidential("", text)
+                for key, text in annotations.items()
+            }
+            obj["metadata"] = {**metadata, "annotations": annotations}
+        return obj
+
+    def _mask_encoded(self, name: str, value: str) -> str:
+        if has_no_value(value):
+            return value
+        try:
+            text = base64.b64decode("".join(value.split()), validate=True).decode()
+        except ValueError:
+            text = value
+        masked = self._mask_secret_value(name, text)
+        result = value if masked == text else encoded(masked)
+        self._strings[name, result] = result  # Its name still suggests a password.
+        return result
+
+    def _mask_secret_value(self, name: str, value: str) -> str:
+        if name not in _REGISTRY_LOGINS:
+            return mask_confidential(name, value, self._masks)
+        # The API server requires JSON here, and the kubelet looks up the registry.
+        try:
+            return json.dumps(self.mask(json.loads(value)))
+        except ValueError:
+            return value if has_no_value(value) else self._masks.placeholder(value)
+
+
+def parse_with_spans(text: str) -> list[Any]:
+    """Return the documents in YAML or a chart's template, with all scalars as strings. Raises YAMLError."""
+    text = _DIRECTIVES.sub(lambda match: " " * len(match[0]), text)
+    text = _EXPRESSION.sub(lambda match: _FILLER * len(match[0]), text).replace("\t", " ")
+    stack: list[list[Any]] = [[]]
+    anchors: dict[str, _Scalar] = {}
+    for event in yaml.parse(text, _PARSER):
+        if isinstance(event, yaml.ScalarEvent):
+            scalar = _Scalar(event.value)
+            scalar.span = (event.start_mark.index, event.end_mark.index)  # pyright: ignore[reportOptionalMemberAccess]
+            stack[-1].append(scalar)
+            anchors[event.anchor or ""] = scalar
+        elif isinstance(event, yaml.AliasEvent):
+            # A collection is masked where it is defined, so a chain of aliases costs nothing.
+            stack[-1].append(anchors.get(event.anchor or ""))
+        elif isinstance(event, yaml.CollectionStartEvent):
+            stack.append([])
+        elif isinstance(event, yaml.CollectionEndEvent):
+            entries = stack.pop()
+            stack[-1].append(_as_mapping(entries) if isinstance(event, yaml.MappingEndEvent) else entries)
+        if len(stack) > _MAX_NESTING:
+            raise yaml.YAMLError
+    return stack[0]
+
+
+def _as_mapping(entries: list[Any]) -> dict[str, Any]:
+    mapping: dict[str, Any] = {}
+    for written, value in zip(map(str, entries[::2]), entries[1::2], strict=True):
+        # The branches of a template repeat a key. Neither value may be lost.
+        if isinstance(value, dict) and isinstance(earlier := mapping.get(written), dict):
+            mapping[written] = _as_mapping([part for pair in (*earlier.items(), *value.items()) for part in pair])
+            continue
+        key = written
+        while key in mapping:
+            key += " "
+        mapping[key] = value
+    return mapping
+
+
+def _scalars(old: Any, new: Any) -> Iterator[tuple[_Scalar, str]]:
+    """Yield each scalar of a parsed document with the text that it has after masking."""
+    if isinstance(old, _Scalar):
+        yield old, new
+    elif isinstance(old, dict | list):
+        for key in old if isinstance(old, dict) else range(len(old)):
+            yield from _scalars(old[key], new if isinstance(new, str) else new[key])  # pyright: ignore
+
+
+def _has_secret(text: str) -> bool:
+    return bool(_SECRET.search(text) and _SECRET_DATA.search(text))
+
+
+def _mapping(value: Any) -> dict[str, Any]:
+    return value if isinstance(value, dict) else {}

@@ -1,0 +1,98 @@
+"""The placeholders that take the place of credentials."""
+
+from __future__ import annotations
+
+import base64
+import hmac
+import re
+
+from k8scourse.cluster.credentials.names import is_credential, may_refer
+
+PLACEHOLDER = re.compile(r"masked-[0-9a-f]+")
+
+_NO_VALUE = re.compile(
+    rf"""\s* ( {PLACEHOLDER.pattern} | \$\([^()]+\) | \$\{{[\w.]+\}} | \$[A-Z_][A-Z\d_]* | \$\d | \{{\{{[^{{}}]*\}}\}}
+    | <[\w -]+> | \*+ | (?i:true|false|yes|no|on|off|null|none) | \d{1, 2} )? \s*""",
+    re.VERBOSE,
+)
+"""Switches, and what stands for a value that is somewhere else."""
+_PATH = re.compile(r"\.?(/[a-z_.][a-z\d_.-]*){2,}/?")
+_SECRET_ANNOTATION = re.compile(r".+/.*(?<!client)(?<!shared)(?<!api)-secret")
+"""Such an annotation has the name of a Secret, which need not be among the objects."""
+_START_LENGTH = 6
+_STARTS = re.compile(rf"(?<![A-Za-z\d])(?=(\S.{{{_START_LENGTH - 1}}}))")
+_MAX_WORD_LENGTH = 15
+
+
+def has_no_value(text: str) -> bool:
+    """Return whether a text reveals nothing, even in the place of a password."""
+    return _NO_VALUE.fullmatch(text) is not None
+
+
+def encoded(text: str) -> str:
+    """Return a text as the `data` of a Secret has it."""
+    return base64.b64encode(text.encode(errors="replace")).decode()
+
+
+class Masks:
+    """Gives equal values equal placeholders, from which nobody can test a guess.
+
+    Args:
+        key: A random value that stays on the user's computer. With it, a value has the same placeholder each time
+            that it enters. Without it, the values are numbered.
+
+    Attributes:
+        names: The names of objects and of the keys of Secrets. Other objects must still be able to refer to them.
+    """
+
+    def __init__(self, key: bytes = b"") -> None:
+        self.names: set[str] = set()
+        self._key = key
+        self._placeholders: dict[str, str] = {}
+        self._passwords: dict[str, dict[str, str]] = {}
+        """The values that are masked wherever they appear, by their first characters."""
+
+    def __len__(self) -> int:
+        return len(self._placeholders)
+
+    def placeholder(self, value: str) -> str:
+        """Return what replaces *value* in this place."""
+        if value not in self._placeholders:
+            digest = self._key and hmac.digest(self._key, value.encode(errors="replace"), "sha256").hex()[:10]
+            self._placeholders[value] = f"masked-{digest or len(self) + 1}"
+        return self._placeholders[value]
+
+    def password(self, value: str) -> str:
+        """Return what replaces a password, which `mask_repeats` then finds in other places too."""
+        if has_no_value(value):
+            return value
+        placeholder = self.placeholder(value)
+        word = value.strip()
+        # A password such as "postgres" is also the name of an image, a user and a host.
+        is_distinctive = len(word) > _MAX_WORD_LENGTH or not re.fullmatch("[A-Z]?[a-z ]+", word)
+        if len(word) >= _START_LENGTH and is_distinctive and word not in self.names:
+            for form, mask in ((word, placeholder), (encoded(value), encoded(placeholder))):
+                self._passwords.setdefault(form[:_START_LENGTH], {}).setdefault(form, mask)
+        return placeholder
+
+    def is_password(self, name: str, value: str) -> bool:
+        """Return whether *value* is a credential, to judge by its *name*."""
+        if not is_credential(name) or has_no_value(value) or _PATH.fullmatch(value):
+            return False
+        if _SECRET_ANNOTATION.fullmatch(name):
+            return False
+        return not (may_refer(name) and value.rpartition("/")[2] in self.names)
+
+    @property
+    def has_passwords(self) -> bool:
+        """Whether `mask_repeats` has anything to look for."""
+        return bool(self._passwords)
+
+    def mask_repeats(self, text: str) -> str:
+        """Mask the passwords that were found elsewhere, as when a message quotes one."""
+        starts = self._passwords.keys() & _STARTS.findall(text)
+        found = {value: mask for start in starts for value, mask in self._passwords[start].items() if value in text}
+        if not found:
+            return text
+        choices = "|".join(map(re.escape, sorted(found, key=len, reverse=True)))
+        return re.sub(rf"(?<![A-Za-z\d])(?:{choices})(?![A-Za-z\d])", lambda match: found[match[0]], text)
