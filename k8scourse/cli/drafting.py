@@ -13,13 +13,14 @@ from rich.progress import track
 
 from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.course.authoring import fault_search
-from k8scourse.course.authoring.draft import DraftError, StartError, draft_task
+from k8scourse.course.authoring.draft import DraftError, StartError, draft_task, named_files
 from k8scourse.course.authoring.exam_validation import application_errors, stated_value_errors
-from k8scourse.course.authoring.export_start import disclosures, exported_start
+from k8scourse.course.authoring.export_start import MANIFEST_SUFFIXES, disclosures, exported_start
 from k8scourse.course.content import COURSE_FILE
 from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam
 from k8scourse.course.loader import EXERCISE_FILE, load_task, read_manifest
 from k8scourse.host.atomic import atomic_write
+from k8scourse.host.encoding import decode_text
 from k8scourse.host.export_files import ExportError
 from k8scourse.host.output import OutputConflictError
 from k8scourse.kube.addons.addon import names as addon_names
@@ -52,30 +53,38 @@ def _draft(args: argparse.Namespace, out: TextIO) -> int:
     path = args.folder / EXERCISE_FILE
     if path.exists():
         raise OutputConflictError(path, "already exists")
+    is_script = args.solution.suffix not in MANIFEST_SUFFIXES
+    if not is_script:
+        read_manifest(args.solution)
+    folder = args.solution.parent
     try:
-        exported = exported_start(args.start, args.namespace) if args.start else None
+        solution = decode_text(args.solution.read_bytes()).replace("\r\n", "\n")
+        files = {**(named_files(solution, folder) if is_script else {}), args.solution.name: solution}
+    except (OSError, UnicodeDecodeError) as error:
+        print(f"{args.solution}: {error}", file=sys.stderr)
+        return 2
+    try:
+        exported = exported_start(args.start, args.namespace, files) if args.start else None
     except ExportError as error:
         print(error, file=sys.stderr)
         return 2
-    start = exported or (read_manifest(args.start) if args.start else [])
-    is_script = args.solution.suffix not in (".yaml", ".yml", ".json")
-    if not is_script:
-        read_manifest(args.solution)
+    if exported:
+        start, files = exported
+    else:
+        start = read_manifest(args.start) if args.start else []
     try:
-        solution = args.solution.read_text("utf-8")
-        folder = args.solution.parent
         draft = draft_task(
             args.folder.name,
             start,
-            solution,
+            files.pop(args.solution.name, ""),
             is_script=is_script,
             addons=args.addon,
-            folder=folder,
+            files=files,
             is_export=bool(exported),
         )
         for name in draft.files:
             _refuse_private_file(folder / name, args.folder)
-    except (DraftError, ExportError, OSError, UnicodeDecodeError) as error:
+    except (DraftError, ExportError, OSError) as error:
         print(
             f"{args.start if isinstance(error, StartError | ExportError) else args.solution}: {error}", file=sys.stderr
         )
@@ -90,8 +99,9 @@ def _draft(args: argparse.Namespace, out: TextIO) -> int:
     if draft.files:
         print(f"The solution has a copy of the files that it read: {', '.join(draft.files)}", file=out)
     if exported:
-        print("Learners will see this part of your cluster, with its labels and addresses:", file=out)
-        print(*(printable(f"  - {line}") for line in disclosures(exported)), sep="\n", file=out)
+        print("Passwords are masked, and settings that your solution does not touch have placeholders.", file=out)
+        print("Learners will see these objects of your cluster, with their labels and addresses:", file=out)
+        print(*(printable(f"  - {line}") for line in disclosures(exported.objects)), sep="\n", file=out)
     if draft.untested:
         print("Not tested:", *(f"  - {sentence}" for sentence in draft.untested), sep="\n", file=out)
     print(f"Replace each TODO, reword the goals, and run `k8scourse task check {args.folder}`.", file=out)

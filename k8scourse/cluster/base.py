@@ -155,8 +155,8 @@ class BaseCluster:
     ) -> Self:
         """Create a copy of a real cluster from what kubectl has printed. See docs/your-own-cluster.md.
 
-        The copy is at rest: its objects have the names, addresses, ages and status of the export. Secrets lose their
-        values. This never reads a kubeconfig, and never connects to a cluster.
+        The copy is at rest: its objects have the names, addresses, ages and status of the export. Passwords and the
+        values of Secrets are masked. This never reads a kubeconfig, and never connects to a cluster.
 
         Args:
             *exports: Files with the output of `kubectl get` in YAML or JSON, the folder that `kubectl cluster-info

@@ -27,6 +27,7 @@ from k8scourse.course.tasks.shop_stage import ShopStage, StageError
 from k8scourse.course.tasks.solution import SOLUTION_KEYS, Solution, parse_solution
 from k8scourse.course.tasks.variants import UnknownVariableError
 from k8scourse.errors import K8sCourseError
+from k8scourse.host.encoding import decode_text
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 from k8scourse.scenario import grammar
@@ -377,7 +378,7 @@ def _read(path: FilePath) -> tuple[str, Document]:
 
 def _read_documents(path: FilePath) -> tuple[str, list[Document]]:
     try:
-        text = path.read_text("utf-8")
+        text = decode_text(path.read_bytes()).replace("\r\n", "\n")
         documents = read_documents(text, str(path))
     except (OSError, UnicodeDecodeError) as error:
         raise _invalid(path, 1, "", "", f"cannot be read: {error}; expected a YAML file") from error

@@ -17,6 +17,7 @@ MAX_FILES = 20_000
 REMEDY = "Export the cluster again with `kubectl get ... -o yaml > cluster.yaml`."
 _SUFFIXES = (".json", ".yaml", ".yml")
 _TOO_LARGE = f"An export can have at most {MAX_BYTES // 1_000_000} MB in {MAX_FILES:,} files. Export fewer namespaces."
+_UNREADABLE = "The archive is damaged, encrypted or compressed in an unusual way. Unpack it, and load its files."
 
 File = tuple[str, bytes]
 """A file's name and its content."""
@@ -84,7 +85,10 @@ def _members(name: str, content: bytes) -> Iterator[File]:
         with zipfile.ZipFile(io.BytesIO(content)) as archive:
             for entry in archive.infolist():
                 if entry.filename.endswith(_SUFFIXES) and not entry.filename.startswith("__MACOSX/"):
+                    # The other methods decompress without a limit.
+                    if entry.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
+                        raise zipfile.BadZipFile
                     with archive.open(entry) as stream:
                         yield f"{name}/{entry.filename}", stream.read(MAX_BYTES + 1)
     except (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, OSError, ValueError):
-        raise ExportError(f"{name}: The archive is damaged or encrypted. Load its files instead.") from None
+        raise ExportError(f"{name}: {_UNREADABLE}") from None

@@ -79,6 +79,7 @@ class Copy:
     """The network plugins and service meshes that have policies of their own."""
     has_flannel: bool
     has_ipv6_services: bool
+    masked_values: int
     changes: tuple[str, ...] = ()
     """What happens to exported Pods within ten minutes if nobody does anything, and which Pods are new at once."""
 
@@ -137,6 +138,8 @@ class Copy:
             yield f"Assumed to exist, because other objects need them: {listing(counts, len(counts))}."
         if not coverage.has_all_namespaces and coverage.namespaces:
             yield f"Only these namespaces are known, so the nodes may be fuller: {listing(coverage.namespaces)}."
+        if self.masked_values:
+            yield f"Masked: {pluralize(self.masked_values, 'value')} of Secrets, and of what looks like a password."
         if self.has_made_up_addresses:
             yield "Redacted or missing IP addresses were made up."
         if self.has_ipv6_services:
@@ -196,6 +199,7 @@ def copy_of(export: Export, progress: Progress) -> Copy:
         tuple(name for name, word in _NETWORK_PRODUCTS.items() if word in traces),
         has_flannel="flannel" in traces,
         has_ipv6_services=any(":" in service["spec"].get("clusterIP", "") for service in objects.all("services")),
+        masked_values=export.masked_values,
     )
 
 

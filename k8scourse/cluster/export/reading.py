@@ -1,4 +1,4 @@
-"""Reads the files of an export, which are confidential and may be hostile. Secrets lose their values here."""
+"""Reads the files of an export, which are confidential and may be hostile. Credentials are masked here."""
 
 from __future__ import annotations
 
@@ -7,10 +7,10 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any, NamedTuple
 
+from k8scourse.cluster.credentials.screening import screen
 from k8scourse.host.encoding import decode_text
 from k8scourse.host.export_files import REMEDY, ExportError, File, unpacked
 from k8scourse.kube.machinery import yaml_composer
-from k8scourse.kube.machinery.objects import Object
 from k8scourse.simulation.engine import gc_paused
 
 MAX_OBJECTS = 100_000
@@ -24,17 +24,12 @@ _MESSAGES = ("Error from server", "error: ", "Warning: ")
 _MESSAGE = re.compile(f"^({'|'.join(_MESSAGES)}).*", re.MULTILINE)
 _JSON_ITEM = re.compile(r"^ {8}\{$", re.MULTILINE)
 """The first line of an item in a list that kubectl has printed."""
-_STARS = re.compile(r'([:-] )(\*\*\*[^\s"\\]*)$', re.MULTILINE)
+_STARS = re.compile(r"(?<=[ \[])\*(?=\*\*)")
+_STAR = "\U000f002a"
+"""A private-use character. It hides from YAML the first star of a redacted value, which would begin an alias."""
 _QUOTED_VALUE = re.compile(r"(invalid map key|unsupported map key|cannot decode|unknown anchor).*", re.DOTALL)
-_EMBEDDED_SECRET = re.compile(r"kind\W{1,8}Secret\b")
-_EMBEDDED_DATA = re.compile(r"(\b|\\n)(data|stringData)\W{0,2}:")
-_WITHOUT_MANIFESTS = (
-    *("Pod", "ReplicaSet", "ReplicationController", "Deployment", "StatefulSet", "DaemonSet", "ControllerRevision"),
-    *("Job", "CronJob", "Event"),
-)
-"""The kinds that are kept as they are. A Pod must stay equal to its template, or a rollout would start."""
-_SECRET_METADATA = ("name", "namespace", "uid", "creationTimestamp", "labels", "ownerReferences", "finalizers")
-_SECRET_ANNOTATIONS = ("kubernetes.io/service-account.name", "kubernetes.io/service-account.uid")
+_SERVER_FIELDS = ("uid", "resourceVersion", "creationTimestamp")
+_OPEN_END = re.compile(r"\n---\s*\Z|[^\n}\]]\Z")
 
 Progress = Callable[[str, float], None]
 """Is called with the name of a step, and the part of it that is done, from 0 to 1."""
@@ -48,11 +43,20 @@ class Item(NamedTuple):
 
 
 class Export(NamedTuple):
-    """The content of an export, without the values of its Secrets."""
+    """The content of an export."""
 
     items: tuple[Item, ...]
     lists: frozenset[tuple[str, str]]
     """The apiVersion and kind of the typed lists, such as a PodList. An empty one still shows what was exported."""
+    masked_values: int = 0
+    open_ended: str = ""
+    """The name of a file that ends where more could have followed, such as after `---`."""
+
+    @property
+    def is_from_server(self) -> bool:
+        """Whether an object has what only a cluster adds to a manifest."""
+        objects = [item.value for item in self.items if item.value]
+        return any(obj["metadata"].get(field) for obj in objects for field in _SERVER_FIELDS)
 
     def __repr__(self) -> str:
         return f"<Export of {len(self.items)} objects>"
@@ -68,12 +72,13 @@ def ignore_progress(_step: str, _done: float) -> None:
     """Show no progress."""
 
 
-def read_export(files: Iterable[File], progress: Progress = ignore_progress) -> Export:
-    """Parse what kubectl has printed.
+def read_export(files: Iterable[File], progress: Progress = ignore_progress, key: bytes = b"") -> Export:
+    """Parse what kubectl has printed, and mask its credentials.
 
     Args:
         files: YAML or JSON from `kubectl get` or `kubectl cluster-info dump`, or ZIP archives of such files.
         progress: Is told how much of a large file has been read.
+        key: Makes the placeholders equal to those of other files with this key.
 
     Returns:
         The objects, which are not validated yet.
@@ -81,19 +86,32 @@ def read_export(files: Iterable[File], progress: Progress = ignore_progress) -> 
     Raises:
         ExportError: If a file is too large, incomplete or not valid YAML or JSON, or if there is no object.
     """
+    export = read_unmasked(files, progress)
+    with gc_paused():
+        screened = screen({}, [item.value for item in export.items], key)
+    items = tuple(Item(value, item.place) for value, item in zip(screened.objects, export.items, strict=True))
+    return export._replace(items=items, masked_values=screened.masked_values)
+
+
+def read_unmasked(files: Iterable[File], progress: Progress = ignore_progress) -> Export:
+    """Do what `read_export` does, but keep all values. This is for course material, and for a caller that screens."""
     items: list[Item] = []
     lists: set[tuple[str, str]] = set()
     names = []
+    open_ended = ""
     with gc_paused():
         for name, content in unpacked(files):
             names.append(name)
-            for document in _documents(name, content, progress):
+            text = _text_of(name, content)
+            open_ended = name if _OPEN_END.search(text[-100:]) else open_ended
+            for document in _documents(name, text, progress):
                 items += _items_of(document, name, lists)
             if len(items) > MAX_OBJECTS:
                 raise ExportError(f"{name}: An export can have at most {MAX_OBJECTS:,} objects. Export fewer kinds.")
     if not any(map(_is_object, items)):
         raise ExportError(f"{names[0] if names else 'The export'}: There is no Kubernetes object in it. {REMEDY}")
-    return Export(tuple(Item(_without_secrets(item), item.place) for item in items), frozenset(lists))
+    objects = tuple(Item(_without_bookkeeping(item), item.place) for item in items)
+    return Export(objects, frozenset(lists), open_ended=open_ended)
 
 
 class _CutOffError(Exception):
@@ -111,17 +129,20 @@ class _Document(NamedTuple):
     """The first line of each entry in `items`, as far as it is known."""
 
 
-def _documents(name: str, content: bytes, progress: Progress) -> Iterator[_Document]:
+def _text_of(name: str, content: bytes) -> str:
     try:
-        text = _without_messages(_without_logs(decode_text(content).replace("\r\n", "\n")))
+        return _without_messages(_without_logs(decode_text(content).replace("\r\n", "\n")))
     except UnicodeDecodeError as error:
         line = content.count(b"\n", 0, error.start) + 1
         raise ExportError(f"{name}:{line}: This is not a text file. {REMEDY}") from None
+
+
+def _documents(name: str, text: str, progress: Progress) -> Iterator[_Document]:
     try:
         if re.match(r'\s*(\[\s*)?\{\s*"', text):
             yield from _json_documents(text)
         else:
-            yield from _yaml_documents(_with_quoted_stars(text), lambda done: progress(f"Reading {name}", done))
+            yield from _yaml_documents(text, lambda done: progress(f"Reading {name}", done))
     except json.JSONDecodeError as error:
         is_cut_off = error.pos >= len(text.rstrip()) or error.msg.startswith("Unterminated")
         problem = "The file ends too early" if is_cut_off else f"This is not valid JSON: {error.msg}"
@@ -159,11 +180,6 @@ def _without_messages(text: str) -> str:
     return _MESSAGE.sub("", text) if has_messages else text
 
 
-def _with_quoted_stars(text: str) -> str:
-    """Quote each value that a program has replaced with stars, which YAML would take for an alias."""
-    return _STARS.sub(r'\1"\2"', text) if " ***" in text else text
-
-
 def _json_documents(text: str) -> Iterator[_Document]:
     decoder = json.JSONDecoder(parse_constant=str)
     position = 0
@@ -183,10 +199,17 @@ class _ListComposer(yaml_composer.Composer):
     """Applies the limits of a manifest to each item of a list, and keeps no positions but their first lines."""
 
     def __init__(self, text: str, progress: Callable[[float], None]) -> None:
-        super().__init__(text)
+        has_stars = "***" in text and _STAR not in text
+        super().__init__(_STARS.sub(_STAR, text) if has_stars else text)
+        if has_stars:
+            self.scalar_value = self._value_with_stars
         self._progress = progress
         self._lines = text.count("\n") + 1
         self._total = 0
+
+    def _value_with_stars(self, event: Any, mark: Any) -> Any:
+        value = super().scalar_value(event, mark)
+        return value.replace(_STAR, "*") if isinstance(value, str) else value
 
     def close(self) -> Any:
         root = self.stack[0]
@@ -244,58 +267,10 @@ def _is_object(item: Item) -> bool:
     return isinstance(value, dict) and isinstance(value.get("metadata"), dict) and isinstance(value.get("kind"), str)
 
 
-def _without_secrets(item: Item) -> Any:
-    """Return an object without the values of Secrets. Nothing is kept of what is no object, such as a kubeconfig."""
+def _without_bookkeeping(item: Item) -> Any:
+    """Return an object without the fields that only take room. Nothing is kept of what is no object."""
     if not _is_object(item):
         return None
-    obj = item.value
-    metadata = {name: value for name, value in obj["metadata"].items() if name not in ("managedFields", "selfLink")}
-    if isinstance(annotations := metadata.get("annotations"), dict):
-        metadata["annotations"] = {key: text for key, text in annotations.items() if not _has_secret(str(text))}
-    obj = {**obj, "metadata": metadata}
-    if _is_helm_release(obj):
-        return {**obj, "data": dict.fromkeys(_mapping(obj.get("data")), "")}
-    is_built_in = str(obj.get("apiVersion")).partition("/")[0] in ("v1", "apps", "batch", "extensions")
-    # Only ConfigMaps and the kinds that Kubernetes does not define, such as an operator's, can contain another object.
-    try:
-        return obj if is_built_in and obj["kind"] in _WITHOUT_MANIFESTS else _with_empty_secrets(obj)
-    except RecursionError:
-        return None
-
-
-def _is_helm_release(obj: Object) -> bool:
-    """Return whether a ConfigMap stores a release, whose compressed manifests include those of its Secrets."""
-    labels = _mapping(obj["metadata"].get("labels"))
-    return obj["kind"] == "ConfigMap" and (labels.get("owner") == "helm" or labels.get("OWNER") == "TILLER")
-
-
-def _has_secret(text: str) -> bool:
-    return bool(_EMBEDDED_SECRET.search(text) and _EMBEDDED_DATA.search(text))
-
-
-def _with_empty_secrets(value: Any) -> Any:
-    if isinstance(value, str):
-        return "" if _has_secret(value) else value
-    if isinstance(value, list):
-        return [_with_empty_secrets(entry) for entry in value]
-    if not isinstance(value, dict):
-        return value
-    # A reference to a Secret has a kind too, but no metadata.
-    if str(value.get("kind")).lower() == "secret" and not value.keys().isdisjoint(("metadata", "data", "stringData")):
-        return _empty_secret(value)
-    return {key: _with_empty_secrets(entry) for key, entry in value.items()}
-
-
-def _empty_secret(secret: Object) -> Object:
-    """Return only the fields that cannot hold a value. Tools copy the values into annotations of their own."""
-    given = _mapping(secret.get("metadata"))
-    metadata = {name: given[name] for name in _SECRET_METADATA if name in given}
-    annotations = _mapping(given.get("annotations"))
-    metadata["annotations"] = {key: annotations[key] for key in _SECRET_ANNOTATIONS if key in annotations}
-    keys = (*_mapping(secret.get("data")), *_mapping(secret.get("stringData")))
-    fields = {name: secret[name] for name in ("apiVersion", "kind", "type", "immutable") if name in secret}
-    return {**fields, "metadata": metadata, "data": dict.fromkeys(keys, "")}
-
-
-def _mapping(value: Any) -> Object:
-    return value if isinstance(value, dict) else {}
+    metadata = item.value["metadata"]
+    kept = {name: value for name, value in metadata.items() if name not in ("managedFields", "selfLink")}
+    return {**item.value, "metadata": kept}

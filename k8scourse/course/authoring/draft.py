@@ -32,6 +32,7 @@ from k8scourse.course.tasks.model import Task, with_paths
 from k8scourse.course.tasks.restrictions import EXTRAS
 from k8scourse.course.tasks.variants import SELF_STUDY, escape_variables
 from k8scourse.errors import K8sCourseError
+from k8scourse.host.encoding import decode_text
 from k8scourse.kube.addons.addon import names as addon_names
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.machinery.fieldpath import get_path
@@ -87,7 +88,7 @@ def draft_task(
     *,
     is_script: bool,
     addons: Sequence[str] = (),
-    folder: Path | None = None,
+    files: Mapping[str, str] | None = None,
     is_export: bool = False,
 ) -> Draft:
     """Draft an exercise whose goals are the changes that a solution makes.
@@ -99,7 +100,7 @@ def draft_task(
         solution: A manifest or a shell script.
         is_script: Whether the solution is a script.
         addons: The addons that the objects need.
-        folder: Where a script runs. The files that it reads there become part of the solution.
+        files: The result of `named_files`. Those that the script reads become part of the solution.
         is_export: Whether *start* comes from a real cluster. The exercise then starts as its copy, with its status.
 
     Returns:
@@ -129,15 +130,15 @@ def draft_task(
         **({"starter": starter} if starter else {}),
         "opening": ["kubectl apply -f answer.yaml", _LIST_COMMAND] if starter else [_LIST_COMMAND],
     }
-    return complete_draft(raw, solution, folder)
+    return complete_draft(raw, solution, files)
 
 
-def complete_draft(start: Mapping[str, Any], solution: str, folder: Path | None = None) -> Draft:
+def complete_draft(start: Mapping[str, Any], solution: str, named: Mapping[str, str] | None = None) -> Draft:
     """Add rules and goals to the keys of an exercise that describe its *start*. See `draft_task` for the rest."""
     raw = {**deepcopy(dict(start)), "rules": {"allow": [{"rule": EXTRAS}]}, "wait": _WAIT, "goals": []}
     is_script = raw["parts"][0]["type"] == "shell"
     try:
-        files = _files_read(raw, solution, folder) if is_script and folder else {}
+        files = _files_read(raw, solution, named) if is_script and named else {}
         solution = _with_files(solution, files)
         untested = _add_images(raw, solution)
         solution, session = _run_patiently(raw, solution, is_script=is_script)
@@ -172,11 +173,8 @@ def _nodes(given: Sequence[Object]) -> int | list[dict[str, Any]]:
     return [{"name": name, **nodes[name]} for name in sorted(nodes)] if given else len(_NODES)
 
 
-def _files_read(raw: dict[str, Any], script: str, folder: Path) -> dict[str, str]:
+def _files_read(raw: dict[str, Any], script: str, named: Mapping[str, str]) -> dict[str, str]:
     """Run a script with the files that it names, and return those whose text it has read."""
-    named = _named_files(script, folder)
-    if not named:
-        return {}
     raw = deepcopy(raw)
     trial = _with_files(script, named)
     _add_images(raw, trial)
@@ -186,7 +184,7 @@ def _files_read(raw: dict[str, Any], script: str, folder: Path) -> dict[str, str
     return {name: text for name, text in named.items() if any(read.startswith(text) for read in texts)}
 
 
-def _named_files(script: str, folder: Path) -> dict[str, str]:
+def named_files(script: str, folder: Path) -> dict[str, str]:
     """Return the text files in *folder* whose paths are words of a script."""
     files = {}
     words = re.findall(r"[\w./-]+", re.sub(r"(?m)^\s*#.*", "", script))
@@ -195,7 +193,7 @@ def _named_files(script: str, folder: Path) -> dict[str, str]:
         # Unlike Path.is_file, this accepts a word that is too long for a file name.
         if os.path.isfile(path) and path.resolve().is_relative_to(folder.resolve()):  # noqa: PTH113
             with suppress(UnicodeDecodeError):
-                files[name] = path.read_text("utf-8")
+                files[name] = decode_text(path.read_bytes()).replace("\r\n", "\n")
     return files
 
 

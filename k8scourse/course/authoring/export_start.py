@@ -2,17 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
+from typing import NamedTuple
 
-from k8scourse.cluster.export.reading import read_export
+from k8scourse.cluster.credentials.screening import screen
+from k8scourse.cluster.export.reading import read_unmasked
 from k8scourse.cluster.export.stand_ins import pod_spec_of
+from k8scourse.course.authoring.free_values import FreeValues
+from k8scourse.course.checking.objects import manifest_objects
 from k8scourse.host.export_files import ExportError, files_at
+from k8scourse.kube.kinds.registry import Registry
 from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.machinery.fieldpath import get_path, remove_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.machinery.yaml_writer import dump_yaml
 
+MANIFEST_SUFFIXES = (".yaml", ".yml", ".json")
+
+_OLD_GROUPS = ("apps", "autoscaling", "batch", "extensions", "networking.k8s.io", "policy", "rbac.authorization.k8s.io")
+"""A copy converts the removed versions of these API groups."""
 _SHARED_KINDS = ("IngressClass", "Node", "PriorityClass", "StorageClass")
 _RECORDS = ("Endpoints", "EndpointSlice", "Event", "Lease")
 """The cluster makes these again."""
@@ -20,20 +30,30 @@ _NOISE = ("metadata.resourceVersion", "status.images")
 _MAX_NAMES = 8
 
 
-def exported_start(path: Path, namespace: str) -> list[Object] | None:
-    """Return the objects of an export with which an exercise starts, or None if *path* is a manifest.
+class ExportedStart(NamedTuple):
+    """What a class may see of an export, and the solution's files with the same placeholders."""
+
+    objects: list[Object]
+    files: dict[str, str]
+
+
+def exported_start(path: Path, namespace: str, files: Mapping[str, str]) -> ExportedStart | None:
+    """Return the part of an export with which an exercise starts, or None if *path* is a manifest.
+
+    Credentials are masked, and every other free-form value is replaced unless the solution changes or names it.
 
     Args:
         path: A manifest, or anything that `Cluster.from_export` accepts.
         namespace: The namespace to take. It may be "" if the export has only one.
+        files: The texts of the solution and of the files that it reads, by path. They can repeat real values.
 
     Raises:
-        ExportError: If an export cannot be read, or does not have the namespace.
+        ExportError: If an export cannot be read, or does not have the namespace, or if one of *files* is private.
     """
     # Only an API server gives an object a UID. A manifest gets the errors of its own reader.
     if path.is_file() and not any(b"uid" in content.replace(b"\0", b"") for _, content in files_at([path])):
         return None
-    objects = [item.value for item in read_export(files_at([path])).items if item.value]
+    objects = [item.value for item in read_unmasked(files_at([path])).items if item.value]
     if not any("uid" in obj["metadata"] for obj in objects):
         return None
     namespaces = sorted({str(obj["metadata"]["namespace"]) for obj in objects if obj["metadata"].get("namespace")})
@@ -44,7 +64,33 @@ def exported_start(path: Path, namespace: str) -> list[Object] | None:
     namespace = namespace or namespaces[0]
     own = [obj for obj in objects if obj["metadata"].get("namespace") == namespace and obj["kind"] not in _RECORDS]
     shared = [obj for obj in objects if _is_needed(obj, namespace, own)]
-    return [_without_noise(obj) for obj in (*shared, *own)]
+    # Other namespaces are screened too, because this one may repeat their passwords.
+    screened = screen(files, objects)
+    for name, reason in screened.left_out.items():
+        raise ExportError(f"{name} is {reason.value}, which a goal could reveal. Write the solution without it.")
+    taken = {id(obj) for obj in (*shared, *own)}
+    masked = [new for old, new in zip(objects, screened.objects, strict=True) if new and id(old) in taken]
+    registry = Registry()
+    # Anything can be in an operator's objects, and the exercise has no definitions for them.
+    start = [_without_noise(obj) for obj in masked if _is_built_in(obj, registry)]
+    return _without_free_values(start, screened.texts)
+
+
+def _is_built_in(obj: Object, registry: Registry) -> bool:
+    version = str(obj.get("apiVersion"))
+    return bool(registry.find_kind(version, obj["kind"])) or version.partition("/")[0] in _OLD_GROUPS
+
+
+def _without_free_values(start: list[Object], files: Mapping[str, str]) -> ExportedStart:
+    manifests = {name: manifest_objects(text) for name, text in files.items() if name.endswith(MANIFEST_SUFFIXES)}
+    script = "\n".join(text for name, text in files.items() if not manifests.get(name))
+    values = FreeValues(start, script, [obj for objects in manifests.values() for obj in objects])
+    start = values.replace(start)
+    replaced = dict(files)
+    for name, objects in manifests.items():
+        if (changed := values.replace(list(objects))) != list(objects):
+            replaced[name] = "---\n".join(map(dump_yaml, changed))
+    return ExportedStart(start, replaced)
 
 
 def _is_needed(obj: Object, namespace: str, own: Sequence[Object]) -> bool:
@@ -65,34 +111,15 @@ def _without_noise(obj: Object) -> Object:
 
 
 def disclosures(objects: Sequence[Object]) -> Iterator[str]:
-    """Yield a line for each kind of object, and for each sort of value in them that may be confidential."""
+    """Yield a line for each kind of object, and one for the images."""
     names: dict[str, list[str]] = {}
     for obj in objects:
         names.setdefault(obj["kind"], []).append(str(obj["metadata"].get("name")))
     for kind, of_kind in names.items():
-        yield f"{kind}{' (without values)' if kind == 'Secret' else ''}: {_listed(of_kind)}"
-    for title, entries in _values(objects):
-        if entries:
-            yield f"{title}: {', '.join(dict.fromkeys(entries))}"
-
-
-def _values(objects: Sequence[Object]) -> list[tuple[str, list[str]]]:
-    """Return a title for each sort of value that may be confidential, and the names under which the values appear."""
-    containers = [
-        container for spec in filter(None, map(pod_spec_of, objects)) for container in all_containers({"spec": spec})
-    ]
-    variables = [
-        entry["name"] for container in containers for entry in container.get("env") or () if entry.get("value")
-    ]
-    keys = [key for obj in objects if obj["kind"] == "ConfigMap" for key in obj.get("data") or ()]
-    annotations = [key for obj in objects for key in obj["metadata"].get("annotations") or ()]
-    return [
-        ("The images", [container["image"] for container in containers]),
-        ("The commands of", [container["name"] for container in containers if container.keys() & {"command", "args"}]),
-        ("The values of the variables", variables),
-        ("The values of the ConfigMap keys", keys),
-        ("The annotations", annotations),
-    ]
+        yield f"{kind}: {_listed(of_kind)}"
+    specs = filter(None, map(pod_spec_of, objects))
+    if images := [container["image"] for spec in specs for container in all_containers({"spec": spec})]:
+        yield f"The images: {', '.join(dict.fromkeys(images))}"
 
 
 def _listed(names: list[str]) -> str:

@@ -117,7 +117,38 @@ def test_no_form_of_a_secrets_value_is_kept() -> None:
     for content in (stored, history):
         assert "hunter2" not in content
         assert base64.b64encode(b"hunter2").decode() not in content
-    assert cluster.get("secret", "login", namespace="shop")["data"] == {"password": ""}
+    assert cluster.get("secret", "login", namespace="shop")["data"].keys() == {"password"}
+
+
+@pytest.mark.parametrize("layout", ["|\n      logging:\n        mask: ****\n", '"logging:\n      mask: ****\n      a"'])
+def test_stars_in_a_text_stay_and_stars_in_place_of_a_value_are_read(layout: str) -> None:
+    valid = f"kind: ConfigMap\nmetadata: {{name: a}}\ndata:\n    app.yaml: {layout}\n"
+    [item] = read_export([("a", f"{valid}    redacted: ***HIDDEN***\n".encode())]).items
+    assert item.value["data"] == {**yaml.safe_load(valid)["data"], "redacted": "***HIDDEN***"}
+
+
+def test_an_archive_whose_size_cannot_be_limited_is_refused(text: str) -> None:
+    packed = io.BytesIO()
+    with zipfile.ZipFile(packed, "w", zipfile.ZIP_LZMA) as archive:
+        archive.writestr("a.yaml", text)
+    with pytest.raises(ExportError, match=r"^a\.zip: .*Unpack it"):
+        read_export([("a.zip", packed.getvalue())])
+
+
+def test_masking_starts_no_rollout() -> None:
+    real = original()
+    for workload in ("deployment/web", "statefulset/db", "daemonset/agent"):
+        real.kubectl(f"set env -n shop {workload} API_TOKEN=madeup-17 DB=postgres://app:madeup-18@db/shop", check=True)
+    real.run("5m")
+    items = exported(real, f"{KINDS},controllerrevisions")
+    cluster = load(items)
+    cluster.run("5m")
+    pods = cluster.list("pods", namespace="shop")
+    assert {pod["metadata"]["uid"] for pod in pods} == {
+        pod["metadata"]["uid"] for pod in real.list("pods", namespace="shop")
+    }
+    assert "madeup" not in repr(pods)
+    assert "postgres://app:masked-2@db/shop" in repr(pods)
 
 
 _BOMB = "a: &a [x,x,x,x,x,x,x,x,x]\n" + "".join(
