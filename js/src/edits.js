@@ -30,7 +30,7 @@ export class EditQueue extends EventTarget {
   #lastNumber = 0;
   #getStorage;
 
-  /** @param {() => Storage} getStorage It throws if the browser denies its storage. */
+  /** @param {() => Storage | null} getStorage It throws if the browser denies its storage. Null keeps no copy. */
   constructor(getStorage) {
     super();
     this.#getStorage = getStorage;
@@ -50,6 +50,7 @@ export class EditQueue extends EventTarget {
   get foreign() {
     try {
       const storage = this.#getStorage();
+      if (!storage) return [];
       const keys = Object.keys(storage).filter((key) => key.startsWith(KEY_PREFIX) && !this.#edits.has(key));
       const edits = keys.map((key) => parseEdit(storage.getItem(key))).filter((edit) => edit !== undefined);
       return edits.sort((first, second) => first.time - second.time);
@@ -184,8 +185,8 @@ export class EditQueue extends EventTarget {
    */
   #store(key, edit) {
     try {
-      if (edit) this.#getStorage().setItem(key, JSON.stringify(edit));
-      else this.#getStorage().removeItem(key);
+      if (edit) this.#getStorage()?.setItem(key, JSON.stringify(edit));
+      else this.#getStorage()?.removeItem(key);
       return true;
     } catch {
       return false;

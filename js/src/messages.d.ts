@@ -45,6 +45,7 @@ export interface Messages {
   Diagnostics: Diagnostics;
   Displayed: Displayed;
   DownloadRequest: DownloadRequest;
+  DownloadedWork: DownloadedWork;
   DraftRequest: DraftRequest;
   EditRequest: EditRequest;
   Empty: Empty;
@@ -546,6 +547,10 @@ export interface CopyStatus {
   name: string;
   is_open: boolean;
   /**
+   * Changes whenever the workbench shows another cluster, also if one copy replaces another.
+   */
+  switches: number;
+  /**
    * Whether an export would be sent to a public service, such as Binder.
    */
   is_foreign_server: boolean;
@@ -577,6 +582,14 @@ export interface DownloadRequest {
     [k: string]: string;
   };
   unsaved?: [string, string][];
+}
+/**
+ * On a temporary server, `rest` is a second ZIP file with the learner's files that the first leaves out, or "".
+ */
+export interface DownloadedWork {
+  archive: string;
+  notes: string[];
+  rest: string;
 }
 /**
  * An edit to save.
@@ -1502,7 +1515,7 @@ export interface ChartEvent {
 }
 export interface TransferRequests {
   copy: [CopyRequest, CopiedCourse];
-  download: [DownloadRequest, PackedWork];
+  download: [DownloadRequest, DownloadedWork];
   keep: [DownloadRequest, WorkCopy];
   restore: [RestoreRequest, RestoredWork | ErrorStatus];
   open: [AssignmentRequest, OpenedAssignment | ErrorStatus];

@@ -16,6 +16,13 @@ UNSAFE_CHARACTER = re.compile(
     "|[\u2066-\u2068](?![^\u2066-\u2068\n]*\u2069)"
 )
 
+_CONTROL_CODE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]|\r(?!\n)")
+
+
+def escape_controls(text: str) -> str:
+    """Return lines of text in which each control code is visible, and does nothing. kubectl also writes ESC as `^[`."""
+    return _CONTROL_CODE.sub(lambda code: "^[" if code[0] == "\x1b" else ascii(code[0])[1:-1], text)
+
 
 def is_safe_line(text: str) -> bool:
     """Return whether *text* is a single line that can be shown as it is."""

@@ -20,6 +20,12 @@ class PackedWork(TypedDict):
     notes: Sequence[str]
 
 
+class DownloadedWork(PackedWork):
+    """On a temporary server, `rest` is a second ZIP file with the learner's files that the first leaves out, or ""."""
+
+    rest: str
+
+
 class WorkCopy(PackedWork):
     """The archive that a browser keeps for a temporary server."""
 
@@ -116,7 +122,7 @@ class TransferRequests(TypedDict):
     """The actions of a `transfer` request."""
 
     copy: Callable[[CopyRequest], CopiedCourse]
-    download: Callable[[DownloadRequest], PackedWork]
+    download: Callable[[DownloadRequest], DownloadedWork]
     keep: Callable[[DownloadRequest], WorkCopy]
     restore: Callable[[RestoreRequest], RestoredWork | ErrorStatus]
     open: Callable[[AssignmentRequest], OpenedAssignment | ErrorStatus]

@@ -85,6 +85,8 @@ class CopyStatus(TypedDict):
     name: str
     """It is "" if none is saved."""
     is_open: bool
+    switches: int
+    """Changes whenever the workbench shows another cluster, also if one copy replaces another."""
     is_foreign_server: bool
     """Whether an export would be sent to a public service, such as Binder."""
 

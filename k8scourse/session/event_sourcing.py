@@ -10,6 +10,7 @@ from k8scourse.kube.kubectl.output import Output
 from k8scourse.session.action_log import RESUME, START_OVER, ActionLog, Record, drop, setting
 from k8scourse.session.actions import Action, ActionError, check_limits
 from k8scourse.session.edits import EditReceiver
+from k8scourse.session.entering import enter
 from k8scourse.session.session import Session, Step, note
 from k8scourse.simulation.engine import StepLimitError
 
@@ -109,6 +110,9 @@ class EventSourcedSession:
         self.action_log.retry()
         for _ in range(_MAX_RACES):
             self.sync()
+            action, notice = enter(action, self.session, self.action_log)
+            if notice:
+                self.notices.append(notice)
             try:
                 check_limits([*self.action_log.actions, action])
             except ActionError as error:

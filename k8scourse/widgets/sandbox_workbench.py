@@ -53,6 +53,7 @@ class SandboxWorkbench(BaseWorkbench):
     ) -> None:
         self._own = model
         self._saved_copy = saved_copy
+        self._switches = 0
         self._uploads: dict[str, bytearray] = {}
         super().__init__(model, find_panels(_PANEL_TITLES), "sandbox")
         # Only now, because a notebook can be saved with the initial state of its widgets.
@@ -75,6 +76,7 @@ class SandboxWorkbench(BaseWorkbench):
         state["copy"] = {
             "name": self._saved_copy.name,
             "is_open": self.model is not self._own,
+            "switches": self._switches,
             "is_foreign_server": bool(temporary_course()),
         }
         return state
@@ -97,12 +99,12 @@ class SandboxWorkbench(BaseWorkbench):
             uploads.append(added_files.Upload(str(file["path"]), int(file["size"]), content))
         self.end_preview()
         try:
-            add_files(self.model, uploads)
+            add_files(self.model, uploads, self._saved_copy.mask_key)
         except added_files.AddFilesError as error:
             self.model.notices.append(f"Nothing was added. {error}")
 
     def _receive_export(self, message: ExportPart) -> None:
-        """Keep a part of an export in memory. It must not reach the disk with the values of its Secrets."""
+        """Keep a part of an export in memory. It must not reach the disk with its credentials."""
         if message["is_first"]:
             self._uploads.clear()
         for piece in message["pieces"]:
@@ -140,6 +142,7 @@ class SandboxWorkbench(BaseWorkbench):
         if model is self.model:
             return
         self.model = model
+        self._switches += 1
         self.panels.close()
         self.panels = PanelTabs(find_panels(titles))
         self.end_preview()

@@ -5,13 +5,14 @@ import zipfile
 from base64 import b64encode
 
 import pytest
+import yaml
 
 from k8scourse.course.learner.archive import pack_work
 from k8scourse.course.learner.sandbox import open_sandbox
 from k8scourse.course.learner.sandbox_copy import FOLDER, SavedCopy
 from k8scourse.widgets.panels import PANELS
 from k8scourse.widgets.sandbox_workbench import SandboxWorkbench
-from tests.support.exports import KINDS, as_file, exported
+from tests.support.exports import KINDS, as_file, exported, pick
 from tests.support.widgets.workbench import View
 
 
@@ -90,6 +91,46 @@ def test_a_bad_export_changes_nothing(view, tmp_path):
     assert load(view, as_file(exported())[:5000]).startswith("a.json:")
     assert saved_files(tmp_path) == before
     assert names(view, "deployments", "shop") == {"web", "trainer"}
+
+
+def as_documents(kinds: str) -> bytes:
+    return yaml.safe_dump_all(exported(kinds=kinds)).encode()
+
+
+@pytest.mark.parametrize(
+    ("content", "cause"),
+    [
+        (
+            lambda: b"{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: a}]}}",
+            "manifest",
+        ),
+        (lambda: as_documents("namespaces,nodes"), "no Pods"),
+        (lambda: as_documents("nodes,pods") + b"---\n", "too early"),
+        (lambda: as_documents("nodes,pods").rpartition(b"stable")[0], "too early"),
+    ],
+)
+def test_a_manifest_or_a_part_of_an_export_does_not_replace_a_copy(view, tmp_path, content, cause):
+    before = saved_files(tmp_path)
+    assert cause in load(view, content())
+    assert saved_files(tmp_path) == before
+
+
+def test_someone_elses_server_takes_no_export(tmp_path, monkeypatch):
+    monkeypatch.setenv("BINDER_REPO_URL", "https://git.example/course")
+    assert "your own computer" in load(opened(tmp_path), as_file(exported()))
+    assert SavedCopy(tmp_path).name == ""
+
+
+def test_escape_codes_in_an_export_reach_a_file_but_not_the_terminal(tmp_path):
+    items = exported()
+    pick(items, "Deployment", "web")["metadata"]["annotations"]["note"] = "\x1b]0;title\x07"
+    view = opened(tmp_path)
+    assert load(view, as_file(items)) == ""
+    command = "kubectl get deployment web -n shop -o jsonpath={.metadata.annotations.note}"
+    view.run(f"{command} > note.txt; {command}")
+    session = view.workbench.model.session
+    assert "^[]0;title\\x07" in session.scrollback
+    assert session.workspace.read_bytes("note.txt") == b"\x1b]0;title\x07"
 
 
 def test_a_damaged_copy_leaves_the_sandbox_usable(view, tmp_path):

@@ -65,7 +65,7 @@ function showReport(head, nextStep) {
   const onclick = () => saveBlob(REPORT_FILE, new Blob([text.textContent], { type: "text/plain" }));
   const dialog = showModal(
     "Report a problem",
-    "Nothing is sent. Read the file first, and do not share a real password that you have typed.",
+    "Nothing is sent. This is the whole file, with your commands as you typed them.",
     element("div", { className: "k8s-report" }, element("b", {}, "The file contains:"), contents, text),
     element("p", {}, `${nextStep} ${WHAT_TO_SAY}`),
     actions(status, button("Close", { onclick: () => dialog.close() }), mainButton("Download the file", { onclick })),

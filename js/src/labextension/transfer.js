@@ -73,7 +73,19 @@ export class Transfer {
     this.#saveArchive(reply.archive);
     const problem = this.#navigator.saving.status.error || busyNote;
     const notes = problem ? [...reply.notes, `Your latest commands may be missing. ${problem}`] : reply.notes;
-    if (notes.length) await report("Your work is downloaded", notes);
+    if (reply.rest) await this.#offerRest(reply.rest, notes);
+    else if (notes.length) await report("Your work is downloaded", notes);
+  }
+
+  /**
+   * @param {string} archive The files that the download has left out, and that a temporary server will delete.
+   * @param {string[]} notes
+   */
+  async #offerRest(archive, notes) {
+    const offer = "This server deletes its files when it stops. A second ZIP file has the large, hidden and ZIP files.";
+    const buttons = [Dialog.cancelButton({ label: "Close" }), Dialog.okButton({ label: "Download the second file" })];
+    const { button } = await report("Your work is downloaded", [...notes, offer], buttons);
+    if (button.accept) saveFile("k8scourse-other-files.zip", archive);
   }
 
   #respondsSoon() {
@@ -261,8 +273,8 @@ function chooseFile(accept, verb, use) {
  * @param {string} title
  * @param {string[]} notes
  */
-function report(title, notes) {
+function report(title, notes, buttons = [Dialog.okButton()]) {
   const paragraphs = notes.map((note) => element("p", {}, note));
   const body = new Widget({ node: element("div", { className: "k8s-transfer-report" }, paragraphs) });
-  return showDialog({ title, body, buttons: [Dialog.okButton()] });
+  return showDialog({ title, body, buttons });
 }

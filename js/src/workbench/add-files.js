@@ -86,7 +86,6 @@ export class AddFiles {
   #take(find) {
     return this.#whileAdding(async () => {
       const found = await find();
-      // Its dialog has already shown any warning.
       if (this.copy.dialog.open) return this.copy.load(found);
       const share = await exportedShare(found);
       if (!share) return this.#add(found);

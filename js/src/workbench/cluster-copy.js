@@ -15,14 +15,14 @@ const KINDS = [
 const COMMAND = `kubectl get ${KINDS.join(",")} -A -o yaml > cluster.yaml`;
 const TITLE = "Load a copy of a real cluster";
 const FOREIGN_SERVER =
-  "Binder is someone else's server, and the whole file is sent there. For a confidential cluster, run the course on your own computer.";
+  "Binder is someone else's server, so no export is sent there. To load one, run the course on your own computer.";
 const PRIVACY =
-  "Nothing connects to your cluster. The values of Secrets are dropped, and the copy enters no download, hand-in or problem report.";
+  "Nothing connects to your cluster. Passwords and the values of Secrets are masked, and the copy enters no download, hand-in or problem report.";
 
 /** The Sandbox's controls for the copy of a real cluster: its buttons in the bar, and the dialog that loads it. */
 export class ClusterCopy {
   /** @type {CopyStatus} */
-  #status = { name: "", is_open: false, is_foreign_server: false };
+  #status = { name: "", is_open: false, switches: 0, is_foreign_server: false };
   #isBusy = false;
 
   /**
@@ -52,8 +52,7 @@ export class ClusterCopy {
     this.progress = element("div", { className: "k8s-wb-copy-zone" }, this.stepName, this.meter);
     this.error = element("p", { className: "k8s-wb-copy-error", role: "alert" });
     this.savedText = element("span");
-    const remove = button("Remove the copy", () => this.#change("remove"));
-    remove.title = "Delete the copy and your work on it from the disk. Undo cannot bring them back.";
+    const remove = button("Remove the copy", () => this.#askToRemove());
     this.saved = element("div", { className: "k8s-wb-copy-saved" }, this.savedText, remove);
     this.close = button("Close", () => this.dialog.close());
     const header = element("div", { className: "k8s-wb-copy-title" }, element("h2", {}, TITLE), this.close);
@@ -110,6 +109,7 @@ export class ClusterCopy {
   /** Shows the dialog with its instructions, or with another of its parts. */
   open(/** @type {HTMLElement} */ part = this.steps) {
     for (const other of [this.steps, this.question, this.progress]) other.hidden = other !== part;
+    this.steps.hidden ||= this.#status.is_foreign_server;
     this.saved.hidden = !this.#status.name || this.#isBusy;
     this.close.hidden = this.#isBusy;
     this.error.textContent = "";
@@ -117,29 +117,47 @@ export class ClusterCopy {
   }
 
   /**
-   * Loads files that look like an export. It asks first if they may be a project, or if there is something to warn of.
+   * Loads files that look like an export. It asks first if they may be a project, or if they would replace a copy.
    * @param {Found[]} found
    * @param {boolean} isCertain
    * @param {() => void} addAsFiles
    */
   offer(found, isCertain, addAsFiles) {
-    if (isCertain && !this.#status.name && !this.#status.is_foreign_server) return void this.load(found);
+    if (this.#status.is_foreign_server) {
+      this.open();
+      this.error.textContent = `Nothing was added, because ${nameOf(found)} ${isCertain ? "is" : "contains"} an export.`;
+      return;
+    }
+    if (isCertain && !this.#status.name) return void this.load(found);
     const load = button("Load as a copy", () => this.load(found));
     load.classList.add("k8s-primary");
-    const add = button("Add as files", () => {
+    const add = button("Add the other files", () => {
       this.dialog.close();
       addAsFiles();
     });
     this.question.replaceChildren(
       element("span", {}, element("b", {}, nameOf(found)), ` ${isCertain ? "is" : "contains"} an export of a cluster.`),
       element("div", {}, load, add),
-      element("small", {}, "Added files are saved as they are, with any Secrets."),
     );
     this.open(this.question);
   }
 
+  #askToRemove() {
+    const keep = button("Keep it", () => this.dialog.close());
+    const remove = button("Remove it", () => this.#change("remove"));
+    this.question.replaceChildren(
+      element("b", {}, `Remove the copy of ${this.#status.name}, and your work on it?`),
+      element("div", {}, keep, remove),
+      element("small", {}, "Undo cannot bring them back. The file that you exported is not affected."),
+    );
+    this.open(this.question);
+    this.saved.hidden = true;
+    keep.focus();
+  }
+
   /** @param {Found[]} found */
   async load(found) {
+    if (this.#status.is_foreign_server) return this.open();
     const { export_bytes, export_entries } = this.limits;
     const files = exportFiles(found);
     const name = nameOf(found);

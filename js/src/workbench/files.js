@@ -10,7 +10,7 @@ import { DEBOUNCE_MS, recheck, withCode } from "../editor/lint.js";
 import { difference, replacedLines } from "../editor/replacing.js";
 import { editorSetup, KEYBOARD_HINT } from "../editor/setup.js";
 import { shortcutName, withCtrlOrCmd } from "../editor/shortcuts.js";
-import { pageEdits } from "../edits.js";
+import { EditQueue, pageEdits } from "../edits.js";
 import { markSelected, tabButton } from "./layout.js";
 
 /** @import {Edit} from "../edits.js" */
@@ -99,6 +99,8 @@ export class FileEditor {
   #statusText = "";
   #lastEditTime = 0;
   #edits = pageEdits();
+  /** @type {WorkbenchFile[]} */
+  #files = [];
   #readOnly = new Compartment();
   #marksReplacements = false;
 
@@ -153,6 +155,7 @@ export class FileEditor {
    * @param {WorkbenchFile[]} files
    */
   update(files) {
+    this.#files = files;
     for (const [path, tab] of this.#tabs) {
       if (files.some((file) => file.path === path)) continue;
       this.#tabs.delete(path);
@@ -173,6 +176,22 @@ export class FileEditor {
     if (shown && !this.#modal) this.#active = this.#tabs.get(shown.path);
     const isOpen = this.#active && (this.#active === this.#modal || this.#tabs.has(this.#active.path));
     this.#select(isOpen ? this.#active : this.#tabs.values().next().value);
+  }
+
+  /**
+   * Opens the files of another cluster. Nothing of the earlier ones remains, not even for Ctrl+Z.
+   * @param {WorkbenchFile[] | undefined} files They are undefined if they equal the present ones.
+   * @param {BrowserStorage} storage
+   * @param {boolean} isPrivate Whether edits must stay out of the page's queue, which is stored and downloaded.
+   */
+  switchCluster(files, storage, isPrivate) {
+    const shown = files ?? this.#files;
+    this.cancelEdit();
+    this.update([]);
+    Vim.resetVimGlobalState_();
+    this.storage = storage;
+    this.#edits = isPrivate ? new EditQueue(() => null) : pageEdits();
+    this.update(shown);
   }
 
   /**
@@ -197,15 +216,16 @@ export class FileEditor {
   /** Sends pending changes, so that the next request sees them. */
   flush() {
     clearTimeout(this.#timer);
-    for (const { owner, path } of this.#edits.pending) {
+    const edits = this.#edits;
+    for (const { owner, path } of edits.pending) {
       if (owner !== this.owner) continue;
       /** @type {Edit | undefined} */
       let edit;
       const request = () => {
-        edit = this.#edits.take(owner, path);
+        edit = edits === this.#edits ? edits.take(owner, path) : undefined;
         return edit ? { edit } : null;
       };
-      void this.connection.send("edit", request, ({ error = FAILURE }) => edit && this.#edits.settle(edit, error));
+      void this.connection.send("edit", request, ({ error = FAILURE }) => edit && edits.settle(edit, error));
     }
   }
 
@@ -227,19 +247,20 @@ export class FileEditor {
    */
   async edit(file) {
     const { text } = file;
+    const { storage } = this;
     const previous = this.#active;
-    const tab = (this.#modal = this.#createTab(file, (edited) => this.storage.set("edit", { text, edited })));
-    const draft = this.storage.get("edit");
+    const tab = (this.#modal = this.#createTab(file, (edited) => storage.set("edit", { text, edited })));
+    const draft = storage.get("edit");
     if (draft?.text === text) this.replace(draft.edited, tab);
     this.#select(tab);
     this.reveal();
     if (tab.is_object) openAtSpec(tab.view);
     tab.view.focus();
     const result = await new Promise((resolve) => (tab.finish = resolve));
-    if (result === null) this.forgetDraft();
+    if (result === null) storage.set("edit", null);
     this.#modal = null;
     this.#close(tab);
-    this.#select(previous && this.#tabs.get(previous.path));
+    this.#select((previous && this.#tabs.get(previous.path)) ?? this.#tabs.values().next().value);
     return result;
   }
 

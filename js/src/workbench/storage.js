@@ -24,6 +24,16 @@ function store(item, json) {
   document.dispatchEvent(new CustomEvent("k8scourse:storage"));
 }
 
+/** Returns a storage whose values never leave the page's memory. @returns {BrowserStorage} */
+export function memoryStorage() {
+  const values = new Map();
+  return {
+    get: (name) => values.get(name) ?? null,
+    set: (name, value) => void values.set(name, value),
+    isAtRisk: () => false,
+  };
+}
+
 /** Offers the storage once more what it has refused. */
 export function storeRefusedValues() {
   for (const [item, json] of [...refusedValues()]) store(item, json);

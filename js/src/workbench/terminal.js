@@ -2,7 +2,7 @@ import { element, skipEqualWrites } from "../dom.js";
 import { LineEditor } from "./line-editor.js";
 import { scrollByTouch } from "./touch-scroll.js";
 import { hasRun, UnansweredLines } from "./unanswered.js";
-import { tableWidth, wrapCharacters, wrapOutput } from "./wrap-output.js";
+import { asProse, tableWidth, wrapCharacters, wrapOutput } from "./wrap-output.js";
 
 /** @import {Chunks} from "../chunk.js" */
 /** @import {ActRequest, TerminalOutput, TerminalScreen, TerminalStatus, WorkbenchState} from "../messages.js" */
@@ -25,6 +25,7 @@ const THEME = {
   yellow: "#e8c46a",
   selectionBackground: "#33507a",
 };
+const REPORT = /^\s*course (status|explain)\b[^|>;&]*$/;
 const POLL_INTERVAL_MS = 250;
 const MAX_LOG_ENTRIES = 50;
 const MAX_PRINTED_ENTRIES = 1000;
@@ -92,6 +93,8 @@ export class ShellTerminal {
   /** The command that has returned to the prompt, until a line is entered. @type {import("./unanswered.js").Unanswered | null} */
   #returned = null;
   #hasScreen = false;
+  /** Whether the output that arrives is one of the course's reports. */
+  #isReport = false;
   /** The first screen may be old, and only the present one tells which commands have run. */
   #awaitsPresent;
 
@@ -224,6 +227,19 @@ export class ShellTerminal {
     void this.#drain();
   }
 
+  /**
+   * Forgets the history, the unfinished line and the waiting input, which belong to another cluster.
+   * @param {BrowserStorage} storage
+   */
+  switchCluster(storage) {
+    this.storage = storage;
+    this.#unanswered = new UnansweredLines(storage);
+    this.#returned = null;
+    this.#queue = this.#queue.filter(isScreen);
+    this.line = new LineEditor([]);
+    this.line.text = storage.get("line") ?? "";
+  }
+
   /** Called once the kernel has responded to this view. */
   confirmScreen() {
     this.#awaitsPresent = false;
@@ -318,10 +334,11 @@ export class ShellTerminal {
       const note = this.#recover(key.screen.history);
       await this.#follow({ output: key.screen.text + note, terminal: this.#status }, true);
     } else if (typeof key !== "string") {
-      const unfinished = this.line.text;
-      this.line.text = key.command;
+      const { line } = this;
+      const unfinished = line.text;
+      line.text = key.command;
       await this.#enter();
-      this.line.text = unfinished;
+      line.text = unfinished;
     } else if (key === "\r") await this.#enter();
     else if (key === "\t") await this.#complete();
     else if (key === "\x03") await this.#signal("interrupt", "^C");
@@ -382,7 +399,20 @@ export class ShellTerminal {
     if (!response) return this.#clear();
     const printed = await response;
     if (printed) this.#unanswered.clear();
+    this.#isReport = REPORT.test(line);
+    // A report begins with what matters most, so the command stays in view. Any key returns to the prompt.
+    /** @type {import("@xterm/xterm").IMarker | undefined} */
+    let start;
+    if (this.#isReport) this.xterm.write("", () => (start = this.xterm.registerMarker(-1)));
     await this.#follow(printed);
+    if (this.#isReport) this.xterm.write("", () => this.#scrollTo(start));
+    this.#isReport = false;
+  }
+
+  /** @param {import("@xterm/xterm").IMarker | undefined} marker */
+  #scrollTo(marker) {
+    if (marker && marker.line >= 0 && this.#queue.length === 0) this.xterm.scrollToLine(marker.line);
+    marker?.dispose();
   }
 
   /**
@@ -449,7 +479,7 @@ export class ShellTerminal {
     this.prompt = terminal.prompt;
     this.#stopButton.hidden = !response?.terminal.running;
     if (!output) return;
-    this.#print(output.endsWith("\n") ? output : `${output}\n`);
+    this.#print(output.endsWith("\n") ? output : `${output}\n`, this.#isReport);
     // A task's opening commands and a restored screen must not take room from the editor.
     if (!isRestored && tableWidth(output) > this.#visible && !this.fit()) this.onWideTable();
     this.xterm.scrollToBottom();
@@ -457,8 +487,12 @@ export class ShellTerminal {
     if (this.log.childNodes.length > MAX_LOG_ENTRIES) this.log.firstChild?.remove();
   }
 
-  /** @param {string} text */
-  #print(text) {
+  /**
+   * @param {string} output
+   * @param {boolean} isReport Whether it is prose, which breaks between words.
+   */
+  #print(output, isReport = false) {
+    const text = isReport ? asProse(output) : output;
     this.#printed.push(text);
     if (this.#printed.length > MAX_PRINTED_ENTRIES) this.#printed.shift();
     const width = tableWidth(text);

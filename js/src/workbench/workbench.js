@@ -14,7 +14,7 @@ import { LinkedControls } from "./linked-controls.js";
 import { clockOf, taskInFrame } from "./moment.js";
 import { PanelPane } from "./panels.js";
 import { PreviewSwitch } from "./preview-switch.js";
-import { browserStorage } from "./storage.js";
+import { browserStorage, memoryStorage } from "./storage.js";
 import { TaskPane } from "./task.js";
 import { ShellTerminal } from "./terminal.js";
 
@@ -24,6 +24,8 @@ import { ShellTerminal } from "./terminal.js";
 /** @import {ShownTask} from "./moment.js" */
 
 /** @typedef {Omit<WorkbenchState, "task"> & {task?: ShownTask | null}} ShownState */
+
+const TYPED_INPUT = /** @type {const} */ (["history", "line", "unanswered", "edit"]);
 
 /**
  * Renders the task, editor, picture and terminal. Parts without content are omitted.
@@ -70,6 +72,7 @@ class Workbench {
   #state;
   /** @type {string | undefined} */
   #progress;
+  #storage;
   #saveError = "";
   #hadWideTable = false;
   /** @type {ClusterCopy | undefined} */
@@ -91,6 +94,7 @@ class Workbench {
     // The kernel does not know to which page a workbench belongs.
     const owner = dock?.dataset.k8sOwner ?? initial.storage_key;
     const storage = browserStorage(owner);
+    this.#storage = storage;
     this.root = root;
     this.connection = new Connection(model, {
       onState: (state) => this.#show(state),
@@ -299,8 +303,8 @@ class Workbench {
     this.menu.update(state);
     // An incident's picture has little to show until it is solved.
     this.panels.dom.classList.toggle("k8s-wb-brief", Boolean(state.task?.reports && !state.task.debrief));
+    if (state.copy) this.#showCopy(state.copy, before?.copy, state.files);
     if (state.files) this.editor.update(state.files);
-    if (state.copy) this.#showCopy(state.copy, before?.copy);
     if (state.manifest) this.#showManifest(state.manifest);
     if (state.screen) this.terminal.reset(state);
     else this.terminal.count(state.terminal);
@@ -317,16 +321,24 @@ class Workbench {
   /**
    * @param {CopyStatus} status
    * @param {CopyStatus | undefined} before
+   * @param {WorkbenchState["files"]} files
    */
-  #showCopy(status, before) {
+  #showCopy(status, before, files) {
     this.#copy?.update(status);
-    if (status.is_open === before?.is_open) return;
+    // An earlier version of the course kept the input for a copy with that of the Sandbox.
+    if (before?.name && !status.name) for (const name of TYPED_INPUT) this.#storage.set(name, null);
+    if (status.switches === before?.switches) return;
+    if (before) {
+      // Others can read the browser's storage, and it would outlive the copy.
+      const storage = status.is_open ? memoryStorage() : this.#storage;
+      this.editor.switchCluster(files, storage, status.is_open);
+      this.terminal.switchCluster(storage);
+    }
     for (const control of this.#copyControls) control.hidden = !status.is_open;
     this.menu.owner.hidden = status.is_open;
     this.root.classList.toggle("k8s-wb-on-copy", status.is_open);
     // A real cluster needs the whole width.
     this.editor.dom.classList.toggle("k8s-wb-folded", status.is_open);
-    if (before) this.terminal.line.history = []; // The next screen has the history of this cluster.
   }
 
   /** @param {ManifestStatus} manifest */

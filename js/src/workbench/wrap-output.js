@@ -2,6 +2,8 @@
 // Only a last column MESSAGE is wrapped, because an event names its cause at the end.
 
 const NOTE = "\x1b[33m";
+/** Begins a line of prose. It only resets the color, so a terminal shows nothing for it. */
+const PROSE = "\x1b[0m";
 const MAX_TABLE_COLUMNS = 400;
 const MESSAGE = "MESSAGE";
 /** With less room than this, a message continues below its row instead of in its column. */
@@ -31,10 +33,32 @@ export function tableWidth(output) {
 export function wrapOutput(output, visible, columns) {
   const wrapped = withRoles(output).flatMap(({ line, isRow, messageAt }) => {
     if (isRow) return messageAt && !line.endsWith(MESSAGE) ? wrapMessage(line, messageAt, visible) : [line];
-    const parts = line.startsWith(NOTE) ? wrapWords(line, visible) : [line];
+    let parts = line.startsWith(NOTE) ? wrapWords(line, visible) : [line];
+    if (line.startsWith(PROSE)) parts = wrapProse(line.slice(PROSE.length), visible);
     return columns > visible ? parts.flatMap((part) => wrapCharacters(part, visible)) : parts;
   });
   return wrapped.join("\n");
+}
+
+/**
+ * Marks the lines that `wrapOutput` is to break between words.
+ * @param {string} output
+ */
+export function asProse(output) {
+  const lines = withRoles(output).map(({ line, isRow }) =>
+    isRow || !line || line.startsWith(NOTE) ? line : PROSE + line,
+  );
+  return lines.join("\n");
+}
+
+/**
+ * Breaks a line between words, and indents the rest like its beginning.
+ * @param {string} line
+ * @param {number} columns
+ */
+function wrapProse(line, columns) {
+  const indent = " ".repeat(Math.min(line.search(/\S|$/), Math.floor(columns / 2)));
+  return wrapWords(line.trimStart(), columns - indent.length).map((part) => indent + part);
 }
 
 /**

@@ -16,6 +16,8 @@ from itertools import islice
 from typing import NamedTuple
 from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
 
+from k8scourse.cluster.credentials.private_files import Private
+from k8scourse.cluster.credentials.screening import screen
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.encoding import decode_text
 from k8scourse.kube.machinery.text import pluralize
@@ -27,14 +29,28 @@ MAX_TOTAL_BYTES = 300_000
 MAX_UPLOAD_BYTES = 6_000_000
 """For a ZIP file. In Base64, it must fit into one message to the kernel."""
 MAX_ENTRIES = 5_000
-IGNORED_FOLDERS = (".git", ".idea", ".terraform", ".venv", "__MACOSX", "__pycache__", "node_modules", "venv")
+IGNORED_FOLDERS = (
+    ".git",
+    ".idea",
+    ".k8scourse-backups",
+    ".k8scourse-copy",
+    ".k8scourse-masks",
+    ".terraform",
+    ".venv",
+    "__MACOSX",
+    "__pycache__",
+    "node_modules",
+    "venv",
+)
+STAND_IN = "The Sandbox has left out the content of this file.\n"
 
+_MAX_READ_BYTES = 2_000_000
+"""More than fits is read, because the files that are left out take no room."""
 _MAX_PATH_LENGTH = 250
 _MAX_NAMED = 8
 _DOCKERFILE = re.compile(r"(?i)(.*[/.])?(docker|container)file([.-][^/]*)?")
-_DEPLOYMENT_FILE = re.compile(r"(?i).*(\.(ya?ml|tpl|sh|env|helmignore|dockerignore)|readme\.md)")
+_DEPLOYMENT_FILE = re.compile(r"(?i).*(\.(ya?ml|tpl|sh|env|helmignore|dockerignore|gitignore)|readme\.md)")
 _COPIED = re.compile(r"(?im)^[ \t]*(?:COPY|ADD)[ \t]+(?!--from)(.+)")
-_STAND_IN = "The Sandbox has left out the content of this file.\n"
 
 
 class AddFilesError(K8sCourseError, ValueError):
@@ -50,6 +66,9 @@ class Skip(Enum):
     NO_ROOM = f"beyond the limit of {MAX_FILES} files and {MAX_TOTAL_BYTES // 1000} kB"
     UNREADABLE = "a link, or not readable"
     BAD_PATH = "an unusable path"
+
+
+_UNREAD = (Skip.BINARY, Skip.TOO_LARGE, Skip.NO_ROOM)
 
 
 class Upload(NamedTuple):
@@ -71,26 +90,41 @@ class Selection:
     """The text of the files to add by path, and the reason for each one that is skipped."""
 
     texts: dict[str, str] = field(default_factory=dict)
-    skipped: dict[str, Skip] = field(default_factory=dict)
+    skipped: dict[str, Skip | Private] = field(default_factory=dict)
+    masked: list[str] = field(default_factory=list)
+    """The added files in which placeholders have replaced credentials."""
     stand_ins: list[str] = field(default_factory=list)
     """The skipped files that get one line of text, because a Dockerfile copies them."""
 
     def describe_skipped(self) -> list[str]:
-        """Return a line for each reason for which files were skipped."""
+        """Return a line for each reason for which files were skipped, and one on credentials."""
         lines = []
         for reason in Skip:
             if paths := sorted(path for path, why in self.skipped.items() if why is reason):
                 lines.append(f"Skipped ({reason.value}): {_some_of(paths)}")
+        if line := self._describe_screening():
+            lines.append(line)
         if self.stand_ins:
             lines.append(f"Added without their content, because a Dockerfile copies them: {_some_of(self.stand_ins)}")
         return lines
 
+    def _describe_screening(self) -> str:
+        groups = []
+        for reason in Private:
+            if paths := sorted(path for path, why in self.skipped.items() if why is reason):
+                groups.append(f"{_some_of(paths)} ({reason.value})")
+        sentences = [f"Left out: {'; '.join(groups)}."] if groups else []
+        if self.masked:
+            sentences.append(f"Passwords and other confidential values are masked in {_some_of(sorted(self.masked))}.")
+        return " ".join(sentences)
 
-def select_files(uploads: Iterable[Upload]) -> Selection:
-    """Return the files that fit. If not all do, Dockerfiles and manifests come first, and then the small ones.
+
+def select_files(uploads: Iterable[Upload], key: bytes = b"") -> Selection:
+    """Return the files that fit, without credentials. Dockerfiles and manifests come first, and then the small ones.
 
     Args:
         uploads: Files with relative paths. A ZIP file that is not inside a folder is unpacked.
+        key: Makes the placeholders equal to those of other files with this key.
 
     Raises:
         AddFilesError: If a ZIP file is damaged or too large.
@@ -102,20 +136,42 @@ def select_files(uploads: Iterable[Upload]) -> Selection:
         else:
             candidates.append(_Candidate(upload.path, upload.size, partial(_content_of, upload)))
     selection = Selection()
+    texts = _read_all(candidates, selection)
+    # A file that was not read still has a name, which tells whether it is private.
+    unread = [path for path, why in selection.skipped.items() if why in _UNREAD]
+    screened = screen({**dict.fromkeys(unread, ""), **texts}, key=key)
+    selection.skipped.update(screened.left_out)
     room = MAX_TOTAL_BYTES
+    for path, original in texts.items():
+        if (text := screened.texts.get(path)) is None:
+            continue
+        if len(text.encode()) > room or len(selection.texts) >= MAX_FILES:
+            selection.skipped[path] = Skip.NO_ROOM
+            continue
+        selection.texts[path] = text
+        room -= len(text.encode())
+        if text != original:
+            selection.masked.append(path)
+    selection.stand_ins = list(_needed_by_builds(selection))[:_MAX_NAMED]
+    selection.texts.update(dict.fromkeys(selection.stand_ins, STAND_IN))
+    return selection
+
+
+def _read_all(candidates: list[_Candidate], selection: Selection) -> dict[str, str]:
+    """Return the texts of the files, the most needed first, and record in *selection* which have none."""
+    texts = {}
+    room = _MAX_READ_BYTES
     for candidate in sorted(candidates, key=_priority):
         if folder := _ignored_folder(candidate.path):
             selection.skipped[_printable(folder)] = Skip.IGNORED
             continue
-        text = _text_of(candidate, room if len(selection.texts) < MAX_FILES else -1)
+        text = _text_of(candidate, room)
         if isinstance(text, Skip):
             selection.skipped[_printable(candidate.path)] = text
         else:
-            selection.texts[candidate.path] = text
-            room -= len(text.encode())
-    selection.stand_ins = list(_needed_by_builds(selection))[:_MAX_NAMED]
-    selection.texts.update(dict.fromkeys(selection.stand_ins, _STAND_IN))
-    return selection
+            texts[candidate.path] = text
+            room -= candidate.size
+    return texts
 
 
 def _content_of(upload: Upload) -> bytes | None:
@@ -195,7 +251,7 @@ def _printable(path: str) -> str:
 
 def _needed_by_builds(selection: Selection) -> Iterator[str]:
     """Yield a skipped file for each source of a COPY that would otherwise be missing, which would fail the build."""
-    left_out = [path for path, why in selection.skipped.items() if why in (Skip.BINARY, Skip.TOO_LARGE, Skip.NO_ROOM)]
+    left_out = [path for path, why in selection.skipped.items() if why in (*_UNREAD, *Private)]
     for source in islice(_copied_sources(selection.texts), MAX_FILES) if left_out else ():
         if not any(_is_copied(path, source) for path in selection.texts):
             yield from islice((path for path in left_out if _is_copied(path, source)), 1)

@@ -46,6 +46,13 @@ from k8scourse.course.learner.assignments import (
 )
 from k8scourse.course.learner.file_merge import ArchiveError, FileMerge, check_targets
 from k8scourse.course.learner.lesson_folder import RECORD_SUFFIX
+from k8scourse.course.learner.outgoing import (
+    has_export,
+    is_confidential,
+    outgoing_files,
+    outgoing_log,
+    outgoing_notebook,
+)
 from k8scourse.course.learner.own_files import (
     MAX_ARCHIVE_BYTES,
     MAX_OWN_FILE_BYTES,
@@ -59,6 +66,7 @@ from k8scourse.course.learner.progress import FOLDER as ATTEMPTS_FOLDER
 from k8scourse.course.learner.progress import Entry, Progress
 from k8scourse.course.learner.project_files import FILES_SUFFIX
 from k8scourse.course.learner.restored_notebooks import as_text, has_same_code, with_inert_notes
+from k8scourse.course.learner.sandbox import LOG_FILE
 from k8scourse.course.learner.sync_conflicts import merge_conflicting_copies
 from k8scourse.course.learner.work_folder import (
     OUTLINE_FILE,
@@ -249,6 +257,25 @@ def pack_work(folder: Path) -> tuple[bytes, list[str]]:
     return _zip(files), [*sync_notes, *notes]
 
 
+def pack_rest(folder: Path, archive: bytes) -> bytes | None:
+    """Return a ZIP file with the large, hidden and ZIP files that *archive*, from `pack_work`, lacks, if there are any.
+
+    It has no hidden folders and nothing confidential. Raises OSError.
+    """
+    with zipfile.ZipFile(io.BytesIO(archive)) as packed:
+        included = set(packed.namelist())
+    files = {}
+    room = MAX_TOTAL_BYTES
+    for name in _collect(folder, _files_in(folder))[2]:
+        path = folder / name
+        if OWN_FOLDER + name in included or path.is_symlink() or not path.is_file() or path.stat().st_size > room:
+            continue
+        if not is_confidential(name, content := path.read_bytes()):
+            files[name] = content
+            room -= len(content)
+    return _zip(files) if files else None
+
+
 def holds_work(archive: bytes) -> bool:
     """Return whether the result of `pack_work` has more than what opening a task leaves."""
     with zipfile.ZipFile(io.BytesIO(archive)) as packed:
@@ -292,9 +319,12 @@ def _read_own_file(folder: Path, name: str, free_bytes: int) -> bytes:
             raise ArchiveError("Links and special files are not read.")
         if status.st_size > min(free_bytes, MAX_OWN_FILE_BYTES):
             raise ArchiveError("They do not fit into the download.")
-        return (folder / name).read_bytes()
+        content = (folder / name).read_bytes()
     except OSError as error:
         raise ArchiveError(f"They cannot be read: {error.strerror}.") from None
+    if is_confidential(name, content):
+        raise ArchiveError("Keys, kubeconfigs, state files, .env files and exports of clusters are confidential.")
+    return content
 
 
 def _listed(names: Iterable[str]) -> str:
@@ -370,7 +400,7 @@ def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], lis
         try:
             if path.is_symlink() or not path.is_file() or _kind(name) is None:
                 raise ArchiveError(f"{name} is a link or has a name that cannot be restored")
-            content = _validated(name, path.read_bytes())
+            content = _outgoing(name, _validated(name, path.read_bytes()))
             if len(files) >= MAX_FILES or total + len(content) > MAX_TOTAL_BYTES:
                 raise ArchiveError(f"{name} does not fit into the archive")
         except ArchiveError as error:
@@ -379,6 +409,24 @@ def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], lis
         total += len(content)
         files[name] = content
     return files, notes, others
+
+
+def _outgoing(name: str, content: bytes) -> bytes:
+    """Return a part of the work without the exports in it. Raises ArchiveError if it is one."""
+    kind = _kind(name)
+    if kind == "log":
+        return outgoing_log(content, is_task=name != f"{ATTEMPTS_FOLDER}/{LOG_FILE}")
+    if kind == "notebook":
+        return outgoing_notebook(content)
+    if kind == "attempt files":
+        return outgoing_files(content)
+    # The files that a restore has set aside are no coursework.
+    is_private = (
+        is_confidential(name, content) if name.startswith(OWN_FOLDER) else kind != "assignment" and has_export(content)
+    )
+    if is_private:
+        raise ArchiveError(f"{name} is confidential: it has a key, or the objects of a real cluster")
+    return content
 
 
 def _files_in(folder: Path) -> Iterator[Path]:

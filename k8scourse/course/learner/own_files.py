@@ -46,6 +46,8 @@ def reason_to_omit(name: str) -> str:
     # Some learners give the archive to their instructor.
     if path.name.startswith(".") and not path.name.endswith("ignore"):
         return "Hidden files and folders can contain passwords."
+    if path.suffix in (".7z", ".bz2", ".rar", ".xz", ".zst"):
+        return "Compressed files can contain passwords."
     if path.suffix == ".zip" or path.name == MANIFEST or "my-work" in path.parts:
         return "They could be mistaken for another copy of your work."
     return ""

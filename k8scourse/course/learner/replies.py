@@ -20,18 +20,21 @@ from k8scourse.course.learner.archive import (
     hand_in,
     holds_work,
     open_assignment,
+    pack_rest,
     pack_work,
     restore_work,
 )
 from k8scourse.course.learner.folder_search import choose_working_folder
 from k8scourse.course.learner.lab import COPY_PATTERNS, original_notebooks, sync_work_folder
+from k8scourse.course.learner.outgoing import outgoing_text
 from k8scourse.course.learner.progress import working_folder
-from k8scourse.course.learner.temporary_server import folder_id
+from k8scourse.course.learner.temporary_server import folder_id, temporary_course
 from k8scourse.course.learner.work_folder import content_without_outputs, copy_course, keep_edited_copy
 from k8scourse.course.tasks.assignment_file import AssignmentError
 from k8scourse.messages.common import ErrorStatus
 from k8scourse.messages.transfer import (
     CopiedCourse,
+    DownloadedWork,
     NotebookCells,
     OpenedAssignment,
     PackedSubmission,
@@ -43,22 +46,29 @@ from k8scourse.messages.transfer import (
 )
 
 
-def download_reply(stored: Mapping[str, str] | None = None, unsaved: Sequence[Sequence[str]] = ()) -> PackedWork:
+def download_reply(stored: Mapping[str, str] | None = None, unsaved: Sequence[Sequence[str]] = ()) -> DownloadedWork:
     """Return all work, with the path and the text of each *unsaved* edit. See `_folder_with` for *stored*."""
+    packed = _packed_work(stored, unsaved)
+    # Elsewhere, the files that the download leaves out are still there tomorrow.
+    rest = pack_rest(working_folder(), base64.b64decode(packed["archive"])) if temporary_course() else None
+    return {**packed, "rest": base64.b64encode(rest or b"").decode()}
+
+
+def _packed_work(stored: Mapping[str, str] | None, unsaved: Sequence[Sequence[str]]) -> PackedWork:
     with _folder_with(stored) as folder:
         archive, notes = pack_work(folder)
     buffer = io.BytesIO(archive)
     for number, (path, text) in enumerate(unsaved, 1):
         name = f"{UNSAVED_FOLDER}{number}-{PurePosixPath(path).name}"
         with zipfile.ZipFile(buffer, "a") as packed:
-            packed.writestr(name, text.encode(errors="replace"))
+            packed.writestr(name, outgoing_text(text).encode(errors="replace"))
         notes = [*notes, f"Your latest edit of {path} is not saved in its task. The download has it as {name}."]
     return {"archive": base64.b64encode(buffer.getvalue()).decode(), "notes": notes}
 
 
 def keep_reply(unsaved: Sequence[Sequence[str]] = ()) -> WorkCopy:
     """Return the download, with what a browser needs to keep it."""
-    packed = download_reply(None, unsaved)
+    packed = _packed_work(None, unsaved)
     has_work = holds_work(base64.b64decode(packed["archive"]))
     # The name is read last, so that a folder which is being deleted does not replace its complete copy.
     return {**packed, "has_work": has_work, "folder_id": folder_id(working_folder())}

@@ -14,6 +14,7 @@ from k8scourse.course.learner.added_files import AddFilesError, Selection, Uploa
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.sandbox_cluster import SANDBOX_CLUSTER, sandbox_terminal
 from k8scourse.course.learner.stray_work import merge_stray_attempts
+from k8scourse.host.mask_key import mask_key
 from k8scourse.host.workspace import MemoryWorkspace
 from k8scourse.host.workspace.base import FileInfo
 from k8scourse.kube.machinery.text import pluralize
@@ -77,12 +78,13 @@ def open_sandbox(folder: Path | None = None) -> EventSourcedSession:
     return sandbox
 
 
-def add_files(sandbox: EventSourcedSession, uploads: Iterable[Upload]) -> Selection:
+def add_files(sandbox: EventSourcedSession, uploads: Iterable[Upload], key: bytes = b"") -> Selection:
     """Save a project's files in the sandbox, and print what was added and what was skipped. One Undo takes them back.
 
     Args:
         sandbox: The result of `open_sandbox`.
         uploads: The files of a folder, or a ZIP file.
+        key: The result of `mask_key`. The default is the key in the folder of the sandbox's log.
 
     Returns:
         The files that were added and skipped.
@@ -90,7 +92,8 @@ def add_files(sandbox: EventSourcedSession, uploads: Iterable[Upload]) -> Select
     Raises:
         AddFilesError: If an archive cannot be read, or the files do not fit beside the earlier work.
     """
-    selection = select_files(uploads)
+    log = sandbox.action_log.path
+    selection = select_files(uploads, key or mask_key(log and log.parent))
     sandbox.sync()
     present = sandbox.session.files.texts()
     writes = [Action.from_json(["write", path, text]) for path, text in sorted(selection.texts.items())]

@@ -34,6 +34,7 @@ def sandbox_terminal(cluster: Cluster) -> TerminalSession:
     terminal = cluster.terminal(programs={"course": partial(_course, cluster)}, place=Place.SANDBOX)
     # A task's terminal cannot do this: a log that was handed in may end with a `sleep` that must run to its end.
     terminal.count_steps = lambda: cluster.view.steps
+    terminal.escapes_controls = cluster.view.config.copy is not None
     return terminal
 
 

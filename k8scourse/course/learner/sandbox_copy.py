@@ -16,8 +16,10 @@ from k8scourse.cluster.export.reading import Export, Progress, ignore_progress, 
 from k8scourse.course.learner import progress as work
 from k8scourse.course.learner.sandbox import SandboxFiles, SandboxSession
 from k8scourse.course.learner.sandbox_cluster import sandbox_terminal
+from k8scourse.course.learner.temporary_server import temporary_course
 from k8scourse.host.atomic import atomic_write_binary
-from k8scourse.host.export_files import File
+from k8scourse.host.export_files import REMEDY, ExportError, File
+from k8scourse.host.mask_key import mask_key
 from k8scourse.host.workspace import MemoryWorkspace
 from k8scourse.session.action_log import ActionLog
 from k8scourse.session.actions import Action
@@ -28,6 +30,7 @@ FOLDER = ".k8scourse-copy"
 _MANIFEST_FILE = "change.yaml"
 _MANIFEST = "# Paste a manifest here. The picture previews what it would do to the copy.\n"
 _NEXT_STEPS = "`course status` says what is wrong. Try any kubectl command: Undo takes it back."
+_FOREIGN_SERVER = "This is someone else's server, so it takes no export. Run the course on your own computer."
 
 
 class SavedCopy:
@@ -56,19 +59,27 @@ class SavedCopy:
         """Whether the Sandbox showed the copy when it was last used."""
         return self._open_mark.exists()
 
+    @property
+    def mask_key(self) -> bytes:
+        """The key for the placeholders, which the copy shares with the Sandbox's files."""
+        return mask_key(self._folder.parent)
+
     def load(self, name: str, files: Iterable[File], progress: Progress = ignore_progress) -> EventSourcedSession:
         """Replace the saved copy and the work on it, and return the new one. A bad export changes nothing.
 
         Args:
             name: What to call the copy.
-            files: What kubectl has printed. Only the objects are saved, without the values of Secrets.
+            files: What kubectl has printed. Only the objects are saved, with their credentials masked.
             progress: Is told how far each step has come.
 
         Raises:
-            ExportError: If the files are too large, incomplete or malformed.
+            ExportError: If the files are too large, incomplete or malformed, or are not from a cluster.
             OSError: If the export cannot be saved.
         """
-        export = read_export(files, progress)
+        if temporary_course():
+            raise ExportError(_FOREIGN_SERVER)
+        export = read_export(files, progress, self.mask_key)
+        self._refuse_doubtful(name, export)
         origin = _cluster_of(export, progress)
         content = export.to_json()
         self._folder.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -83,7 +94,7 @@ class SavedCopy:
     def open(self, progress: Progress = ignore_progress) -> EventSourcedSession:
         """Return the copy in the state in which the user left it. Raises ExportError or OSError."""
         content = self._export.read_bytes()
-        export = read_export([("the saved export", content)], progress)
+        export = read_export([("the saved export", content)], progress, self.mask_key)
         return self._work_on(_cluster_of(export, progress), content)
 
     def leave(self) -> None:
@@ -94,6 +105,18 @@ class SavedCopy:
         """Delete the export and the work on it. Raises OSError."""
         if self._folder.exists():
             shutil.rmtree(self._folder)
+
+    def _refuse_doubtful(self, name: str, export: Export) -> None:
+        """Raise ExportError for a manifest, and for what may be a part of an export if work could be lost to it."""
+        if not export.is_from_server:
+            raise ExportError(f"{name} is a manifest, not an export. To apply it, select Add files.")
+        if not self.name:
+            return
+        remedy = f"{REMEDY} If it is complete, remove the saved copy first."
+        if export.open_ended:
+            raise ExportError(f"{export.open_ended} seems to end too early. {remedy}")
+        if not any(item.value and item.value["kind"] == "Pod" for item in export.items):
+            raise ExportError(f"{name} has no Pods, so it may be only a part of an export. {remedy}")
 
     def _work_on(self, origin: Cluster, content: bytes) -> EventSourcedSession:
         # The name ties the log to its export, even if loading another one is interrupted.

@@ -6,7 +6,9 @@ from collections import deque
 from collections.abc import Callable
 from contextlib import AbstractContextManager
 from copy import deepcopy
+from dataclasses import replace
 
+from k8scourse.host.characters import escape_controls
 from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.shell.events import (
     Completion,
@@ -27,6 +29,8 @@ from k8scourse.kube.terminal.workstation import Workstation
 from k8scourse.simulation.locking import YieldingLock, synchronized
 
 _MAX_STREAM_LENGTH = 10_000
+_CLEAR_SCREEN = "\x1b[H\x1b[2J"
+"""What `clear` and `watch` begin with."""
 _MAX_WAITS = 200
 """How often a command may advance the clock before the user gets a chance to interrupt it."""
 _STEPS_BETWEEN_POLLS = 500
@@ -57,6 +61,8 @@ class TerminalSession:
         self._waiting_steps = 0
         self.count_steps: Callable[[], int] = lambda: 0
         """Set this to the cluster's count of simulation steps, and Ctrl-C can interrupt a wait that takes many."""
+        self.escapes_controls = False
+        """Set this if the cluster has other people's text. Files and pipes still get it as it is."""
         self.closed = False
         """Whether the shell has exited. More input starts it again."""
 
@@ -117,7 +123,7 @@ class TerminalSession:
 
     def take_notes(self) -> tuple[str, ...]:
         """Return the new simulator notes. They are not part of the text that the input methods return."""
-        return self._current().take_notes()
+        return tuple(map(self._shown, self._current().take_notes()))
 
     def take_result(self) -> Output:
         """Return the exit code, and how the typed commands have failed since the last call. It has no `stdout`."""
@@ -137,7 +143,9 @@ class TerminalSession:
     def run(self, script: str) -> Output:
         """Run a script as `Cluster.shell` does, and return its combined result."""
         with self._guarded():
-            return self._current().run(script)
+            output = self._current().run(script)
+        texts = {name: self._shown(getattr(output, name)) for name in ("stdout", "stderr", "terminal")}
+        return replace(output, **texts, notes=tuple(map(self._shown, output.notes)))
 
     def transcript(self, script: str) -> list[tuple[str, Output]]:
         """Run a script as `Cluster.shell` does, and return the source and result of each command line."""
@@ -189,6 +197,12 @@ class TerminalSession:
         return (
             request.complete(line) if isinstance(request, ReadLine) and request.complete else Completion(len(line), [])
         )
+
+    def _shown(self, text: str) -> str:
+        if not self.escapes_controls:
+            return text
+        rest = text.removeprefix(_CLEAR_SCREEN)
+        return text[: len(text) - len(rest)] + escape_controls(rest)
 
     def _connect(self) -> str:
         """Start the shell if it is not running, or if restoring the cluster has replaced it."""
@@ -255,7 +269,7 @@ class TerminalSession:
                 self._is_endless |= isinstance(event, InfiniteLoop)
                 if isinstance(event, Write):
                     check_size(size := size + len(event.text))
-                    parts.append(event.text)
+                    parts.append(self._shown(event.text))
                     if event.is_error:
                         self._errors = (self._errors + event.text)[-_MAX_STREAM_LENGTH:]
                     else:

@@ -62,7 +62,8 @@ def describe_contents(report: Report) -> list[str]:
     sentences = {
         "Your commands and edits in the open task, except those that you have undone.": "Task" in fields,
         "Your cells, commands and edits in the lesson's cluster. For a task, open it first.": "Lesson" in fields,
-        "Your commands and edits in the Sandbox, and the files that you have added.": "Sandbox" in fields,
+        "Your commands and edits in the Sandbox, and the files that you have added, without credentials.": "Sandbox"
+        in fields,
         "The experiment's file, if you have changed it.": "Experiment" in fields,
         "Your shop's files from earlier milestones.": any(action.kind == "carry" for action in report.actions),
         "The incident's fault and questions, encoded so that reading gives nothing away.": "draw" in report.spoilers,

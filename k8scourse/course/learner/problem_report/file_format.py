@@ -11,6 +11,7 @@ import re
 from dataclasses import dataclass, field
 from typing import Any
 
+from k8scourse.course.learner.outgoing import outgoing_actions
 from k8scourse.errors import K8sCourseError
 from k8scourse.session.actions import HEADER, MAX_LOG_LENGTH, Action, ActionError, check_limits, format_log, parse_log
 
@@ -47,7 +48,8 @@ def format_report(report: Report) -> str:
     """Return the text that follows the page's fields. It omits the course's notes, which have hints and host paths."""
     text = "".join(f"{name}: {value}\n" for name, value in report.fields.items())
     if report.actions:
-        text += _LOG + format_log(report.actions).removeprefix(f"{HEADER}\n")
+        actions = outgoing_actions(report.actions, is_task="Task" in report.fields)
+        text += _LOG + format_log(actions).removeprefix(f"{HEADER}\n")
     if report.spoilers:
         text += _ENCODED + base64.encodebytes(json.dumps(report.spoilers).encode()).decode()
     return text

@@ -1,0 +1,146 @@
+"""Keeps exports and keys out of downloads, hand-ins and problem reports, if they came in by no door of ours.
+
+Anyone can copy a file into the working folder or paste text into a notebook, and the Sandbox once saved added files
+as they were.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import zlib
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from functools import lru_cache
+from itertools import groupby
+
+from k8scourse.cluster.credentials.private_files import Exported, Private, exported_in, is_env_file, why_private
+from k8scourse.cluster.credentials.screening import screen
+from k8scourse.course.learner.added_files import STAND_IN
+from k8scourse.host.encoding import decode_text
+from k8scourse.host.export_files import ExportError, unpacked
+from k8scourse.session.actions import HEADER, Action, ActionError, format_log, parse_log
+
+_NO_EXPORT = "# The export of a cluster was left out here.\n"
+_DATA_LINE = re.compile(r"""\s|$|- |---$|[\[\]{}"]|[\w./-]+:(\s|$)""")
+"""How a line of YAML or JSON begins, and no command does."""
+_MAX_UNPACKED_BYTES = 16_000_000
+
+
+def has_export(content: bytes, least: Exported = Exported.OBJECT) -> bool:
+    """Return whether a file, which may be compressed, has at *least* this much of a cluster."""
+    return any(exported_in(text) >= least for text in _texts_in(content))
+
+
+def is_confidential(name: str, content: bytes) -> bool:
+    """Return whether a file that is no coursework is an export, a key, a kubeconfig, a state file or a `.env` file."""
+    if is_env_file(name) or has_export(content, Exported.SIMULATED_LIST):
+        return True
+    return why_private(name, decode_text(content, errors="replace")) not in (None, Private.IGNORED)
+
+
+def _texts_in(content: bytes) -> Iterator[str]:
+    if content.startswith(b"\x1f\x8b"):
+        with suppress(zlib.error):
+            content = zlib.decompressobj(16 + zlib.MAX_WBITS).decompress(content, _MAX_UNPACKED_BYTES)
+    with suppress(ExportError):
+        for _, member in unpacked([("", content)]):
+            # Without its zeros, UTF-16 is also found inside a tar archive.
+            yield decode_text(member, errors="replace").replace("\0", "")
+
+
+def outgoing_text(text: str, least: Exported = Exported.OBJECTS) -> str:
+    """Return a text, or one line in its place if it has at *least* this much of a cluster."""
+    return _NO_EXPORT if exported_in(text) >= least else text
+
+
+def outgoing_actions(actions: Sequence[Action], *, is_task: bool) -> list[Action]:
+    """Return as many actions, without exports and without the credentials in added files.
+
+    Args:
+        actions: A log.
+        is_task: Whether the log may be graded. A task can start from an export, so a file with its objects stays.
+    """
+    least = Exported.CLUSTER if is_task else Exported.OBJECTS
+    result = list(actions) if is_task else _with_screened_additions(actions)
+    result = [action._replace(text=outgoing_text(action.text, least)) for action in result]
+    typed = [index for index, action in enumerate(result) if action.kind == "line"]
+    for _, run in groupby(typed, lambda index: bool(_DATA_LINE.match(result[index].text))):
+        indexes = list(run)
+        if exported_in("\n".join(result[index].text for index in indexes)) >= Exported.OBJECTS:
+            for index in indexes:
+                result[index] = Action("line", "#")
+    return [action._replace(text=action.text.rstrip("\n")) if action.kind == "line" else action for action in result]
+
+
+def _with_screened_additions(actions: Sequence[Action]) -> list[Action]:
+    """Screen the files that were added as they were, and their later versions. Only Add files puts writes in notes."""
+    result = list(actions)
+    unscreened: set[str] = set()
+    start = None
+    for index, action in enumerate(actions):
+        if action.kind == "note" and start is not None:
+            result[start:index] = _screened(tuple(actions[start:index]))
+            unscreened.update(old.target for old in actions[start:index] if old not in result[start:index])
+        elif action.kind == "write" and action.target in unscreened:
+            result[index] = _screened((action,))[0]
+        if action.kind != "write":
+            start = index + 1 if action.kind == "note" and start is None else None
+    return result
+
+
+@lru_cache(maxsize=64)
+def _screened(writes: tuple[Action, ...]) -> tuple[Action, ...]:
+    """The result is kept, because on Binder the browser asks for a download every few seconds."""
+    screened = screen({write.target: write.text for write in writes})
+    texts = dict.fromkeys(screened.left_out, STAND_IN) | screened.texts
+    return tuple(write._replace(text=texts[write.target]) for write in writes)
+
+
+def outgoing_log(content: bytes, *, is_task: bool) -> bytes:
+    """Apply `outgoing_actions` to the file of a log, which also has what was undone."""
+    if is_task and b"uid" not in content and b"resourceVersion" not in content:
+        return content
+    lines = content.split(b"\n")
+    records = {}
+    for index, line in enumerate(lines):
+        with suppress(ValueError, TypeError, RecursionError):
+            number, *record = json.loads(line)
+            records[index] = number, Action.from_json(record)
+    actions = outgoing_actions([action for _, action in records.values()], is_task=is_task)
+    for (index, (number, old)), new in zip(records.items(), actions, strict=True):
+        if new != old:
+            lines[index] = json.dumps([number, *new.to_json()], separators=(",", ":")).encode()
+    return b"\n".join(lines)
+
+
+def outgoing_notebook(content: bytes) -> bytes:
+    """Replace the cells with an export in a notebook that has no outputs."""
+    notebook = json.loads(content)
+    sources = [cell["source"] for cell in notebook["cells"]]
+    for cell in notebook["cells"]:
+        cell["source"] = _outgoing_cell(cell["source"])
+    is_changed = sources != [cell["source"] for cell in notebook["cells"]]
+    return json.dumps(notebook, indent=1).encode() if is_changed else content
+
+
+def _outgoing_cell(source: str) -> str:
+    if exported_in(source) < Exported.OBJECT or source.lstrip("%").startswith("handout"):
+        return source
+    magic, header, log = source.partition(HEADER)
+    if header:
+        with suppress(ActionError):
+            actions = parse_log(log)
+            outgoing = outgoing_actions(actions, is_task=True)
+            return source if outgoing == actions else magic + format_log(outgoing)
+    first_line = source.partition("\n")[0] + "\n" if source.startswith("%%") else ""
+    if exported_in(source) > Exported.OBJECT:
+        return first_line + _NO_EXPORT
+    return first_line + screen({"cell.yaml": source.removeprefix(first_line)}).texts.get("cell.yaml", _NO_EXPORT)
+
+
+def outgoing_files(content: bytes) -> bytes:
+    """Replace the exports in the saved files of an attempt, which are a JSON object."""
+    files = json.loads(content)
+    kept = {path: outgoing_text(text) if isinstance(text, str) else text for path, text in files.items()}
+    return content if kept == files else json.dumps(kept).encode()
