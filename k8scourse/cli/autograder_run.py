@@ -29,6 +29,7 @@ from k8scourse.grading.scores.final_grades import compute_final_grades
 from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.grading.submissions.archives import ExtractionResult
 from k8scourse.grading.submissions.discovery import Submission, find_submissions
+from k8scourse.grading.submissions.doubts import CONTRADICTION
 from k8scourse.grading.submissions.receipts import find_hand_ins
 from k8scourse.host.atomic import atomic_write
 
@@ -140,8 +141,11 @@ def _entry(home: Path, roster: Path) -> GradingEntry:
     own = [replace(submission, learner=account.id, account=account) for account in accounts]
     entries = entries_of(own, read_roster(roster))
     known = [entry for entry in entries if entry.submission and entry.on_roster]
+    # An account that contradicts the roster is a learner's, and not the instructor's.
+    disputed = [entry for entry in entries if any(doubt.cause == CONTRADICTION for doubt in entry.doubts)]
     return (
         known
+        or disputed
         or [entry for entry in entries if entry.submission]
         or [GradingEntry(Learner("?"), submission, on_roster=False)]
     )[0]

@@ -234,7 +234,7 @@ def _check(args: argparse.Namespace) -> int:
 
 
 def _assign(args: argparse.Namespace) -> int:
-    from k8scourse.grading.classroom.handouts import MOODLE_UPLOAD, PREVIEW_FOLDER, RECIPIENTS, hand_out
+    from k8scourse.grading.classroom.handouts import MOODLE_UPLOAD, PREVIEW_FOLDER, RECIPIENTS, hand_out, moodle_refusal
 
     course, assignment = _load_assignment(args)
     _validate_own_exercises(course, assignment)
@@ -267,6 +267,8 @@ def _assign(args: argparse.Namespace) -> int:
         print(f"Wrote {pluralize(len(files), 'file')} to {folder}. Send each learner their own; see {RECIPIENTS}.")
     if (folder / MOODLE_UPLOAD).is_file():
         _describe_moodle_upload(folder / MOODLE_UPLOAD, folder / RECIPIENTS)
+    elif (folder / RECIPIENTS).is_file() and (refusal := moodle_refusal(assignment)):
+        print(refusal)
     identity = "their ID from the roster's `learner` column" if course.learners else "their name"
     print(f"Learners choose Open assignment in the Course menu, and enter {identity}.")
     if (folder / PREVIEW_FOLDER).is_dir():
@@ -286,7 +288,7 @@ def _warn_of_missing_lessons(course: Course, assignment: Assignment) -> None:
 
 
 def _describe_moodle_upload(upload: Path, recipients: Path) -> None:
-    print(f'To send them through Moodle, choose "Upload multiple feedback files in a zip" with {upload.name}.')
+    print(f'To send them through Moodle, choose "Upload feedback files in a zip" with {upload.name}.')
     absent = [row.cell(0) for row in read_table(recipients).rows if row.cells[-1] == "no"]
     print_attention({"not in the worksheet, so send the file yourself": absent}, sys.stdout, recipients.name)
 

@@ -50,6 +50,7 @@ from k8scourse.grading.reports.console import (
     print_class,
     with_progress,
 )
+from k8scourse.grading.reports.delivery import Delivery, feedback_notebooks, lms_file_names
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.live_view import POLL_SECONDS, LabProgress, lines
 from k8scourse.grading.reports.losses import fallen_grades, loss_warnings, summarize_losses, write_losses
@@ -68,8 +69,9 @@ from k8scourse.grading.reports.run_inputs import current_inputs, recording_input
 from k8scourse.grading.reports.sanity_checks import Attention, grading_warnings
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.submissions.archives import UnreadableArchiveError
-from k8scourse.grading.submissions.collection import collect, misplaced_submissions
+from k8scourse.grading.submissions.collection import Expected, collect, misplaced_submissions
 from k8scourse.grading.submissions.discovery import Submission
+from k8scourse.grading.submissions.doubts import SHARED_ID, Doubt
 from k8scourse.grading.submissions.receipts import find_hand_ins, save_hand_ins
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.output import OutputConflictError, OutputFolder
@@ -197,13 +199,26 @@ class GradingJob:
         self.out.mkdir(parents=True, exist_ok=True)
         # The system's temporary folder may be too small for a class.
         with tempfile.TemporaryDirectory(prefix=UNPACKED_PREFIX, dir=self.out if has_lock else None) as scratch:
-            submissions = collect(self.submissions, Path(scratch), system, leave_out=[self.out], zone=self.rules.zone)
+            submissions = collect(
+                self.submissions,
+                Path(scratch),
+                system,
+                leave_out=[self.out],
+                zone=self.rules.zone,
+                expected=self._expected(),
+            )
             added = self._added_submissions(Path(scratch, "added"))
             if self.sheet is None:
                 yield entries_of(submissions + added, self.roster)
             else:
                 entries = entries_of(self.sheet.add_metadata(submissions) + added, self.roster, self.sheet.accounts)
                 yield self.sheet.with_standings(entries)
+
+    def _expected(self) -> Expected:
+        learners = self.roster or ()
+        people = [person.name for person in (*learners, *(self.sheet.accounts if self.sheet else ()))]
+        groups = [learner.more["group"] for learner in learners if learner.team]
+        return Expected(self.assignment.name, self.grader.exercises, people, groups)
 
     def _added_submissions(self, scratch: Path) -> list[Submission]:
         """Return what the instructor has added to a download, such as files that came by email."""
@@ -233,10 +248,9 @@ def _grade(args: argparse.Namespace, job: GradingJob, out: TextIO) -> int:
     folder = open_output(job.out)
     inputs = current_inputs(job.overrides.parent, job.assignment, job.roster)
     with folder.keeping_edits(partial(print, file=out), untracked=STATE), job.entries(args.system) as entries:
-        folder.check(output_names(entries, job.sheet))
+        folder.check([*output_names(entries), *lms_file_names(entries, job.sheet)])
         if args.exchange is not None:
-            submissions = (entry.submission for entry in entries if entry.submission and entry.on_roster)
-            check_release(args.exchange, (path for submission in submissions for path in submission.notebooks))
+            check_release(args.exchange, (path for entry in entries for path in feedback_notebooks(entry)))
         folder.claim(STATE)
         if args.dry_run:
             return _grade_entries(args, job, entries, folder, out)
@@ -271,9 +285,9 @@ def _grade_entries(
         entries, attention = gradebook.date_uploads(entries, job.rules, received, dry_run=args.dry_run)
         _grade_with_progress(job.grader, entries, grade_log, pool, jobs)
         if shared_ids := _shared_ids(entries, grade_log):
-            entries = [one if one.submission else one._replace(unmatched=shared_ids) for one in entries]
+            entries = [one if one.submission else one._replace(doubts=(*one.doubts, *shared_ids)) for one in entries]
             _grade_with_progress(job.grader, entries, grade_log, pool, jobs)
-        outputs = Outputs(job.out, job.grader.items, entries, grade_log, gradebook)
+        outputs = Outputs(job.out, job.grader.items, entries, grade_log, gradebook, job.rules)
         update = (
             outputs.raw_scores(),
             outputs.people,
@@ -281,8 +295,6 @@ def _grade_entries(
             current_author(args.author, args.reason),
             job.rules,
         )
-        if shared_ids:
-            attention["two people may have typed this ID (move each file into its learner's folder)"] = [*shared_ids]
         if _graded_before(job) and not gradebook.has_grades(list(outputs.titles)):
             problem = "the gradebook has no record of the previous run, so earlier attempts and releases do not count"
             attention[problem] = ["restore it from a backup if you need them"]
@@ -297,10 +309,13 @@ def _grade_entries(
             unreported = UnreportedChanges(job.out, gradebook)
             gradebook.write(*update, review=audit.review)
             changes = unreported.of(outputs.titles)
-            folder.claim(output_names(entries, job.sheet))
+            folder.claim([*output_names(entries), *lms_file_names(entries, job.sheet)])
             write_changes(job.out, changes, outputs.scores_and_grades(), outputs.people)
             with pool.borrow() as worker:
-                attention |= outputs.run_attention(job.sheet, partial(job.grader.evaluate, call=worker.call))
+                attention |= outputs.run_attention(partial(job.grader.evaluate, call=worker.call))
+            delivery = Delivery(outputs, job.sheet, args.exchange)
+            if outputs.has_matched_submission:
+                attention |= delivery.attention()
             attention |= fallen_grades(changes)
             attention |= _misplaced_warnings(job, outputs)
             outputs.write_run_attention(attention)
@@ -313,10 +328,12 @@ def _grade_entries(
                 print_changes(changes, outputs.people, out, is_brief=True)
                 print(f"each changed grade is explained in {job.out / CHANGED_GRADES}", file=out)
             if job.sheet is not None and not outputs.has_matched_submission:
-                outputs.remove_lms_files(job.sheet)
+                delivery.remove_files()
                 print("no LMS file was written, because no submission belongs to a learner", file=out)
                 return 1
-            _write_lms_files(args, job, outputs, attention, out)
+            _write_lms_files(args, job, delivery, attention, out)
+            if job.sheet is not None and job.sheet.refusal:
+                return 1
     finally:
         pool.close()
         results.close()
@@ -331,15 +348,14 @@ def _misplaced_warnings(job: GradingJob, outputs: Outputs) -> Attention:
     return {f"not graded (if it is for this assignment, move it into {job.inbox})": unread} if unread else {}
 
 
-def _shared_ids(entries: Sequence[GradingEntry], grade_log: GradeLog) -> tuple[str, ...]:
-    """Return the IDs whose files may include those of a learner who seems to have submitted nothing."""
-    if all(entry.submission for entry in entries):
-        return ()
-    # An LMS knows who uploaded a file. In a plain folder, its name has only the ID that was typed.
-    records = grade_log.read(
-        [entry.learner.id for entry in entries if entry.submission and not entry.submission.account]
-    )
-    return tuple(record.learner for record in records if any(grade.has_unrelated_logs for grade in record.grades))
+def _shared_ids(entries: Sequence[GradingEntry], grade_log: GradeLog) -> list[Doubt]:
+    """Return the submissions that may include the work of a learner who seems to have submitted nothing."""
+    names = {entry.learner.id: entry.submission.typed_names for entry in entries if entry.submission}
+    if len(names) == len(entries):
+        return []
+    records = grade_log.read([learner for learner, typed in names.items() if typed])
+    shared = [one.learner for one in records if any(grade.reason_code == "shared ID" for grade in one.grades)]
+    return [Doubt(SHARED_ID, learner, names[learner]) for learner in shared]
 
 
 def _graded_before(job: GradingJob) -> bool:
@@ -416,18 +432,18 @@ def _write_outputs(job: GradingJob, outputs: Outputs, audit: GradeAudit, attenti
 
 
 def _write_lms_files(
-    args: argparse.Namespace, job: GradingJob, outputs: Outputs, attention: Attention, out: TextIO
+    args: argparse.Namespace, job: GradingJob, delivery: Delivery, attention: Attention, out: TextIO
 ) -> None:
     if job.sheet is not None:
-        path = outputs.write_sheet(job.sheet)
         system = job.sheet.system.capitalize()
-        caution = f"wrote {path}; read the ATTENTION lines before you import it into {system}"
-        print(caution if attention else f"{path} is ready for {system}", file=out)
-    if (path := outputs.write_moodle_feedback(job.sheet)) is not None:
+        if (path := delivery.write_sheet()) is None:
+            print(f"no grades were written for {system}: {job.sheet.refusal}", file=out)
+        elif attention:
+            print(f"wrote {path}; read the ATTENTION lines before you import it into {system}", file=out)
+        else:
+            print(f"{path} is ready for {system}", file=out)
+    if (path := delivery.write_moodle_feedback()) is not None:
         print(f"wrote Moodle feedback to {path}", file=out)
     if args.exchange is not None:
-        count = outputs.release_feedback(args.exchange)
-        notebooks = pluralize(count, "notebook")
-        print(f"feedback on {notebooks} is in {args.exchange}; retrieve it with `nbgrader fetch_feedback`", file=out)
-        if not count:
-            print("ATTENTION: feedback needs the submission_secret.txt file created by `nbgrader submit`", file=out)
+        learners = pluralize(delivery.release_feedback(args.exchange), "learner")
+        print(f"feedback for {learners} is in {args.exchange}; retrieve it with `nbgrader fetch_feedback`", file=out)

@@ -15,7 +15,7 @@ from k8scourse.course.questions import asked_beside
 from k8scourse.grading.classroom.scaffold import create_course
 from k8scourse.grading.gradebook import history
 from tests.support.browser.learner import Learner
-from tests.support.grading.downloads import Course, download, open_attempt, opened
+from tests.support.grading.downloads import CANVAS_HEADER, Course, download, open_attempt, opened
 from tests.support.grading.reviewing import QUESTION
 from tools.browser.course_menu import choose_route, menu_command
 from tools.browser.lab import Lab, axe_findings, running_course
@@ -41,7 +41,7 @@ def course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Course:
         "written": {"why": {**QUESTION, "question": "What does a second **replica** protect against?"}},
         "due": "2030-03-01 23:59",
     }
-    course.use_worksheet("Student,ID,SIS Login ID,Section,Homework (9)\nAda Lovelace,201,ada,K,\n")
+    course.use_worksheet(f"{CANVAS_HEADER}Ada Lovelace,201,ada,K,\n")
     course.hand_out()
     return course
 
@@ -121,7 +121,7 @@ def hand_in_and_grade(page: Page, course: Course) -> None:
     assert ANSWER in Path("grades/homework/reports/ada.html").read_text("utf-8")
     course.run("gradebook", "points", "ada", "homework/why", "--rubric", "cause=2", "fix=0", "--reason", "graded")
     course.grade()
-    assert course.column("canvas-grades.csv", "ID", "Homework (9)") == {"201": "12"}
+    assert course.column("canvas-grades.csv", "ID", "Homework (9)") == {"": "0", "201": "12"}
     assert not course.attention
 
 

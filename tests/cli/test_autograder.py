@@ -120,3 +120,11 @@ def test_every_assignment_that_we_supply_has_a_working_autograder(options, tmp_p
         results, _ = autograde("notes.txt", b"hello", "instructor@example.org")
         assert len(results["tests"]) == len(assignment.exercises)
         shutil.rmtree(HOME)
+
+
+def test_an_account_that_contradicts_the_roster_is_pending(course: Course) -> None:
+    roster = (SOURCE / "roster.csv").read_text("utf-8")
+    (SOURCE / "roster.csv").write_text(f"{roster}ada@example.org,,\n", "utf-8")
+    results, _ = autograde("place.ipynb", course.notebook("ada"))
+    assert results["score"] == 0
+    assert "the roster and the LMS disagree" in results["tests"][0]["output"]

@@ -5,6 +5,7 @@ import re
 import shlex
 import subprocess
 import sys
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -13,6 +14,7 @@ import yaml
 from k8scourse.cli import grade, review
 from k8scourse.cli.main import main
 from k8scourse.course.learner.archive import hand_in
+from k8scourse.grading.gradebook import history
 from tests.support.documents import ROOT, fences
 from tests.support.grading.downloads import Course, open_attempt, opened
 from tests.support.grading.in_process import HereWorkers
@@ -74,6 +76,8 @@ def test_every_command_of_the_guide_succeeds(tmp_path: Path, monkeypatch: pytest
                 if command == "course assign homework":
                     run("course review")
     assert set(opened_on) == {"homework"}
+    monkeypatch.setattr(history, "clock", lambda: datetime(2031, 1, 1, tzinfo=UTC))  # Comments wait for the deadline.
+    run("course grade homework")
     assert "−0.5: Confuses Pods with nodes." in Path("grades/homework/reports/ada.html").read_text("utf-8")
 
 

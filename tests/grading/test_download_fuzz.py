@@ -71,7 +71,7 @@ def _files(chance: random.Random, course: Course, names: list[str], depth: int =
 def _worksheet(layout: str) -> str:
     if layout == "canvas":
         rows = [f"{name},{NUMBERS[learner]},{learner},K,\n" for learner, name in NAMES.items()]
-        return "".join(["Student,ID,SIS Login ID,Section,Homework (9)\n", *rows])
+        return "".join(["Student,ID,SIS Login ID,Section,Homework (9)\nPoints Possible,,,,3\n", *rows])
     rows = [f"Participant {NUMBERS[learner]},{name},{learner}@example.org,,,3,,\n" for learner, name in NAMES.items()]
     return "".join([MOODLE_HEADER, *rows])
 
@@ -98,7 +98,7 @@ def test_one_learners_files_change_no_other_grade(layout, course) -> None:
             assert course.column("answers.csv", "learner", "status")["eve"] == "graded", (seed, list(files))
         if layout == "canvas":
             exported = course.column("canvas-grades.csv", "ID", "Homework (9)")
-            assert list(exported.values()) == ["3", "1", "0", total], seed
+            assert list(exported.values())[1:] == ["3", "1", "0", total], seed
         elif layout.startswith("moodle"):
             exported = course.column("moodle-grades.csv", "Identifier", "Grade")
             assert list(exported.values()) == ["3", "1", "0", total], seed

@@ -102,7 +102,7 @@ def test_a_very_long_answer_is_never_a_zero(course) -> None:
 # Unmatched work
 
 
-@pytest.mark.parametrize("name", ["adda/a.ipynb", "ada.ipynb.json", "12345/a.ipynb"])
+@pytest.mark.parametrize("name", ["adda/a.ipynb", "ada.old.json", "12345/a.ipynb"])
 def test_nobody_gets_zero_for_missing_work_while_a_submission_is_unmatched(course, name) -> None:
     course.submit({name: course.notebook("ada"), "bob/a.ipynb": course.notebook("bob", 1)})
     assert course.grade() == {"ada": "", "bob": "1", "cyd": "", "eve": ""}

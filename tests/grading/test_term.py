@@ -288,7 +288,7 @@ def test_a_workshop_needs_no_roster(course: Course) -> None:
     assert "Zoë Müller,,,100" in Path("grades/course-total.csv").read_text("utf-8")
 
 
-def test_two_people_who_typed_one_id_leave_those_without_a_submission_pending(term: Course) -> None:
+def test_two_people_who_typed_one_id_are_pending_like_those_without_a_submission(term: Course) -> None:
     files = {}
     for folder, suffix in ((Path("one"), ""), (Path("one"), "-2"), (Path("other"), " (1)")):
         opened("ada", folder)
@@ -297,7 +297,7 @@ def test_two_people_who_typed_one_id_leave_those_without_a_submission_pending(te
         files[submission.file_name.replace(".zip", f"{suffix}.zip")] = submission.archive
         term.submit(files)
         totals = term.grade()
-        assert (totals["ada"], totals["bob"]) == ("10", "" if folder.name == "other" else "0")
+        assert (totals["ada"], totals["bob"]) == (("", "") if folder.name == "other" else ("10", "0"))
 
 
 def test_a_working_folder_that_a_classmate_used_first_is_flagged(term: Course) -> None:

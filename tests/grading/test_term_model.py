@@ -34,7 +34,7 @@ from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import Grader
 from k8scourse.grading.scores.final_grades import compute_final_grades
 from tests.support.effort import examples
-from tests.support.grading.downloads import Course, open_attempt, opened
+from tests.support.grading.downloads import CANVAS_HEADER, Course, open_attempt, opened
 from tests.support.grading.in_process import HereWorkers
 
 EXERCISE = "deployments/scale-out"
@@ -112,7 +112,7 @@ class Term(RuleBasedStateMachine):
             "due": "2030-03-01 23:59",
             "late": {"per_day": 10},
         }
-        self.course.use_worksheet("Student,ID,SIS Login ID,Section,Homework (9)\nA,201,ada,K,\nB,202,bob,K,\n")
+        self.course.use_worksheet(f"{CANVAS_HEADER}A,201,ada,K,\nB,202,bob,K,\n")
 
     def teardown(self) -> None:
         self.stack.close()

@@ -3,14 +3,21 @@
 from __future__ import annotations
 
 import unicodedata
-from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from k8scourse.grading.classroom.roster import Learner
 
 _CANVAS_TEST_STUDENT = "studenttest"
 """The name of the account behind Student View, as it appears in a download."""
+
+_ID_IS_STABLE = frozenset({"canvas", "gradescope", "nbgrader"})
+"""The systems whose ID can be in a column of the roster. Moodle's is a new number in every assignment."""
+
+_ID_IS_LEARNER_ID = frozenset({"gradescope", "nbgrader"})
+"""The systems whose ID is a student ID or a login, and not a number of their own."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,92 +27,164 @@ class Account:
     system: str
     """moodle, canvas, gradescope or nbgrader; "" for a plain folder."""
     id: str
-    """Unique within one assignment."""
+    """Unique among the users, or among the groups, of one assignment."""
     name: str = ""
     email: str = ""
     login: str = ""
-    is_group: bool = False
-    """Whether the grade sheet lists it as a group."""
+    student_id: str = ""
+    """The ID that the institution has given the person."""
 
 
-def match_accounts(accounts: Iterable[Account], roster: Sequence[Learner]) -> dict[Account, tuple[Learner, ...]]:
-    """Map accounts to learners, omitting accounts that match no one on *roster*.
+class AccountMatches(NamedTuple):
+    """Who owns each account. An account that fits nobody is in neither mapping."""
 
-    The evidence, strongest first, is the account ID in the roster column named after the LMS, the `group` column, the
-    email address, the login, the account ID as learner ID, and an unambiguous name. The last two do not count if the
-    account is known to be someone else's. A learner goes to the account with the strongest evidence, and to none if two
-    accounts are tied, so the order of the accounts does not matter.
+    owners: Mapping[Account, Learner]
+    disputed: Mapping[Account, tuple[Learner, ...]]
+    """The learners whom an account partly fits, or for whom another account fits at least as well."""
+
+
+def match_accounts(accounts: Iterable[Account], roster: Sequence[Learner]) -> AccountMatches:
+    """Find the owner of each account. The order of the accounts does not matter.
+
+    The identifiers, strongest first, are the roster's column that is named after the LMS, the email address, and the
+    login or student ID. They must not name different learners. An unambiguous name counts only if none of them matches.
     """
-    index = _RosterIndex(roster)
-    claims: defaultdict[Learner, defaultdict[int, list[Account]]] = defaultdict(lambda: defaultdict(list))
-    for account in dict.fromkeys(accounts):
-        for rank, learners in enumerate(index.candidates(account)):
-            for learner in learners:
-                claims[learner][rank].append(account)
-            if learners:
-                break
-    matches: dict[Account, tuple[Learner, ...]] = {}
-    for learner, by_rank in claims.items():
-        account, *rivals = by_rank[min(by_rank)]
-        if not rivals:
-            matches[account] = (*matches.get(account, ()), learner)
-    return matches
+    accounts = list(dict.fromkeys(accounts))
+    index = _RosterIndex(roster, accounts)
+    claims: defaultdict[Learner, list[tuple[int, Account]]] = defaultdict(list)
+    disputed: dict[Account, tuple[Learner, ...]] = {}
+    for account in accounts:
+        evidence = index.evidence(account)
+        learners = tuple(dict.fromkeys(learner for group in evidence for learner in group))
+        if len(learners) > 1 or (learners and _contradicts(account, learners[0], evidence)):
+            disputed[account] = learners
+        elif learners:
+            rank = next(rank for rank, group in enumerate(evidence) if group)
+            claims[learners[0]].append((rank, account))
+    owners: dict[Account, Learner] = {}
+    for learner, ranked in claims.items():
+        best_rank = min(rank for rank, _ in ranked)
+        strongest = [account for rank, account in ranked if rank == best_rank]
+        for rank, account in ranked:
+            if strongest == [account]:
+                owners[account] = learner
+            elif rank == best_rank or rank < _Evidence._fields.index("name"):
+                disputed[account] = (learner,)
+    return AccountMatches(owners, disputed)
 
 
 def may_belong_to(account: Account, learner: Learner, own: Account | None) -> bool:
-    """Return whether an unmatched account could be that of a learner, whose account in the grade sheet is *own*."""
-    names = set(_name_keys(account.name))
-    if not names.isdisjoint(_name_keys(learner.name)):
+    """Return whether an unmatched person's account could be that of a learner, whose row in the sheet is *own*."""
+    names = name_keys(account.name)
+    if not names.isdisjoint(name_keys(learner.name)):
         return True  # They may have a second account.
-    is_person = bool(names) and not account.is_group
-    if _CANVAS_TEST_STUDENT in names or (is_person and own is not None and own.system == account.system):
+    if _CANVAS_TEST_STUDENT in names or (names and own is not None and own.system == account.system):
         return False
     return not _is_someone_else(account, learner)
 
 
-def _is_someone_else(account: Account, learner: Learner) -> bool:
-    if account.system and learner.more.get(account.system, account.id) != account.id:
-        return True
-    return bool(account.email and learner.email) and account.email.casefold() != learner.email.casefold()
-
-
-class _RosterIndex:
-    """An index of learners by ID, email address and name."""
-
-    def __init__(self, roster: Sequence[Learner]) -> None:
-        self.roster = roster
-        self.by_id = _unique_index((learner.id.casefold(), learner) for learner in roster)
-        self.by_email = _unique_index((learner.email.casefold(), learner) for learner in roster if learner.email)
-        self.by_name = _unique_index((key, learner) for learner in roster for key in _name_keys(learner.name))
-
-    def candidates(self, account: Account) -> Iterator[list[Learner]]:
-        """Yield the learners who match *account* by each kind of evidence, strongest first."""
-        yield [item for item in self.roster if account.system and item.more.get(account.system) == account.id]
-        yield [item for item in self.roster if account.name and item.more.get("group") == account.name]
-        yield self._identified_by(account.email)
-        yield self._identified_by(account.login)
-        yield [item for item in self._identified_by(account.id) if not _is_someone_else(account, item)]
-        namesakes = [self.by_name[key] for key in _name_keys(account.name) if key in self.by_name]
-        yield [item for item in namesakes[:1] if not _is_someone_else(account, item)]
-
-    def _identified_by(self, text: str) -> list[Learner]:
-        learner = self.by_email.get(text.casefold()) or self.by_id.get(text.casefold())
-        return [learner] if learner else []
-
-
-def _unique_index(pairs: Iterable[tuple[str, Learner]]) -> Mapping[str, Learner]:
-    """Index learners by key, dropping ambiguous keys."""
-    found: defaultdict[str, dict[str, Learner]] = defaultdict(dict)
-    for key, learner in pairs:
-        found[key][learner.id] = learner
-    return {key: next(iter(learners.values())) for key, learners in found.items() if len(learners) == 1}
-
-
-def _name_keys(name: str) -> list[str]:
+def name_keys(name: str) -> frozenset[str]:
     """Return every rotation of the words in *name*, without spaces or punctuation.
 
     One system writes "Ada Lovelace", another "Lovelace, Ada", and Canvas names files by "lovelaceada".
     """
+    words = name_words(name)
+    return frozenset("".join(words[start:] + words[:start]) for start in range(len(words)))
+
+
+def name_words(name: str) -> list[str]:
+    """Return the words of a name in lowercase, without punctuation."""
     folded = unicodedata.normalize("NFKC", name).casefold()
-    words = "".join(sign if sign.isalnum() else " " for sign in folded).split()
-    return ["".join(words[start:] + words[:start]) for start in range(len(words))]
+    return "".join(sign if sign.isalnum() else " " for sign in folded).split()
+
+
+def are_different_names(first: str, second: str) -> bool:
+    """Return whether two names are both known, and have not even a word in common."""
+    words, other_words = name_words(first), name_words(second)
+    is_related = not (set(words).isdisjoint(other_words) and name_keys(first).isdisjoint(name_keys(second)))
+    return bool(words and other_words) and not is_related
+
+
+class _Evidence(NamedTuple):
+    """The learners who fit an account, by each kind of identifier, strongest first."""
+
+    column: Sequence[Learner]
+    email: Sequence[Learner]
+    login: Sequence[Learner]
+    name: Sequence[Learner] = ()
+
+
+def _contradicts(account: Account, learner: Learner, evidence: _Evidence) -> bool:
+    """Return whether only a login fits, which may be a number of another kind, and everything else differs."""
+    if evidence.column or evidence.email:
+        return False
+    return _has_other_email(account, learner) and are_different_names(account.name, learner.name)
+
+
+def _has_other_email(account: Account, learner: Learner) -> bool:
+    return bool(account.email and learner.email) and _key(account.email) != _key(learner.email)
+
+
+def _is_someone_else(account: Account, learner: Learner) -> bool:
+    listed = _key(learner.more.get(account.system, ""))
+    is_comparable = account.system in _ID_IS_STABLE and listed.isdigit()
+    return (is_comparable and listed != account.id) or _has_other_email(account, learner)
+
+
+def _column_values(account: Account) -> list[str]:
+    """Return what the roster's column for the account's system may have."""
+    values = [account.id] if account.system in _ID_IS_STABLE else []
+    # A number in that column is the system's own, so it is never compared with a login.
+    return values + [value for value in (account.email, account.login) if not value.isdigit()]
+
+
+class _RosterIndex:
+    """An index of learners by their identifiers and names."""
+
+    def __init__(self, roster: Sequence[Learner], accounts: Sequence[Account]) -> None:
+        systems = {account.system for account in accounts}
+        self._by_column = {
+            system: _index((learner.more.get(system, ""), learner) for learner in roster) for system in systems
+        }
+        self._by_id = _index((learner.id, learner) for learner in roster)
+        self._by_email = _index((learner.email, learner) for learner in roster)
+        self._by_name = _index((key, learner) for learner in roster for key in name_keys(learner.name))
+        self._account_names = Counter(key for account in accounts for key in name_keys(account.name))
+
+    def evidence(self, account: Account) -> _Evidence:
+        """Return the learners who fit an account."""
+        logins = [account.login, account.student_id, account.id if account.system in _ID_IS_LEARNER_ID else ""]
+        column = _find(self._by_column[account.system], _column_values(account))
+        evidence = _Evidence(column, self._identified_by([account.email]), self._identified_by(logins))
+        names = name_keys(account.name)
+        namesakes = _find(self._by_name, sorted(names))
+        identified = [learner for group in evidence for learner in group]
+        if len(namesakes) != 1:
+            return evidence
+        if not identified:
+            return evidence if _is_someone_else(account, namesakes[0]) else evidence._replace(name=namesakes)
+        # The only account with a learner's name cannot have the address of somebody with quite another name.
+        is_only_account = all(self._account_names[name] == 1 for name in names)
+        is_other_person = are_different_names(account.name, identified[0].name)
+        return evidence._replace(name=namesakes) if is_only_account and is_other_person else evidence
+
+    def _identified_by(self, values: Sequence[str]) -> list[Learner]:
+        # An address that several learners share, such as a placeholder, identifies none of them.
+        by_email = _find(self._by_email, values)
+        return (by_email if len(by_email) == 1 else []) + _find(self._by_id, values)
+
+
+def _key(text: str) -> str:
+    return unicodedata.normalize("NFC", text.strip().casefold())
+
+
+def _index(pairs: Iterable[tuple[str, Learner]]) -> Mapping[str, list[Learner]]:
+    index: defaultdict[str, list[Learner]] = defaultdict(list)
+    for text, learner in pairs:
+        if text:
+            index[_key(text)].append(learner)
+    return index
+
+
+def _find(index: Mapping[str, list[Learner]], values: Iterable[str]) -> list[Learner]:
+    return list(dict.fromkeys(learner for value in values for learner in index.get(_key(value), ())))

@@ -108,11 +108,9 @@ def _distribution_files(
     if not recipients:
         return {}
     accounts: dict[str, Account] = {}
-    if assignment.worksheet is not None and assignment.worksheet.is_file():
-        sheet = GradeSheet(assignment.worksheet, assignment.canvas_assignment)
-        if sheet.system == moodle.SYSTEM:
-            matches = match_accounts(sheet.accounts, learners)
-            accounts = {learner.id: account for account, members in matches.items() for learner in members}
+    sheet = _moodle_worksheet(assignment)
+    if sheet is not None and not sheet.has_groups:
+        accounts = {learner.id: account for account, learner in match_accounts(sheet.accounts, learners).owners.items()}
     rows = [["learner", "name", "email", "file", "in Moodle archive"]]
     uploads = []
     for name, learner in recipients.items():
@@ -126,6 +124,24 @@ def _distribution_files(
         moodle.pack_feedback(archive, uploads)
         extra[MOODLE_UPLOAD] = archive.getvalue()
     return extra
+
+
+def moodle_refusal(assignment: Assignment) -> str:
+    """Return why the assignment's Moodle worksheet cannot be used to send personal files, or ""."""
+    sheet = _moodle_worksheet(assignment)
+    if sheet is None or not sheet.has_groups:
+        return ""
+    return (
+        f"There is no {MOODLE_UPLOAD}, because in a group assignment Moodle gives each file to a whole group. Send the "
+        f"personal files with {RECIPIENTS}, or use the worksheet of a Moodle assignment without group submission."
+    )
+
+
+def _moodle_worksheet(assignment: Assignment) -> GradeSheet | None:
+    if assignment.worksheet is None or not assignment.worksheet.is_file():
+        return None
+    sheet = GradeSheet(assignment.worksheet, assignment.canvas_assignment)
+    return sheet if sheet.system == moodle.SYSTEM else None
 
 
 def _now() -> str:

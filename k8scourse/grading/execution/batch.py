@@ -2,23 +2,20 @@
 
 from __future__ import annotations
 
-import re
-from collections import defaultdict
-from collections.abc import Generator, Iterator, Mapping, Sequence
+from collections.abc import Collection, Generator, Iterator, Sequence
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from contextlib import AbstractContextManager
 from dataclasses import replace
 from typing import Protocol
 
-from k8scourse.course.tasks.assignment_file import normalized_id
-from k8scourse.grading.classroom.accounts import Account, match_accounts, may_belong_to
+from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.workers import RequestExecutor
-from k8scourse.grading.sanitize import label
 from k8scourse.grading.scores.grades import LearnerGrades
-from k8scourse.grading.submissions.discovery import Submission, combined
+from k8scourse.grading.submissions.discovery import Submission
+from k8scourse.grading.submissions.ownership import Ownership
 
 
 class GradingPool(Protocol):
@@ -46,48 +43,27 @@ def entries_of(
     owns an account does not depend on who submitted something.
     """
     if roster is None:
-        return _with_unique_ids([], [GradingEntry(_unlisted_learner(item), item) for item in submissions])
-    by_account = match_accounts([*enrolled, *(item.account for item in submissions if item.account)], roster)
-    by_label = {label(learner.id): (learner,) for learner in roster}
-    by_group: defaultdict[str, list[Learner]] = defaultdict(list)
+        rows = set(enrolled)
+        return _with_unique_ids([], [_entry_without_roster(submission, rows) for submission in submissions])
+    ownership = Ownership(submissions, roster, enrolled)
+    listed = []
     for learner in roster:
-        if learner.team:
-            by_group[label(learner.more["group"])].append(learner)
-    # Hand in names a file after the ID as the learner typed it.
-    by_typed_id = {normalized_id(name): learners for name, learners in by_label.items()}
-    matched: defaultdict[str, list[Submission]] = defaultdict(list)
-    unmatched: list[Submission] = []
-    for submission in submissions:
-        if submission.account:
-            learners = by_account.get(submission.account)
-        else:
-            name = submission.learner
-            learners = by_label.get(name) or by_typed_id.get(normalized_id(name)) or by_group.get(name)
-        for learner in learners or ():
-            matched[learner.id].append(submission)
-        if not learners:
-            unmatched.append(submission)
-    accounts = {learner.id: account for account in enrolled for learner in by_account.get(account, ())}
-    entries = [_entry(learner, accounts.get(learner.id), matched, unmatched) for learner in roster]
-    return _with_unique_ids(
-        entries, [GradingEntry(_unlisted_learner(item), item, on_roster=False) for item in unmatched]
-    )
+        submission, doubts = ownership.submission_of(learner), ownership.doubts_of(learner)
+        listed.append(
+            GradingEntry(ownership.with_team(learner), submission, doubts=doubts, account=ownership.row_of(learner))
+        )
+    unlisted = []
+    for unowned in ownership.unowned:
+        entry = GradingEntry(_unlisted_learner(unowned.submission), unowned.submission, on_roster=False)
+        unlisted.append(entry._replace(problem=unowned.cause.problem, suggestion=ownership.suggestion(unowned)))
+    return _with_unique_ids(listed, unlisted)
 
 
-def _entry(
-    learner: Learner, account: Account | None, matched: Mapping[str, list[Submission]], unmatched: Sequence[Submission]
-) -> GradingEntry:
-    """Return a learner's entry, with the names of the other submissions that may be theirs."""
-    if not (own := matched.get(learner.id)):
-        possible = [item for item in unmatched if item.account is None or may_belong_to(item.account, learner, account)]
-        teammates = tuple(member for member in learner.team if member in matched)
-        possible += [item for member in teammates for item in matched[member]]
-        return GradingEntry(learner, None, unmatched=tuple(item.learner for item in possible), teammates=teammates)
-    # A second folder or file, such as "ada (1)" or "ada-v2".
-    similar = re.compile(rf"{re.escape(learner.id)}[\W_].*", re.IGNORECASE) if unmatched else None
-    possible = [item for item in unmatched if similar and item.account is None and similar.fullmatch(item.learner)]
-    submission = combined(sorted(own, key=lambda item: item.account is None))
-    return GradingEntry(learner, submission, unmatched=tuple(item.learner for item in possible))
+def _entry_without_roster(submission: Submission, enrolled: Collection[Account]) -> GradingEntry:
+    entry = GradingEntry(_unlisted_learner(submission), submission)
+    if submission.doubt:
+        return entry._replace(on_roster=False, problem=submission.doubt.problem)
+    return entry._replace(account=submission.account) if submission.account in enrolled else entry
 
 
 def _with_unique_ids(listed: Sequence[GradingEntry], unlisted: Sequence[GradingEntry]) -> list[GradingEntry]:

@@ -22,6 +22,7 @@ from k8scourse.course.tasks.assignment_file import normalized_id
 from k8scourse.course.tasks.earlier_versions import at_version
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
+from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.assigned import asks_the_same, received, regrading_doubt, versions_that_count
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
@@ -46,6 +47,7 @@ from k8scourse.grading.scores.grades import (
 )
 from k8scourse.grading.scores.repairs import decided_grade, most_points, with_discarded_results
 from k8scourse.grading.submissions.discovery import RejectedFile, Submission, fingerprint
+from k8scourse.grading.submissions.doubts import Doubt
 from k8scourse.host.build import build_id
 from k8scourse.session.actions import is_log
 
@@ -62,11 +64,15 @@ class GradingEntry(NamedTuple):
     learner: Learner
     submission: Submission | None
     on_roster: bool = True
-    unmatched: tuple[str, ...] = ()
-    """The names of other submissions that may be this learner's."""
+    doubts: tuple[Doubt, ...] = ()
+    """The other submissions that may be this learner's."""
     standing: Standing = Standing()
-    teammates: tuple[str, ...] = ()
-    """The members of the learner's group whose submissions are among the `unmatched`."""
+    account: Account | None = None
+    """The learner's row in the grade sheet."""
+    problem: str = ""
+    """Why the submission counts for nobody on the roster, with the remedy."""
+    suggestion: str = ""
+    """Who on the roster may have sent it."""
 
 
 @dataclass(frozen=True)
@@ -110,14 +116,8 @@ class Grader:
             graded.append([task.id, task.grading_digest, records, task.id in self.regrade])
         graded += [[question.id, question.version] for question in self.questions]
         graded += sorted(self.dropped_faults)
-        owner = [
-            entry.learner.id,
-            entry.on_roster,
-            entry.unmatched,
-            entry.teammates,
-            entry.learner.team,
-            entry.standing,
-        ]
+        typed = submission.typed_names if submission else ()
+        owner = [entry.learner.id, entry.on_roster, entry.doubts, typed, entry.learner.team, entry.standing]
         return digest([build_id(), self.max_steps, self.known, owner, graded, files])
 
     def variants(self, task: Task, learner: Learner) -> list[Variant]:
@@ -190,9 +190,11 @@ class _Grading:
         self.answers: dict[str, Mapping[str, str]] = {}
 
     def grades(self) -> LearnerGrades:
-        self.files.read(self.entry.submission, self.entry.unmatched, self.entry.teammates)
+        self.files.read(self.entry.submission, self.entry.doubts)
         attempts = [self._grade_attempts(exercise) for exercise in self.grader.exercises]
         attempts += [[self._collect_written(question)] for question in self.grader.questions]
+        if files := self.files.unrelated_hand_ins():
+            attempts = [[_of_unknown_author(grades[-1], files)] for grades in attempts]
         last = tuple(self._with_authors(self._with_time(grades[-1])) for grades in attempts)
         earlier = tuple(grade for grades in attempts for grade in grades[:-1])
         fields = self.entry.learner.id, last, tuple(self.files.rejected_files), self.final, earlier
@@ -204,12 +206,7 @@ class _Grading:
         learner = self.entry.learner
         own = set(map(normalized_id, (learner.id, *learner.team)))
         others = sorted(name for name in self.files.learner_ids if normalized_id(name) not in own)
-        attempts = self.files.attempts[grade.exercise]
-        logs = {one.log_digest for one in attempts if one.log_digest and one.declared_seed == grade.variant}
-        has_unrelated_logs = len(logs) > 1 and not learner.team
-        return replace(
-            grade, other_id=others[0] if others and self.grader.secret else "", has_unrelated_logs=has_unrelated_logs
-        )
+        return replace(grade, other_id=others[0] if others and self.grader.secret else "")
 
     def _with_time(self, grade: Grade) -> Grade:
         """Give unread work the latest submission time, so that whoever grades it by hand sees if it is late."""
@@ -271,7 +268,7 @@ class _Grading:
             return [_without_answer(self.grader.ungraded(task, self.entry), unread, self.files.rejected_files)]
         graded = []
         for attempt in attempts:
-            grade, state = self._grade(task, attempt)
+            grade, state = self._grade_in_any_variant(task, attempt)
             graded.append((replace(grade, is_continued=any(one.continues(attempt) for one in attempts)), state))
         graded.sort(key=_rank)
         best_first = {}
@@ -304,6 +301,18 @@ class _Grading:
             self.files.reject(UnreadFile(skipped.shown, reason, reason, "harmless", (task.id,)))
         return attempts[-MAX_ATTEMPTS:]
 
+    def _grade_in_any_variant(self, task: Task, attempt: SubmittedAttempt) -> tuple[Grade, SubmittedAttempt]:
+        """Grade a group's file that names no variant in each of those that its members have received."""
+        best = self._grade(task, attempt)
+        if attempt.declared_seed or not self.entry.learner.team:
+            return best
+        for owner in self.entry.learner.variant_owners(task):
+            variant = variant_for(task, owner, self.grader.secret)
+            if best[0].earned != best[0].points and variant.seed in task.assigned.keys() - {attempt.variant.seed}:
+                other = self._grade(task, replace(attempt, variant=variant))
+                best = other if _may_be_better(other[0], best[0]) else best
+        return best
+
     def _grade(self, task: Task, attempt: SubmittedAttempt) -> tuple[Grade, SubmittedAttempt]:
         """Grade one attempt, and return it in the state that was graded."""
         grade = self._evaluate(task, attempt)
@@ -321,8 +330,8 @@ class _Grading:
             grade = _doubted(grade, "ambiguous", f"the workbench recorded {attempt.recorded}")
         if attempt.doubt:
             grade = _doubted(grade, "ambiguous", attempt.doubt)
-        if task.policy.has_notebook and grade.earned not in (None, grade.points):
-            if doubt := self._doubt_about_key(task, attempt, grade):
+        if grade.earned not in (None, grade.points):
+            if task.policy.has_notebook and (doubt := self._doubt_about_key(task, attempt, grade)):
                 return _doubted(grade, "not graded", doubt), attempt
             grade = self._with_saved_files(task, attempt, grade)
         # In an exam, nothing has shown the learner what their earlier work was worth.
@@ -360,13 +369,14 @@ class _Grading:
 
     def _with_saved_files(self, task: Task, attempt: SubmittedAttempt, grade: Grade) -> Grade:
         """Make a grade pending if the files that the learner has saved but not applied would earn more."""
-        if not any(map(is_log, attempt.answers.values())):
+        answers = attempt.later or attempt.answers
+        if task.project or not any(map(is_log, answers.values())):
             return grade
-        reply = self._call(make_apply_request(task, attempt.variant.seed, attempt.answers))
+        reply = self._call(make_apply_request(task, attempt.variant.seed, answers))
         if "error" in reply:
             return _doubted(grade, "not graded", f"applying its saved files {reply['error']}")
-        for paths, answers in reply["trials"]:
-            trial = self._check(task, replace(attempt, answers=answers))
+        for paths, applied in reply["trials"]:
+            trial = self._check(task, replace(attempt, answers=applied))
             if _may_be_better(trial, grade):
                 earned = most_points(trial)
                 outcome = "could not be graded" if earned is None else f"would earn {earned}"
@@ -486,6 +496,12 @@ def _doubted(grade: Grade, status: Status, doubt: str) -> Grade:
     return replace(grade, earned=None, status=status, reason=reason, reason_code="")
 
 
+def _of_unknown_author(grade: Grade, files: Sequence[str]) -> Grade:
+    """Make a grade pending, however many points it has, because the work may be somebody else's."""
+    reason = f"{' and '.join(files)} have the same ID but unrelated histories, as if two people had typed it"
+    return replace(grade, earned=None, status="ambiguous", reason=reason, reason_code="shared ID")
+
+
 def _content_digest(attempt: SubmittedAttempt) -> str:
     """Identify an answer, apart from the time at the end of its log, which grows whenever the task is open."""
     answers = dict(attempt.answers)
@@ -508,6 +524,7 @@ def _without_answer(blank: Grade, unread: Sequence[UnreadFile], rejected_files: 
         blank,
         status="unread",
         reason=f"no answer; {likeliest}",
+        reason_code="unmatched" if all(file.is_unmatched for file in unread) else "",
         notebook=likeliest.file,
         fingerprint=_short_digest([file.content for file in unread]),
     )

@@ -9,6 +9,7 @@ from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from itertools import combinations
 from pathlib import Path
 from typing import Literal, NamedTuple
 
@@ -25,6 +26,7 @@ from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, ma
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.sanitize import digest
 from k8scourse.grading.submissions.discovery import MAX_NOTEBOOKS, RejectedFile, Submission, fingerprint
+from k8scourse.grading.submissions.doubts import Doubt
 from k8scourse.grading.submissions.notebooks import MAX_BYTES, UnreadableNotebookError
 from k8scourse.grading.submissions.plain_files import answered_part, answered_question, read_text
 from k8scourse.grading.submissions.work_folders import WorkFolders, saved_attempt
@@ -94,6 +96,8 @@ class UnreadFile(NamedTuple):
     """A damaged file may be an attempt. An attachment is of another name or type. A harmless file holds no answer."""
     only: tuple[str, ...] | None = None
     """The tasks that the file can answer, if that is known."""
+    is_unmatched: bool = False
+    """Whether it was submitted under another name, and may not be this learner's at all."""
 
     def __str__(self) -> str:
         return f"{self.file} {self.reason}".strip()
@@ -139,6 +143,7 @@ class SubmissionReader:
         self._call = call
         self._text_length = 0
         self._downloads: list[str] = []
+        self._typed_names: Sequence[str] = ()
         self._unread: list[UnreadFile] = []
         self._other_assignments: set[Path] = set()
         self._logged_cells: dict[tuple[Path | None, str, str], list[str]] = {}
@@ -148,20 +153,18 @@ class SubmissionReader:
         self.learner_ids: list[str] = []
         self.excerpts: dict[str, str] = {}
 
-    def read(self, submission: Submission | None, unmatched: Sequence[str], teammates: Sequence[str]) -> None:
-        """Read a submission. *unmatched* names others that may be this learner's, such as those of *teammates*."""
-        # The learner reads the reason, so it names no classmate outside their group.
-        reason = "a submission under another name may be this learner's"
-        if teammates:
-            reason = f"the submission of the teammate {' or '.join(teammates)} may be meant for the whole group"
-        for name in unmatched[:MAX_WARNINGS]:
-            self._unread.append(UnreadFile("", reason, name))
+    def read(self, submission: Submission | None, doubts: Sequence[Doubt]) -> None:
+        """Read a submission. *doubts* are about the others that may be this learner's."""
+        for doubt in doubts[:MAX_WARNINGS]:
+            self._unread.append(UnreadFile("", doubt.cause.reason, doubt.sender, is_unmatched=True))
+            self.keep_excerpt(", ".join(doubt.files) or doubt.sender, f"Not graded: {doubt.cause.reason}.")
         if submission is None:
             if not self._unread:
                 self.rejected_files.append(RejectedFile("", "nothing was submitted"))
             return
         for rejected in submission.rejected_files:
             self.reject(UnreadFile(rejected.file, rejected.reason, rejected.reason))
+        self._typed_names = submission.typed_names
         work = WorkFolders(submission)
         self._downloads = sorted(map(submission.display_path, work.roots))
         for path in submission.other_files:
@@ -174,6 +177,22 @@ class SubmissionReader:
         self._read_plain_files(submission, work)
         if not (submission.notebooks or submission.other_files or self._unread):
             self.rejected_files.append(RejectedFile("", "the folder contains no notebook"))
+
+    def unrelated_hand_ins(self) -> list[str]:
+        """Return two uploads that were not made from one working folder, if only a typed ID says whose one of them is.
+
+        Each log has a random ID, and a later hand-in has all the logs of an earlier one.
+        """
+        logs: defaultdict[str, dict[tuple[str, str], str]] = defaultdict(dict)
+        for task, attempts in self.attempts.items():
+            for attempt in filter(lambda attempt: attempt.log_digest, attempts):
+                logs[attempt.shown.partition("/")[0]][task, attempt.declared_seed] = attempt.log_digest
+        for first, second in combinations(sorted(logs), 2):
+            common = logs[first].keys() & logs[second].keys()
+            is_related = any(logs[first][task] == logs[second][task] for task in common)
+            if not is_related and (first in self._typed_names or second in self._typed_names):
+                return [first, second]
+        return []
 
     def unread(self, item: GradedItem) -> list[UnreadFile]:
         """Return the files that were not graded and may be about *item*."""

@@ -7,11 +7,11 @@ lib/gradebook_importer.rb.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from k8scourse.grading.classroom.accounts import Account
+from k8scourse.grading.classroom.accounts import Account, name_keys, name_words
 from k8scourse.grading.classroom.csv_tables import CsvRow, CsvTable, UnreadableTableError, format_csv
 from k8scourse.grading.lms.grade_entry import GradeEntry, format_number
 from k8scourse.grading.lms.layout import Owner, SubmissionTime, list_visible
@@ -24,6 +24,10 @@ SYSTEM = "canvas"
 _FILE = re.compile(
     r"(?:(?P<name>.+?)_)??(?P<late>LATE_)?(?P<id>\d+|anon_[A-Za-z0-9]+)_(?:\d+_.*|(?:text|link)\.html)", re.DOTALL
 )
+_NUMBERED_GROUP_FILE = re.compile(
+    r"(?P<name>.+?_(?P<number>\d+))_(?P<late>)(?P<id>\d+)_(?:\d+_.*|(?:text|link)\.html)", re.DOTALL
+)
+"""The other reading of a name such as `team_1_1234_5678_place.ipynb`, whose sender may be the group `Team_1`."""
 _TITLE = re.compile(r"(?P<title>.*?)\s*\((?P<id>\d+)\)", re.DOTALL)
 _READ_ONLY = re.compile(r"(Current|Final|Override) (Score|Points|Grade)")
 _EXCUSED = "EX"
@@ -33,19 +37,36 @@ class CanvasLayout:
     """Canvas file names, such as `lovelaceada_LATE_1234_5678_place.ipynb`.
 
     The parts are the learner's name, an optional late flag, the user ID, the file ID and the original file name. A
-    text or URL entry ends with `text.html` or `link.html` after the user ID.
+    text or URL entry ends with `text.html` or `link.html` after the user ID. A group's file has the name of the group
+    and the user ID of any one member.
+
+    Args:
+        folder: The download.
+        people: The names of the learners, if they are known.
+        groups: The names of their groups.
     """
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, people: Iterable[str] = (), groups: Iterable[str] = ()) -> None:
         self.folder = folder
+        self._people = {key for name in people for key in name_keys(name)}
+        self._groups = set(map(name_key, groups))
 
     def owners(self, name: str) -> Sequence[Owner]:
         found = _FILE.fullmatch(name)
         if found is None:
             return ()
+        numbered = _NUMBERED_GROUP_FILE.fullmatch(name)
+        if numbered and name_key(found["name"] or "") not in self._people | self._groups:
+            is_group = name_key(numbered["name"]) in self._groups or len(numbered["number"]) <= 2
+            found = numbered if is_group else found
         return (
             Owner(Account(SYSTEM, found["id"], label(found["name"] or "")), SubmissionTime(late=bool(found["late"]))),
         )
+
+
+def name_key(name: str) -> str:
+    """Return the form in which to compare a name with that in a file name, which lacks spaces and punctuation."""
+    return "".join(name_words(name))
 
 
 def detect_layout(folder: Path) -> CanvasLayout | None:
@@ -98,7 +119,9 @@ class CanvasGradebook:
             given = [row.cell(table.column(name)) for name in ("FirstName", "LastName") if table.column(name) >= 0]
             name = " ".join(given) or row.cell(table.column("Student"))
             login = row.cell(table.column("SIS Login ID"))
-            found[number] = (Account(SYSTEM, number, name, login if "@" in login else "", login), SubmissionTime())
+            email = login if "@" in login else ""
+            account = Account(SYSTEM, number, name, email, login, row.cell(table.column("SIS User ID")))
+            found[number] = (account, SubmissionTime())
         return found
 
     def _is_student(self, row: CsvRow) -> bool:

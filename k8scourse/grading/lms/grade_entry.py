@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
+
+_NUMBER = re.compile(r"(?P<whole>-?[0-9]+(?:[.,'’\s][0-9]{3})*?)(?:[.,](?P<decimals>[0-9]+))?")
+"""The last point or comma is the decimal separator, because an LMS writes a large number with its decimals."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -16,10 +20,7 @@ class GradeEntry:
     is_excused: bool = False
 
     def scale_to(self, maximum: str) -> float | None:
-        """Scale the grade to the maximum from the LMS table. A maximum that is empty, invalid or 0 leaves it unscaled.
-
-        Canvas uses a maximum of 0 for extra credit.
-        """
+        """Scale the grade to the maximum from the LMS table, unless that is 0, as for extra credit in Canvas."""
         limit = parse_number(maximum) or self.points
         if self.earned is None:
             return None
@@ -27,11 +28,9 @@ class GradeEntry:
 
 
 def parse_number(cell: str) -> float | None:
-    """Parse a cell of an LMS table with a decimal point or comma, or return None if it is not a number."""
-    try:
-        return float(cell.replace(",", "."))
-    except ValueError:
-        return None
+    """Parse a cell such as 7.5, 7,5 or 1,000.00, or return None if it is not a number."""
+    match = _NUMBER.fullmatch(cell.strip())
+    return float(f"{re.sub(r'[^-0-9]', '', match['whole'])}.{match['decimals'] or 0}") if match else None
 
 
 def format_number(value: float) -> str:

@@ -2,20 +2,29 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, tzinfo
 from pathlib import Path
 
 from k8scourse.errors import K8sCourseError
-from k8scourse.grading.classroom.accounts import Account, match_accounts
+from k8scourse.grading.classroom.accounts import Account, are_different_names, name_keys
 from k8scourse.grading.classroom.csv_tables import UnreadableTableError, read_table
-from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.grader import GradingEntry
-from k8scourse.grading.lms import canvas, moodle
+from k8scourse.grading.lms import canvas, moodle, moodle_times
 from k8scourse.grading.lms.grade_entry import GradeEntry, parse_number
 from k8scourse.grading.lms.layout import SubmissionTime
+from k8scourse.grading.sanitize import label
 from k8scourse.grading.submissions.discovery import RejectedFile, Submission
+from k8scourse.grading.submissions.doubts import NOT_IN_WORKSHEET, SIMILAR_GROUPS
+
+_NOT_DOWNLOADED = RejectedFile("the work that the worksheet lists as submitted", "is not in the download")
+_REOPENED = RejectedFile("the earlier attempt", "was reopened in Moodle, which leaves its files out of the download")
+_WITHOUT_POINTS = (
+    "give the assignment a maximum number of points there and download the file again, "
+    "or enter the grades from final-grades.csv yourself"
+)
 
 
 class InvalidSheetError(K8sCourseError, ValueError):
@@ -48,68 +57,101 @@ class GradeSheet:
         )
         self._table = found
         self._standings = worksheet.standings(zone) if worksheet else gradebook.standings() if gradebook else {}
-        self._groups = worksheet.groups() if worksheet else {}
-
-    def add_metadata(self, submissions: Sequence[Submission]) -> list[Submission]:
-        """Return *submissions* with names, email addresses and timestamps filled in from the sheet.
-
-        Work that the sheet lists but the download lacks is added as a submission that cannot be read.
-        """
-        completed = [self._add_metadata(submission) for submission in submissions]
-        downloaded = {submission.account for submission in completed}
-        is_from_lms = not submissions or any(account and account.system == self.system for account in downloaded)
-        if isinstance(self._table, moodle.Worksheet) and is_from_lms:
-            absent = RejectedFile("the work that the worksheet lists as submitted", "is not in the download")
-            groups = {account.name for account in downloaded if account and account.name}
-            submitters = [number for number in self._table.submitters() if self._groups.get(number) not in groups]
-            accounts = [self.known[number][0] for number in submitters]
-            completed += [
-                Submission(account.id, (), Path(), (absent,), account)
-                for account in accounts
-                if account not in downloaded
-            ]
-        return completed
+        self._zone = zone
+        self._worksheet = worksheet
+        self._groups: defaultdict[str, dict[str, list[str]]] = defaultdict(dict)
+        for number, group in (worksheet.groups() if worksheet else {}).items():
+            self._groups[moodle.group_key(label(group))].setdefault(group, []).append(number)
 
     @property
     def accounts(self) -> list[Account]:
         """The accounts that the sheet lists, including those without a submission."""
         return [account for account, _ in self.known.values()]
 
-    def _add_metadata(self, submission: Submission) -> Submission:
-        account = submission.account
-        if account is None or account.system != self.system:
-            return submission
-        members = [number for number, group in self._groups.items() if group and group == account.name]
-        if members:
-            account = replace(account, is_group=True)
-            time = max(self.known[number][1].at for number in members)
-        elif account.id in self.known:
-            account, arrival = self.known[account.id]
-            time = arrival.at
-        else:
-            return submission
-        listed = SubmissionTime(time, source="worksheet")
-        return replace(submission, account=account).with_times(lambda own: listed if time else own)
+    @property
+    def has_groups(self) -> bool:
+        """Whether it is the worksheet of a Moodle assignment that is submitted in groups."""
+        return bool(self._groups)
+
+    def group_name(self, group: Account) -> str:
+        """Return the name of a Moodle group, which its folder in the download has only in part."""
+        return next(iter(self._groups.get(moodle.group_key(group.name), ())), group.name)
+
+    @property
+    def drafts(self) -> list[str]:
+        """The LMS IDs of those who have uploaded work without submitting it."""
+        return self._worksheet.with_status("Draft") if self._worksheet else []
+
+    @property
+    def refusal(self) -> str:
+        """Why the LMS cannot take points for the assignment, with the remedy, or "" if it can."""
+        if self._worksheet and self._worksheet.has_scale:
+            return f"Moodle grades this assignment on a scale; {_WITHOUT_POINTS}"
+        if self.known and parse_number(maximum := self._table.maximum()) is None:
+            problem = f'"{maximum}" is not a number' if maximum.strip() else "is missing"
+            return f"the maximum grade from {self.system.capitalize()} {problem}; {_WITHOUT_POINTS}"
+        return ""
+
+    def add_metadata(self, submissions: Sequence[Submission]) -> list[Submission]:
+        """Return *submissions* with the accounts and times of the sheet, and a Moodle group's for each of its members.
+
+        Work that the sheet lists but the download lacks is added as a submission that cannot be read.
+        """
+        completed = [copy for submission in submissions for copy in self._add_metadata(submission)]
+        downloaded = {submission.account for submission in completed}
+        is_from_lms = not submissions or any(account and account.system == self.system for account in downloaded)
+        if self._worksheet and is_from_lms:
+            absent = dict.fromkeys(self._worksheet.with_status("Submitted"), _NOT_DOWNLOADED)
+            absent |= dict.fromkeys(self._worksheet.with_status("Reopened"), _REOPENED)
+            for number, rejected in absent.items():
+                account = self.known[number][0]
+                if account not in downloaded:
+                    completed.append(Submission(self._sender_id(account), (), Path(), (rejected,), account))
+        return completed
+
+    def _add_metadata(self, submission: Submission) -> list[Submission]:
+        sender = submission.account
+        if sender is None or sender.system != self.system:
+            return [submission]
+        if self.has_groups:
+            return self._for_members(submission, sender)
+        if sender.id not in self.known:
+            return [submission]
+        account = self.known[sender.id][0]
+        if self.system == moodle.SYSTEM and are_different_names(sender.name, account.name):
+            return [replace(submission, doubt=NOT_IN_WORKSHEET)]  # The number may be a group's.
+        if self.system == canvas.SYSTEM and sender.name and canvas.name_key(sender.name) not in name_keys(account.name):
+            submission = replace(submission, group=sender)
+        return [self._with_time(replace(submission, account=account), [sender.id])]
+
+    def _for_members(self, submission: Submission, group: Account) -> list[Submission]:
+        """Return a group's submission for each of its members. Only its name leads to them, never its number."""
+        namesakes = self._groups.get(moodle.group_key(group.name), {})
+        if not namesakes:
+            return [replace(submission, doubt=NOT_IN_WORKSHEET)]
+        members = [number for numbers in namesakes.values() for number in numbers]
+        dated = self._with_time(replace(submission, group=group), members)
+        dated = replace(dated, doubt=SIMILAR_GROUPS) if len(namesakes) > 1 else dated
+        accounts = [self.known[number][0] for number in members]
+        return [replace(dated, learner=self._sender_id(account), account=account) for account in accounts]
+
+    def _sender_id(self, account: Account) -> str:
+        """Return the ID for a sender who is not on a roster. That of a member must not look like a group's."""
+        return label(account.email or f"participant-{account.id}") if self.has_groups else account.id
+
+    def _with_time(self, submission: Submission, numbers: Sequence[str]) -> Submission:
+        time = max(self.known[number][1].at for number in numbers)
+        return submission.with_times(lambda own: SubmissionTime(time, source="worksheet") if time else own)
 
     def with_standings(self, entries: Sequence[GradingEntry]) -> list[GradingEntry]:
         """Return the entries with the extensions and excuses that the sheet has."""
-        standings = {learner.id: self._standings[number] for number, learner in self.learners(entries).items()}
-        return [entry._replace(standing=standings.get(entry.learner.id, entry.standing)) for entry in entries]
+        return [one._replace(standing=self._standings[one.account.id]) if one.account else one for one in entries]
 
-    def learners(self, entries: Sequence[GradingEntry]) -> dict[str, Learner]:
-        """Map LMS IDs to learners, matching first by submission and then by name, email address or login."""
-        found: dict[str, Learner] = {}
-        for entry in entries:
-            account = entry.submission.account if entry.submission else None
-            # A group's folder may have the ID of one member, but not their account.
-            if account and entry.on_roster and account == self.known.get(account.id, (None,))[0]:
-                found[account.id] = entry.learner
-        taken = {learner.id for learner in found.values()}
-        roster = [entry.learner for entry in entries if entry.on_roster]
-        for account, learners in match_accounts(self.accounts, roster).items():
-            if learners[0].id not in taken:
-                found.setdefault(account.id, learners[0])
-        return found
+    def refused_changes(self, entered: Mapping[str, GradeEntry]) -> list[str]:
+        """Return the LMS IDs of the grades that *entered* would change, and that are locked."""
+        grades, maximum = self._table.grades(), self._table.maximum()
+        locked = [number for number in self._worksheet.locked() if number in entered] if self._worksheet else []
+        return [one for one in locked if entered[one].scale_to(maximum) not in (None, parse_number(grades[one]))]
 
     def differences(self, entered: Mapping[str, GradeEntry]) -> Iterator[tuple[str, float, float | None]]:
         """Yield the LMS ID, the old grade and the new grade wherever *entered* differs from a number in the sheet."""
@@ -119,6 +161,24 @@ class GradeSheet:
             if old is not None and number in entered and (new := entered[number].scale_to(maximum)) != old:
                 yield number, old, new
 
-    def text(self, entered: Mapping[str, GradeEntry]) -> str:
-        """Return the CSV for the LMS to import, given grades keyed by LMS ID."""
-        return self._table.text(entered)
+    def text(self, entered: Mapping[str, GradeEntry], earlier: Path | None = None, now: str = "") -> str:
+        """Return the CSV for the LMS to import, given grades keyed by LMS ID.
+
+        *earlier* is the previous export, if that file exists, and *now* is the time in UTC.
+        """
+        if self._worksheet is None:
+            return self._table.text(entered)
+        downloaded = moodle_times.downloaded_times(self._worksheet, self._zone)
+        export = _read_export(earlier) if earlier else None
+        changed = moodle_times.changed_times(self._worksheet, entered, export, now) if export else {}
+        times = {number: max(time, changed.get(number, "")) for number, time in downloaded.items()}
+        # A row with a new time would restore the worksheet's comment, which may be outdated.
+        has_comments = times == downloaded or any(entry.comment for entry in entered.values())
+        return self._worksheet.text(entered, times, has_comments=has_comments)
+
+
+def _read_export(path: Path) -> moodle.Worksheet | None:
+    try:
+        return moodle.Worksheet.read(read_table(path))
+    except (FileNotFoundError, UnreadableTableError):
+        return None

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Literal, NamedTuple, Protocol
@@ -11,6 +12,9 @@ from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.sanitize import label
 
 GRADESCOPE_METADATA = "submission_metadata.yml"
+
+_INNER_SUFFIX = re.compile(r"\.(ipynb|zip)$", re.IGNORECASE)
+"""What remains of a file's type after a browser has appended another, as in `ada.ipynb.json`."""
 
 
 class SubmissionTime(NamedTuple):
@@ -31,6 +35,8 @@ class Owner(NamedTuple):
 
     account: Account
     arrival: SubmissionTime = SubmissionTime()
+    is_typed: bool = False
+    """Whether the learner chose that ID, so that neither an LMS nor the instructor vouches for it."""
 
 
 class Layout(Protocol):
@@ -51,10 +57,10 @@ class PlainLayout:
         self.folder = folder
 
     def owners(self, name: str) -> Sequence[Owner]:
-        if match := HAND_IN_NAME.fullmatch(name):
-            return (Owner(Account("", label(match["learner"]))),)
+        if match := re.fullmatch(HAND_IN_NAME.pattern, name, re.IGNORECASE):
+            return (Owner(Account("", label(match["learner"])), is_typed=True),)
         path = self.folder / name
-        return (Owner(Account("", label(name if path.is_dir() else path.stem))),)
+        return (Owner(Account("", label(name if path.is_dir() else _INNER_SUFFIX.sub("", path.stem)))),)
 
 
 class WithPlainEntries:
@@ -90,6 +96,11 @@ def read_metadata(path: Path, limit: int) -> bytes | None:
         return None
 
 
+def is_hidden(name: str) -> bool:
+    """Return whether a name is that of a dotfile, and not Moodle's for the work of a group such as `.NET`."""
+    return name.startswith("._") or (name.startswith(".") and "_assignsubmission_" not in name)
+
+
 def list_visible(folder: Path) -> list[str]:
     """Return the sorted names in *folder*, excluding dotfiles. Raises OSError."""
-    return sorted(path.name for path in folder.iterdir() if not path.name.startswith("."))
+    return sorted(path.name for path in folder.iterdir() if not is_hidden(path.name))

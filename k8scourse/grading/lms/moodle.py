@@ -8,12 +8,13 @@ from __future__ import annotations
 
 import html
 import re
+import unicodedata
 import zipfile
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, tzinfo
 from pathlib import Path
-from typing import IO
+from typing import IO, Literal
 
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.csv_tables import CsvTable, UnreadableTableError, format_csv
@@ -32,7 +33,10 @@ GRADED = "Last modified (grade)"
 
 FEEDBACK = "feedback.html"
 
-_ENTRY = re.compile(r"(?P<name>[^_]*)_(?P<id>\d+)_assignsubmission_(?P<plugin>[a-z]+)(_.*)?", re.DOTALL)
+_ENTRY = re.compile(r"(?P<name>[^/]*?)_(?:(?P<id>\d+)_|(?<=^Default group_))assignsubmission_[a-z]+(_.*)?", re.DOTALL)
+"""The number is a participant's, or a group's. The learners who are in no group share a folder without one."""
+_ANONYMOUS = "Participant"
+_DROPPED_FROM_NAMES = re.compile(r"&?(?:amp|lt|gt|quot|#0?39);|[\x00-\x1f&<>\"`|':\\/]")
 _PARTICIPANT = re.compile(r"(\d+)\s*$")
 _EXTENSION = "Extension granted until:"
 """The string `userextensiondate`, which the column Status has after " - "."""
@@ -47,7 +51,19 @@ class MoodleLayout:
 
     def owners(self, name: str) -> Sequence[Owner]:
         found = _ENTRY.fullmatch(name)
-        return (Owner(Account(SYSTEM, found["id"], label(found["name"]).strip())),) if found else ()
+        if found is None:
+            return ()
+        sender = "" if found["name"] == _ANONYMOUS else label(found["name"]).strip()
+        return (Owner(Account(SYSTEM, found["id"] or "", sender)),)
+
+
+def group_key(name: str) -> str:
+    """Return the form in which to compare a group's name with that in a download.
+
+    Moodle escapes the name as HTML, drops the characters that it forbids in files, and replaces some others.
+    """
+    text = _DROPPED_FROM_NAMES.sub("", unicodedata.normalize("NFC", name))
+    return " ".join(re.sub(r"[_*?]", " ", text).casefold().split())
 
 
 def detect_layout(folder: Path) -> MoodleLayout | None:
@@ -76,61 +92,82 @@ class Worksheet:
     def accounts(self, zone: tzinfo = UTC) -> Mapping[str, tuple[Account, SubmissionTime]]:
         """Return accounts and submission times by participant ID. *zone* is the downloading user's time zone."""
         name, email = self.table.column("Full name"), self.table.column("Email address")
-        login, sent = self.table.column("ID number", "Username"), self.table.column("Last modified (submission)")
+        login, student_id = self.table.column("Username"), self.table.column("ID number")
+        sent = self.table.column("Last modified (submission)")
         found: dict[str, tuple[Account, SubmissionTime]] = {}
         for row in self.table.rows:
             number = self._number(row.cell(self.table.column(IDENTIFIER)))
-            account = Account(SYSTEM, number, row.cell(name), row.cell(email), row.cell(login))
+            account = Account(SYSTEM, number, row.cell(name), row.cell(email), row.cell(login), row.cell(student_id))
             found[number] = (account, SubmissionTime(timestamps.parse_english_timestamp(row.cell(sent), zone)))
         return found
 
     def grades(self) -> dict[str, str]:
         """Return the cells of the grade column by participant ID."""
-        return self._column(GRADE)
+        return self.column(GRADE)
 
     def maximum(self) -> str:
         """Return the assignment's maximum grade as Moodle wrote it, or "" if the worksheet does not have it."""
-        return next(iter(self._column(MAX_GRADE).values()), "")
+        return self.table.rows[0].cell(self.table.column(MAX_GRADE)) if self.table.rows else ""
 
     def standings(self, zone: tzinfo) -> dict[str, Standing]:
         """Return each participant's deadline from an extension, or from the column that an override adds."""
-        overrides = self._column("Due date")
+        overrides = self.column("Due date")
         standings = {}
-        for number, status in self._column("Status").items():
+        for number, status in self.column("Status").items():
             texts = status.partition(_EXTENSION)[2].split(" - ")[0], overrides[number]
             standings[number] = Standing(max(timestamps.parse_english_timestamp(text, zone) for text in texts))
         return standings
 
     def groups(self) -> dict[str, str]:
-        """Return the group of each participant in an assignment that is submitted in groups."""
-        return self._column("Group")
+        """Return the group of each participant, or nothing unless the assignment is submitted in groups."""
+        return self.column("Group") if self.table.column("Group") >= 0 else {}
 
-    def submitters(self) -> list[str]:
-        """Return the IDs of the participants who have submitted something."""
-        return [number for number, status in self._column("Status").items() if status.startswith("Submitted")]
+    def with_status(self, status: Literal["Submitted", "Draft", "Reopened"]) -> list[str]:
+        """Return the IDs of the participants whose latest attempt has a status."""
+        return [number for number, text in self.column("Status").items() if text.startswith(status)]
 
-    def _column(self, name: str) -> dict[str, str]:
-        identifier = self.table.column(IDENTIFIER)
-        return {self._number(row.cell(identifier)): row.cell(self.table.column(name)) for row in self.table.rows}
+    def locked(self) -> list[str]:
+        """Return the IDs of the participants whose grade an upload cannot change."""
+        return [number for number, text in self.column("Grade can be changed").items() if text == "No"]
 
-    def text(self, entered: Mapping[str, GradeEntry]) -> str:
-        """Return the worksheet CSV with grades and comments from *entered*, which is keyed by participant ID.
+    @property
+    def has_scale(self) -> bool:
+        """Whether a grade is an item of a scale. Moodle would take a number for the name of such an item."""
+        return self.table.column("Scale") >= 0
+
+    def column(self, name: str) -> dict[str, str]:
+        """Return the cells of a column by participant ID. They are empty if there is no such column."""
+        identifier, index = self.table.column(IDENTIFIER), self.table.column(name)
+        return {self._number(row.cell(identifier)): row.cell(index) for row in self.table.rows}
+
+    def cells(self, entry: GradeEntry) -> tuple[str, str]:
+        """Return the grade and the comment that stand for an entry in this worksheet."""
+        points = entry.scale_to(self.maximum())
+        comment = html.escape(entry.comment, quote=False).replace("\n", "<br>")
+        return "" if points is None else format_number(points), comment if self.table.column(COMMENTS) >= 0 else ""
+
+    def text(
+        self, entered: Mapping[str, GradeEntry], times: Mapping[str, str] | None = None, *, has_comments: bool = True
+    ) -> str:
+        """Return the worksheet CSV with the grades and comments *entered*, and their *times*, by participant ID.
 
         Other cells are unchanged. Moodle ignores an empty grade but treats an empty comment as a deletion, so existing
         comments are kept.
         """
         table = self.table
-        grade, comments = table.column(GRADE), table.column(COMMENTS)
-        rows: list[Sequence[str]] = [table.header]
+        grade, comments, graded = table.column(GRADE), table.column(COMMENTS), table.column(GRADED)
+        rows = [list(table.header)]
         for row in table.rows:
             cells = [row.cell(index) for index in range(len(table.header))]
-            own = entered.get(self._number(row.cell(table.column(IDENTIFIER))))
-            if own is not None:
-                points = own.scale_to(row.cell(table.column(MAX_GRADE)))
-                cells[grade] = "" if points is None else format_number(points)
-                if own.comment and comments >= 0:
-                    cells[comments] = html.escape(own.comment, quote=False).replace("\n", "<br>")
+            number = self._number(row.cell(table.column(IDENTIFIER)))
+            if number in entered:
+                cells[grade], comment = self.cells(entered[number])
+                if comment:
+                    cells[comments] = comment
+            cells[graded] = (times or {}).get(number) or cells[graded]
             rows.append(cells)
+        if comments >= 0 and not has_comments:
+            rows = [cells[:comments] + cells[comments + 1 :] for cells in rows]
         return format_csv(rows)
 
     @staticmethod
@@ -141,7 +178,7 @@ class Worksheet:
 
 
 def write_feedback(path: Path, pages: Iterable[tuple[Account, str]]) -> None:
-    """Write the archive for Moodle's "Upload multiple feedback files in a zip", with one folder per learner."""
+    """Write the archive for Moodle's "Upload feedback files in a zip", with one folder per learner or group."""
     with atomic_write_binary(path) as file:
         pack_feedback(file, ((account, FEEDBACK, page.encode()) for account, page in pages))
 

@@ -8,6 +8,8 @@ from __future__ import annotations
 import hashlib
 import os
 import re
+import stat
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
@@ -45,6 +47,18 @@ class ExchangeLayout:
             ),
         )
 
+    def attempts(self) -> dict[str, list[Path]]:
+        """Return the folders of the attempts at each of the course's assignments."""
+        attempts: defaultdict[str, list[Path]] = defaultdict(list)
+        for folder in _subfolders(self.folder):
+            if match := _SUBMITTED.fullmatch(folder.name):
+                attempts[match["assignment"]].append(folder)
+        return attempts
+
+    def other_assignments(self, assignment: str) -> list[Path]:
+        """Return the folders that have nothing of an assignment."""
+        return [folder for name, folders in self.attempts().items() if name != assignment for folder in folders]
+
 
 class SubmittedLayout:
     """A course's `submitted` directory: `ada/ps1/problem.ipynb`, next to a timestamp file."""
@@ -54,6 +68,31 @@ class SubmittedLayout:
 
     def owners(self, name: str) -> Sequence[Owner]:
         return (Owner(Account(SYSTEM, label(name))),) if (self.folder / name).is_dir() else ()
+
+    def attempts(self) -> dict[str, list[Path]]:
+        """Return the folders of the attempts at each of the course's assignments."""
+        attempts: defaultdict[str, list[Path]] = defaultdict(list)
+        for learner in _subfolders(self.folder):
+            for folder in _subfolders(learner):
+                attempts[folder.name].append(folder)
+        return attempts
+
+    def other_assignments(self, assignment: str) -> list[Path]:
+        """Return the folders that have nothing of an assignment."""
+        others = []
+        for learner in _subfolders(self.folder):
+            folders = [folder for folder in _subfolders(learner) if folder.name != assignment]
+            others += [learner] if len(folders) == len(list_visible(learner)) else folders
+        return others
+
+
+def _subfolders(folder: Path) -> list[Path]:
+    """Return the folders in a folder, or none if a learner has made it unreadable."""
+    try:
+        paths = [folder / name for name in list_visible(folder)]
+    except OSError:
+        return []
+    return [path for path in paths if path.is_dir() and not path.is_symlink()]
 
 
 def detect_layout(folder: Path) -> ExchangeLayout | SubmittedLayout | None:
@@ -70,20 +109,28 @@ def detect_layout(folder: Path) -> ExchangeLayout | SubmittedLayout | None:
     return SubmittedLayout(folder) if folder.name == "submitted" else None
 
 
-def release(exchange: Path, pages: Iterable[tuple[Path, str]]) -> int:
+def release(exchange: Path, pages: Iterable[tuple[Path, str]]) -> None:
     """Write feedback for `nbgrader fetch_feedback` to the course's *exchange* directory.
 
-    *pages* contains (notebook, HTML) pairs. Feedback is looked up by submission secret, so notebooks without one are
-    skipped. Returns the number of pages written.
+    *pages* contains (notebook, HTML) pairs. Only the notebooks that `takes_feedback` accepts get a page.
     """
-    count = 0
-    (exchange / _FEEDBACK).mkdir(exist_ok=True)
+    folder = exchange / _FEEDBACK
+    folder.mkdir(mode=0o700, exist_ok=True)
+    mode = stat.S_IMODE(folder.stat().st_mode)
+    # A page is protected only by its secret name. With `groupshared`, nbgrader lets the instructors' group list them.
+    private_mode = (mode & 0o2770 if mode & stat.S_ISGID and mode & stat.S_IWGRP else mode & 0o2700) | 0o011
+    if mode != private_mode:
+        folder.chmod(private_mode)
     for notebook, page in pages:
         if path := _feedback_path(exchange, notebook):
             with atomic_write(path) as file:
                 file.write(page)
-            count += 1
-    return count
+            path.chmod(0o644)
+
+
+def takes_feedback(notebook: Path) -> bool:
+    """Return whether nbgrader fetches feedback for a file. It does so for the notebooks beside an attempt's secret."""
+    return notebook.suffix == ".ipynb" and bool(read_metadata(notebook.with_name(SECRET), 1000))
 
 
 def check_release(exchange: Path, notebooks: Iterable[Path]) -> None:
@@ -94,8 +141,8 @@ def check_release(exchange: Path, notebooks: Iterable[Path]) -> None:
 
 
 def _feedback_path(exchange: Path, notebook: Path) -> Path | None:
-    secret = read_metadata(notebook.with_name(SECRET), 1000)
-    if secret is None:
+    if not takes_feedback(notebook):
         return None
+    secret = read_metadata(notebook.with_name(SECRET), 1000) or b""
     name = hashlib.md5(secret + os.fsencode(notebook.stem), usedforsecurity=False).hexdigest()
     return exchange / _FEEDBACK / f"{name}.html"

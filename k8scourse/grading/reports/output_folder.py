@@ -25,6 +25,7 @@ HAND_INS = "hand-ins.json"
 SUMMARIES = (ANSWERS_FILE, JSONL_FILE, FINAL_GRADES_FILE, RUN_ATTENTION, ALL_ATTENTION, LOSSES, HAND_INS)
 CHANGED_GRADES = "changed-grades.csv"
 SHEETS = {system: f"{system}-grades.csv" for system in (canvas.SYSTEM, moodle.SYSTEM)}
+LAST_EXPORT = ".moodle-export.csv"
 FEEDBACK = "moodle-feedback.zip"
 
 

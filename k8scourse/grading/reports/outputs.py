@@ -1,25 +1,24 @@
-"""The output files of a grading run: tables, reports and LMS import files."""
+"""The output files of a grading run: tables and reports."""
 
 from __future__ import annotations
 
 import json
-from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
 
 from k8scourse.course.tasks.model import Task
-from k8scourse.grading.classroom.accounts import Account
+from k8scourse.grading.classroom.policy import GradingPolicy
+from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import GradingEntry
+from k8scourse.grading.gradebook import history
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.comments_file import COMMENTS_FILE, GroupComments, read_comments, with_group_comments
-from k8scourse.grading.lms import moodle, nbgrader
-from k8scourse.grading.lms.grade_entry import GradeEntry
-from k8scourse.grading.lms.grade_sheet import GradeSheet
 from k8scourse.grading.reports.class_scores import ExerciseStatistics, class_statistics
+from k8scourse.grading.reports.embargo import Embargo, placeholder
 from k8scourse.grading.reports.exports import (
     ANSWERS_FILE,
     FINAL_GRADES_FILE,
@@ -30,7 +29,7 @@ from k8scourse.grading.reports.exports import (
     write_final_grades,
     write_jsonl,
 )
-from k8scourse.grading.reports.output_folder import CHANGED_GRADES, FEEDBACK, RUN_ATTENTION, SHEETS, SUMMARIES
+from k8scourse.grading.reports.output_folder import CHANGED_GRADES, RUN_ATTENTION, SUMMARIES
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.reports.sanity_checks import SIMILAR, Attention, unmatched_warnings
 from k8scourse.grading.reports.similarity import Evaluator, find_similarities
@@ -51,6 +50,7 @@ class Outputs:
     entries: Sequence[GradingEntry]
     grade_log: GradeLog
     gradebook: Gradebook
+    rules: GradingPolicy
     titles: Mapping[str, GradedItem] = field(init=False)
     people: People = field(init=False)
 
@@ -91,8 +91,8 @@ class Outputs:
         """Whether any submission belongs to a learner. If none does, the download is probably the wrong one."""
         return any(entry.submission and entry.on_roster for entry in self.entries)
 
-    def run_attention(self, sheet: GradeSheet | None, evaluate: Evaluator) -> Attention:
-        """Return the problems of the download, the overrides and the export. Call this after updating the grades."""
+    def run_attention(self, evaluate: Evaluator) -> Attention:
+        """Return the problems of the download and the overrides. Call this after updating the grades."""
         attention = unmatched_warnings(self.entries)
         tasks = [item for item in self.exercises if isinstance(item, Task)]
         findings = find_similarities(self.raw_scores, tasks, evaluate)
@@ -102,30 +102,12 @@ class Outputs:
         ]
         if not self.has_matched_submission:
             attention["no submission belongs to a learner"] = ["check the download and the roster"]
-        elif sheet is not None:
-            attention |= self._sheet_warnings(sheet)
         return {problem: items for problem, items in attention.items() if items}
 
     def write_run_attention(self, attention: Attention) -> None:
         """Save the problems that the review page cannot derive from the grades."""
         with atomic_write(self.folder / RUN_ATTENTION, durable=False) as file:
             json.dump(attention, file, indent=1)
-
-    def _sheet_warnings(self, sheet: GradeSheet) -> Attention:
-        learners = sheet.learners(self.entries)
-        exported = {learner.id for learner in learners.values()}
-        return {
-            f"the export differs from a grade that is already in {sheet.system.capitalize()}": [
-                f"{learners[number].id} from {old:g} to " + ("none (remove it there)" if new is None else f"{new:g}")
-                for number, old, new in sheet.differences(self._sheet_entries(sheet))
-            ],
-            "exported as the maximum, because a Moodle assignment has no grades above it": [
-                item.learner
-                for item in self.marks()
-                if sheet.system == moodle.SYSTEM and (item.earned or 0) > item.points
-            ],
-            "not found in the worksheet, so not exported": [name for name in self.people if name not in exported],
-        }
 
     def write(self) -> str:
         """Write tables and reports, and return the digest of the raw scores. Raises OSError or GradebookError."""
@@ -143,98 +125,37 @@ class Outputs:
             name, person = file_name(record.learner), self.people[record.learner]
             page = folder / f"{name}.html"
             # Each page ends with a digest of its inputs, so that unchanged pages need not be rendered again.
-            inputs = [build_id(), tasks, record.to_dict(), person.name, record.answers, repr(marks)]
+            shown = self.embargo.withholds_report(record.learner), repr(self.embargo.without_early_comments(marks))
+            inputs = [build_id(), tasks, record.to_dict(), person.name, record.answers, shown]
             fingerprint = f"<!-- {digest(inputs)} -->\n"
             if not _ends_with(page, fingerprint):
                 with atomic_write(page, durable=False) as file:
-                    file.write(report(record, person, self.titles, marks) + fingerprint)
+                    file.write(self.learner_report(record, marks) + fingerprint)
 
-    # LMS exports
+    @cached_property
+    def embargo(self) -> Embargo:
+        """What may not go out yet."""
+        return Embargo(self.entries, self.exercises, self.rules, history.clock())
 
-    def write_sheet(self, sheet: GradeSheet) -> Path:
-        """Write the grade sheet for import into the LMS and return its path."""
-        path = self.folder / SHEETS[sheet.system]
-        with atomic_write(path) as file:
-            file.write(sheet.text(self._sheet_entries(sheet)))
-        return path
+    def learner_report(self, record: LearnerGrades, marks: FinalGrades, reader: Learner | None = None) -> str:
+        """Render what a learner, or the *reader* who stands for their group, may see now."""
+        person = reader or self.people[record.learner]
+        if self.embargo.withholds_report(record.learner):
+            return placeholder(person.name or person.id)
+        return report(record, person, self.titles, self.embargo.without_early_comments(marks))
 
-    def _sheet_entries(self, sheet: GradeSheet) -> dict[str, GradeEntry]:
-        # An LMS has one number for the assignment, so a part of it would be scaled up to the whole.
-        finals = {final.learner: final for final in self.marks() if all(mark.released for mark in final.marks)}
-        learners = sheet.learners(self.entries).items()
-        return {number: _grade_entry(finals[one.id], sheet) for number, one in learners if one.id in finals}
-
-    def remove_lms_files(self, sheet: GradeSheet) -> None:
-        """Remove the LMS files of an earlier run, so that they are not mistaken for results of this one."""
-        for name in {SHEETS[sheet.system], FEEDBACK}.intersection(output_names(self.entries, sheet)):
-            (self.folder / name).unlink(missing_ok=True)
-
-    def write_moodle_feedback(self, sheet: GradeSheet | None) -> Path | None:
-        """Write a zip archive of reports for Moodle. Return its path, or None if there are no Moodle accounts."""
-        accounts = _moodle_accounts(self.entries, sheet)
-        if not accounts:
-            return None
-        moodle.write_feedback(
-            self.folder / FEEDBACK,
-            (
-                (accounts[record.learner], page)
-                for record, page in self._released_reports()
-                if record.learner in accounts
-            ),
-        )
-        return self.folder / FEEDBACK
-
-    def _released_reports(self) -> Iterator[tuple[LearnerGrades, str]]:
-        """Yield each learner's report, limited to released exercises."""
+    def released(self) -> Iterator[tuple[LearnerGrades, FinalGrades]]:
+        """Yield the raw scores and final grades of each learner, limited to released exercises."""
         for record, marks in self.scores_and_grades():
             known = marks.as_released()
             seen = {mark.exercise for mark in known.marks}
-            shown = replace(record, grades=tuple(grade for grade in record.grades if grade.exercise in seen))
-            yield record, report(shown, self.people[record.learner], self.titles, known)
-
-    def release_feedback(self, exchange: Path) -> int:
-        """Release feedback to the nbgrader exchange and return the number of notebooks. Raises OSError."""
-        notebooks = {
-            entry.learner.id: entry.submission.notebooks
-            for entry in self.entries
-            if entry.submission and entry.on_roster
-        }
-        pages = self._released_reports()
-        return nbgrader.release(
-            exchange, ((path, page) for record, page in pages for path in notebooks.get(record.learner, ()))
-        )
+            yield replace(record, grades=tuple(grade for grade in record.grades if grade.exercise in seen)), known
 
 
-def _grade_entry(grades: FinalGrades, sheet: GradeSheet) -> GradeEntry:
-    earned = grades.earned if grades.points else None
-    if earned is not None and sheet.system == moodle.SYSTEM:
-        earned = min(earned, grades.points)
-    return GradeEntry(earned, grades.points, grades.comment, grades.state == "excused")
-
-
-def output_names(entries: Sequence[GradingEntry], sheet: GradeSheet | None) -> list[str]:
+def output_names(entries: Sequence[GradingEntry]) -> list[str]:
     """Return the files that `Outputs` writes for a class, relative to its folder."""
-    names: list[str] = [*SUMMARIES, CHANGED_GRADES]
-    names += (f"{REPORTS}/{file_name(entry.learner.id)}.html" for entry in entries if entry.on_roster)
-    if sheet is not None:
-        names.append(SHEETS[sheet.system])
-    if _moodle_accounts(entries, sheet):
-        names.append(FEEDBACK)
-    return names
-
-
-def _moodle_accounts(entries: Sequence[GradingEntry], sheet: GradeSheet | None) -> dict[str, Account]:
-    found = {
-        entry.learner.id: entry.submission.account
-        for entry in entries
-        if entry.submission and entry.submission.account and entry.submission.account.system == moodle.SYSTEM
-    }
-    # A report is personal, so none goes to the folder of a group.
-    members = Counter(found.values())
-    found = {learner: account for learner, account in found.items() if members[account] == 1}
-    if sheet is not None and sheet.system == moodle.SYSTEM:
-        found |= {learner.id: sheet.known[number][0] for number, learner in sheet.learners(entries).items()}
-    return found
+    reports = [f"{REPORTS}/{file_name(entry.learner.id)}.html" for entry in entries if entry.on_roster]
+    return [*SUMMARIES, CHANGED_GRADES, *reports]
 
 
 def _ends_with(path: Path, text: str) -> bool:

@@ -14,7 +14,7 @@ from k8scourse.grading.scores.grades import (
     LearnerGrades,
 )
 from k8scourse.grading.scores.repairs import awaited_goals, undecided_goals
-from k8scourse.scenario.diagnostics import closest_match
+from k8scourse.grading.submissions.doubts import SHARED_ID
 
 _PENDING = "pending, so not exported (correct the files, or set the points)"
 _OTHER_VARIANT = "pending: worked in another variant (if it is a classmate's, list the learner under `accept_variant`)"
@@ -28,18 +28,14 @@ Attention = dict[str, list[str]]
 
 def unmatched_warnings(entries: Sequence[GradingEntry]) -> Attention:
     """Return the submissions that were not graded because their owner is unknown."""
-    waiting = {entry.learner.id.casefold(): entry.learner.id for entry in entries if entry.unmatched}
-    items = []
+    problems: defaultdict[str, list[str]] = defaultdict(list)
     for entry in entries:
-        learner = entry.learner
         if not entry.on_roster:
+            learner = entry.learner
             details = ", ".join(filter(None, (learner.name, learner.email)))
             item = f"{learner.id} ({details})" if details else learner.id
-            name = learner.id.casefold()
-            similar = waiting.get(name) or waiting.get(closest_match(name, waiting) or "")
-            items.append(f"{item}; did you mean {similar}?" if similar else item)
-    problem = "not on the roster, so not graded (rename or remove the submission, or correct the roster)"
-    return {problem: items} if items else {}
+            problems[entry.problem].append(f"{item}; did you mean {entry.suggestion}?" if entry.suggestion else item)
+    return dict(problems)
 
 
 def grading_warnings(marked: Iterable[tuple[LearnerGrades, FinalGrades]]) -> Attention:
@@ -87,6 +83,8 @@ def _pending_warnings(record: LearnerGrades, marks: FinalGrades, logs: Identical
             tasks_by_reason[f"it is a copy of the log of {', '.join(owners)}, in another variant"].append(mark.exercise)
         elif grade.status == "other variant" and grade.own_variant is False:
             yield _OTHER_VARIANT, about
+        elif grade.reason_code == "shared ID":
+            yield f"pending: {SHARED_ID.problem}", f"{record.learner}: {grade.reason}"
         elif grade.status == "written" and not mark.attention:
             yield "pending: a written answer to grade", about
         elif not undecided_goals(grade):

@@ -72,7 +72,7 @@ def graded_class(review: AssignmentReview) -> GradedClass:
         due = review.settings.rules.deadline(person, record.standing.extension).due
         for grade in record.grades:
             task = review.items[grade.exercise]
-            if grade.status != "missing":
+            if grade.status != "missing" and grade.reason_code != "unmatched":
                 submitters.add(person.id)
             if grade.earned != grade.points and (due is None or history.clock() <= due):
                 may_continue[task.id] += 1

@@ -230,6 +230,8 @@ def _counted_attempt(
 ) -> FinalGrade:
     """Return the grade of the attempt that counts, after its late penalty."""
     current = attempts[-1]
+    if current.reason_code == "shared ID":  # What an earlier run saw under that ID may be the other person's.
+        return FinalGrade(current.exercise, None, current.points)
     counted = [grade for grade in attempts if grade.status != "missing" and grade.fingerprint not in withdrawn]
     mark = FinalGrade(current.exercise, 0, current.points)
     if counted:

@@ -33,8 +33,12 @@ goal works in another way than the healthy application, and the instructor has n
 refused it while the work before Start over earns more.
 """
 
-ReasonCode = Literal["", "untouched", "empty text"]
-"""The reasons on which a decision depends: an exercise is still as it was handed out, or a written answer is empty."""
+ReasonCode = Literal["", "untouched", "empty text", "unmatched", "shared ID"]
+"""The reasons on which a decision depends.
+
+An exercise is still as it was handed out, a written answer is empty, the only work that may be the learner's is under
+another name, or two people may have typed the learner's ID.
+"""
 _CODES_BY_EARLIER_REASON = {
     "the exercise was handed in without an answer": "untouched",
     "the written answer is empty": "empty text",
@@ -90,8 +94,6 @@ class Grade:
     """Identifies the exact content of that log."""
     other_id: str = ""
     """The ID with which the assignment was opened, if that is not the learner's."""
-    has_unrelated_logs: bool = False
-    """Whether the task was done twice, independently, as by two people who typed the same ID."""
     is_continued: bool = False
     """Whether another upload has a later copy of the same action log."""
     is_collected: bool = True
@@ -168,7 +170,9 @@ class LearnerGrades:
 
 def _grade(data: Mapping[str, Any]) -> Grade:
     earlier_code = _CODES_BY_EARLIER_REASON.get(data.get("reason", ""), "")
-    return Grade(**{"reason_code": earlier_code, **data, "misconceptions": tuple(data.get("misconceptions", ()))})
+    fields = {"reason_code": earlier_code, **data, "misconceptions": tuple(data.get("misconceptions", ()))}
+    fields.pop("has_unrelated_logs", None)  # Grade logs of 0.8.0 and earlier have it.
+    return Grade(**fields)
 
 
 def with_waived_goals(result: Mapping[str, Any], waived: Sequence[str]) -> dict[str, Any]:

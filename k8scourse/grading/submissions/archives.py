@@ -19,6 +19,7 @@ from pathlib import Path
 from typing import BinaryIO
 
 from k8scourse.errors import K8sCourseError
+from k8scourse.grading.lms.layout import is_hidden
 from k8scourse.grading.sanitize import digest, file_name
 from k8scourse.grading.submissions.notebooks import MAX_BYTES, size_limit_message
 from k8scourse.host.filenames import is_portable
@@ -82,6 +83,17 @@ def unpack_submission(archive: Path, target: Path, unpacked: ExtractionResult, u
     with archive.open("rb") as file:
         _check_directory(file)
     return _unpack(archive, target, unpacked, max_bytes=MAX_UNPACKED - used_bytes)
+
+
+def member_names(archive: Path) -> list[str]:
+    """Return the names in a learner's archive, or none if it cannot be read within the limits."""
+    try:
+        with archive.open("rb") as file:
+            _check_directory(file)
+            with zipfile.ZipFile(file) as source:
+                return source.namelist()
+    except (OSError, zipfile.BadZipFile, EOFError, ValueError, NotImplementedError):
+        return []
 
 
 def _check_directory(file: BinaryIO) -> None:
@@ -171,7 +183,7 @@ def member_parts(name: str, *, windows: bool) -> list[str]:
     """
     parts = [part for part in name.replace("\\", "/").split("/") if part not in ("", ".", "..")]
     folders = parts if name.endswith("/") else parts[:-1]
-    if any(part.startswith((".", "__MACOSX")) for part in folders):
+    if any(is_hidden(part) or part.startswith("__MACOSX") for part in folders):
         return []
     return [_safe_name(part, windows=windows) for part in parts]
 
@@ -216,4 +228,4 @@ def _extract_member(source: zipfile.ZipFile, member: zipfile.ZipInfo, path: Path
 def _size_limit(path: Path) -> int:
     if path.name in METADATA_FILES:
         return _MAX_METADATA_BYTES
-    return MAX_UNPACKED if path.name.endswith(ZIP_SUFFIX) else MAX_BYTES
+    return MAX_UNPACKED if path.name.lower().endswith(ZIP_SUFFIX) else MAX_BYTES

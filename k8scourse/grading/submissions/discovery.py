@@ -20,14 +20,13 @@ from k8scourse.grading.lms.timestamps import normalize_timestamp
 from k8scourse.grading.sanitize import label, printable
 from k8scourse.grading.submissions.archives import (
     METADATA_FILES,
-    ZIP_SUFFIX,
     ExtractionResult,
     UnreadableArchiveError,
     unpack_submission,
 )
+from k8scourse.grading.submissions.doubts import Cause
+from k8scourse.grading.submissions.file_types import NOTEBOOK_SUFFIX, file_type
 from k8scourse.grading.submissions.notebooks import MAX_BYTES, UnreadableNotebookError, size_limit_message
-
-NOTEBOOK_SUFFIX = ".ipynb"
 
 MAX_NOTEBOOKS = 400
 """The maximum number of notebooks per learner. A working folder has about 250."""
@@ -73,6 +72,16 @@ class Submission:
     """The folders with extracted archives, and with what the learner has sent by another way."""
     other_files: tuple[Path, ...] = ()
     """The files that are not notebooks, sorted by path."""
+    names: tuple[str, ...] = ()
+    """The names of its folders and files in the download, sanitized for display."""
+    typed_names: tuple[str, ...] = ()
+    """The `names` that say whose they are only by an ID that the learner has typed."""
+    group: Account | None = None
+    """The group for which it was submitted."""
+    doubt: Cause | None = None
+    """How it contradicts the grade sheet."""
+    is_combined: bool = False
+    """Whether it came by several ways, so that only a part of it may be the group's."""
 
     def arrival(self, path: Path) -> SubmissionTime:
         """Return the submission time of a file, which may be unknown."""
@@ -98,6 +107,8 @@ def combined(submissions: Sequence[Submission]) -> Submission:
         other_files=tuple(path for one in submissions for path in one.other_files),
         rejected_files=tuple(file for one in submissions for file in one.rejected_files),
         arrivals={path: time for one in submissions for path, time in one.arrivals.items()},
+        typed_names=tuple(name for one in submissions for name in one.typed_names),
+        is_combined=len(submissions) > 1,
     )
 
 
@@ -112,7 +123,7 @@ def find_submissions(
 ) -> list[Submission]:
     """Return the submissions in *root*, sorted by learner. Raises OSError.
 
-    Hidden files and the entries *leave_out* are skipped. *layout* maps files and folders to learners, by
+    Hidden files and the paths *leave_out* are skipped. *layout* maps files and folders to learners, by
     default by name. Learners' archives are extracted into *extract_dir*, or rejected if it is None.
     *zone* applies to a timestamp file that names none.
     """
@@ -124,12 +135,13 @@ def find_submissions(
     for name in list_visible(top):
         if top / name in skipped or name in _SYSTEM_FILES:
             continue
-        for account, arrival in arranged.owners(name):
-            identity = (account.system, account.id, account.email)
+        for account, arrival, is_typed in arranged.owners(name):
+            identity = (account.system, account.id, account.email, account.name)
             if identity not in builders:
                 # The members of a group share their archives, so each learner needs a folder to extract them into.
                 folder = extract_dir / str(len(builders)) if extract_dir else None
-                builders[identity] = _SubmissionBuilder(account, top, folder, extracted, zone)
+                builders[identity] = _SubmissionBuilder(account, top, folder, extracted, zone, skipped)
+            builders[identity].names[label(name)] = is_typed
             builders[identity].add(top / name, arrival)
     return sorted((builder.submission() for builder in builders.values()), key=lambda item: item.learner)
 
@@ -138,8 +150,16 @@ class _SubmissionBuilder:
     """A collector for one learner's files."""
 
     def __init__(
-        self, account: Account, root: Path, extract_dir: Path | None, unpacked: ExtractionResult, zone: tzinfo
+        self,
+        account: Account,
+        root: Path,
+        extract_dir: Path | None,
+        unpacked: ExtractionResult,
+        zone: tzinfo,
+        skipped: Collection[Path],
     ) -> None:
+        self.skipped = skipped
+        self.names: dict[str, bool] = {}
         self.zone = zone
         self.account = account
         self.root = root
@@ -206,7 +226,7 @@ class _SubmissionBuilder:
                 self.entries += 1
                 if not entry.name.startswith(".") and entry.name not in _SYSTEM_FILES:
                     below.append(Path(entry.path))
-            waiting += reversed(below)
+            waiting += [path for path in reversed(below) if path not in self.skipped]
 
     def _list_directory(self, folder: Path) -> list[os.DirEntry[str]]:
         if folder in self.unpacked.rejected:
@@ -222,9 +242,9 @@ class _SubmissionBuilder:
             self._reject(path, "is a link; links are not followed, so submit the file itself")
         elif path in self.unpacked.rejected:
             self._reject(path, self.unpacked.rejected[path])
-        elif path.name.endswith(ZIP_SUFFIX) and self.extract_dir is not None:
+        elif (kind := file_type(path)) == "archive" and self.extract_dir is not None:
             self._add_archive(path, arrival, self.extract_dir, depth + 1)
-        elif not path.name.endswith(NOTEBOOK_SUFFIX):
+        elif kind != "notebook":
             self.other_files[path] = arrival
         elif len(self.notebooks) == MAX_NOTEBOOKS:
             self._reject(path, f"was skipped: the limit is {MAX_NOTEBOOKS} notebooks")
@@ -268,6 +288,8 @@ class _SubmissionBuilder:
             arrivals={path: arrival for path, arrival in times.items() if arrival != SubmissionTime()},
             other_roots=self.other_roots,
             other_files=tuple(sorted(self.other_files, key=lambda path: path.parts)),
+            names=tuple(self.names),
+            typed_names=tuple(name for name, is_typed in self.names.items() if is_typed),
         )
 
 

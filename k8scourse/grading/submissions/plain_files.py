@@ -14,8 +14,11 @@ from k8scourse.host.encoding import decode_text
 
 _KINDS = {".yaml": "manifest", ".yml": "manifest", ".sh": "shell", ".dockerfile": "dockerfile", ".txt": "choice"}
 
-_NAME = re.compile(r"(?:.*_assignsubmission_file_|.*_\d+_)?(?P<name>.*?)(?P<copy>-\d+| \(\d+\))?", re.DOTALL)
-"""Canvas and Moodle put the sender before a file's name. Canvas and browsers number a second copy."""
+_NAME = re.compile(r"(?:.*_assignsubmission_file_|.*_\d+_)?(?P<name>.*)", re.DOTALL)
+"""Canvas and Moodle put the sender before a file's name."""
+
+_COPY = re.compile(r"(?:-[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|-\d+|[ +]?\(\d+\))$")
+"""Canvas and browsers number a second copy. From the eighth on, Canvas appends a UUID."""
 
 
 def answered_part(file: str, exercises: Sequence[Task]) -> tuple[Task, str] | None:
@@ -44,9 +47,11 @@ def answered_question(file: str, questions: Sequence[WrittenQuestion]) -> Writte
 
 
 def _names(stem: str) -> list[str]:
-    """Return the name that the learner gave a file, with and without what may be the number of a copy."""
-    match = _NAME.fullmatch(stem)
-    return [match["name"] + (match["copy"] or ""), match["name"]] if match else []
+    """Return the name that the learner gave a file, with and without each ending that may mark a copy."""
+    names = [match["name"]] if (match := _NAME.fullmatch(stem)) else []
+    while names and (ending := _COPY.search(names[-1])):
+        names.append(names[-1][: ending.start()])
+    return names
 
 
 def read_text(path: Path) -> str:

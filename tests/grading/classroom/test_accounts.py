@@ -11,37 +11,58 @@ ADA = Learner("ada", "Ada Lovelace", "Ada@example.org")
 ROSTER = [
     ADA,
     Learner("bob", "Bob Kahn", more={"canvas": "7"}),
-    Learner("li1", "Li Wei", more={"group": "Blue"}),
-    Learner("li2", "Wei Li", more={"group": "Blue"}),
+    Learner("li1", "Li Wei", more={"moodle": "4"}),
+    Learner("li2", "Wei Li", more={"moodle": "wl@example.org"}),
+    Learner("1001", "Cyd Harrell", "cyd@example.org"),
 ]
 
 
 @pytest.mark.parametrize(
-    ("account", "owners"),
+    ("account", "owner"),
     [
-        (Account("canvas", "7", "Blue", ADA.email), ["bob"]),
-        (Account("moodle", "7"), []),
-        (Account("canvas", "1", "Blue", ADA.email), ["li1", "li2"]),
-        (Account("canvas", "1", email="ADA@example.org", login="li1"), ["ada"]),
-        (Account("canvas", "ada", login="LI1"), ["li1"]),
-        (Account("canvas", "li1", ADA.name), ["li1"]),
-        (Account("canvas", "1", "Lovelace, Ada"), ["ada"]),
-        (Account("canvas", "1", "lovelaceada"), ["ada"]),
-        (Account("canvas", "1", "Li Wei"), []),
-        (Account("canvas", "8", "Bob Kahn"), []),
-        (Account("canvas", "ada", ADA.name, "other@example.org"), []),
+        (Account("canvas", "7"), "bob"),
+        (Account("canvas", "1", email="ADA@example.org"), "ada"),
+        (Account("canvas", "1", login="LI1"), "li1"),
+        (Account("canvas", "1", student_id="1001"), "1001"),
+        (Account("moodle", "1", "Li Wei", "wl@example.org"), "li2"),
+        (Account("moodle", "1", "Ada King", "private@example.org", "ada"), "ada"),
+        (Account("gradescope", "1001"), "1001"),
+        (Account("nbgrader", "Ada"), "ada"),
+        (Account("canvas", "1", "Lovelace, Ada"), "ada"),
+        (Account("canvas", "1", "lovelaceada"), "ada"),
+        (Account("canvas", "1001"), None),
+        (Account("moodle", "1001"), None),
+        (Account("moodle", "4", login="4", student_id="4"), None),
+        (Account("canvas", "1", "Li Wei"), None),
+        (Account("canvas", "8", "Bob Kahn"), None),
+        (Account("canvas", "1", ADA.name, "other@example.org"), None),
     ],
 )
-def test_the_strongest_evidence_decides_and_a_doubtful_name_matches_nobody(account: Account, owners: list[str]) -> None:
-    assert [learner.id for learner in match_accounts([account], ROSTER).get(account, ())] == owners
+def test_only_a_stable_identifier_or_an_unambiguous_name_matches(account: Account, owner: str | None) -> None:
+    owners, disputed = match_accounts([account], ROSTER)
+    assert (owners[account].id if owners else None, disputed) == (owner, {})
+
+
+@pytest.mark.parametrize(
+    ("account", "candidates"),
+    [
+        (Account("canvas", "7", email=ADA.email), ["bob", "ada"]),
+        (Account("canvas", "1", email=ADA.email, login="li1"), ["ada", "li1"]),
+        (Account("moodle", "1", "Cyd Harrell", ADA.email), ["ada", "1001"]),
+        (Account("moodle", "1", "Eve Adams", "eve@example.org", student_id="1001"), ["1001"]),
+    ],
+)
+def test_an_account_whose_identifiers_contradict_each_other_has_no_owner(account, candidates: list[str]) -> None:
+    owners, disputed = match_accounts([account], ROSTER)
+    assert (owners, [learner.id for learner in disputed[account]]) == ({}, candidates)
 
 
 def test_a_learner_goes_to_the_stronger_account_and_to_neither_in_a_tie() -> None:
     namesakes = [Account("moodle", number, ADA.name) for number in "12"]
     by_email = Account("moodle", "3", email=ADA.email)
-    assert match_accounts(namesakes, ROSTER) == {}
+    assert match_accounts(namesakes, ROSTER) == ({}, dict.fromkeys(namesakes, (ADA,)))
     for accounts in permutations([*namesakes, by_email, by_email]):
-        assert match_accounts(accounts, ROSTER) == {by_email: (ADA,)}
+        assert match_accounts(accounts, ROSTER) == ({by_email: ADA}, {})
 
 
 @pytest.mark.parametrize(
@@ -49,7 +70,6 @@ def test_a_learner_goes_to_the_stronger_account_and_to_neither_in_a_tie() -> Non
     [
         (Account("canvas", "2", ADA.name, "other@example.org"), Account("canvas", "1"), True),
         (Account("canvas", "2", "A. King"), Account("canvas", "1"), False),
-        (Account("canvas", "2", "Red", is_group=True), Account("canvas", "1"), True),
         (Account("", "2", "A. King"), Account("canvas", "1"), True),
         (Account("canvas", "2", "A. King", "other@example.org"), None, False),
         (Account("canvas", "2", "Test Student"), None, False),

@@ -1,5 +1,6 @@
 """A grade sheet completes a download with names, times and extensions."""
 
+from datetime import UTC
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
@@ -7,7 +8,7 @@ import pytest
 
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.roster import Learner
-from k8scourse.grading.execution.grader import GradingEntry
+from k8scourse.grading.execution.batch import entries_of
 from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.layout import SubmissionTime
@@ -16,7 +17,7 @@ from k8scourse.grading.submissions.discovery import Submission
 from tests.support.grading.classes import write
 
 WORKSHEET = b"""\
-Identifier;Full name;Group;Status;Grade;Maximum grade;Last modified (submission);Last modified (grade)
+Identifier;Full name;Room;Status;Grade;Maximum grade;Last modified (submission);Last modified (grade)
 Participant 1;Ada;Red;Submitted for grading;50,00;100,00;1 March 2030, 9:00 AM;-
 Participant 2;Bob;Red;Submitted for grading;0,00;100,00;2 March 2030, 9:00 AM;-
 Participant 3;Cyd;;Submitted for grading;70,00;100,00;3 March 2030, 9:00 AM;-
@@ -25,7 +26,6 @@ Participant 4;Eve;;No submission - Extension granted until: 9 March 2030, 9:00 A
 FILE = Path("work.ipynb")
 OWN_TIME = SubmissionTime("2030-01-01T00:00:00Z")
 ADA = Account("moodle", "1", "Ada")
-RED_GROUP = Account("moodle", "1", "Red", is_group=True)
 
 
 @pytest.fixture
@@ -41,13 +41,12 @@ def submission(account: Account) -> Submission:
     ("downloaded", "account", "time"),
     [
         (Account("moodle", "1"), ADA, SubmissionTime("2030-03-01T08:00:00Z", source="worksheet")),
-        (Account("moodle", "1", "Red"), RED_GROUP, SubmissionTime("2030-03-02T08:00:00Z", source="worksheet")),
         (Account("moodle", "4"), Account("moodle", "4", "Eve"), OWN_TIME),
         (Account("moodle", "9"), Account("moodle", "9"), OWN_TIME),
         (Account("", "1"), Account("", "1"), OWN_TIME),
     ],
 )
-def test_a_submission_gets_its_own_row_or_the_latest_time_of_its_group(sheet, downloaded, account, time) -> None:
+def test_a_submission_gets_the_account_and_the_time_of_its_row(sheet, downloaded, account, time) -> None:
     completed = sheet.add_metadata([submission(downloaded)])[0]
     assert (completed.account, completed.arrival(FILE)) == (account, time)
 
@@ -57,7 +56,6 @@ def test_a_submission_gets_its_own_row_or_the_latest_time_of_its_group(sheet, do
     [
         ([], ["1", "2", "3"]),
         ([ADA], ["2", "3"]),
-        ([RED_GROUP], ["3"]),
         ([Account("", "eve")], []),
         ([Account("", "eve"), ADA], ["2", "3"]),
     ],
@@ -68,15 +66,24 @@ def test_submitted_work_that_a_moodle_download_lacks_is_added_as_unreadable(shee
 
 
 @pytest.mark.parametrize(
-    ("account", "on_roster", "numbers"), [(ADA, True, ["1"]), (RED_GROUP, True, ["2"]), (ADA, False, [])]
+    ("zone", "time"), [(ZoneInfo("America/Chicago"), "2030-03-03T16:15:00Z"), (UTC, "2030-03-03T22:15:00Z")]
 )
-def test_a_grade_goes_to_the_account_that_submitted_unless_that_is_a_group(sheet, account, on_roster, numbers) -> None:
-    bob = Learner("b", "Bob")
-    assert sheet.learners([GradingEntry(bob, submission(account), on_roster)]) == dict.fromkeys(numbers, bob)
+def test_the_time_of_a_grade_is_exported_with_its_zone_or_else_as_late_as_it_can_be(tmp_path, zone, time) -> None:
+    path = write(tmp_path / "sheet.csv", WORKSHEET.replace(b"AM;-", b"AM;Sunday, 3 March 2030, 10:15 AM", 1))
+    assert GradeSheet(path, zone=zone).text({}).splitlines()[1].endswith(f",{time}")
+
+
+@pytest.mark.parametrize(
+    ("maximum", "grade"), [("1,000.00", "500"), ("1.000,00", "500"), ("0", "5"), ("ten", ""), ("", "")]
+)
+def test_grades_are_refused_if_the_maximum_is_not_a_number(tmp_path, maximum: str, grade: str) -> None:
+    text = f"Student;ID;Section;Pods (9)\nPoints Possible;;;{maximum}\nAda;1;K;\n"
+    sheet = GradeSheet(write(tmp_path / "sheet.csv", text.encode()))
+    assert ("" if sheet.refusal else sheet.text({"1": GradeEntry(5, 10)}).split(",")[-1].strip()) == grade
 
 
 def test_an_extension_reaches_only_its_learner_even_without_a_submission(sheet: GradeSheet) -> None:
-    entries = [GradingEntry(Learner(name.lower(), name), None) for name in ("Ada", "Eve", "Zoe")]
+    entries = entries_of([], [Learner(name.lower(), name) for name in ("Ada", "Eve", "Zoe")], sheet.accounts)
     standings = [entry.standing for entry in sheet.with_standings(entries)]
     assert standings == [Standing(), Standing("2030-03-09T08:00:00Z"), Standing()]
 

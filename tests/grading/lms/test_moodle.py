@@ -65,8 +65,10 @@ def test_a_class_goes_from_moodle_to_moodle(tmp_path, downloaded, grade) -> None
     before, after = table(tmp_path / "sheet.csv"), table(out / "moodle-grades.csv")
     # Ada is half a day late: 20% of 3 points less make 2.4 of 3, of which Moodle wants hundredths.
     assert [row["Grade"] for row in after] == ["80", "100", "0"]
+    assert [row["Last modified (grade)"] for row in after] == ["-", "2026-11-02T08:00:00Z", "-"]
+    ours = {"Grade": "", "Last modified (grade)": ""}
     for old, new in zip(before, after, strict=True):
-        assert {**old, "Grade": ""} == {**new, "Grade": ""}, "everything else is Moodle's own"
+        assert old | ours == new | ours, "everything else is Moodle's own"
     with zipfile.ZipFile(out / "moodle-feedback.zip") as feedback:
         owners = {name.split("/")[0].split("_", 5)[1]: feedback.read(name).decode() for name in feedback.namelist()}
     assert set(owners) == {"101", "102", "103"}

@@ -2,6 +2,8 @@
 
 import csv
 import hashlib
+import os
+from pathlib import Path
 
 import pytest
 
@@ -9,6 +11,7 @@ from k8scourse.grading.lms.nbgrader import check_release, release
 from k8scourse.grading.submissions.collection import collect
 from k8scourse.host.output import OutputConflictError
 from tests.support.grading.classes import notebook, place, solved, write
+from tests.support.grading.downloads import download
 from tests.support.grading.workshop import OUT
 
 MONDAY, TUESDAY = "2026-11-02 08:30:00.123456 UTC", "2026-11-03 08:30:00.000000 UTC"
@@ -44,11 +47,45 @@ def test_what_a_course_has_collected_comes_with_its_times(tmp_path) -> None:
     assert (found.learner, [arrival.at for arrival in found.arrivals.values()]) == ("ada", ["2026-11-02T08:30:00Z"])
 
 
+@pytest.mark.parametrize("ours", ["homework", "k8s-week1"])
+@pytest.mark.parametrize("layout", ["exchange", "nbgrader"])
+def test_the_other_assignments_of_the_course_are_neither_graded_nor_given_feedback(course, layout, ours) -> None:
+    work = download(layout, {"ada": {"a.ipynb": course.notebook("ada", 1), "submission_secret.txt": b"ours"}})
+    python = download(layout, {name: {"a.ipynb": b"{}", "submission_secret.txt": b"other"} for name in ("ada", "bob")})
+    members = {name.replace("homework", ours): content for name, content in work.items()}
+    course.submit(members | {name.replace("homework", "python-ps1"): content for name, content in python.items()})
+    assert course.grade("--exchange", "lms") == {"ada": "1", "bob": "0", "cyd": "0", "eve": "0"}
+    assert [page.stem for page in Path("lms/feedback").iterdir()] == [hashlib.md5(b"oursa").hexdigest()]
+
+
+def test_an_exchange_without_the_assignment_is_refused(course) -> None:
+    course.submit({f"inbound/ada+python-ps1+{MONDAY}+x/a.ipynb": b"{}"})
+    assert "no submission of homework, only of python-ps1" in course.run("course", "grade", "homework", code=2)
+
+
+def test_a_learner_without_a_notebook_is_named_because_nbgrader_fetches_nothing_for_them(course) -> None:
+    course.submit(download("exchange", {"ada": {"place.yaml": b"", "submission_secret.txt": b"secret"}}))
+    course.grade("--exchange", "lms")
+    assert "no notebook came from `nbgrader submit` (send it from reports/): ada" in course.attention
+
+
+@pytest.mark.skipif(os.name == "nt", reason="nbgrader's exchange needs POSIX permissions")
+@pytest.mark.parametrize(("before", "after"), [(None, 0o711), (0o755, 0o711), (0o2771, 0o2771)])
+def test_learners_can_open_their_page_but_not_list_the_others(tmp_path, before, after) -> None:
+    folder = tmp_path / "feedback"
+    if before:
+        folder.mkdir()
+        folder.chmod(before)
+    write(tmp_path / "bob/submission_secret.txt", b"secret")
+    release(tmp_path, [(tmp_path / "bob/place.ipynb", "For Bob")])
+    assert [path.stat().st_mode & 0o7777 for path in (folder, *folder.iterdir())] == [after, 0o644]
+
+
 def test_feedback_needs_a_secret_and_does_not_replace_that_of_another_program(tmp_path) -> None:
     notebooks = [tmp_path / "ada/place.ipynb", tmp_path / "bob/place.ipynb"]
     write(tmp_path / "bob/submission_secret.txt", b"secret")
     check_release(tmp_path, notebooks)
-    assert release(tmp_path, [(path, f"For {path.parent.name}") for path in notebooks]) == 1
+    release(tmp_path, [(path, f"For {path.parent.name}") for path in notebooks])
     assert [path.read_text() for path in (tmp_path / "feedback").iterdir()] == ["For bob"]
     with pytest.raises(OutputConflictError):
         check_release(tmp_path, notebooks)

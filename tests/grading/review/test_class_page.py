@@ -142,6 +142,8 @@ def test_the_projector_has_no_name_and_warns_about_open_work(handed_in) -> None:
 
 @pytest.mark.fast
 def test_one_comment_reaches_the_group_and_changes_no_points(handed_in) -> None:
+    handed_in.assignment["due"] = "2030-01-01"  # Comments wait for the deadline.
+    handed_in.grade()
     before = Path("grades/homework/final-grades.csv").read_text()
     with reviewing(handed_in) as client:
         action = first_link(client, r'action="([^"]+/statistics\?[^"]+)"')

@@ -10,7 +10,7 @@ import pytest
 from k8scourse.grading.review import server
 from k8scourse.grading.review.assignment import Place
 from tests.support.grading.classes import PLACE_ID
-from tests.support.grading.downloads import download
+from tests.support.grading.downloads import CANVAS_HEADER, download
 from tests.support.grading.in_process import InProcess
 from tests.support.grading.reviewing import QUESTION, Client, reviewing
 
@@ -29,7 +29,7 @@ class WorkerInProcess(InProcess):
 def graded(course, monkeypatch):
     monkeypatch.setattr(server, "Worker", WorkerInProcess)
     course.assignment["written"] = {"why": QUESTION}
-    course.use_worksheet("Student,ID,SIS Login ID,Section,Homework (9)\nAda Lovelace,201,ada,K,\nBob Kahn,202,bob,K,\n")
+    course.use_worksheet(f"{CANVAS_HEADER}Ada Lovelace,201,ada,K,\nBob Kahn,202,bob,K,\n")
     files = {
         "ada": {"place.yaml": f"# {ATTACK}\n{course.manifest('ada', 1)}".encode(), "why.md": ATTACK.encode()},
         "bob": {"<img src=x>.txt": ATTACK.encode()},
@@ -54,7 +54,7 @@ def test_the_queue_leads_through_every_pending_answer_and_stopping_writes_the_ex
         assert urlsplit(url).path == client.site.url()
         assert client.request(client.site.url("file", name="canvas-grades.csv")).status == 409
         assert 'value="1.5"' in client.request(client.site.answer_url(Place("ada", WHY))).text
-    assert graded.column("canvas-grades.csv", "ID", "Homework (9)") == {"201": "3.5", "202": "3"}
+    assert graded.column("canvas-grades.csv", "ID", "Homework (9)") == {"": "0", "201": "3.5", "202": "3"}
     assert "Wrong name.\nSee me." in Path("grades/homework/reports/bob.html").read_text()
 
 
@@ -103,7 +103,7 @@ def test_an_attempt_can_be_withdrawn_and_counted_again(graded) -> None:
 
 def test_releasing_a_task_puts_its_grades_into_the_export(course) -> None:
     course.settings["release"] = "manual"
-    course.use_worksheet("Student,ID,SIS Login ID,Section,Homework (9)\nAda Lovelace,201,ada,K,\n")
+    course.use_worksheet(f"{CANVAS_HEADER}Ada Lovelace,201,ada,K,\n")
     course.submit(download("canvas", {"ada": {"place.yaml": course.manifest("ada", 1).encode()}}))
     course.grade()
     with reviewing(course) as client:

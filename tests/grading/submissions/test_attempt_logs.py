@@ -158,6 +158,20 @@ def test_a_solved_task_stays_solved_and_one_that_was_not_started_earns_nothing(c
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("is_checked", [True, False])
+def test_a_script_that_was_only_saved_in_a_lessons_task_is_pending(course, is_checked) -> None:
+    course.assignment = {"tasks": [TASK]}
+    receive_handouts(course)
+    attempt = Attempt.open(TASK, "work/ada")
+    if is_checked:
+        attempt.run("kubectl create configmap first-try")
+        attempt.check()
+    attempt.write("fix.sh", lesson_solution(TASK))
+    assert hand_in(course)["ada"] == ""
+    assert f"fix.sh was saved and not applied, and would earn {POINTS}" in course.attention
+
+
+@pytest.mark.slow
 def test_the_report_has_the_last_try_if_that_earns_as_much_as_the_best(course) -> None:
     course.assignment = {"tasks": ["taints/shorter-outage"]}
     receive_handouts(course)

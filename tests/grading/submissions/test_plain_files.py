@@ -20,6 +20,8 @@ EXERCISES = [
     [
         ("ada/Web.YML", ("a/web", "")),
         ("lovelaceada_1_2_web-1.yaml", ("a/web", "")),
+        ("lovelaceada_1_2_web (1)-2.yaml", ("a/web", "")),
+        ("lovelaceada_1_2_web-0b9c4a1e-77d2-4c0f-9e55-123456789012.yaml", ("a/web", "")),
         ("ada/repo/web/service.yaml", None),
         ("ada/old_web.yaml", None),
         ("ada/Dockerfile", None),

@@ -41,6 +41,8 @@ _PREFIXES = {
     "nbgrader": "submitted/{learner}/homework/",
     "exchange": "inbound/{learner}+homework+2030-01-01 08:00:00.000000 UTC+x/",
 }
+CANVAS_HEADER = "Student,ID,SIS Login ID,Section,Homework (9)\nPoints Possible,,,,0\n"
+"""With this maximum, the points are not scaled."""
 MOODLE_HEADER = (
     "Identifier,Full name,Email address,Status,Grade,Maximum grade,Last modified (submission),Last modified (grade)\n"
 )

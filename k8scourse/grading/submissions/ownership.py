@@ -1,0 +1,188 @@
+"""Decides whose work each submission is, for every LMS and for plain folders.
+
+A submission that has no certain owner counts for nobody, and leaves everyone pending who may have sent it.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from k8scourse.course.tasks.assignment_file import normalized_id
+from k8scourse.grading.classroom.accounts import Account, match_accounts, may_belong_to, name_keys
+from k8scourse.grading.classroom.roster import Learner, group_key
+from k8scourse.grading.lms import canvas, moodle
+from k8scourse.grading.sanitize import label
+from k8scourse.grading.submissions.discovery import Submission, combined
+from k8scourse.grading.submissions.doubts import (
+    ANONYMOUS,
+    CONTRADICTION,
+    NOT_ON_ROSTER,
+    OTHER_GROUP,
+    UNKNOWN_GROUP,
+    Cause,
+    Doubt,
+    is_second_submission,
+    suggested_id,
+    teammate_cause,
+)
+
+_GROUP_KEYS = {"": group_key, moodle.SYSTEM: moodle.group_key, canvas.SYSTEM: canvas.name_key}
+"""How to compare the names of groups, for each system whose downloads have them."""
+
+
+class Unowned(NamedTuple):
+    """A submission that counts for nobody."""
+
+    submission: Submission
+    cause: Cause
+    candidates: Sequence[Learner] = ()
+    """The learners whom it partly fits. They are in doubt even if they have another submission."""
+
+
+class Ownership:
+    """The owners of the submissions of one assignment.
+
+    Args:
+        submissions: The submissions, which a grade sheet may have completed.
+        roster: The learners.
+        enrolled: The accounts that the grade sheet lists, so that who owns one does not depend on who has submitted.
+
+    Attributes:
+        unowned: The submissions that count for nobody.
+    """
+
+    def __init__(
+        self, submissions: Sequence[Submission], roster: Sequence[Learner], enrolled: Sequence[Account] = ()
+    ) -> None:
+        self._roster = roster
+        self._enrolled = set(enrolled)
+        self._by_label = {label(learner.id): learner for learner in roster}
+        self._by_typed_id = {normalized_id(name): learner for name, learner in self._by_label.items()}
+        self._teams: defaultdict[tuple[str, str], dict[tuple[str, ...], list[Learner]]] = defaultdict(dict)
+        for learner in filter(lambda learner: learner.team, roster):
+            for system, key in _GROUP_KEYS.items():
+                self._teams[system, key(label(learner.more["group"]))].setdefault(learner.team, []).append(learner)
+        senders = [submission.account for submission in submissions if submission.account and not submission.doubt]
+        self._matches = match_accounts([*enrolled, *senders], roster)
+        self._rows = {self._matches.owners[one].id: one for one in enrolled if one in self._matches.owners}
+        self._owned: defaultdict[str, list[Submission]] = defaultdict(list)
+        self._members: defaultdict[Account, list[Learner]] = defaultdict(list)
+        self._of_unknown_groups: list[Submission] = []
+        self.unowned: list[Unowned] = []
+        for submission in submissions:
+            self._place(submission)
+
+    def row_of(self, learner: Learner) -> Account | None:
+        """Return the learner's account in the grade sheet."""
+        return self._rows.get(learner.id)
+
+    def submission_of(self, learner: Learner) -> Submission | None:
+        """Return everything that counts for a learner, under their LMS account if they have used it."""
+        own = self._owned.get(learner.id)
+        return combined(sorted(own, key=lambda one: (one.account is None, one.group is None))) if own else None
+
+    def with_team(self, learner: Learner) -> Learner:
+        """Return a learner whose team includes their group in the LMS, so that they may use any member's variant."""
+        groups = [submission.group for submission in self._owned.get(learner.id, ()) if submission.group]
+        members = [member for group in groups for member in self._members[group]]
+        team = {name for member in members for name in (member.id, *member.team)}
+        return replace(learner, team=tuple(sorted(team))) if len(members) > 1 else learner
+
+    def doubts_of(self, learner: Learner) -> tuple[Doubt, ...]:
+        """Return the submissions that do not count for a learner, although they may be theirs."""
+        has_work = learner.id in self._owned
+        possible = [(one.cause, one.submission) for one in self.unowned if self._may_own(learner, one, has_work)]
+        if not has_work:
+            for member in learner.team:
+                shared = filter(self._may_be_for_team, self._owned.get(member, ()))
+                possible += [(teammate_cause(member), submission) for submission in shared]
+            possible += [(UNKNOWN_GROUP, submission) for submission in self._of_unknown_groups]
+        return tuple(Doubt(cause, submission.learner, submission.names) for cause, submission in possible)
+
+    def suggestion(self, unowned: Unowned) -> str:
+        """Return the IDs of the learners who may have sent a submission, or "" if that would be a guess."""
+        if unowned.candidates or unowned.submission.account:
+            return " or ".join(learner.id for learner in unowned.candidates)
+        return suggested_id(unowned.submission.learner, self._roster)
+
+    def _may_own(self, learner: Learner, unowned: Unowned, has_work: bool) -> bool:
+        submission = unowned.submission
+        if learner in unowned.candidates:
+            return True
+        if submission.account is None:
+            return not has_work or is_second_submission(submission.learner, learner)
+        if has_work:
+            return False
+        # Only Moodle's worksheet lists the members of a group, so anyone may be in another group.
+        if submission.group:
+            is_person = submission.group.system == moodle.SYSTEM
+        else:
+            is_person = submission.doubt is None
+        return not is_person or may_belong_to(submission.account, learner, self.row_of(learner))
+
+    def _may_be_for_team(self, submission: Submission) -> bool:
+        """Return whether a member's submission may be meant for the team. A grade sheet tells whom one is for."""
+        if submission.group:
+            return submission.group.system == canvas.SYSTEM or submission.account not in self._enrolled
+        return submission.account not in self._enrolled
+
+    def _place(self, submission: Submission) -> None:
+        if submission.doubt:
+            member = self._matches.owners.get(submission.account) if submission.group and submission.account else None
+            self.unowned.append(Unowned(submission, submission.doubt, [member] if member else []))
+        elif submission.account is None:
+            self._place_folder(submission)
+        elif candidates := self._matches.disputed.get(submission.account):
+            self.unowned.append(Unowned(submission, CONTRADICTION, candidates))
+        else:
+            self._place_account(submission, submission.account)
+
+    def _place_folder(self, submission: Submission) -> None:
+        name = submission.learner
+        # Hand in names a file after the ID as the learner typed it.
+        if learner := self._by_label.get(name) or self._by_typed_id.get(normalized_id(name)):
+            self._give(submission, [learner])
+        else:
+            self._place_group(submission, Account("", name, name), None)
+
+    def _place_account(self, submission: Submission, account: Account) -> None:
+        owner = self._matches.owners.get(account)
+        group = submission.group if account.system == canvas.SYSTEM else None
+        if group and owner and canvas.name_key(group.name) in name_keys(owner.name):
+            self._give(replace(submission, group=None), [owner])  # The gradebook spells their name differently.
+        elif group:
+            self._place_group(submission, group, owner)
+        elif account not in self._enrolled and account.name:
+            # Only a grade sheet tells a person's name from a group's.
+            self._place_group(submission, account, owner)
+        elif owner:
+            self._give(submission, [owner])
+        else:
+            is_anonymous = account.system in _GROUP_KEYS and not (account.name or account.email or account.login)
+            self.unowned.append(Unowned(submission, ANONYMOUS if is_anonymous else NOT_ON_ROSTER))
+
+    def _place_group(self, submission: Submission, group: Account, sender: Learner | None) -> None:
+        """Give a submission to the roster's group of that name, or else to its sender."""
+        key = _GROUP_KEYS.get(group.system)
+        teams = list(self._teams.get((group.system, key(group.name)), {}).values()) if key else []
+        fitting = [team for team in teams if sender is None or sender in team]
+        if len(fitting) == 1:
+            self._give(replace(submission, group=group), fitting[0])
+        elif teams:
+            members = [member for team in teams for member in team]
+            self.unowned.append(Unowned(submission, OTHER_GROUP, [*filter(None, [sender]), *members]))
+        elif sender:
+            self._give(submission, [sender])
+            if submission.group and not sender.team:
+                self._of_unknown_groups.append(submission)
+        else:
+            self.unowned.append(Unowned(submission, NOT_ON_ROSTER))
+
+    def _give(self, submission: Submission, learners: Sequence[Learner]) -> None:
+        for learner in learners:
+            self._owned[learner.id].append(submission)
+        if submission.group:
+            self._members[submission.group] += learners

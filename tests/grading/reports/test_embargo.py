@@ -1,0 +1,71 @@
+"""Nothing that gives the answer away reaches a learner who can still hand in."""
+
+import zipfile
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+
+from k8scourse.grading.gradebook import history
+from tests.support.grading.classes import PLACE_ID, hide_a_goal
+from tests.support.grading.downloads import MOODLE_HEADER, NAMES, NUMBERS, Course, download
+
+WITHHELD = "Your report will follow"
+EXTENDED = '"Submitted - Extension granted until: 2 January 2031, 9:00 AM"'
+
+
+def use_worksheet(course: Course, group: str) -> None:
+    """Give Ada an extension in Moodle, which runs until the day after grading."""
+    rows = [f"{'Group' if group else 'Room'},{MOODLE_HEADER.strip()},Feedback comments\n"]
+    for name in ("ada", "bob"):
+        status = EXTENDED if name == "ada" else "Submitted"
+        rows.append(f"{group},Participant {NUMBERS[name]},{NAMES[name]},{name}@example.org,{status},,3,,,\n")
+    course.use_worksheet("".join(rows))
+    course.assignment["due"] = "2030-03-01"
+
+
+def sent(name: str) -> str:
+    """Return the report that the instructor would send by email."""
+    return Path(f"grades/homework/reports/{name}.html").read_text("utf-8")
+
+
+def in_archive() -> list[bool]:
+    with zipfile.ZipFile("grades/homework/moodle-feedback.zip") as archive:
+        return [WITHHELD in archive.read(name).decode() for name in archive.namelist()]
+
+
+@pytest.mark.parametrize("points", [1, 3])
+def test_hidden_goals_and_comments_go_out_only_after_the_learners_own_deadline(course, monkeypatch, points) -> None:
+    hide_a_goal()
+    use_worksheet(course, "")
+    course.submit(download("moodle", {name: {"a.ipynb": course.notebook(name, points)} for name in ("ada", "bob")}))
+    course.grade()
+    for name in ("ada", "bob"):
+        course.run("gradebook", "points", name, PLACE_ID, "2", "--comment", "Use n2.", "--reason", "read")
+    course.grade()
+    assert in_archive() == [True, False]
+    assert WITHHELD in sent("ada") and "n2" not in sent("ada") and "Use n2." in sent("bob")
+    assert list(course.column("moodle-grades.csv", "Identifier", "Feedback comments").values()) == ["", "Use n2."]
+    assert "are withheld (grade again after that): ada" in course.attention
+    monkeypatch.setattr(history, "clock", lambda: datetime(2031, 1, 3, tzinfo=UTC))
+    course.grade()
+    assert in_archive() == [False, False] and "Use n2." in sent("ada")
+
+
+def test_one_members_extension_holds_back_the_reports_of_the_whole_group(course) -> None:
+    hide_a_goal()
+    use_worksheet(course, "Red")
+    course.submit({"Red_7_assignsubmission_file/a.ipynb": course.notebook("ada", 1)})
+    assert course.grade()["bob"] == "1"
+    assert in_archive() == [True] and WITHHELD in sent("bob")
+
+
+@pytest.mark.parametrize("is_hidden", [True, False])
+def test_the_exchange_gets_an_early_report_only_if_check_shows_as_much(course, is_hidden) -> None:
+    if is_hidden:
+        hide_a_goal()
+    course.assignment |= {"due": "2030-12-31 23:50", "late": {"per_day": 10, "grace": "15m"}}
+    course.submit(download("exchange", {"ada": {"a.ipynb": course.notebook("ada", 1), "submission_secret.txt": b"s"}}))
+    course.grade("--exchange", "lms/download")
+    (page,) = Path("lms/download/feedback").iterdir()
+    assert (WITHHELD in page.read_text("utf-8")) == is_hidden

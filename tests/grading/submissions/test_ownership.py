@@ -1,0 +1,169 @@
+"""Whose work a submission is, in a whole grading run."""
+
+import zipfile
+from pathlib import Path
+
+import pytest
+
+from k8scourse.course.learner.archive import hand_in
+from k8scourse.grading.execution.grade_log import FILE, GradeLog
+from tests.support.grading.classes import PLACE_ID
+from tests.support.grading.downloads import MOODLE_HEADER, NAMES, NUMBERS, Course, download, open_attempt, opened
+
+CANVAS = "Student,ID,SIS Login ID,Section,Homework (9)\nPoints Possible,,,,3\n" + "".join(
+    f"{name},{NUMBERS[learner]},{learner},K,\n" for learner, name in NAMES.items()
+)
+
+
+def use_groups(course: Course, groups: dict[str, str]) -> None:
+    """Use the worksheet of a Moodle assignment that is submitted in groups."""
+    rows = [
+        f'"{group}",Participant {NUMBERS[learner]},{NAMES[learner]},{learner}@example.org,Submitted,,3,,\n'
+        for learner, group in groups.items()
+    ]
+    course.use_worksheet("".join([f"Group,{MOODLE_HEADER}", *rows]))
+
+
+def put_on_roster(group: str) -> None:
+    rows = [f"{name},{group if name in ('ada', 'bob') else ''}\n" for name in NAMES]
+    Path("roster.csv").write_text("".join(["learner,group\n", *rows]))
+
+
+def hand_in_from(course: Course, folder: str, points: int) -> bytes:
+    opened("ada", folder)
+    open_attempt(Path(folder).resolve(), PLACE_ID).adopt({"": course.manifest("ada", points)})
+    return hand_in(Path(folder), "homework").archive
+
+
+@pytest.mark.parametrize(
+    ("group", "folder"),
+    [
+        ("team_3", "team 3_203"),
+        ("Lab 1: Monday", "Lab 1 Monday_203"),
+        ("R&D", "Ramp;D_203"),
+        ("Who's there?", "Whos there__203"),
+        (".NET", ".NET_203"),
+        ("Default group", "Default group"),
+    ],
+)
+def test_a_moodle_group_counts_for_the_members_in_the_worksheet_in_the_variant_of_any(course, group, folder) -> None:
+    course.hand_out()
+    use_groups(course, {"ada": group, "bob": group, "cyd": "Other"})
+    course.submit({f"{folder}_assignsubmission_file/place.yaml": course.manifest("bob").encode()}, as_zip=True)
+    assert course.grade() == {"ada": "3", "bob": "3", "cyd": "", "eve": "0"}
+    assert Path("grades/homework/moodle-feedback.zip").exists() == (group != "Default group")
+
+
+def test_groups_that_a_download_cannot_tell_apart_are_pending(course) -> None:
+    use_groups(course, {"ada": "A_1", "bob": "A 1", "cyd": "C"})
+    course.submit({f"{name}_assignsubmission_file/a.ipynb": course.notebook("cyd") for name in ("A 1_5", "C_6")})
+    assert course.grade() == {"ada": "", "bob": "", "cyd": "3", "eve": "0"}
+    assert "rename one" in course.attention
+
+
+def test_without_a_roster_each_member_of_a_moodle_group_is_exported_unless_the_group_is_in_doubt(course) -> None:
+    course.settings["roster"] = False
+    use_groups(course, {"ada": "A_1", "bob": "A 1", "cyd": "C", "eve": "C"})
+    course.submit({f"{name}_assignsubmission_file/place.yaml": b"# nothing" for name in ("A 1_5", "C_201")})
+    course.grade()
+    assert list(course.column("moodle-grades.csv", "Identifier", "Grade").values()) == ["", "", "0", "0"]
+
+
+def test_the_number_of_a_group_is_not_tried_as_that_of_a_participant(course) -> None:
+    course.use_worksheet(f"{MOODLE_HEADER}Participant 201,Ada Lovelace,ada@example.org,,,3,,\n")
+    course.submit({"Red_201_assignsubmission_file/a.ipynb": course.notebook("ada")})
+    assert course.grade(code=1)["ada"] == ""
+    assert "no such participant or group" in course.attention
+
+
+def test_a_groups_report_has_nothing_that_a_member_sent_or_was_told_alone(course) -> None:
+    put_on_roster("Red")
+    rows = "".join(f"Red,Participant {NUMBERS[name]},,{name},Submitted,,3,,,\n" for name in ("ada", "bob"))
+    course.use_worksheet(f"Group,{MOODLE_HEADER.strip()},Feedback comments\n{rows}")
+    course.submit({"Red_7_assignsubmission_file/a.ipynb": course.notebook("ada", 1)})
+    Path("submissions/homework/ada").mkdir(parents=True)
+    Path("submissions/homework/ada/by-email.ipynb").write_bytes(course.notebook("ada"))
+    course.grade()
+    course.run("gradebook", "points", "bob", PLACE_ID, "2", "--comment", "See me.", "--reason", "appeal")
+    course.grade()
+    assert course.column("moodle-grades.csv", "Grade", "Feedback comments") == {"3": "", "2": "See me."}
+    with zipfile.ZipFile("grades/homework/moodle-feedback.zip") as archive:
+        page = archive.read("Red_7_assignsubmission_file/feedback.html").decode()
+    assert "Red: 1 of 3 points" in page and "by-email" not in page and "See me" not in page
+
+
+@pytest.mark.parametrize(
+    ("group", "sender", "totals"),
+    [
+        ("Team Red", "teamred_202", ["3", "3", "0", "0"]),
+        ("Team_1", "team_1_202", ["3", "3", "0", "0"]),
+        ("Red", "teamred_202", ["", "3", "0", "0"]),
+        ("Team Red", "kahnbob_202", ["0", "3", "0", "0"]),
+        ("", "teamred_201", ["3", "", "", ""]),
+    ],
+)
+def test_a_canvas_group_counts_for_its_members_on_the_roster(course, group, sender, totals) -> None:
+    put_on_roster(group)
+    course.use_worksheet(CANVAS)
+    course.submit({f"{sender}_77_a.ipynb": course.notebook("ada")})
+    assert list(course.grade().values()) == totals
+
+
+def test_a_canvas_group_whose_sender_the_roster_has_elsewhere_is_pending(course) -> None:
+    put_on_roster("Red")
+    course.use_worksheet(CANVAS)
+    course.submit({"red_203_77_a.ipynb": course.notebook("ada")})
+    assert list(course.grade(code=1).values())[:3] == ["", "", ""]
+    assert "disagree about the members of a group" in course.attention
+
+
+def test_unequal_grades_of_a_canvas_group_are_not_exported(course) -> None:
+    put_on_roster("Red")
+    course.use_worksheet(CANVAS)
+    course.submit({"red_202_77_a.ipynb": course.notebook("ada")})
+    course.grade()
+    assert list(course.column("canvas-grades.csv", "ID", "Homework (9)").values())[1:] == ["3", "3", "0", "0"]
+    course.run("gradebook", "points", "bob", PLACE_ID, "2", "--reason", "did less")
+    course.grade()
+    assert list(course.column("canvas-grades.csv", "ID", "Homework (9)").values())[1:] == ["", "", "0", "0"]
+    assert "Each Student Individually" in course.attention
+
+
+def test_swapped_addresses_on_the_roster_leave_both_learners_pending(course) -> None:
+    roster = Path("roster.csv").read_text()
+    Path("roster.csv").write_text(roster.replace("ada@", "x@").replace("bob@", "ada@").replace("x@", "bob@"))
+    rows = [f"Participant {NUMBERS[learner]},{name},{learner}@example.org,,,3,,\n" for learner, name in NAMES.items()]
+    course.use_worksheet("".join([MOODLE_HEADER, *rows]))
+    course.submit(download("moodle", {name: {"a.ipynb": course.notebook(name)} for name in ("ada", "cyd")}))
+    assert course.grade() == {"ada": "", "bob": "", "cyd": "3", "eve": "0"}
+    assert "did you mean bob or ada?" in course.attention
+
+
+def test_the_instructor_sees_the_name_of_an_unmatched_file_and_classmates_do_not(course) -> None:
+    course.submit({"homework_adda.handin.zip": b"", "bob/a.ipynb": course.notebook("bob")})
+    course.grade()
+    assert "adda; did you mean ada?" in course.attention
+    grade_log = GradeLog(Path("grades/homework", FILE))
+    (record,) = grade_log.read(["ada"])
+    grade_log.close()
+    assert (list(record.excerpts), record.grades[0].reason_code) == (["homework_adda.handin.zip"], "unmatched")
+    assert "adda" not in Path("grades/homework/reports/ada.html").read_text("utf-8")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_roster", [True, False])
+def test_unrelated_histories_under_one_typed_id_are_pending_until_the_instructor_files_them(course, has_roster) -> None:
+    course.hand_out()
+    first, later, other = (hand_in_from(course, *work) for work in (("one", 1), ("one", 3), ("two", 1)))
+    if not has_roster:
+        course.settings["roster"] = False
+    own = {"homework_ada.handin.zip": first, "homework_ada.handin (1).zip": later}
+    course.submit(own)
+    course.grade()
+    assert "two people" not in course.attention
+    course.submit({**own, "homework_ada.handin (2).zip": other})
+    assert set(course.grade().values()) == {""}
+    assert "two people may have typed this ID" in course.attention
+    if has_roster:
+        course.submit({"ada/a.zip": later, "ada/b.zip": other})
+        assert course.grade() == {"ada": "3", "bob": "0", "cyd": "0", "eve": "0"}
