@@ -144,6 +144,8 @@ def _learner_error(learner: Learner, found: dict[str, Learner]) -> str:
         return f"the ID {learner.id!a} has an invisible character or a special space; type it again"
     if set(learner.id) & set("/\\") or learner.id.startswith("."):
         return f"{learner.id!a} cannot be the name of a learner's folder"
+    if not any(map(str.isalnum, learner.id)):
+        return f"{learner.id!a} is not an ID, because it has no letter or digit; remove the line"
     if _SHORTENED_NUMBER.fullmatch(learner.id):
         return f"a spreadsheet has shortened the ID to {learner.id}; format the column as text, and enter the IDs again"
     if learner.id in found:

@@ -21,7 +21,10 @@ _MAX_WORDS = 200
 _LATIN_WORD = re.compile(f"[{LATIN}]+")
 _OTHER_WORD = re.compile(rf"[^\W\d_{LATIN}][^\x00-\x7f\s]*")
 _COMMON = frozenset(
-    ["svc", "deploy", "netpol", "pvc", "hpa", "pdb", "yaml", "yml", "json", "tmp", "http", "sleep", "localhost", "test"]
+    [
+        *("svc", "deploy", "netpol", "pvc", "hpa", "pdb", "http", "sleep", "localhost", "tmp"),
+        *("answer", "allow", "deny", "only", "test"),
+    ]
 )
 _NAME_PLACES = re.compile(
     r"""\b(?:name|namespace|value)"?:[ ]*([^\n,{}:/]+)(?![^\s,{}])
@@ -34,7 +37,11 @@ _NAME_PLACES = re.compile(
 )
 _LABEL_BLOCK = re.compile(r"^( *)(?:labels|annotations):\n((?:\1 .*\n?)*)", re.MULTILINE)
 _SYNTAX = re.compile(
-    r"""\bimage"?[:=][ ]*\S+ | [ ]--\w[\w-]* | \b(?<![./-])[\w./-]+"?[:=] | \bkubectl[ ]+\w+ | \bcreate[ ]+\w+""",
+    r"""\bimage"?[:=][ ]*\S+
+    | (?<![\w./-])[\w./-]+"?[:=]  # a key
+    | [ ]--\w[\w-]*
+    | \.(?:ya?ml|json|sh|txt|html|svg)\b
+    | \bkubectl[ ]+(?:create[ ]+)?\w+""",
     re.VERBOSE,
 )
 """The places where a word has a meaning, so that replacing it would change what a command does."""

@@ -84,6 +84,7 @@ def test_headings_and_groups_may_be_spelled_as_people_spell_them(tmp_path, text:
         ("learner,email,Email\nada,a,b\n", ":1: has two columns email"),
         ("learner,name,email\nada,King, Ada,a@example.org\n", ":2: has more cells than there are columns"),
         ('learner,name\nada,Ada\nbob,"Bob\ncyd,Cyd\n', "line 3: a double quote is not closed"),
+        ("```\nlearner\nada\n```\n", ":4: '```' is not an ID"),
         ("learner\n1.23457E+11\n", ":2: a spreadsheet has shortened the ID"),
         ("learner\nada\u200b\n", ":2: the ID .* has an invisible character"),
         pytest.param("learner," + "x" * 200_000, "line 1: field larger than field limit", id="huge heading"),
