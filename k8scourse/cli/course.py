@@ -50,6 +50,7 @@ from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.history import current_author
 from k8scourse.grading.reports import course_total
 from k8scourse.grading.reports.console import print_attention
+from k8scourse.host.characters import is_safe_line
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import suggest
 
@@ -299,6 +300,9 @@ def _validate_own_exercises(course: Course, assignment: Assignment) -> None:
 
     own = [one for one in assignment.exercises if one.source_id in course.own_exercises and not isinstance(one, Exam)]
     errors = [f"{one.id}: {error}" for one in own for error in blocking_errors(one, load_solution(one))]
+    for one in assignment.exercises:
+        if not is_safe_line(one.title.strip()):
+            errors.append(f"{one.id}: the title must be one line without tabs or control characters, got {one.title!r}")
     if errors:
         raise UsageError(
             "\n".join([*errors, "No handouts were written. Run `k8scourse course check` as you fix this."])

@@ -8,6 +8,7 @@ import os
 import subprocess
 import sys
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import nullcontext
 from pathlib import Path
 from typing import TextIO
 
@@ -16,7 +17,7 @@ from k8scourse.cli.subparsers import SubParsers, add_verb, group_help
 from k8scourse.course.authoring.exam_validation import private_exam_errors
 from k8scourse.course.authoring.experiment_validation import validate_experiment
 from k8scourse.course.authoring.validation import VARIANTS, ValidationReport, validate_task, variants_of
-from k8scourse.course.content import content_dir
+from k8scourse.course.content import COURSE_FILE, content_dir
 from k8scourse.course.exam.model import Exam
 from k8scourse.course.exam.private import PrivateExam
 from k8scourse.course.fault_verifier import fault_errors
@@ -31,6 +32,7 @@ from k8scourse.course.loader import (
     load_solution,
 )
 from k8scourse.course.tasks.model import Task
+from k8scourse.host.edits import keeping_edits
 from k8scourse.host.output import OutputConflictError, OutputFolder, check_replaceable
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.pytest_plugin import NBVAL_PLUGIN
@@ -221,9 +223,16 @@ def _build(exercises: Sequence[Task], only_check: bool, out: TextIO) -> int:
         if only_check:
             print(f"{path} is not up to date; run: k8scourse task build", file=out)
         else:
-            path.write_text(text, "utf-8")
+            # Git has the built-in notebooks. A teacher may have tried an answer in their own.
+            with nullcontext() if is_built_in(task) else keeping_edits(path, _course_of(task)):
+                path.write_text(text, "utf-8")
             print(f"wrote {path}", file=out)
     return 1 if stale and only_check else 0
+
+
+def _course_of(task: Task) -> Path:
+    """Return the folder of the course that has an exercise, or else the exercise's own."""
+    return next((folder for folder in task.folder.resolve().parents if (folder / COURSE_FILE).is_file()), task.folder)
 
 
 def _list(tasks: Sequence[Task], out: TextIO) -> int:

@@ -10,7 +10,9 @@ import pytest
 
 from k8scourse.cli.main import main as run_command_line
 from k8scourse.cli.task import add_parser, main
+from k8scourse.grading.classroom.scaffold import create_course
 from tests.support.course.exercises import EXERCISE, GOOD, SOLUTION, write_exercise
+from tests.support.folders import kept_texts
 
 
 def call(*words: str) -> tuple[int, str]:
@@ -60,3 +62,15 @@ def test_exercises_are_listed(tmp_path: Path) -> None:
 def test_a_folder_without_exercises_is_said_to_be_one(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run_command_line(["task", "check", str(tmp_path)]) == 2
     assert "does not contain exercise.yaml" in capsys.readouterr().err
+
+
+@pytest.mark.slow
+def test_build_keeps_a_notebook_that_the_teacher_has_edited(tmp_path: Path) -> None:
+    create_course(tmp_path)
+    command = ["task", "build", str(tmp_path / "exercises")]
+    assert run_command_line(command) == 0
+    [notebook] = tmp_path.rglob("*.ipynb")
+    edited = notebook.read_text("utf-8").replace("Your answer", "My answer")
+    notebook.write_text(edited, "utf-8")
+    assert run_command_line(command) == 0
+    assert kept_texts(tmp_path) == {"1/exercises/deployments/scale-out/scale-out.ipynb": edited}

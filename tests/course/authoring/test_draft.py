@@ -9,12 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.grading.classroom.assigned import with_record
 from k8scourse.cli.main import main
 from k8scourse.course.authoring.validation import blocking_errors, validate_task
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.loader import load_solution, load_task
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
+from k8scourse.grading.classroom.assigned import with_record
 from tests.support.course.exercises import grade
 
 pytestmark = pytest.mark.slow
