@@ -90,6 +90,8 @@ def test_no_export_and_no_key_enters_a_download_a_hand_in_or_a_report(export_tex
     assignment = opened("ada", work)
     as_json = json.dumps(export(), default=str)
     cell = {"cell_type": "code", "metadata": {}, "source": f"%%writefile cluster.yaml\n{export_text}"}
+    secret = export()["items"][-3]
+    secret["metadata"]["resourceVersion"] = "812"
     spellings = {
         "cluster.yaml": export_text.encode(),
         "windows.txt": export_text.encode("utf-16"),
@@ -103,6 +105,7 @@ def test_no_export_and_no_key_enters_a_download_a_hand_in_or_a_report(export_tex
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
             (folder / name).write_bytes(content)
     (work / "mine.ipynb").write_text(json.dumps({"cells": [cell]}))
+    (work / "notebooks/files/services/db.yaml").write_text(yaml.safe_dump(secret))
     for name in ("deploy.pem", "admin.conf", "terraform.tfstate", ".env"):
         (work / name).write_text(PROJECT[f"shop/{name}"])
     sandbox = open_sandbox(work)
@@ -120,6 +123,7 @@ def test_no_export_and_no_key_enters_a_download_a_hand_in_or_a_report(export_tex
     ]
     assert [planted_in(output) for output in outputs] == [set()] * 4
     assert EXPORTED_NAME not in content_of(download)
+    assert b"services/db.yaml" in content_of(download)
     assert b".gz" not in content_of(download)
     assert content_of(download).count(b"my notes") == 3, "only my-work/ has no files of the learner's own"
     assert all(name in " ".join(notes) for name in spellings)

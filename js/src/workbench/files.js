@@ -35,6 +35,7 @@ const FAILURE = "The simulator failed while it saved a file.";
 /** More files than this, or longer names, do not fit beside the buttons, and are offered in a list. */
 const MAX_TABS = 2;
 const MAX_TAB_CHARACTERS = 26;
+const NO_FILES = "Only the Sandbox takes files. Here, paste the text that you need.";
 const PLAIN_FILE_HINT = "Changes are saved as you type · Esc, Tab leaves";
 const MODAL_HINT = `This is an ordinary editor. ${shortcutName("S")} saves and returns to the terminal.`;
 const VI_HINT = "vi: press i to type. Esc, then :wq and Enter saves. :q! discards.";
@@ -133,6 +134,7 @@ export class FileEditor {
     this.body = element("div", { className: "k8s-wb-code" });
     this.status = element("div", { className: "k8s-wb-status", role: "status" });
     this.dom = element("div", { className: "k8s-wb-editor", hidden: true });
+    this.body.addEventListener("drop", (event) => this.#refuseFiles(event), { capture: true });
     this.dom.addEventListener("focusout", () => this.flush());
     const bar = element("div", { className: "k8s-wb-bar" }, this.picker, this.tabBar, this.secondary);
     this.command = element("code");
@@ -419,6 +421,17 @@ export class FileEditor {
       this.picker.replaceChildren(...paths.map((path) => element("option", { value: path }, path)));
     }
     if (this.#active && this.picker.value !== this.#active.path) this.picker.value = this.#active.path;
+  }
+
+  /**
+   * CodeMirror would insert a dropped file as it is, with any credentials. The Sandbox takes the event before this.
+   * @param {DragEvent} event
+   */
+  #refuseFiles(event) {
+    if (!event.dataTransfer?.types.includes("Files")) return;
+    event.preventDefault();
+    event.stopPropagation();
+    this.status.textContent = this.#statusText = NO_FILES;
   }
 
   /** Below a cell's code, the window often ends above the status and Apply. */

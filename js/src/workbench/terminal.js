@@ -26,6 +26,8 @@ const THEME = {
   selectionBackground: "#33507a",
 };
 const REPORT = /^\s*course (status|explain)\b[^|>;&]*$/;
+/** The output of such a command on a restored screen. */
+const SHOWN_REPORT = /(?<=\$ course (?:status|explain)\b[^|>;&\n]*\n)(?:(?!\S*\$ ).*\n)+/g;
 const POLL_INTERVAL_MS = 250;
 const MAX_LOG_ENTRIES = 50;
 const MAX_PRINTED_ENTRIES = 1000;
@@ -332,7 +334,10 @@ export class ShellTerminal {
       this.#clear();
       this.log.replaceChildren();
       const note = this.#recover(key.screen.history);
-      await this.#follow({ output: key.screen.text + note, terminal: this.#status }, true);
+      await this.#follow(
+        { output: key.screen.text.replace(SHOWN_REPORT, asProse) + note, terminal: this.#status },
+        true,
+      );
     } else if (typeof key !== "string") {
       const { line } = this;
       const unfinished = line.text;

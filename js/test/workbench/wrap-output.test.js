@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { tableWidth, wrapOutput } from "../../src/workbench/wrap-output.js";
+import { asProse, tableWidth, wrapOutput } from "../../src/workbench/wrap-output.js";
 
 const TABLE = `NAME    STATUS   VOLUME                 ACCESS MODES   REMARK
 data    Bound    pvc-0123456789abcdef   RWO            The volume was created in another zone than the node
@@ -39,4 +39,11 @@ test("without a wide table, the terminal wraps long lines itself", () => {
 
 test("colors take no room", () => {
   assert.equal(wrapOutput("\x1b[32m$ \x1b[0mabcd", 3, 80), "\x1b[32m$ \x1b[0ma\nbcd");
+});
+
+test("a report breaks between words, and keeps its indentation", () => {
+  assert.equal(
+    wrapOutput(asProse("web\n  No node matches the Pod.\n"), 16, 16),
+    "web\n  No node\n  matches the\n  Pod.\n",
+  );
 });

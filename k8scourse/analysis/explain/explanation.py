@@ -13,6 +13,7 @@ from k8scourse.analysis.reasons.links import Finding, roots
 from k8scourse.analysis.reasons.words import Severity, lesson_for
 from k8scourse.analysis.tones import BAD, PLAIN
 from k8scourse.cluster.origins import SourceLocation
+from k8scourse.host.characters import escape_controls
 
 PASSED, ERROR, WARNING, NOT_CHECKED = "passed", "error", "warning", "not checked"
 _SUMMARY_ITEMS = 3
@@ -177,7 +178,7 @@ class Explanation(Displayable):
             lines.append(f"{time}  {step.component}: {step.text}{place}")
             lines += [f"    {detail}" for detail in step.details]
         lines += [f"Note: {note}" for note in self.notes]
-        return "\n".join(lines)
+        return escape_controls("\n".join(lines))  # It can quote the messages of a real cluster.
 
     def __str__(self) -> str:
         return self.summary()

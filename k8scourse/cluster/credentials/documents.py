@@ -6,12 +6,13 @@ import base64
 import json
 import re
 from collections.abc import Callable, Iterator
+from functools import lru_cache
 from typing import Any
 
 import yaml
 
 from k8scourse.cluster.credentials.masks import Masks, encoded, has_no_value
-from k8scourse.cluster.credentials.names import describes_credential, is_credential, words_of
+from k8scourse.cluster.credentials.names import describes_credential, is_credential, is_secret_address, words_of
 from k8scourse.cluster.credentials.private_files import is_env_file, is_key_file
 from k8scourse.cluster.credentials.texts import (
     HINT,
@@ -29,20 +30,23 @@ _IDENTIFYING = frozenset(
         *("labels", "selector", "matchLabels", "matchExpressions", "nodeSelector", "nodeName", "finalizers"),
         *("hard", "used", "imageID", "containerID", "involvedObject", "openAPIV3Schema", "mountPath"),
         *("creationTimestamp", "lastTransitionTime", "startedAt", "startTime", "podIP", "podIPs", "hostIP", "hostIPs"),
+        *("tolerations", "affinity", "volumeMounts", "ports", "projected", "securityContext", "requests", "limits"),
+        *("allocatedResources", "running", "terminationMessagePath", "lastProbeTime"),
         *("secretKeyRef", "configMapKeyRef", "secretName", "serviceAccountName"),
     )
 )
 """The fields by which objects find each other, and others that are frequent and have no credentials."""
+_NOT_REPEATING = _IDENTIFYING | {"image"}
 _GROUPS = (("secrets",), ("credentials",), ("passwords",), ("tokens",), ("secret", "env"), ("env", "secrets"))
 """How the name of a mapping ends if a chart's values have only credentials in it."""
 _PUBLIC_ANNOTATION = re.compile(r"kubernetes\.io/service-account\.|(meta\.)?helm\.sh/|kubectl\.kubernetes\.io/")
 _REGISTRY_LOGINS = (".dockerconfigjson", ".dockercfg")
 _SECRET = re.compile(r"kind\W{1,8}Secret\b")
 _SECRET_DATA = re.compile(r"(\b|\\n)(data|stringData)\W{0,2}:")
-_DATA_BLOCK = re.compile(r"^( *)(?:data|stringData):.*\n(?:(?:\1 .*|\s*\{\{.*)\n?)+", re.MULTILINE)
+_DATA_BLOCK = re.compile(r"^( *)(?:data|stringData):.*\n(?:(?:\1 .*| *\{\{.*)\n?)+", re.MULTILINE)
 _YAML_LINE = re.compile(r"""^[ -]*["']?[\w./-]+["']?:\s""", re.MULTILINE)
 _DIRECTIVES = re.compile(r"^[ \t]*(?:\{\{(?:(?!\}\}).)*\}\}[ \t]*)+\r?$", re.MULTILINE)
-_EXPRESSION = re.compile(r"\{\{.*?\}\}")
+_EXPRESSION = re.compile(r"\{\{(?:(?!\{\{).)*?\}\}")
 _FILLER = "\ue000"
 _MAX_NESTING = 60
 _PARSER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
@@ -61,12 +65,14 @@ class DocumentMasker:
     def __init__(self, masks: Masks) -> None:
         self._masks = masks
         self._strings: dict[tuple[str, str], str] = {}
-        self._repeats: dict[str, str] = {}
 
     def mask(self, value: Any, name: str = "") -> Any:
         """Return parsed YAML or JSON without its credentials. *name* is that of the field with *value*."""
         if isinstance(value, str):
-            return self._mask_string(name, value)
+            masked = self._strings.get((name, value))
+            if masked is None:
+                masked = self._strings[name, value] = self._mask_string(name, value)
+            return masked
         if isinstance(value, dict):
             return self._mask_mapping(value, name)
         if isinstance(value, list):
@@ -75,18 +81,11 @@ class DocumentMasker:
             return self._masks.password(str(value))
         return value
 
-    def mask_repeats(self, value: Any) -> Any:
-        """Mask the passwords that `mask` has found, also where nothing else shows what they are."""
-        if isinstance(value, str):
-            if value not in self._repeats:
-                self._repeats[value] = self._masks.mask_repeats(value)
-            return self._repeats[value]
-        if isinstance(value, dict):
-            return {
-                key: entry if key in _IDENTIFYING or key == "image" else self.mask_repeats(entry)
-                for key, entry in value.items()
-            }
-        return [self.mask_repeats(entry) for entry in value] if isinstance(value, list) else value
+    def mask_repeats(self, objects: list[Any]) -> list[Any]:
+        """Mask in the results of `mask` the passwords that it has found, also where nothing shows what they are."""
+        texts = {text: self._masks.mask_repeats(text) for text in self._strings.values()}
+        changed = {old: new for old, new in texts.items() if old != new}
+        return _with_strings(objects, changed) if changed else objects
 
     def mask_yaml(self, text: str) -> str:
         """Mask YAML, JSON or a chart's template. What cannot be parsed is masked line by line."""
@@ -133,14 +132,8 @@ class DocumentMasker:
         return (anchor[0] if anchor else "") + json.dumps(new, ensure_ascii=False)
 
     def _mask_string(self, name: str, value: str) -> str:
-        masked = self._strings.get((name, value))
-        if masked is None:
-            masked = self._strings[name, value] = self._mask_new_string(name, value)
-        return masked
-
-    def _mask_new_string(self, name: str, value: str) -> str:
         masks = self._masks
-        if masks.is_password(name, value):
+        if masks.is_password(name, value) or (is_url(value) and is_secret_address(name)):
             return mask_confidential(name, value, masks)
         if is_env_file(name) and "=" in value:
             return mask_env_file(value, masks)
@@ -190,7 +183,7 @@ class DocumentMasker:
             variable = str(mapping.get("name", name))
             values = {key: self._mask_variable(variable, mapping[key]) for key in mapping if key.rstrip() == "value"}
             mapping = {**mapping, **values}
-        elif (words := words_of(name)) and (words[-1:] in _GROUPS or words[-2:] in _GROUPS):
+        elif _has_only_credentials(name):
             mapping = {
                 key: entry if describes_credential(key) else self._mask_confidential(key, entry)
                 for key, entry in mapping.items()
@@ -299,6 +292,20 @@ def _scalars(old: Any, new: Any) -> Iterator[tuple[_Scalar, str]]:
     elif isinstance(old, dict | list):
         for key in old if isinstance(old, dict) else range(len(old)):
             yield from _scalars(old[key], new if isinstance(new, str) else new[key])  # pyright: ignore
+
+
+def _with_strings(value: Any, changed: dict[str, str]) -> Any:
+    if type(value) is dict:
+        return {key: entry if key in _NOT_REPEATING else _with_strings(entry, changed) for key, entry in value.items()}
+    if type(value) is list:
+        return [_with_strings(entry, changed) for entry in value]
+    return changed.get(value, value)
+
+
+@lru_cache(maxsize=1024)
+def _has_only_credentials(name: str) -> bool:
+    words = words_of(name)
+    return words[-1:] in _GROUPS or words[-2:] in _GROUPS
 
 
 def _has_secret(text: str) -> bool:

@@ -17,7 +17,7 @@ _NO_VALUE = re.compile(
 )
 """Switches, and what stands for a value that is somewhere else."""
 _PATH = re.compile(r"\.?(/[a-z_.][a-z\d_.-]*){2,}/?")
-_SECRET_ANNOTATION = re.compile(r".+/.*(?<!client)(?<!shared)(?<!api)-secret")
+_SECRET_ANNOTATION = re.compile(r".+/.*(auth|tls|ssl|ca|cert|from)-secret")
 """Such an annotation has the name of a Secret, which need not be among the objects."""
 _START_LENGTH = 6
 _STARTS = re.compile(rf"(?<![A-Za-z\d])(?=(\S.{{{_START_LENGTH - 1}}}))")

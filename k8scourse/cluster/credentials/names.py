@@ -52,11 +52,20 @@ def words_of(name: str) -> tuple[str, ...]:
 def is_credential(name: str) -> bool:
     """Return whether a name suggests that its value is a password, a token or a key."""
     words = words_of(name)
+    if words[-3:] == ("access", "key", "id"):
+        return True
+    if words[-2:] == ("password", "key"):
+        return False  # A chart asks under which key a Secret has the password.
     if not words or words[-1] in _ABOUT_A_CREDENTIAL or name.startswith("checksum/") or _REFERRING.intersection(words):
         return False
     if _ANYWHERE.search("".join(words)) or _AT_THE_END.fullmatch(words[-1]):
         return True
     return words[-1] == "key" and len(words) > 1 and words[-2] not in _PLAIN_KEYS
+
+
+def is_secret_address(name: str) -> bool:
+    """Return whether a name suggests a URL that lets anyone in who knows it."""
+    return not {"dsn", "webhook"}.isdisjoint(words_of(name))
 
 
 def may_refer(name: str) -> bool:

@@ -8,7 +8,7 @@ from pathlib import PurePosixPath
 
 from k8scourse.cluster.credentials.names import is_credential
 
-_ENV_FILE = re.compile(r"(?i)(.*[./])?\.?env(rc)?|(.*/)?\.env[._-][^/]*")
+_ENV_FILE = re.compile(r"(?i)(.*[./])?\.?env(rc)?|(.*/)?(\.env[._-][^/]*|env\.(local|dev\w*|prod\w*|staging))")
 _KEY_FILE = re.compile(
     r"(?i)(.*/)?(id_(rsa|dsa|ecdsa|ed25519)|[^/]*\.(p12|pfx|jks|keystore|ppk|kdbx)"
     r"|[._]netrc|\.(pgpass|git-credentials|htpasswd|pypirc|dockercfg|vault-token))"
@@ -22,7 +22,7 @@ _PLAIN_SUFFIXES = ("", ".txt", ".secret", ".token", ".password")
 _SCRIPTS = (".sh", ".md", ".py", ".js", ".go")
 _KUBECONFIG_FILE = re.compile(r"(?i)(.*/)?(\.kube/.*|([^/]*\.)?kubeconfig)")
 _KUBECONFIG_FIELDS = tuple(
-    re.compile(rf'^{field}:|^\s*"{field}":|^\{{.*"{field}":', re.MULTILINE) for field in ("clusters", "users")
+    re.compile(rf'^{field}:|^[ \t]*"{field}":|^\{{.*"{field}":', re.MULTILINE) for field in ("clusters", "users")
 )
 _STATE_FILE = re.compile(r"(?i).*\.(tfstate(\.[^/]*)?|tfplan)")
 _STATE_TEXT = re.compile(r'^\s*\{[^{]*"terraform_version"|"urn": ?"urn:pulumi:')

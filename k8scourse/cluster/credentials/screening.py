@@ -17,7 +17,7 @@ from k8scourse.cluster.credentials.private_files import Private, is_env_file, wh
 from k8scourse.cluster.credentials.texts import mask_confidential, mask_env_file, mask_text
 
 _YAML_FILE = re.compile(r"(?i).*\.(ya?ml|json)(\.\w+)?")
-_MANIFEST = re.compile(r'^\s*"?kind"?: ', re.MULTILINE)
+_MANIFEST = re.compile(r'^[ \t]*"?kind"?: ', re.MULTILINE)
 _PROGRAM = re.compile(r".*\.(py|[cm]?[jt]sx?|go|java|kt|rb|php|rs|cs|c|cpp)")
 _NAME = re.compile(r"""\b(?:name|key|secretName)"?: ["']?([\w.-]+)""")
 _KUSTOMIZATION = re.compile(r"(.*/)?[kK]ustomization(\.ya?ml)?")
@@ -66,7 +66,7 @@ def screen(texts: Mapping[str, str], objects: Sequence[Any] = (), key: bytes = b
             kept[path] = _mask_file(path, text, masker, masks)
     if masks.has_passwords:
         kept = {path: masks.mask_repeats(text) for path, text in kept.items()}
-        objects = [masker.mask_repeats(obj) for obj in objects]
+        objects = masker.mask_repeats(objects)
     return Screened(kept, objects, left_out, len(masks))
 
 

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from itertools import pairwise
 
 from k8scourse.cluster.credentials.masks import Masks, has_no_value
-from k8scourse.cluster.credentials.names import is_address, is_credential
+from k8scourse.cluster.credentials.names import describes_credential, is_address, is_credential
 
 HINT = re.compile(
     r"pass|pw|secret|token|key|auth|cred|salt|pepper|bearer|cookie|jwt|psk|identified by|from-literal|b64enc"
@@ -20,12 +20,13 @@ PRIVATE_KEY = re.compile(
 )
 
 _VALUE = r"""(?: "(?P<double>(?:[^"\\\n]|\\.)+)" | '(?P<single>[^'\n]+)' | \\"(?P<escaped>[^"\\\n]+)\\" | {} )"""
-_WORD_VALUE = _VALUE.format(r"""(?P<value>(?!\$\()[^\s"'`\\=|>&;{\[-][^\s"'`\\]*)""")
+_WORD_VALUE = _VALUE.format(r"""(?P<value>(?!\$\()[^\s"'`\\=|>&;{\[-][^\s"'`\\]*(?<!;))""")
 _NAME = r"(?P<name>[A-Za-z_][\w.-]{0,80})"
 _ASSIGNMENT = re.compile(
     rf"""(?<![\w.])-{{0,2}} {_NAME} \\?["']? (?P<sign>:-|[ \t]*(?::=|=>|[:=])[ \t]*)""", re.VERBOSE
 )
 _ASSIGNED = re.compile(_WORD_VALUE, re.VERBOSE)
+_REST_OF_LINE = re.compile(r"\S+(?: [^\s#;]\S*)*")
 _NEXT_SETTING = re.compile(r"[&;,][\w .-]+=.*|[,;)}]+$")
 _NAMED_VALUES = tuple(
     re.compile(pattern, re.VERBOSE | re.MULTILINE)
@@ -42,7 +43,7 @@ _PASSWORDS = (
     *(
         re.compile(pattern, re.VERBOSE)
         for pattern in (
-            r"""://[^\s/:@"']*: (?P<value>[^\s"'/]+ | (?!\d+/)[^\s"'@]+) @""",
+            r"""://[^\s/:@"']*: (?P<value>[^\s"'/]{1,2000} | (?!\d+/)[^\s"'@:]{1,200}) @""",
             r"://(?P<value>\w{20,})@",
             r"""(?<![\w.-])[\w.-]+: (?P<value>[^\s"']{1,200}) @(?:tcp|unix)\(""",
             r"\b(?:Bearer|Basic)[ ] (?P<value>(?![a-z]+(?:\s|$)|realm=)[\w.~+/=-]{6,})",
@@ -53,8 +54,8 @@ _PASSWORDS = (
             rf"\b(?:redis-cli[ ].{{0,200}}?(?<!\S)-a | (?:login|sshpass)[ ].{{0,200}}?(?<!\S)-p)[ ] {_WORD_VALUE}",
             r"""\bcurl[ ] .{0,200}? (?<!\S)(?:-u|--user)[ ]["']? [^\s:]+: (?P<value>[^\s"']+)""",
             r"(?P<value>\$(?:2[aby]|apr1|6)\$[\w./$]{20,})",
-            r"""\b(?P<value> AKIA[A-Z\d]{16} | AIza[\w-]{35} | eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]+
-            | (?:gh[pousr]_|github_pat_|glpat-|xox[a-z]-|[sr]k_live_|sk-(?=[\w-]*[A-Z]))[\w-]{16,} )""",
+            r"""\b(?P<value> AKIA[A-Z\d]{16} | AIza[\w-]{35} | eyJ[\w-]{8,500}\.[\w-]{8,}\.[\w-]+
+            | (?:gh[pousr]_|github_pat_|glpat-|xox[a-z]-|[sr]k_live_|sk-(?=[\w-]{0,40}[A-Z]))[\w-]{16,} )""",
         )
     ),
 )
@@ -62,7 +63,7 @@ _LITERAL = re.compile(rf"""--from-literal[= ]["']? {_NAME} = {_WORD_VALUE}""", r
 _SECRET_COMMAND = re.compile(r"create secret (?:.*\\\r?\n)*.*")
 _SETTING = re.compile(
     r"""^[ \t]*(?:\#[ \t]*)?(?:export[ ]+)? (?P<name>[\w.-]+) [ \t]*[=:][ \t]*
-    (?: "(?P<double>(?:[^"\\]|\\.)*)" | '(?P<single>[^']*)' | (?P<value>\S[^\r\n]*?) (?=[ \t]+\#|[ \t\r]*$) )""",
+    (?: "(?P<double>(?:[^"\\]|\\.)*)" | '(?P<single>[^']*)' | (?P<value>\S+(?:[ \t]+[^\s\#]\S*)*) )""",
     re.VERBOSE | re.MULTILINE,
 )
 _URL = re.compile(
@@ -107,7 +108,8 @@ def mask_confidential(name: str, value: str, masks: Masks) -> str:
         return mask_text(origin + path, masks)
     if is_credential(name) or looks_random(value):
         return masks.password(value)
-    if _SMALL_NUMBER.fullmatch(value) or (is_address(name) and _HOSTS.fullmatch(value)):
+    is_setting = _SMALL_NUMBER.fullmatch(value) and describes_credential(name)
+    if is_setting or (is_address(name) and _HOSTS.fullmatch(value)):
         return value
     mask_text(value, masks)  # It may be a file with passwords that appear elsewhere too.
     return masks.placeholder(value)
@@ -187,6 +189,8 @@ def _assigned_span(assignment: re.Match[str], *, is_code: bool) -> tuple[int, in
         return None  # As in the address `auth:8080`, or the image `token-service:2`.
     if assignment["sign"].strip() == ":" and not begins_line and value.rstrip(":.,").isalpha():
         return None  # As in "failed to fetch token: unexpected status".
-    if not begins_line or ";" in value:
+    if begins_line and "=" in assignment["sign"] and ("." in assignment["name"] or " " in assignment["sign"]):
+        value = _REST_OF_LINE.findall(text[assigned.start() : assigned.start() + 500])[0]  # As in an INI file.
+    elif not begins_line or ";" in value:
         value = _NEXT_SETTING.sub("", value)
     return assigned.start(), assigned.start() + len(value)

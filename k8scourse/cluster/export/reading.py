@@ -29,7 +29,7 @@ _STAR = "\U000f002a"
 """A private-use character. It hides from YAML the first star of a redacted value, which would begin an alias."""
 _QUOTED_VALUE = re.compile(r"(invalid map key|unsupported map key|cannot decode|unknown anchor).*", re.DOTALL)
 _SERVER_FIELDS = ("uid", "resourceVersion", "creationTimestamp")
-_OPEN_END = re.compile(r"\n---\s*\Z|[^\n}\]]\Z")
+_OPEN_END = re.compile(r'\n---\s*\Z|[^\n}\]"]\Z')
 
 Progress = Callable[[str, float], None]
 """Is called with the name of a step, and the part of it that is done, from 0 to 1."""

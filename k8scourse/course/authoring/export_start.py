@@ -56,24 +56,32 @@ def exported_start(path: Path, namespace: str, files: Mapping[str, str]) -> Expo
     objects = [item.value for item in read_unmasked(files_at([path])).items if item.value]
     if not any("uid" in obj["metadata"] for obj in objects):
         return None
+    namespace = _chosen_namespace(path, objects, namespace)
+    own = [obj for obj in objects if obj["metadata"].get("namespace") == namespace and obj["kind"] not in _RECORDS]
+    shared = [obj for obj in objects if _is_needed(obj, namespace, own)]
+    return _screened_start([*shared, *own], objects, files)
+
+
+def _screened_start(start: Sequence[Object], objects: Sequence[Object], files: Mapping[str, str]) -> ExportedStart:
+    # All objects are screened, because the start may repeat a password of another namespace.
+    screened = screen(files, objects)
+    if private := [f"{name} is {reason.value}" for name, reason in screened.left_out.items()]:
+        raise ExportError(f"{private[0]}, which a goal could reveal. Write the solution without it.")
+    taken = {id(obj) for obj in start}
+    masked = [new for old, new in zip(objects, screened.objects, strict=True) if new and id(old) in taken]
+    registry = Registry()
+    # Anything can be in an operator's objects, and the exercise has no definitions for them.
+    built_in = [_without_noise(obj) for obj in masked if _is_built_in(obj, registry)]
+    return _without_free_values(built_in, screened.texts)
+
+
+def _chosen_namespace(path: Path, objects: Sequence[Object], namespace: str) -> str:
     namespaces = sorted({str(obj["metadata"]["namespace"]) for obj in objects if obj["metadata"].get("namespace")})
     if namespace not in namespaces and (namespace or len(namespaces) != 1):
         raise ExportError(
             f"{path}: An exercise takes one namespace. Add --namespace with one of: {', '.join(namespaces)}."
         )
-    namespace = namespace or namespaces[0]
-    own = [obj for obj in objects if obj["metadata"].get("namespace") == namespace and obj["kind"] not in _RECORDS]
-    shared = [obj for obj in objects if _is_needed(obj, namespace, own)]
-    # Other namespaces are screened too, because this one may repeat their passwords.
-    screened = screen(files, objects)
-    for name, reason in screened.left_out.items():
-        raise ExportError(f"{name} is {reason.value}, which a goal could reveal. Write the solution without it.")
-    taken = {id(obj) for obj in (*shared, *own)}
-    masked = [new for old, new in zip(objects, screened.objects, strict=True) if new and id(old) in taken]
-    registry = Registry()
-    # Anything can be in an operator's objects, and the exercise has no definitions for them.
-    start = [_without_noise(obj) for obj in masked if _is_built_in(obj, registry)]
-    return _without_free_values(start, screened.texts)
+    return namespace or namespaces[0]
 
 
 def _is_built_in(obj: Object, registry: Registry) -> bool:

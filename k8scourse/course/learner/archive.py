@@ -47,8 +47,8 @@ from k8scourse.course.learner.assignments import (
 from k8scourse.course.learner.file_merge import ArchiveError, FileMerge, check_targets
 from k8scourse.course.learner.lesson_folder import RECORD_SUFFIX
 from k8scourse.course.learner.outgoing import (
-    has_export,
     is_confidential,
+    outgoing_coursework,
     outgoing_files,
     outgoing_log,
     outgoing_notebook,
@@ -420,13 +420,13 @@ def _outgoing(name: str, content: bytes) -> bytes:
         return outgoing_notebook(content)
     if kind == "attempt files":
         return outgoing_files(content)
+    if kind == "assignment":
+        return content
     # The files that a restore has set aside are no coursework.
-    is_private = (
-        is_confidential(name, content) if name.startswith(OWN_FOLDER) else kind != "assignment" and has_export(content)
-    )
-    if is_private:
-        raise ArchiveError(f"{name} is confidential: it has a key, or the objects of a real cluster")
-    return content
+    is_private = name.startswith(OWN_FOLDER) and is_confidential(name, content)
+    if is_private or (kept := outgoing_coursework(content)) is None:
+        raise ArchiveError(f"{name} is confidential, because it has a key or the export of a cluster")
+    return kept
 
 
 def _files_in(folder: Path) -> Iterator[Path]:

@@ -1,4 +1,4 @@
-"""Keeps exports and keys out of downloads, hand-ins and problem reports, if they came in by no door of ours.
+"""Keeps exports and keys out of downloads, hand-ins and problem reports, wherever they have come from.
 
 Anyone can copy a file into the working folder or paste text into a notebook, and the Sandbox once saved added files
 as they were.
@@ -27,14 +27,26 @@ _DATA_LINE = re.compile(r"""\s|$|- |---$|[\[\]{}"]|[\w./-]+:(\s|$)""")
 _MAX_UNPACKED_BYTES = 16_000_000
 
 
-def has_export(content: bytes, least: Exported = Exported.OBJECT) -> bool:
-    """Return whether a file, which may be compressed, has at *least* this much of a cluster."""
-    return any(exported_in(text) >= least for text in _texts_in(content))
+def outgoing_coursework(content: bytes) -> bytes | None:
+    """Return a lesson's file or a note, or None if it is an export. A single exported object is masked."""
+    extent = _exported_in_file(content)
+    if extent != Exported.OBJECT:
+        return content if extent < Exported.OBJECT else None
+    try:
+        text = decode_text(content)
+    except UnicodeDecodeError:
+        return None
+    masked = outgoing_text(text)
+    return content if masked == text else masked.encode()
+
+
+def _exported_in_file(content: bytes) -> Exported:
+    return max(map(exported_in, _texts_in(content)), default=Exported.NOTHING)
 
 
 def is_confidential(name: str, content: bytes) -> bool:
     """Return whether a file that is no coursework is an export, a key, a kubeconfig, a state file or a `.env` file."""
-    if is_env_file(name) or has_export(content, Exported.SIMULATED_LIST):
+    if is_env_file(name) or _exported_in_file(content) > Exported.NOTHING:
         return True
     return why_private(name, decode_text(content, errors="replace")) not in (None, Private.IGNORED)
 
@@ -49,9 +61,12 @@ def _texts_in(content: bytes) -> Iterator[str]:
             yield decode_text(member, errors="replace").replace("\0", "")
 
 
-def outgoing_text(text: str, least: Exported = Exported.OBJECTS) -> str:
-    """Return a text, or one line in its place if it has at *least* this much of a cluster."""
-    return _NO_EXPORT if exported_in(text) >= least else text
+def outgoing_text(text: str) -> str:
+    """Return a text, or one line in its place if it is an export. A single exported object is masked."""
+    extent = exported_in(text)
+    if extent == Exported.OBJECT:
+        return screen({"object.yaml": text}).texts.get("object.yaml", _NO_EXPORT)
+    return _NO_EXPORT if extent > Exported.OBJECT else text
 
 
 def outgoing_actions(actions: Sequence[Action], *, is_task: bool) -> list[Action]:
@@ -63,14 +78,16 @@ def outgoing_actions(actions: Sequence[Action], *, is_task: bool) -> list[Action
     """
     least = Exported.CLUSTER if is_task else Exported.OBJECTS
     result = list(actions) if is_task else _with_screened_additions(actions)
-    result = [action._replace(text=outgoing_text(action.text, least)) for action in result]
+    for index, action in enumerate(result):
+        if exported_in(action.text) >= least:
+            result[index] = action._replace(text="#" if action.kind == "line" else _NO_EXPORT)
     typed = [index for index, action in enumerate(result) if action.kind == "line"]
     for _, run in groupby(typed, lambda index: bool(_DATA_LINE.match(result[index].text))):
         indexes = list(run)
         if exported_in("\n".join(result[index].text for index in indexes)) >= Exported.OBJECTS:
             for index in indexes:
                 result[index] = Action("line", "#")
-    return [action._replace(text=action.text.rstrip("\n")) if action.kind == "line" else action for action in result]
+    return result
 
 
 def _with_screened_additions(actions: Sequence[Action]) -> list[Action]:
@@ -134,9 +151,7 @@ def _outgoing_cell(source: str) -> str:
             outgoing = outgoing_actions(actions, is_task=True)
             return source if outgoing == actions else magic + format_log(outgoing)
     first_line = source.partition("\n")[0] + "\n" if source.startswith("%%") else ""
-    if exported_in(source) > Exported.OBJECT:
-        return first_line + _NO_EXPORT
-    return first_line + screen({"cell.yaml": source.removeprefix(first_line)}).texts.get("cell.yaml", _NO_EXPORT)
+    return first_line + outgoing_text(source.removeprefix(first_line))
 
 
 def outgoing_files(content: bytes) -> bytes:

@@ -89,6 +89,9 @@ def test_what_git_ignores_is_left_out() -> None:
         ("up.sh", "kubectl create secret generic a \\\n  --from-literal=b={}\n"),
         ("up.sh", "curl -H 'Authorization: Bearer {}' a?token={}&b=1\n"),
         ("app.py", 'PASSWORD = "{}"\ntoken = read_token()\nDSN = "a:{}@tcp(db)/a"\n'),
+        ("a.yaml", 'env:\n- {name: SENTRY_DSN, value: "https://{}@sentry/1"}\n'),
+        ("a.yaml", "env:\n- name: ALERT_WEBHOOK_URL\n  value: https://chat.example/{}\n"),
+        ("up.sh", "psql --password {}; DB_PASSWORD={} ./start\n"),
         ("settings.xml", "<password>{}</password>"),
     ],
 )
@@ -135,6 +138,14 @@ def test_a_password_is_also_masked_where_a_message_quotes_it() -> None:
     event = {"kind": "Event", "metadata": {"name": "a"}, "message": f"login with '{WORD}' ({ENCODED}) failed"}
     masked_secret, masked_event = screen({}, [secret, event]).objects
     assert masked_event["message"] == f"login with 'masked-1' ({masked_secret['data']['password']}) failed"
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(60)
+@pytest.mark.parametrize("unit", ["://a:b", "{{", "password", " ", "\n", "a-"])
+def test_a_long_repetition_does_not_take_minutes(unit: str) -> None:
+    text = "key " + unit * (100_000 // len(unit))
+    assert masked("a.yaml", text) == text
 
 
 def test_a_password_that_is_a_common_word_renames_nothing() -> None:
