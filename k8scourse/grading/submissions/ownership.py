@@ -74,6 +74,7 @@ class Ownership:
         self.unowned: list[Unowned] = []
         for submission in submissions:
             self._place(submission)
+        self._place_unidentified_members()
 
     def row_of(self, learner: Learner) -> Account | None:
         """Return the learner's account in the grade sheet."""
@@ -97,7 +98,7 @@ class Ownership:
         possible = [(one.cause, one.submission) for one in self.unowned if self._may_own(learner, one, has_work)]
         if not has_work:
             for member in learner.team:
-                shared = filter(self._may_be_for_team, self._owned.get(member, ()))
+                shared = [one for one in self._owned.get(member, ()) if self._may_be_shared(one, learner)]
                 possible += [(teammate_cause(member), submission) for submission in shared]
             possible += [(UNKNOWN_GROUP, submission) for submission in self._of_unknown_groups]
         return tuple(Doubt(cause, submission.learner, submission.names) for cause, submission in possible)
@@ -123,11 +124,10 @@ class Ownership:
             is_person = submission.doubt is None
         return not is_person or may_belong_to(submission.account, learner, self.row_of(learner))
 
-    def _may_be_for_team(self, submission: Submission) -> bool:
-        """Return whether a member's submission may be meant for the team. A grade sheet tells whom one is for."""
-        if submission.group:
-            return submission.group.system == canvas.SYSTEM or submission.account not in self._enrolled
-        return submission.account not in self._enrolled
+    def _may_be_shared(self, submission: Submission, learner: Learner) -> bool:
+        """Return whether a teammate's submission may be for a learner too. A grade sheet that lists both tells."""
+        is_canvas_group = submission.group is not None and submission.group.system == canvas.SYSTEM
+        return is_canvas_group or submission.account not in self._enrolled or learner.id not in self._rows
 
     def _place(self, submission: Submission) -> None:
         if submission.doubt:
@@ -180,6 +180,20 @@ class Ownership:
                 self._of_unknown_groups.append(submission)
         else:
             self.unowned.append(Unowned(submission, NOT_ON_ROSTER))
+
+    def _place_unidentified_members(self) -> None:
+        """Place the work of a Moodle group by its name, if the roster lacks only the accounts of its members."""
+        by_group: defaultdict[Account, list[Unowned]] = defaultdict(list)
+        for unowned in self.unowned:
+            group = unowned.submission.group
+            if group and group.system == moodle.SYSTEM and unowned.cause == NOT_ON_ROSTER:
+                by_group[group].append(unowned)
+        for group, copies in by_group.items():
+            teams = self._teams.get((group.system, moodle.group_key(group.name)), {}).values()
+            members = [member for team in teams for member in team if member.id not in self._rows]
+            if len(teams) == 1 and len(members) == len(copies):
+                self._give(copies[0].submission, members)
+                self.unowned = [unowned for unowned in self.unowned if unowned not in copies]
 
     def _give(self, submission: Submission, learners: Sequence[Learner]) -> None:
         for learner in learners:

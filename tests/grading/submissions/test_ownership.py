@@ -54,6 +54,14 @@ def test_a_moodle_group_counts_for_the_members_in_the_worksheet_in_the_variant_o
     assert Path("grades/homework/moodle-feedback.zip").exists() == (group != "Default group")
 
 
+@pytest.mark.parametrize(("in_moodle", "totals"), [(("cyd", "eve"), ["3", "3"]), (("cyd",), ["", ""])])
+def test_a_roster_without_addresses_gets_a_moodle_groups_work_if_the_sizes_agree(course, in_moodle, totals) -> None:
+    Path("roster.csv").write_text("learner,group\nada,Red\nbob,Red\n")
+    use_groups(course, dict.fromkeys(in_moodle, "Red"))
+    course.submit({"Red_7_assignsubmission_file/a.ipynb": course.notebook("ada")})
+    assert list(course.grade(code=0 if all(totals) else 1).values()) == totals
+
+
 def test_groups_that_a_download_cannot_tell_apart_are_pending(course) -> None:
     use_groups(course, {"ada": "A_1", "bob": "A 1", "cyd": "C"})
     course.submit({f"{name}_assignsubmission_file/a.ipynb": course.notebook("cyd") for name in ("A 1_5", "C_6")})
