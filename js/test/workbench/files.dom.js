@@ -6,7 +6,7 @@ import { getCM, Vim } from "@replit/codemirror-vim";
 import { pageEdits } from "../../src/edits.js";
 import { Connection } from "../../src/workbench/connection.js";
 import { FileEditor } from "../../src/workbench/files.js";
-import { browserStorage } from "../../src/workbench/storage.js";
+import { browserStorage, memoryStorage } from "../../src/workbench/storage.js";
 import { afterTest, click, find, fire, Model, pass, press, recorder, texts } from "../widget-page.js";
 
 const file = (path, fields) => ({ path, text: `in ${path}`, ...fields });
@@ -212,4 +212,20 @@ test("a file that is closed while its preview waits for the kernel is not previe
   await pass(200);
   const previewed = model.requests.filter(({ kind }) => kind === "draft").map(({ path }) => path);
   assert.deepEqual(previewed, ["change.yaml"]);
+});
+
+test("a dropped file is not inserted, and the status says what to do", () => {
+  openEditor([file("a")]);
+  assert.equal(fire(find(".cm-content"), "drop", { dataTransfer: { types: ["Files"] } }), true);
+  assert.match(texts(".k8s-wb-status")[0], /paste the text/);
+});
+
+test("an edit on a copy stays out of the page's queue, and does not follow to the next cluster", async () => {
+  const { editor, saved } = openEditor([file("a")]);
+  editor.switchCluster(undefined, memoryStorage(), true);
+  editor.replace("confidential");
+  assert.deepEqual(pageEdits().pending, []);
+  editor.switchCluster(undefined, browserStorage("task"), false);
+  await pass(1000);
+  assert.deepEqual([shownText(), saved()], ["in a", []]);
 });
