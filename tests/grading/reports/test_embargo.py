@@ -6,9 +6,11 @@ from pathlib import Path
 
 import pytest
 
+from k8scourse.course.learner.archive import hand_in
+from k8scourse.course.learner.assignments import find_assignment
 from k8scourse.grading.gradebook import history
 from tests.support.grading.classes import PLACE_ID, hide_a_goal
-from tests.support.grading.downloads import MOODLE_HEADER, NAMES, NUMBERS, Course, download
+from tests.support.grading.downloads import MOODLE_HEADER, NAMES, NUMBERS, Course, download, open_attempt, opened
 
 WITHHELD = "Your report will follow"
 EXTENDED = '"Submitted - Extension granted until: 2 January 2031, 9:00 AM"'
@@ -69,3 +71,19 @@ def test_the_exchange_gets_an_early_report_only_if_check_shows_as_much(course, i
     course.grade("--exchange", "lms/download")
     (page,) = Path("lms/download/feedback").iterdir()
     assert (WITHHELD in page.read_text("utf-8")) == is_hidden
+
+
+@pytest.mark.slow
+def test_an_exam_keeps_its_fixes_from_a_learner_with_an_extension_but_not_from_their_teammate(course) -> None:
+    Path("roster.csv").write_text("learner,group,extension homework\nada,Red,2031-02-01\nbob,Red,\n")
+    course.assignment = {"incidents": {"count": 1, "chapters": "1-3"}, "due": "2030-03-01"}
+    course.hand_out()
+    files = {}
+    for name in ("ada", "bob"):
+        work = Path(name).resolve()
+        opened(name, work)
+        open_attempt(work, find_assignment(work, "homework").items[0].id).run("kubectl create configmap first-try")
+        files[f"{name}/work.zip"] = hand_in(work, "homework").archive
+    course.submit(files)
+    course.grade()
+    assert ["Faults and fixes" in sent(name) for name in ("ada", "bob")] == [False, True]

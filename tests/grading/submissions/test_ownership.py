@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course.learner.archive import hand_in
-from k8scourse.grading.execution.grade_log import FILE, GradeLog
 from tests.support.grading.classes import PLACE_ID
 from tests.support.grading.downloads import MOODLE_HEADER, NAMES, NUMBERS, Course, download, open_attempt, opened
+from tests.support.grading.reviewing import reviewing
 
 CANVAS = "Student,ID,SIS Login ID,Section,Homework (9)\nPoints Possible,,,,3\n" + "".join(
     f"{name},{NUMBERS[learner]},{learner},K,\n" for learner, name in NAMES.items()
@@ -147,14 +147,16 @@ def test_swapped_addresses_on_the_roster_leave_both_learners_pending(course) -> 
     assert "did you mean bob or ada?" in course.attention
 
 
+@pytest.mark.slow
 def test_the_instructor_sees_the_name_of_an_unmatched_file_and_classmates_do_not(course) -> None:
     course.submit({"homework_adda.handin.zip": b"", "bob/a.ipynb": course.notebook("bob")})
     course.grade()
     assert "adda; did you mean ada?" in course.attention
-    grade_log = GradeLog(Path("grades/homework", FILE))
-    (record,) = grade_log.read(["ada"])
-    grade_log.close()
-    assert (list(record.excerpts), record.grades[0].reason_code) == (["homework_adda.handin.zip"], "unmatched")
+    with reviewing(course) as client:
+        assert (
+            "homework_adda.handin.zip" in client.request(client.site.url("answer", learner="ada", task=PLACE_ID)).text
+        )
+        assert "1 of 4 have handed in" in client.request(client.site.url("statistics")).text
     assert "adda" not in Path("grades/homework/reports/ada.html").read_text("utf-8")
 
 
