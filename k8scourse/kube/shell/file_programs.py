@@ -45,8 +45,15 @@ def search(machine: Machine, start: str, depth: int = -1) -> Iterator[tuple[str,
         yield path, node
 
 
-class _SourceNotRemovedError(OSError):
-    """`mv` has copied a file, but could not remove the original."""
+class _RemovalError(OSError):
+    """A program has found a file, but cannot remove it."""
+
+
+def _remove(machine: Machine, path: str) -> None:
+    try:
+        machine.remove(path)
+    except OSError as error:
+        raise _RemovalError(error.errno, error.strerror, error.filename) from None
 
 
 def _for_each(
@@ -61,7 +68,7 @@ def _for_each(
             output.append(action(path) or "")
         except OSError as error:
             failed = "create" if verb == "stat" and error.filename != path else verb
-            failed = "remove" if isinstance(error, _SourceNotRemovedError) else failed
+            failed = "remove" if isinstance(error, _RemovalError) else failed
             is_plain = verb in ("access", "touch") and not machine.gnu
             subject = error.filename if is_plain else f"{cannot} {failed} '{error.filename}'"
             errors.append(f"{name}: {subject}: {error.strerror}\n")
@@ -80,7 +87,7 @@ def _remove_tree(machine: Machine, path: str) -> None:
     if machine.path(path) == "/" or basename(path.rstrip("/")) in (".", ".."):
         raise file_error("Operation not permitted", path)
     for entry, _ in reversed(list(walk(machine, path))):
-        machine.remove(entry)
+        _remove(machine, entry)
 
 
 def _copy_tree(machine: Machine, source: str, target: str, *, keeps_owner: bool, follows: bool) -> None:
@@ -143,10 +150,7 @@ def copy_or_move(argv: Sequence[str], machine: Machine, elapsed: int) -> Program
         if argv[0] == "install" and (copy := files.load(machine.path(destination))):
             machine.create(destination, with_permissions(copy, 0o755, copy.owner))
         if moves:
-            try:
-                _remove_tree(machine, source)
-            except OSError as error:
-                raise _SourceNotRemovedError(error.errno, error.strerror, error.filename) from None
+            _remove_tree(machine, source)
 
     return _for_each(argv[0], "stat", sources, machine, transfer)
 
@@ -368,7 +372,7 @@ def find(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
             return join(path + ("\0" if "print0" in options else "\n") for path in found)
         for path in reversed(found):
             if path != "." and not machine.listdir(path):
-                machine.remove(path)
+                _remove(machine, path)
         return ""
 
     return _for_each("find", "access", options.operands or ["."], machine, matches)

@@ -53,13 +53,15 @@ def test_own_files_can_be_read_and_new_ones_written_in_any_folder(home, addons):
     assert not output.notes
 
 
-@pytest.mark.parametrize("command", ["rm .env", "rm -rf /*", "rm -rf *", "rmdir empty", "mv .env /tmp", "rm link"])
+@pytest.mark.parametrize(
+    "command", ["rm .env", "rm -rf /*", "rm -rf *", "rmdir empty", "mv .env /tmp", "rm link", "find . -delete"]
+)
 def test_removing_what_the_shell_did_not_create_is_refused(home, command):
     (home / "empty").mkdir()
     (home / "link").symlink_to("empty")
     output = Cluster(nodes=0).shell(command)
     assert not output.ok
-    assert "cannot stat" not in output.stderr
+    assert "cannot remove" in output.stderr
     assert "removes only what it has created" in output.stderr
     assert texts_in(home) == FILES
     assert (home / "link").is_dir()
