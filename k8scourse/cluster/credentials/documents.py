@@ -14,11 +14,13 @@ import yaml
 from k8scourse.cluster.credentials.masks import Masks, encoded, has_no_value
 from k8scourse.cluster.credentials.names import describes_credential, is_credential, is_secret_address, words_of
 from k8scourse.cluster.credentials.private_files import is_env_file, is_key_file
+from k8scourse.cluster.credentials.secret_blocks import has_secret
 from k8scourse.cluster.credentials.texts import (
     HINT,
     is_url,
     looks_random,
     mask_arguments,
+    mask_commented_entries,
     mask_confidential,
     mask_env_file,
     mask_text,
@@ -41,14 +43,13 @@ _GROUPS = (("secrets",), ("credentials",), ("passwords",), ("tokens",), ("secret
 """How the name of a mapping ends if a chart's values have only credentials in it."""
 _PUBLIC_ANNOTATION = re.compile(r"kubernetes\.io/service-account\.|(meta\.)?helm\.sh/|kubectl\.kubernetes\.io/")
 _REGISTRY_LOGINS = (".dockerconfigjson", ".dockercfg")
-_SECRET = re.compile(r"kind\W{1,8}Secret\b")
-_SECRET_DATA = re.compile(r"(\b|\\n)(data|stringData)\W{0,2}:")
 _DATA_BLOCK = re.compile(r"^( *)(?:data|stringData):.*\n(?:(?:\1 .*| *\{\{.*)\n?)+", re.MULTILINE)
 _YAML_LINE = re.compile(r"""^[ -]*["']?[\w./-]+["']?:\s""", re.MULTILINE)
 _DIRECTIVES = re.compile(r"^[ \t]*(?:\{\{(?:(?!\}\}).)*\}\}[ \t]*)+\r?$", re.MULTILINE)
 _EXPRESSION = re.compile(r"\{\{(?:(?!\{\{).)*?\}\}")
 _FILLER = "\ue000"
 _MAX_NESTING = 60
+_MAX_REPEATS = 200
 _PARSER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
 
@@ -89,6 +90,8 @@ class DocumentMasker:
 
     def mask_yaml(self, text: str) -> str:
         """Mask YAML, JSON or a chart's template. What cannot be parsed is masked line by line."""
+        if "#" in text:
+            text = mask_commented_entries(text, self._masks)
         try:
             documents = parse_with_spans(text)
         except yaml.YAMLError:
@@ -105,7 +108,7 @@ class DocumentMasker:
         return "".join(parts) + mask_text(text[position:], self._masks)
 
     def _mask_unparsed(self, text: str) -> str:
-        if _has_secret(text):
+        if has_secret(text):
             text, blocks = _DATA_BLOCK.subn(self._mask_data_block, text)
             if not blocks:
                 return self._masks.placeholder(text)
@@ -143,7 +146,7 @@ class DocumentMasker:
             return value
         if value.startswith(("{", "[")) or ("\n" in value and _YAML_LINE.search(value)):
             return self._mask_embedded(value)
-        return masks.placeholder(value) if _has_secret(value) else mask_text(value, masks)
+        return masks.placeholder(value) if has_secret(value) else mask_text(value, masks)
 
     def _mask_embedded(self, text: str) -> str:
         try:
@@ -180,7 +183,7 @@ class DocumentMasker:
         if "kind" in mapping:
             mapping = self._mask_stored_values(mapping)
         if "value" in mapping:
-            variable = str(mapping.get("name", name))
+            variable = str(mapping.get("name", mapping.get("path", name) if "op" in mapping else name))
             values = {key: self._mask_variable(variable, mapping[key]) for key in mapping if key.rstrip() == "value"}
             mapping = {**mapping, **values}
         elif _has_only_credentials(name):
@@ -203,6 +206,8 @@ class DocumentMasker:
     def _mask_stored_values(self, obj: dict[str, Any]) -> dict[str, Any]:
         """Mask the data of a Secret, or of a ConfigMap in which Helm stores a release with its Secrets."""
         kind = str(obj["kind"]).lower()
+        if kind.endswith(("externalsecret", "pushsecret")):
+            self._masks.names.update(_values_of("secretKey", obj))
         if kind not in ("secret", "configmap"):
             return obj
         metadata = _mapping(obj.get("metadata"))
@@ -232,7 +237,11 @@ class DocumentMasker:
         except ValueError:
             text = value
         masked = self._mask_secret_value(name, text)
-        result = value if masked == text else encoded(masked)
+        if masked == text:
+            result = value
+        else:
+            is_encoded = text == value and masked.startswith(encoded("masked"))
+            result = masked if is_encoded else encoded(masked)
         self._strings[name, result] = result  # Its name still suggests a password.
         return result
 
@@ -281,6 +290,8 @@ def _as_mapping(entries: list[Any]) -> dict[str, Any]:
         key = written
         while key in mapping:
             key += " "
+        if len(key) > len(written) + _MAX_REPEATS:
+            raise yaml.YAMLError
         mapping[key] = value
     return mapping
 
@@ -308,8 +319,15 @@ def _has_only_credentials(name: str) -> bool:
     return words[-1:] in _GROUPS or words[-2:] in _GROUPS
 
 
-def _has_secret(text: str) -> bool:
-    return bool(_SECRET.search(text) and _SECRET_DATA.search(text))
+def _values_of(field: str, value: Any) -> Iterator[str]:
+    """Yield the strings that a field has at any depth."""
+    if isinstance(value, dict):
+        if isinstance(value.get(field), str):
+            yield value[field]
+        value = list(value.values())
+    if isinstance(value, list):
+        for entry in value:
+            yield from _values_of(field, entry)
 
 
 def _mapping(value: Any) -> dict[str, Any]:

@@ -9,14 +9,20 @@ import re
 from k8scourse.cluster.credentials.names import is_credential, may_refer
 
 PLACEHOLDER = re.compile(r"masked-[0-9a-f]+")
+HIDDEN_ACTION = re.compile("\\{\\{\ue001\\d+\\}\\}")
+"""Stands for the code in a template while the rest is masked."""
 
 _NO_VALUE = re.compile(
     rf"""\s* ( {PLACEHOLDER.pattern} | \$\([^()]+\) | \$\{{[\w.]+\}} | \$[A-Z_][A-Z\d_]* | \$\d | \{{\{{[^{{}}]*\}}\}}
-    | <[\w -]+> | \*+ | (?i:true|false|yes|no|on|off|null|none) | \d{1, 2} )? \s*""",
+    | bWFza2VkL[A-Za-z\d]{{1,15}}={{0,2}} | %[sqv](?:\\n)? | <[\w -]+> | \*+ | \d{{1,2}}
+    | (?i:true|false|yes|no|on|off|null|none) )? \s*""",
     re.VERBOSE,
 )
-"""Switches, and what stands for a value that is somewhere else."""
+"""Switches, placeholders (also in Base64), and what stands for a value that is somewhere else."""
 _PATH = re.compile(r"\.?(/[a-z_.][a-z\d_.-]*){2,}/?")
+_VAULT_PATH = re.compile(r"(vault:)?[a-z][a-z\d_-]*(/[a-z][a-z\d_.-]*)+(#[\w.-]+)?")
+_BASE64 = re.compile(r"(?:[A-Za-z\d+/]{4})+(?:[A-Za-z\d+/]{2}==|[A-Za-z\d+/]{3}=)?")
+_BETWEEN_ACTIONS = re.compile(rf"{HIDDEN_ACTION.pattern}|(?P<text>\w[^\s{{]*)")
 _SECRET_ANNOTATION = re.compile(r".+/.*(auth|tls|ssl|ca|cert|from)-secret")
 """Such an annotation has the name of a Secret, which need not be among the objects."""
 _START_LENGTH = 6
@@ -34,6 +40,19 @@ def encoded(text: str) -> str:
     return base64.b64encode(text.encode(errors="replace")).decode()
 
 
+def hidden_action(number: int) -> str:
+    """Return a match of `HIDDEN_ACTION`."""
+    return f"{{{{\ue001{number}}}}}"
+
+
+def _decoded(value: str) -> str:
+    """Return the text of which a value is the Base64 form, or ""."""
+    if len(value) < 8 or not _BASE64.fullmatch(value):
+        return ""
+    text = base64.b64decode(value).decode(errors="replace")
+    return text if text.isascii() and "".join(text.split()).isprintable() else ""
+
+
 class Masks:
     """Gives equal values equal placeholders, from which nobody can test a guess.
 
@@ -43,10 +62,12 @@ class Masks:
 
     Attributes:
         names: The names of objects and of the keys of Secrets. Other objects must still be able to refer to them.
+        binary_values: Values that must remain Base64, although they have no padding and encode no text.
     """
 
     def __init__(self, key: bytes = b"") -> None:
         self.names: set[str] = set()
+        self.binary_values: set[str] = set()
         self._key = key
         self._placeholders: dict[str, str] = {}
         self._passwords: dict[str, dict[str, str]] = {}
@@ -56,7 +77,18 @@ class Masks:
         return len(self._placeholders)
 
     def placeholder(self, value: str) -> str:
-        """Return what replaces *value* in this place."""
+        """Return what replaces *value* in this place. Base64 remains Base64, and a template keeps its code."""
+        if HIDDEN_ACTION.search(value):
+            return _BETWEEN_ACTIONS.sub(lambda part: self._plain(part[0]) if part["text"] else part[0], value)
+        if text := _decoded(value):
+            return encoded(self._plain(text))
+        if value in self.binary_values or (value.endswith("=") and _BASE64.fullmatch(value)):
+            return encoded(self._plain(value))
+        return self._plain(value)
+
+    def _plain(self, value: str) -> str:
+        if PLACEHOLDER.fullmatch(value):
+            return value
         if value not in self._placeholders:
             digest = self._key and hmac.digest(self._key, value.encode(errors="replace"), "sha256").hex()[:10]
             self._placeholders[value] = f"masked-{digest or len(self) + 1}"
@@ -67,6 +99,8 @@ class Masks:
         if has_no_value(value):
             return value
         placeholder = self.placeholder(value)
+        if text := _decoded(value):
+            self.password(text)
         word = value.strip()
         # A password such as "postgres" is also the name of an image, a user and a host.
         is_distinctive = len(word) > _MAX_WORD_LENGTH or not re.fullmatch("[A-Z]?[a-z ]+", word)
@@ -80,6 +114,8 @@ class Masks:
         if not is_credential(name) or has_no_value(value) or _PATH.fullmatch(value):
             return False
         if _SECRET_ANNOTATION.fullmatch(name):
+            return False
+        if ("vault" in name.lower() or value.startswith(("vault:", "secret/"))) and _VAULT_PATH.fullmatch(value):
             return False
         return not (may_refer(name) and value.rpartition("/")[2] in self.names)
 

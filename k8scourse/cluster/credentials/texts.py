@@ -7,7 +7,8 @@ from collections.abc import Callable, Sequence
 from itertools import pairwise
 
 from k8scourse.cluster.credentials.masks import Masks, has_no_value
-from k8scourse.cluster.credentials.names import describes_credential, is_address, is_credential
+from k8scourse.cluster.credentials.names import describes_credential, is_address, is_credential, is_secret_address
+from k8scourse.cluster.credentials.secret_blocks import secret_blocks
 
 HINT = re.compile(
     r"pass|pw|secret|token|key|auth|cred|salt|pepper|bearer|cookie|jwt|psk|identified by|from-literal|b64enc"
@@ -43,7 +44,10 @@ _PASSWORDS = (
     *(
         re.compile(pattern, re.VERBOSE)
         for pattern in (
-            r"""://[^\s/:@"']*: (?P<value>[^\s"'/]{1,2000} | (?!\d+/)[^\s"'@:]{1,200}) @""",
+            # A password ends at the last "@" before a full host name, a query or another URL.
+            r"""://[^\s/:@"']*: (?P<value>
+            (?!\d+/) (?:(?!://|[?&]\w+=|/@|@[a-z\d.-]+(?:\.[a-z]{2,}|\.\d+|:\d+)/)[^\s"']){1,200}
+            | [^\s"'/]{1,2000} | (?!\d+/)[^\s"'@:]{1,200}) @""",
             r"://(?P<value>\w{20,})@",
             r"""(?<![\w.-])[\w.-]+: (?P<value>[^\s"']{1,200}) @(?:tcp|unix)\(""",
             r"\b(?:Bearer|Basic)[ ] (?P<value>(?![a-z]+(?:\s|$)|realm=)[\w.~+/=-]{6,})",
@@ -70,6 +74,13 @@ _URL = re.compile(
     r"(?P<origin>(?P<scheme>[a-z][a-z\d+:]*)://(?P<login>\S*@)?(?P<host>[\w.-]+)[\w.:,-]*)(?P<path>[/?]\S*)?"
 )
 _HOSTS = re.compile(r"[a-z\d.-]+(:\d+)?(,[a-z\d.-]+(:\d+)?)*")
+_SERVICE = re.compile(r"[a-z\d.-]+\.svc(\.cluster\.local)?(:\d+)?")
+_COMMENTED_SETTING = re.compile(
+    r"""\#[ \t\#-]* (?!(?:name|namespace|type|kind|apiVersion|behavior):)(?P<name>[\w.-]+) (?:=|:[ \t]+)
+    (?: "(?P<double>[^"\n]+)" | '(?P<single>[^'\n]+)' | (?P<value>[^\s|>]\S*) ) (?=[ \t\r]*(?:\#|$))""",
+    re.VERBOSE | re.MULTILINE,
+)
+_SENTENCE = re.compile(r"[^\W\d_]+[,;:]?(?: [^\W\d_][^\s]*)+[.!?][ \t\r]*$", re.MULTILINE)
 _SMALL_NUMBER = re.compile(r"\d{1,5}")
 _RANDOM = re.compile(r"(?=.*\d.*\d)(?=.*[a-z])(?=.*[A-Z])[A-Za-z\d+/]{20,}={0,2}")
 _READABLE = re.compile(r"[a-z]{7}|^/[a-z]+/")
@@ -92,6 +103,24 @@ def mask_env_file(text: str, masks: Masks) -> str:
     return mask_text(_mask_settings(_SETTING, text, masks), masks)
 
 
+def mask_config_file(text: str, masks: Masks) -> str:
+    """Mask only what looks like a credential in a file with lines such as `NAME=value`."""
+
+    def mask(setting: re.Match[str], value: str) -> str:
+        if looks_random(value) or (is_url(value) and is_secret_address(setting["name"])):
+            return mask_confidential(setting["name"], value, masks)
+        return _mask_named(setting["name"], value, masks)
+
+    return mask_text(_replace_values(_SETTING, text, mask), masks)
+
+
+def mask_commented_entries(text: str, masks: Masks) -> str:
+    """Mask the entries of Secrets that are commented out in YAML."""
+    for start, end in reversed(list(secret_blocks(text))):
+        text = text[:start] + _mask_settings(_COMMENTED_SETTING, text[start:end], masks) + text[end:]
+    return text
+
+
 def mask_confidential(name: str, value: str, masks: Masks) -> str:
     """Mask a value of a Secret or a `.env` file, whatever it looks like. An address stays, without its password."""
     if has_no_value(value):
@@ -109,7 +138,7 @@ def mask_confidential(name: str, value: str, masks: Masks) -> str:
     if is_credential(name) or looks_random(value):
         return masks.password(value)
     is_setting = _SMALL_NUMBER.fullmatch(value) and describes_credential(name)
-    if is_setting or (is_address(name) and _HOSTS.fullmatch(value)):
+    if is_setting or _SERVICE.fullmatch(value) or (is_address(name) and _HOSTS.fullmatch(value)):
         return value
     mask_text(value, masks)  # It may be a file with passwords that appear elsewhere too.
     return masks.placeholder(value)
@@ -179,6 +208,8 @@ def _assigned_span(assignment: re.Match[str], *, is_code: bool) -> tuple[int, in
     assigned = _ASSIGNED.match(text, assignment.end())
     if assigned is None:
         return None
+    if assignment["sign"] == " :" and text[assignment.end()] == "'":
+        return None  # As in `PASSWORD :'variable'` for psql.
     if assigned.lastgroup != "value":
         return assigned.span(assigned.lastgroup or 0)
     value = assigned["value"]
@@ -187,8 +218,9 @@ def _assigned_span(assignment: re.Match[str], *, is_code: bool) -> tuple[int, in
     begins_line = not text[text.rfind("\n", 0, assignment.start()) + 1 : assignment.start()].strip(" \t#-")
     if assignment["sign"] == ":":
         return None  # As in the address `auth:8080`, or the image `token-service:2`.
-    if assignment["sign"].strip() == ":" and not begins_line and value.rstrip(":.,").isalpha():
-        return None  # As in "failed to fetch token: unexpected status".
+    may_be_prose = not begins_line or _SENTENCE.match(text, assigned.start())
+    if assignment["sign"].strip() == ":" and may_be_prose and value.rstrip(":.,;!?").isalpha():
+        return None  # As in "failed to fetch token: unexpected status", or "Token: ask Ann."
     if begins_line and "=" in assignment["sign"] and ("." in assignment["name"] or " " in assignment["sign"]):
         value = _REST_OF_LINE.findall(text[assigned.start() : assigned.start() + 500])[0]  # As in an INI file.
     elif not begins_line or ";" in value:

@@ -92,6 +92,16 @@ def test_what_git_ignores_is_left_out() -> None:
         ("a.yaml", 'env:\n- {name: SENTRY_DSN, value: "https://{}@sentry/1"}\n'),
         ("a.yaml", "env:\n- name: ALERT_WEBHOOK_URL\n  value: https://chat.example/{}\n"),
         ("up.sh", "psql --password {}; DB_PASSWORD={} ./start\n"),
+        ("templates/a.yaml", SECRET + 'stringData:\n  a: {{ .Values.a | default "{}" | quote }}\n  b: {{ "{}" }}\n'),
+        ("templates/a.yaml", SECRET + "stringData:\n  password: {{ .Release.Name }}-{}\n"),
+        ("templates/a.yaml", '{{- $password := coalesce .Values.a "{}" }}\n{{/* token: {} */}}\n'),
+        ("templates/a.yaml", 'env:\n- name: DB_PASS\n  value: {{ default "{}" .Values.a }}\n'),
+        ("templates/_a.tpl", '{{ printf "redis://:{}@%s" .Values.host }} {{ .Values.apiKey | default `{}` }}'),
+        ("a.yaml", SECRET + "stringData:\n  # a: {}\n  b: {}\n#  c: '{}'\n---\ndata:\n  # d: kept\n"),
+        ("a.yaml", "# kind: Secret\n# data:\n#   a: {}\n"),
+        ("kustomization.yaml", "secretGenerator:\n- name: db\n  literals:\n  # - a={}\nimages:\n# - newTag: v1\n"),
+        ("patch.yaml", "- {op: replace, path: /stringData/password, value: {}}\n"),
+        ("README.md", "Token: ask Ann.\nPassword: {}\n"),
         ("settings.xml", "<password>{}</password>"),
     ],
 )
@@ -118,11 +128,63 @@ def test_only_the_credential_is_replaced(path: str, template: str) -> None:
         "annotations: {nginx.ingress.kubernetes.io/auth-secret: basic, checksum/secret: 0a1b}\n",
         "image: corp.example/token-service:2\nargs: [--auth, 'http://auth:8080/check', 'auth:8080']\n",
         "message: 'failed to fetch anonymous token: unexpected status: 401'\n",
+        "kind: ExternalSecret\nspec: {data: [{secretKey: db-pass}]}\n",
+        "annotations: {vault.hashicorp.com/agent-inject-secret-db: database/creds/shop}\n",
+        "message: 'invalid token: expired; retrying'\nauth: 1\n",
         "conf: |\n  location / {\n    proxy_pass http://web:80/api;\n  }\n",
     ],
 )
 def test_references_addresses_and_messages_stay(text: str) -> None:
     assert masked("a.yaml", text) == text
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "{{- $password := .Values.password }}{{ $token := randAlphaNum 10 }}",
+        '{{- $secret := lookup\n  "v1" "Secret" "default" "db" }}',
+        'password: {{ index $secret.data "db-password" | b64enc }}',
+        'password: {{ required "token: missing" .Values.a | default (include "db.password" .) }}',
+        'url: {{ printf "postgres://%s:%s@db" $user $password }}',
+        'key: {{ default "DB_PASSWORD" .Values.secretKey }}\ntlsSecret: {{ .Release.Name }}-tls',
+    ],
+)
+def test_the_code_of_a_template_stays(line: str) -> None:
+    assert masked("templates/a.yaml", line) == line
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("value", [ENCODED, "/3g9AQ==", "q83vASNFZ4mrze8BI0VniavN"])
+def test_a_masked_chart_still_installs(value: str) -> None:
+    template = "{{- $password := .Values.password }}\n" + SECRET + "data:\n  a: {{ $password }}\n"
+    texts = {
+        "c/Chart.yaml": "apiVersion: v2\nname: c\nversion: 0.1.0\n",
+        "c/values.yaml": f"password: {value}\n",
+        "c/templates/a.yaml": template,
+    }
+    screened = screen(texts).texts
+    assert screen(screened).texts == screened
+    cluster = Cluster(nodes=0, workspace=MemoryWorkspace())
+    cluster.workspace.makedirs("/c/templates")
+    for path, text in screened.items():
+        cluster.workspace.write_text(path, text)
+    output = cluster.shell("helm install c ./c >/dev/null && kubectl get secret db -o jsonpath={.data.a} | base64 -d")
+    assert output.stdout == "masked-1"
+
+
+def test_a_file_that_only_a_config_map_generator_reads_loses_only_its_credentials() -> None:
+    text = "LOG_LEVEL=debug\nIMAGE=nginx:1.27\nDB=postgres.shop.svc\nDB_PASSWORD=%s\n"
+    texts = {"kustomization.yaml": "configMapGenerator: [{name: a, envs: [a.env]}]\n", "a.env": text % "two words"}
+    assert screen(texts).texts["a.env"] == text % "masked-1"
+    assert "debug" not in screen({**texts, ".gitignore": "*.env"}).texts["a.env"]
+    texts["kustomization.yaml"] += "secretGenerator: [{name: b, envs: [a.env]}]\n"
+    assert "debug" not in screen(texts).texts["a.env"]
+
+
+@pytest.mark.parametrize("password", ["a@b/c", "a/b@c", "a:b/c@d", "a@b"])
+@pytest.mark.parametrize("url", ["postgres://app:%s@db:5432/shop?mail=a@b", "https://app:%s@git.example/shop@v1"])
+def test_a_password_in_a_url_can_have_any_character(url: str, password: str) -> None:
+    assert masked("a.txt", url % password) == url % "masked-1"
 
 
 def test_a_cluster_without_credentials_is_unchanged() -> None:
@@ -142,10 +204,10 @@ def test_a_password_is_also_masked_where_a_message_quotes_it() -> None:
 
 @pytest.mark.slow
 @pytest.mark.timeout(60)
-@pytest.mark.parametrize("unit", ["://a:b", "{{", "password", " ", "\n", "a-"])
+@pytest.mark.parametrize("unit", ["://a:b", "{{", "password", " ", "\n", "a-", '{{"', "{{/*", "data:\n"])
 def test_a_long_repetition_does_not_take_minutes(unit: str) -> None:
     text = "key " + unit * (100_000 // len(unit))
-    assert masked("a.yaml", text) == text
+    assert masked("a.yaml", text) == masked("templates/a.yaml", text) == text
 
 
 def test_a_password_that_is_a_common_word_renames_nothing() -> None:
