@@ -27,6 +27,7 @@ import zipfile
 import zlib
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
+from functools import partial
 from pathlib import Path, PurePosixPath
 from typing import Literal
 
@@ -45,8 +46,9 @@ from k8scourse.course.learner.assignments import (
     typed_cells,
 )
 from k8scourse.course.learner.file_merge import ArchiveError, FileMerge, check_targets
-from k8scourse.course.learner.lesson_folder import RECORD_SUFFIX
+from k8scourse.course.learner.lesson_folder import RECORD_SUFFIX, was_written_by_cell
 from k8scourse.course.learner.outgoing import (
+    has_real_key,
     is_confidential,
     outgoing_coursework,
     outgoing_files,
@@ -323,7 +325,9 @@ def _read_own_file(folder: Path, name: str, free_bytes: int) -> bytes:
     except OSError as error:
         raise ArchiveError(f"They cannot be read: {error.strerror}.") from None
     if is_confidential(name, content):
-        raise ArchiveError("Keys, kubeconfigs, state files, .env files and exports of clusters are confidential.")
+        raise ArchiveError(
+            "They may be confidential, because they look like keys, kubeconfigs, state files, .env files or exports."
+        )
     return content
 
 
@@ -400,7 +404,7 @@ def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], lis
         try:
             if path.is_symlink() or not path.is_file() or _kind(name) is None:
                 raise ArchiveError(f"{name} is a link or has a name that cannot be restored")
-            content = _outgoing(name, _validated(name, path.read_bytes()))
+            content = _outgoing(folder, name, _validated(name, path.read_bytes()))
             if len(files) >= MAX_FILES or total + len(content) > MAX_TOTAL_BYTES:
                 raise ArchiveError(f"{name} does not fit into the archive")
         except ArchiveError as error:
@@ -411,8 +415,8 @@ def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], lis
     return files, notes, others
 
 
-def _outgoing(name: str, content: bytes) -> bytes:
-    """Return a part of the work without the exports in it. Raises ArchiveError if it is one."""
+def _outgoing(folder: Path, name: str, content: bytes) -> bytes:
+    """Return a part of the work without the exports in it. Raises ArchiveError if it is an export or a key."""
     kind = _kind(name)
     if kind == "log":
         return outgoing_log(content, is_task=name != f"{ATTEMPTS_FOLDER}/{LOG_FILE}")
@@ -422,11 +426,17 @@ def _outgoing(name: str, content: bytes) -> bytes:
         return outgoing_files(content)
     if kind == "assignment":
         return content
-    # The files that a restore has set aside are no coursework.
-    is_private = name.startswith(OWN_FOLDER) and is_confidential(name, content)
+    if name.startswith(OWN_FOLDER):  # The files that a restore has set aside are no coursework.
+        is_private = is_confidential(name, content)
+    else:
+        is_private = has_real_key(name, content) and not was_written_by_cell(name, content, partial(_record, folder))
     if is_private or (kept := outgoing_coursework(content)) is None:
-        raise ArchiveError(f"{name} is confidential, because it has a key or the export of a cluster")
+        raise ArchiveError(f"{name} may be confidential, because it looks like a key or the export of a cluster")
     return kept
+
+
+def _record(folder: Path, name: str) -> bytes | None:
+    return (folder / name).read_bytes() if (folder / name).is_file() else None
 
 
 def _files_in(folder: Path) -> Iterator[Path]:

@@ -14,7 +14,16 @@ from contextlib import suppress
 from functools import lru_cache
 from itertools import groupby
 
-from k8scourse.cluster.credentials.private_files import Exported, Private, exported_in, is_env_file, why_private
+from k8scourse.cluster.credentials.documents import DocumentMasker
+from k8scourse.cluster.credentials.masks import Masks
+from k8scourse.cluster.credentials.private_files import (
+    Exported,
+    Private,
+    exported_in,
+    is_env_file,
+    is_key_file,
+    why_private,
+)
 from k8scourse.cluster.credentials.screening import screen
 from k8scourse.course.learner.added_files import STAND_IN
 from k8scourse.host.encoding import decode_text
@@ -24,6 +33,10 @@ from k8scourse.session.actions import HEADER, Action, ActionError, format_log, p
 _NO_EXPORT = "# The export of a cluster was left out here.\n"
 _DATA_LINE = re.compile(r"""\s|$|- |---$|[\[\]{}"]|[\w./-]+:(\s|$)""")
 """How a line of YAML or JSON begins, and no command does."""
+_LATER_OBJECT = re.compile(r"""creationTimestamp\W+(?!2026-01-01T0[0-5])\d{4}-""")
+"""An object that was not created in the first hours of a simulated cluster."""
+_SECRET = re.compile(r"kind\W+Secret")
+_KEY_MATERIAL = re.compile(r"""[\w+/-]{40}|(token|password|secret|key-data)"?: ?["']?(?!REDACTED|DATA\+OMITTED)\w""")
 _MAX_UNPACKED_BYTES = 16_000_000
 
 
@@ -46,9 +59,40 @@ def _exported_in_file(content: bytes) -> Exported:
 
 def is_confidential(name: str, content: bytes) -> bool:
     """Return whether a file that is no coursework is an export, a key, a kubeconfig, a state file or a `.env` file."""
+    text = decode_text(content, errors="replace")
+    if _is_practice_output(text):
+        return False
     if is_env_file(name) or _exported_in_file(content) > Exported.NOTHING:
         return True
-    return why_private(name, decode_text(content, errors="replace")) not in (None, Private.IGNORED)
+    return why_private(name, text) not in (None, Private.IGNORED)
+
+
+def _is_practice_output(text: str) -> bool:
+    """Return whether a text lists objects of the simulator, and has nothing that would be masked in an export."""
+    if exported_in(text) != Exported.SIMULATED_LIST or "\0" in text:
+        return False
+    return not (_LATER_OBJECT.search(text) or _SECRET.search(text) or _has_credentials(text))
+
+
+@lru_cache(maxsize=16)
+def _has_credentials(text: str) -> bool:
+    return DocumentMasker(Masks()).mask_yaml(text) != text
+
+
+def has_real_key(name: str, content: bytes) -> bool:
+    """Return whether a lesson's file is a key, a kubeconfig or a state file that could be real.
+
+    A name alone does not tell, because learners practice with files such as `.env` and `password.txt`.
+    """
+    try:
+        text = decode_text(content)
+    except UnicodeDecodeError:
+        return is_key_file(name) or name.endswith(".key")
+    reason = Private.KEY if is_key_file(name) else why_private("file", text)
+    # A learner can make up a key, and `kubectl config view` omits the credentials.
+    if reason is Private.KEY or (reason is Private.KUBECONFIG and "DATA+OMITTED" in text):
+        return _KEY_MATERIAL.search(text) is not None
+    return reason in (Private.KUBECONFIG, Private.STATE)
 
 
 def _texts_in(content: bytes) -> Iterator[str]:
