@@ -83,7 +83,15 @@ def test_no_credential_is_stored_and_nothing_remains_of_a_removed_copy(page: Pag
 
     page.locator(".k8s-wb-menu-button").click()
     page.get_by_role("button", name="Replace or remove the copy").click()
+    other = {"name": "other.yaml", "mimeType": "text/yaml", "buffer": yaml.safe_dump(export()).encode()}
+    dialog.locator("input[type=file]").first.set_input_files(other)  # pyright: ignore[reportArgumentType]
+    expect(dialog.get_by_role("heading")).to_have_text("Replace the copy")
+    dialog.get_by_role("button", name="Keep it").click()
+
+    page.locator(".k8s-wb-menu-button").click()
+    page.get_by_role("button", name="Replace or remove the copy").click()
     dialog.get_by_role("button", name="Remove the copy").click()
+    expect(dialog.get_by_role("heading")).to_have_text("Remove the copy")
     assert axe_findings(page, dialog) == []
     assert SavedCopy(course_lab.work).name == "dropped.zip"
     dialog.get_by_role("button", name="Remove it").click()

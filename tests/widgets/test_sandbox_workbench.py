@@ -3,6 +3,7 @@
 import io
 import zipfile
 from base64 import b64encode
+from hashlib import sha256
 
 import pytest
 import yaml
@@ -84,6 +85,18 @@ def test_another_export_starts_without_the_earlier_work(view):
     assert load(view, as_file(exported())) == ""
     assert "mailer" in names(view, "deployments", "shop")
     assert view.state["undo"] == ""
+
+
+def test_a_copy_that_was_saved_with_a_password_loses_it_and_keeps_its_work(view, tmp_path):
+    export = tmp_path / "my-work" / FOLDER / "export.json"
+    content = export.read_bytes().replace(b'"annotations":{', b'"annotations":{"password":"madeup-7311",', 1)
+    assert b"madeup-7311" in content
+    export.write_bytes(content)
+    [log] = export.parent.glob("*.jsonl")
+    log.rename(log.with_stem(sha256(content).hexdigest()[:16]))
+    for _ in range(2):
+        assert names(opened(tmp_path), "deployments", "shop") == {"web", "trainer"}
+        assert b"madeup-7311" not in b"".join(saved_files(tmp_path).values())
 
 
 def test_a_bad_export_changes_nothing(view, tmp_path):

@@ -14,6 +14,7 @@ const KINDS = [
 ];
 const COMMAND = `kubectl get ${KINDS.join(",")} -A -o yaml > cluster.yaml`;
 const TITLE = "Load a copy of a real cluster";
+const PURPOSE = "Ask why a Pod waits, or try a drain or a policy, without touching the real cluster.";
 const FOREIGN_SERVER =
   "Binder is someone else's server, so no export is sent there. To load one, run the course on your own computer.";
 const PRIVACY =
@@ -55,13 +56,16 @@ export class ClusterCopy {
     const remove = button("Remove the copy", () => this.#askToRemove());
     this.saved = element("div", { className: "k8s-wb-copy-saved" }, this.savedText, remove);
     this.close = button("Close", () => this.dialog.close());
-    const header = element("div", { className: "k8s-wb-copy-title" }, element("h2", {}, TITLE), this.close);
+    this.title = element("h2", {}, TITLE);
+    this.purpose = element("p", {}, PURPOSE);
+    this.privacy = element("p", { className: "k8s-wb-copy-privacy" }, PRIVACY);
+    const header = element("div", { className: "k8s-wb-copy-title" }, this.title, this.close);
     this.dialog = element(
       "dialog",
       { className: "k8s-wb-copy-dialog", "aria-label": TITLE },
-      [header, element("p", {}, "Ask why a Pod waits, or try a drain or a policy, without touching the real cluster.")],
+      [header, this.purpose],
       [this.warning, this.steps, this.question, this.progress, this.error, this.saved],
-      element("p", { className: "k8s-wb-copy-privacy" }, PRIVACY),
+      this.privacy,
     );
     this.dialog.addEventListener("cancel", (event) => this.#isBusy && event.preventDefault());
   }
@@ -107,7 +111,10 @@ export class ClusterCopy {
   }
 
   /** Shows the dialog with its instructions, or with another of its parts. */
-  open(/** @type {HTMLElement} */ part = this.steps) {
+  open(/** @type {HTMLElement} */ part = this.steps, title = TITLE) {
+    this.title.textContent = title;
+    this.dialog.setAttribute("aria-label", title);
+    this.purpose.hidden = this.privacy.hidden = title !== TITLE;
     for (const other of [this.steps, this.question, this.progress]) other.hidden = other !== part;
     this.steps.hidden ||= this.#status.is_foreign_server;
     this.saved.hidden = !this.#status.name || this.#isBusy;
@@ -128,7 +135,7 @@ export class ClusterCopy {
       this.error.textContent = `Nothing was added, because ${nameOf(found)} ${isCertain ? "is" : "contains"} an export.`;
       return;
     }
-    if (isCertain && !this.#status.name) return void this.load(found);
+    if (isCertain && !this.#status.name) return this.load(found);
     const load = button("Load as a copy", () => this.load(found));
     load.classList.add("k8s-primary");
     const add = button("Add the other files", () => {
@@ -143,21 +150,36 @@ export class ClusterCopy {
   }
 
   #askToRemove() {
+    this.#confirm("Remove", "The file that you exported is not affected.", () => this.#change("remove"));
+  }
+
+  /**
+   * Asks before the saved copy is lost.
+   * @param {string} verb
+   * @param {string} detail
+   * @param {() => void} proceed
+   */
+  #confirm(verb, detail, proceed) {
     const keep = button("Keep it", () => this.dialog.close());
-    const remove = button("Remove it", () => this.#change("remove"));
     this.question.replaceChildren(
-      element("b", {}, `Remove the copy of ${this.#status.name}, and your work on it?`),
-      element("div", {}, keep, remove),
-      element("small", {}, "Undo cannot bring them back. The file that you exported is not affected."),
+      element("b", {}, `${verb} the copy of ${this.#status.name}, and your work on it?`),
+      element("div", {}, keep, button(`${verb} it`, proceed)),
+      element("small", {}, `Undo cannot bring them back. ${detail}`),
     );
-    this.open(this.question);
+    this.open(this.question, `${verb} the copy`);
     this.saved.hidden = true;
     keep.focus();
   }
 
   /** @param {Found[]} found */
-  async load(found) {
-    if (this.#status.is_foreign_server) return this.open();
+  load(found) {
+    if (this.#status.is_foreign_server) this.open();
+    else if (!this.#status.name) void this.#upload(found);
+    else this.#confirm("Replace", `A copy of ${nameOf(found)} takes their place.`, () => this.#upload(found));
+  }
+
+  /** @param {Found[]} found */
+  async #upload(found) {
     const { export_bytes, export_entries } = this.limits;
     const files = exportFiles(found);
     const name = nameOf(found);

@@ -139,7 +139,7 @@ class Copy:
         if not coverage.has_all_namespaces and coverage.namespaces:
             yield f"Only these namespaces are known, so the nodes may be fuller: {listing(coverage.namespaces)}."
         if self.masked_values:
-            yield f"Masked: {pluralize(self.masked_values, 'value')} of Secrets, and of what looks like a password."
+            yield f"Masked: {pluralize(self.masked_values, 'value')} that may be confidential."
         if self.has_made_up_addresses:
             yield "Redacted or missing IP addresses were made up."
         if self.has_ipv6_services:

@@ -29,7 +29,7 @@ from k8scourse.session.session import Session, note
 FOLDER = ".k8scourse-copy"
 _MANIFEST_FILE = "change.yaml"
 _MANIFEST = "# Paste a manifest here. The picture previews what it would do to the copy.\n"
-_NEXT_STEPS = "`course status` says what is wrong. Try any kubectl command: Undo takes it back."
+_NEXT_STEPS = "`course status` says what is wrong. Try a change with kubectl. Undo takes it back."
 _FOREIGN_SERVER = "This is someone else's server, so it takes no export. Run the course on your own computer."
 
 
@@ -95,7 +95,10 @@ class SavedCopy:
         """Return the copy in the state in which the user left it. Raises ExportError or OSError."""
         content = self._export.read_bytes()
         export = read_export([("the saved export", content)], progress, self.mask_key)
-        return self._work_on(_cluster_of(export, progress), content)
+        origin = _cluster_of(export, progress)
+        if export.masked_values:
+            content = self._replace_export(content, export.to_json())
+        return self._work_on(origin, content)
 
     def leave(self) -> None:
         """Let the Sandbox open with its own cluster again. Raises OSError."""
@@ -118,10 +121,28 @@ class SavedCopy:
         if not any(item.value and item.value["kind"] == "Pod" for item in export.items):
             raise ExportError(f"{name} has no Pods, so it may be only a part of an export. {remedy}")
 
-    def _work_on(self, origin: Cluster, content: bytes) -> EventSourcedSession:
+    def _replace_export(self, saved: bytes, masked: bytes) -> bytes:
+        """Mask an export that was saved with credentials, and keep the work on it. Return what the file then has."""
+        if masked == saved:
+            return saved
+        old_log = self._log_path(saved)
+        try:
+            if old_log.exists():
+                with atomic_write_binary(self._log_path(masked)) as file:
+                    file.write(old_log.read_bytes())
+            with atomic_write_binary(self._export) as file:
+                file.write(masked)
+        except OSError:
+            return saved  # A full disk must not keep the copy from opening.
+        old_log.unlink(missing_ok=True)
+        return masked
+
+    def _log_path(self, content: bytes) -> Path:
         # The name ties the log to its export, even if loading another one is interrupted.
-        log = ActionLog(self._folder / f"{hashlib.sha256(content).hexdigest()[:16]}.jsonl")
-        model = EventSourcedSession(partial(_session, origin), log)
+        return self._folder / f"{hashlib.sha256(content).hexdigest()[:16]}.jsonl"
+
+    def _work_on(self, origin: Cluster, content: bytes) -> EventSourcedSession:
+        model = EventSourcedSession(partial(_session, origin), ActionLog(self._log_path(content)))
         self._open_mark.touch()
         return model
 
