@@ -303,7 +303,8 @@ def route_findings(cluster: BaseCluster, route: Object) -> Iterator[Finding | Re
 def _from_outside(cluster: BaseCluster, url: str, traces: list[RequestTrace]) -> Iterator[Finding | Reached]:
     failed = [trace for trace in traces if trace.why and (trace.server or (trace.code or 500) >= 500)]
     if not failed:
-        if worst := max(traces, key=lambda trace: trace.code or 0, default=None):
+        if traces:
+            worst = max(traces, key=lambda trace: trace.code or 0)
             yield from _outcome(cluster, url, worst)
         return
     status = failed[0].code
