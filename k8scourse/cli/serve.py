@@ -66,7 +66,7 @@ def main(args: argparse.Namespace) -> int:
 
 def ready_text(cluster: Cluster, served: ServedCluster, speed: float) -> str:
     """Return the startup message with connection instructions."""
-    count, path = len(cluster.list("nodes")), str(served.kubeconfig)
+    count, path = len(cluster.list("nodes", allow_unknown=True)), str(served.kubeconfig)
     clocks: dict[float, str] = {0: "The clock is paused unless a client is waiting.", 1: "The clock runs in real time."}
     return READY.format(
         version=VERSION["gitVersion"],

@@ -389,7 +389,7 @@ class BaseCluster:
         for reference in ((kind, namespace, metadata["name"]), (kind, "", metadata["name"])):
             if reference in written:
                 return written[reference]
-        return self.get(kind, metadata["name"], namespace=namespace)
+        return self.get(kind, metadata["name"], namespace=namespace, allow_unknown=True)
 
     def create(self, manifest: Manifest, *, user: str = SUPERUSER, groups: tuple[str, ...] | None = None) -> Object:
         """Create objects in order.
@@ -596,28 +596,37 @@ class BaseCluster:
 
     # Reading
 
-    def get(self, kind: str, name: str, *, namespace: str = DEFAULT_NAMESPACE) -> Object:
+    def get(self, kind: str, name: str, *, namespace: str = DEFAULT_NAMESPACE, allow_unknown: bool = False) -> Object:
         """Read an object.
 
         Args:
             kind: A resource name that kubectl accepts, such as "pod" or "deploy".
             name: The name of the object.
             namespace: Its namespace. Ignored for cluster-scoped kinds.
+            allow_unknown: On the copy of a real cluster, read what the copy has, even if it is a stand-in.
 
         Returns:
             A copy of the object. To change the cluster, pass the edited copy to `replace`.
 
         Raises:
             ApiError: If the object does not exist (404).
+            UnknownResultError: On a copy, if the export does not show the object, or whether it exists.
 
         Example:
             >>> Cluster().get("namespace", "default")["status"]
             {'phase': 'Active'}
         """
-        return copy_json(self.internals.request("GET", self.internals.registry.lookup(kind), namespace, name))
+        resource = self.internals.registry.lookup(kind)
+        return copy_json(self.internals.request("GET", resource, namespace, name, allow_unknown=allow_unknown))
 
     def list(
-        self, kind: str, *, namespace: str | None = DEFAULT_NAMESPACE, selector: str = "", field_selector: str = ""
+        self,
+        kind: str,
+        *,
+        namespace: str | None = DEFAULT_NAMESPACE,
+        selector: str = "",
+        field_selector: str = "",
+        allow_unknown: bool = False,
     ) -> list[Object]:
         """List objects.
 
@@ -626,12 +635,14 @@ class BaseCluster:
             namespace: A namespace, or None for all namespaces.
             selector: A label selector, such as "app=web".
             field_selector: A field selector, such as "status.phase=Running".
+            allow_unknown: On the copy of a real cluster, list what the copy has, even if the export lacks the kind.
 
         Returns:
             Copies of the matching objects.
 
         Raises:
             ApiError: If a selector is invalid.
+            UnknownResultError: On a copy, if the export does not show which objects of this kind exist.
 
         Example:
             >>> [node["metadata"]["name"] for node in Cluster().list("nodes")]
@@ -639,7 +650,8 @@ class BaseCluster:
         """
         resource = self.internals.registry.lookup(kind)
         query = {"labelSelector": selector, "fieldSelector": field_selector}
-        found = self.internals.request("GET", resource, namespace or "", query={k: v for k, v in query.items() if v})
+        query = {name: value for name, value in query.items() if value}
+        found = self.internals.request("GET", resource, namespace or "", query=query, allow_unknown=allow_unknown)
         return copy_json(
             [{"apiVersion": resource.group_version, "kind": resource.kind, **item} for item in found["items"]]
         )
@@ -729,7 +741,7 @@ class BaseCluster:
         from k8scourse.kube.networking.request import Tracer
         from k8scourse.kube.networking.url import with_headers
 
-        return Tracer(
+        trace = Tracer(
             self.internals.informers,
             self.internals.servers,
             pod_reference(self.internals, from_),
@@ -738,6 +750,8 @@ class BaseCluster:
             turn=Turn(attempt),
             on_read=self.internals.engine.record_read,
         ).trace()
+        caveats = self.internals.caveats
+        return trace if caveats is None else replace(trace, notes=tuple(caveats.of_network()))
 
     def _request_from_shell(self, url: str, attempt: int) -> NetworkReply | None:
         """Send a request to a node, a load balancer, a Gateway or an Ingress. Return None for any other host."""

@@ -50,6 +50,7 @@ from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.status import ApiError, bad_request
+from k8scourse.kube.machinery.unknown import UnknownResultError
 from k8scourse.kube.machinery.yaml import Document
 from k8scourse.kube.shell.machine import NetworkReply
 from k8scourse.kube.storage.disks import Disks
@@ -698,6 +699,7 @@ class ControlPlane:
         query: Mapping[str, str] | None = None,
         user: str = SUPERUSER,
         groups: tuple[str, ...] | None = None,
+        allow_unknown: bool = True,
     ) -> Any:
         path = resource_path(
             resource.group,
@@ -709,6 +711,8 @@ class ControlPlane:
         )
         request = Request(method, path, query or {}, body, content_type, user=user, groups=groups)
         response = self.handle(request)
+        if not allow_unknown and response.unknown is not None and response.unknown.is_about_objects:
+            raise UnknownResultError(response.unknown)
         if not response.ok:
             raise ApiError(response.body)
         return response.body

@@ -19,7 +19,7 @@ _CONTROL_PLANE = (
 
 def power_off(cluster: BaseCluster, words: list[str]) -> ProgramResult:
     """Stop the containers and the kubelet of the node that *words* names. A mistake gives the exit code 1."""
-    nodes = [node["metadata"]["name"] for node in cluster.list("nodes")]
+    nodes = [node["metadata"]["name"] for node in cluster.list("nodes", allow_unknown=True)]
     if len(words) != 1 or words[0] not in nodes:
         return ProgramResult(1, errors=f"error: write `{POWER_OFF} NODE`; the nodes are {', '.join(nodes)}\n")
     has_kubeadm = any(addon.name == "kubeadm" for addon in cluster.internals.addons)

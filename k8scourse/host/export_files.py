@@ -14,7 +14,7 @@ from k8scourse.errors import K8sCourseError
 MAX_BYTES = 200_000_000
 """The size of all files together. An export of 5,000 Pods has about 30 MB."""
 MAX_FILES = 20_000
-REMEDY = "Export the cluster again with `kubectl get ... -o yaml > cluster.yaml`."
+REMEDY = "Export the cluster again with `kubectl get ... -o yaml > cluster.yaml 2>&1`."
 _SUFFIXES = (".json", ".yaml", ".yml")
 _TOO_LARGE = f"An export can have at most {MAX_BYTES // 1_000_000} MB in {MAX_FILES:,} files. Export fewer namespaces."
 _UNREADABLE = "The archive is damaged, encrypted or compressed in an unusual way. Unpack it, and load its files."

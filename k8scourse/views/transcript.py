@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from k8scourse.host.characters import escape_controls
 from k8scourse.kube.kubectl.output import format_note
 from k8scourse.views.drawing.markup import Child, element
 
@@ -80,4 +81,4 @@ def _prompted(command: str) -> str:
 
 
 def _printed(output: Output) -> str:
-    return f"\n{output}".rstrip("\n")
+    return escape_controls(f"\n{output}".rstrip("\n"))

@@ -86,7 +86,7 @@ class Explorer(CourseWidget, ValueWidget):
         return {}
 
     def _namespaces(self) -> list[list[str]]:
-        names = [one["metadata"]["name"] for one in self.cluster.list("namespaces")]
+        names = [one["metadata"]["name"] for one in self.cluster.list("namespaces", allow_unknown=True)]
         return [*suggestions(names), ALL_NAMESPACES_OPTION]
 
 

@@ -12,7 +12,7 @@ const KINDS = [
   "resourcequotas,limitranges,serviceaccounts,roles,rolebindings,clusterroles,clusterrolebindings",
   "controllerrevisions,mutatingwebhookconfigurations,validatingwebhookconfigurations,events",
 ];
-const COMMAND = `kubectl get ${KINDS.join(",")} -A -o yaml > cluster.yaml`;
+const COMMAND = `kubectl get ${KINDS.join(",")} -A -o yaml > cluster.yaml 2>&1`;
 const TITLE = "Load a copy of a real cluster";
 const PURPOSE = "Ask why a Pod waits, or try a drain or a policy, without touching the real cluster.";
 const FOREIGN_SERVER =

@@ -16,6 +16,7 @@ from k8scourse.kube.apiserver.authorization.policy import Grant, Policy
 from k8scourse.kube.apiserver.authorization.rules import ALL, covers_kind
 from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.apiserver.users import UserInfo
+from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.well_known import SERVICE_ACCOUNT_NAME_ANNOTATION, TOKEN_SECRET_TYPE
 
 if TYPE_CHECKING:
@@ -57,23 +58,28 @@ class AttackSurface:
 
 def attack_surface(cluster: BaseCluster) -> AttackSurface:
     """Collect the objects in *cluster* that are relevant to privilege escalation."""
-    pods = [one for one in cluster.list("pods", namespace=None) if _has_token(one)]
-    secrets = [one for one in cluster.list("secrets", namespace=None) if one.get("type") == _TOKEN_SECRET]
+    pods = [one for one in _objects(cluster, "pods") if _has_token(one)]
+    secrets = [one for one in _objects(cluster, "secrets") if one.get("type") == _TOKEN_SECRET]
     return AttackSurface(
         policy=cluster.view.policy,
         origins=cluster.view.origins,
-        namespaces=tuple(one["metadata"]["name"] for one in cluster.list("namespaces")),
+        namespaces=tuple(one["metadata"]["name"] for one in _objects(cluster, "namespaces")),
         accounts=service_accounts(cluster),
         pods=tuple(_target("pods", one, one["spec"]["serviceAccountName"]) for one in pods),
         secrets=tuple(_target("secrets", one, one["metadata"]["annotations"][_ACCOUNT_OF_SECRET]) for one in secrets),
-        workloads=tuple(_target(kind, one) for kind in WORKLOADS for one in cluster.list(kind, namespace=None)),
+        workloads=tuple(_target(kind, one) for kind in WORKLOADS for one in _objects(cluster, kind)),
         subjects=tuple(subjects_of(cluster.view.policy)),
     )
 
 
+def _objects(cluster: BaseCluster, kind: str) -> list[Object]:
+    """Return the objects of all namespaces. A result says for itself whether an export may lack some."""
+    return cluster.list(kind, namespace=None, allow_unknown=True)
+
+
 def service_accounts(cluster: BaseCluster) -> tuple[Subject, ...]:
     """Return all ServiceAccounts in the cluster as subjects."""
-    return tuple(_account(one, one["metadata"]["name"]) for one in cluster.list("serviceaccounts", namespace=None))
+    return tuple(_account(one, one["metadata"]["name"]) for one in _objects(cluster, "serviceaccounts"))
 
 
 def _account(obj: Any, name: str) -> Subject:

@@ -12,6 +12,7 @@ from k8scourse.analysis.access.escalation_steps import EscalationAction, escalat
 from k8scourse.analysis.access.matches import MatchingRule
 from k8scourse.analysis.access.subjects import Subject
 from k8scourse.analysis.display import Displayable
+from k8scourse.host.characters import escape_controls
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.unknown import Unknown, require_known
 
@@ -85,7 +86,7 @@ class Escalation(Displayable):
         for number, step in enumerate(self.steps, 1):
             lines.append(f"  {number}. as {step.actor}: {step.text}")
             lines += [f"       {match}" for match in step.matches]
-        return "\n".join(lines)
+        return escape_controls("\n".join(lines))
 
     __repr__ = __str__
 
@@ -125,7 +126,7 @@ class Escalations(Displayable):
         return f"{pluralize(number, 'subject')} cannot become cluster-admin." if number else ""
 
     def __str__(self) -> str:
-        return "\n".join(filter(None, [*map(str, self), self.omitted_note()]))
+        return escape_controls("\n".join(filter(None, [*map(str, self), self.omitted_note()])))
 
     __repr__ = __str__
 

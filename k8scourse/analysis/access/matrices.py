@@ -10,6 +10,7 @@ from typing import Any
 from k8scourse.analysis.access.grid import NO, Axes, PermissionMask
 from k8scourse.analysis.access.subjects import Subject, parse_subject
 from k8scourse.analysis.display import Displayable
+from k8scourse.host.characters import escape_controls
 from k8scourse.kube.apiserver.authorization.policy import Policy
 from k8scourse.kube.kubectl.printers import tabwriter
 from k8scourse.kube.machinery.unknown import UNKNOWN, Unknown
@@ -101,7 +102,7 @@ class Matrix(Displayable):
                 cells = [[word.upper() for word in header], *([cell or "-" for cell in row] for row in rows)]
                 drawn = tabwriter.table("".join("\t".join(row) + "\n" for row in cells))
                 lines += [f"  {line.rstrip()}" for line in drawn.splitlines()]
-        return "\n".join([*lines, *self.legend()])
+        return escape_controls("\n".join([*lines, *self.legend()]))
 
     __repr__ = __str__
 

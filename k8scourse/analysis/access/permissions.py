@@ -12,6 +12,7 @@ from k8scourse.analysis.display import Displayable
 from k8scourse.analysis.manifests.lineage import reference, title
 from k8scourse.analysis.reasons.words import in_full
 from k8scourse.cluster.origins import Origins, Reference, SourceLocation
+from k8scourse.host.characters import escape_controls
 from k8scourse.kube.apiserver.authorization.policy import Grant, Policy
 from k8scourse.kube.apiserver.authorization.rules import (
     Rule,
@@ -132,7 +133,7 @@ class Permission(Displayable):
 
     def __str__(self) -> str:
         lines = [*self.hints, self.headline, *(f"  {one}" for one in (*self.note_lines(), *self.trials))]
-        return "\n".join(lines)
+        return escape_controls("\n".join(lines))
 
     __repr__ = __str__
 

@@ -10,6 +10,7 @@ from k8scourse.analysis.access.request_attributes import describe_request
 from k8scourse.analysis.access.subjects import GROUP, Subject, is_default, subject_of
 from k8scourse.analysis.display import Displayable
 from k8scourse.cluster.origins import Origins
+from k8scourse.host.characters import escape_controls
 from k8scourse.kube.apiserver.authorization.authorizer import MASTERS
 from k8scourse.kube.apiserver.authorization.node import NODE_RULES, NODES_GROUP
 from k8scourse.kube.apiserver.authorization.policy import Grant, Policy
@@ -107,7 +108,7 @@ class AuthorizedSubjects(Displayable):
         for holder in self._visible_subjects:
             lines.append(f"  {holder}")
             lines += [f"    {one}" for one in holder.matches]
-        return "\n".join([*lines, *self.omitted_lines()])
+        return escape_controls("\n".join([*lines, *self.omitted_lines()]))
 
     __repr__ = __str__
 

@@ -33,7 +33,7 @@ def what_if(
 
     Raises ApiError (404) if the HPA does not exist.
     """
-    autoscaler = cluster.get(AUTOSCALERS, name, namespace=namespace)
+    autoscaler = cluster.get(AUTOSCALERS, name, namespace=namespace, allow_unknown=True)
     now = _reconcile_on_fork(cluster, autoscaler)
     if now is None:
         return None, ()

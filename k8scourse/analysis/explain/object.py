@@ -21,6 +21,7 @@ from k8scourse.cluster.origins import Reference
 from k8scourse.kube.kinds.registry import ResourceInfo
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError, not_found
+from k8scourse.kube.machinery.unknown import require_known
 from k8scourse.kube.networking.objects import CLUSTER_POLICIES, POLICIES
 from k8scourse.simulation.journal import Decision
 
@@ -58,7 +59,7 @@ def explain_object(cluster: BaseCluster, resource: ResourceInfo, name: str, name
     """Explain one object. Raises ApiError (404) if it never existed."""
     ref = (resource.kind, namespace, name)
     try:
-        obj = cluster.get(resource.group_resource, name, namespace=namespace)
+        obj = cluster.get(resource.group_resource, name, namespace=namespace, allow_unknown=True)
     except ApiError as error:
         lead = f"{title(ref)} cannot be read, but running containers continue."
         if error.code >= HTTPStatus.INTERNAL_SERVER_ERROR:
@@ -66,6 +67,8 @@ def explain_object(cluster: BaseCluster, resource: ResourceInfo, name: str, name
         obj = None
     decisions = cluster.view.journal.about(ref)
     if obj is None and not decisions:
+        if (coverage := cluster.view.coverage) is not None and not resource.columns:
+            require_known(coverage.unknown_in(namespace, resource.group_resource))
         raise not_found(resource.group_resource, name)
     found = EXPLAINERS.get(resource.group_resource, explain_generic)(cluster, obj, ref, decisions)
     if obj is not None and (caveats := cluster.view.caveats):

@@ -7,13 +7,14 @@ from typing import TYPE_CHECKING
 
 from k8scourse.analysis.pod_names import pod_key
 from k8scourse.analysis.scheduling.filter_messages import detailed_reasons
+from k8scourse.cluster.snapshot import ClusterSnapshot
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.scheduler.explanation import Finding, explain
 from k8scourse.kube.scheduler.pod_info import pod_info
 from k8scourse.kube.scheduler.snapshot import snapshot_of
 
 if TYPE_CHECKING:
-    from k8scourse.cluster.base import BaseCluster, ClusterSnapshot
+    from k8scourse.cluster.base import BaseCluster
 
 
 _SCHEDULER_RESOURCES = (
@@ -35,7 +36,7 @@ def filter_reasons_by_node(cluster: BaseCluster | ClusterSnapshot, pod: str) -> 
     """
     if not pod:
         return None
-    pods = cluster.list("pods", namespace=None)
+    pods = _objects(cluster, "pods")
     chosen = next((one for one in pods if pod_key(one) == pod), None)
     if chosen is None:
         return None
@@ -46,8 +47,15 @@ def filter_reasons_by_node(cluster: BaseCluster | ClusterSnapshot, pod: str) -> 
 def fits_without(cluster: BaseCluster, pod: Object, absent: Sequence[Object]) -> bool:
     """Return whether some node would accept *pod* if the *absent* pods were gone."""
     left_out = set(map(pod_key, [pod, *absent]))
-    others = [one for one in cluster.list("pods", namespace=None) if pod_key(one) not in left_out]
+    others = [one for one in _objects(cluster, "pods") if pod_key(one) not in left_out]
     return not all(_filter(cluster, pod, others).values())
+
+
+def _objects(cluster: BaseCluster | ClusterSnapshot, resource: str) -> list[Object]:
+    """Return what the scheduler sees, which on a copy includes the stand-ins."""
+    if isinstance(cluster, ClusterSnapshot):
+        return cluster.list(resource, namespace=None)
+    return cluster.list(resource, namespace=None, allow_unknown=True)
 
 
 def _filter(
@@ -55,6 +63,6 @@ def _filter(
 ) -> Mapping[str, Sequence[Finding]]:
     objects = list(other_pods)
     for resource in _SCHEDULER_RESOURCES:
-        objects += cluster.list(resource, namespace=None)
+        objects += _objects(cluster, resource)
     free = {**pod, "spec": {name: value for name, value in pod["spec"].items() if name != "nodeName"}}
     return explain(pod_info(free), snapshot_of(objects))

@@ -9,9 +9,11 @@ from http import HTTPStatus
 from itertools import chain
 
 from k8scourse.cluster.export.copy import IPV6_NOTE, Copy
-from k8scourse.cluster.export.coverage import POLICIES, WEBHOOKS, listing
+from k8scourse.cluster.export.coverage import BUDGETS, POLICIES, WEBHOOKS, listing
 from k8scourse.cluster.export.stand_ins import is_stand_in, merged_needs, pod_spec_of, stand_in
 from k8scourse.kube.apiserver.custom_resources.versions import DEFINITIONS
+from k8scourse.kube.apiserver.eviction import counts_for_budgets
+from k8scourse.kube.apiserver.pod_connections import Log
 from k8scourse.kube.apiserver.request import SUPERUSER, SUPERUSER_GROUPS, Request, RequestInfo, Response
 from k8scourse.kube.client.client import Client
 from k8scourse.kube.client.informers import Informers
@@ -70,8 +72,11 @@ class Caveats:
         notes = []
         if response.unknown is not None:
             return response
-        if info.subresource == "exec":
+        if info.subresource in ("exec", "attach"):
             notes = self.of_network()
+        elif isinstance(response.body, Log):
+            response = replace(response, unknown=response.body.unknown)
+            notes = self.of_network() if response.body.has_requests and not response.unknown else []
         elif request.method == "GET":
             response = replace(response, unknown=self._unknown_about_read(request, resource, response))
             notes = list(self._of_read(info, resource, response))
@@ -108,6 +113,8 @@ class Caveats:
     def of_network(self) -> list[str]:
         """Return what may decide about a connection, apart from NetworkPolicies."""
         notes = []
+        if self._coverage.assumes_none(POLICIES):
+            notes.append("The export has no NetworkPolicies, and is assumed to be complete.")
         if products := self._copy.network_products:
             notes.append(f"The copy does not enforce the policies of {listing(products)}, which may decide otherwise.")
         elif self._copy.has_flannel and self._informers.list(POLICIES):
@@ -122,6 +129,8 @@ class Caveats:
         namespace = info.namespace if resource.namespaced else ""
         if info.subresource or resource.kind in _DERIVED:
             return None
+        if response.ok and self._shows_stand_ins(resource, namespace, info.name):
+            return None if self._coverage.is_whole_cluster else Unknown("stand-ins", (name,), namespace)
         if response.ok and info.name:
             return self._unknown_repair(resource, namespace, info.name)
         if not response.ok and response.code != HTTPStatus.NOT_FOUND:
@@ -133,6 +142,16 @@ class Caveats:
         if name == "pods" and not namespace and "spec.nodeName=" in request.query.get("fieldSelector", ""):
             return self._coverage.unknown_anywhere(name)
         return None if self._coverage.covers(name, namespace) else self._coverage.unknown_in(namespace, name)
+
+    def _shows_stand_ins(self, resource: ResourceInfo, namespace: str, name: str) -> bool:
+        """Return whether the object *name* is a stand-in, or a list has stand-ins in place of exported objects."""
+        if name:
+            obj = self._informers.get(resource.group_resource, name, namespace)
+            # The objects in a namespace prove that it exists.
+            return obj is not None and is_stand_in(obj) and resource.kind != "Namespace"
+        objects = self._informers.list(resource.group_resource, namespace)
+        places = {obj["metadata"].get("namespace", "") for obj in objects if is_stand_in(obj)}
+        return not all(self._coverage.knows(resource.group_resource, place) for place in places)
 
     def _unknown_repair(self, resource: ResourceInfo, namespace: str, name: str) -> Unknown | None:
         """Return why it is unknown whether a Pod or a workload becomes ready."""
@@ -152,21 +171,23 @@ class Caveats:
         return None
 
     def _of_read(self, info: RequestInfo, resource: ResourceInfo, response: Response) -> Iterator[str]:
-        name, namespace = resource.group_resource, info.namespace if resource.namespaced else ""
+        namespace = info.namespace if resource.namespaced else ""
         if info.subresource or resource.kind in _DERIVED:
             return
-        if any(map(is_stand_in, self._informers.list(name, namespace))) and not self._coverage.knows(name, namespace):
-            yield f"The export has no {resource.plural} here. The copy has stand-ins for those that are referred to."
-        elif (unknown := response.unknown) is not None:
+        if (unknown := response.unknown) is not None:
             if unknown.cause == "kinds not exported" and "all" in resource.categories:
                 # `kubectl get all` asks for each of these, and gets one note.
                 related = [one.group_resource for one in self._registry.category("all")]
                 unknown = self._coverage.unknown_in(namespace, *related)
             yield str(unknown)
+        elif self._coverage.is_whole_cluster and self._shows_stand_ins(resource, namespace, ""):
+            yield f"The export has no {resource.plural} here. The copy has stand-ins for those that are referred to."
 
     def _of_write(self, info: RequestInfo, resource: ResourceInfo, obj: Object) -> Iterator[str]:
         if resource.group_resource == POLICIES and info.verb != "delete":
             yield from self._of_misplaced_policy(obj)
+        if info.subresource == "eviction" and self._coverage.assumes_none(BUDGETS) and counts_for_budgets(obj):
+            yield "The export has no PodDisruptionBudgets, and is assumed to be complete."
         yield from self._of_owner(obj)
         if resource.columns:
             yield f"The copy only stores {resource.kind} objects. Their operator does not run here."

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import re
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from k8scourse.cluster.export.decoding import Decoded
+from k8scourse.cluster.export.messages import ANY_RESOURCE
+from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.unknown import Unknown
 
 BUDGETS = "poddisruptionbudgets.policy"
@@ -47,6 +51,10 @@ class Coverage(NamedTuple):
     """Whether it shows that it has only some. An export without Namespace objects may show neither."""
     damaged: frozenset[str]
     """The resources of which an invalid object was left out."""
+    assumed_empty: frozenset[str]
+    """The resources that count as asked for only because the export has the other kinds of the guide's command."""
+    partial: frozenset[str]
+    """The resources that kubectl could not read everywhere. They are known only where the export has objects."""
     is_whole_cluster: bool = False
     """Whether the objects are the start of a task. There is then no real cluster that could have more."""
 
@@ -56,9 +64,18 @@ class Coverage(NamedTuple):
 
     def covers(self, resource: str, namespace: str = "") -> bool:
         """Return whether the export has asked for *resource*, in *namespace* if one is given."""
-        return resource in self.resources and (
+        return self._has_read(resource, namespace) and (
             not namespace or not self.lacks_namespaces or namespace in self.namespaces
         )
+
+    def _has_read(self, resource: str, namespace: str) -> bool:
+        if resource in self.partial:
+            return self.knows(resource, namespace) or self.knows(resource)
+        return resource in self.resources
+
+    def assumes_none(self, resource: str) -> bool:
+        """Return whether it is only an assumption that the real cluster has no objects of *resource*."""
+        return resource in self.assumed_empty and not self.is_whole_cluster
 
     def unknown_in(self, namespace: str, *resources: str) -> Unknown | None:
         """Return why a result is unknown that depends on all objects of *resources* in *namespace*, or None.
@@ -67,7 +84,7 @@ class Coverage(NamedTuple):
         """
         if self.is_whole_cluster:
             return None
-        if absent := tuple(resource for resource in resources if resource not in self.resources):
+        if absent := tuple(resource for resource in resources if not self._has_read(resource, namespace)):
             return Unknown("kinds not exported", absent, namespace)
         if not self.covers(resources[0], namespace):
             return Unknown("namespaces not exported", _namespaced(resources), namespace)
@@ -105,17 +122,47 @@ def coverage_of(decoded: Decoded) -> Coverage:
     has_all = "kube-system" in declared and all(name in (*namespaces, *_OFTEN_EMPTY) for name in declared)
     resources = frozenset((*objects, *decoded.listed, *decoded.damaged))
     lacks_some = not has_all and _lacks_namespaces(decoded, namespaces, declared)
-    if resources >= _SIGNS_OF_THE_GUIDE and (lacks_some or resources >= _SIGNS_IN_ALL_NAMESPACES):
-        # An owner exists, so its kind was left out if the export has no such object.
-        resources |= _OTHERS_OF_THE_GUIDE - _resources_of_owners(decoded)
-        if not resources.isdisjoint(_END_OF_THE_GUIDE):
-            resources |= {*_END_OF_THE_GUIDE, "ingressclasses.networking.k8s.io"}
-    return Coverage(resources, frozenset(places), tuple(namespaces), has_all, lacks_some, decoded.damaged)
+    assumed_empty = _assumed_empty(decoded, resources, lacks_some)
+    return Coverage(
+        resources | assumed_empty,
+        frozenset(places),
+        tuple(namespaces),
+        has_all,
+        lacks_some,
+        decoded.damaged,
+        assumed_empty,
+        decoded.failed - decoded.listed,
+    )
 
 
-def _resources_of_owners(decoded: Decoded) -> set[str]:
-    owners = [owner for obj in decoded.objects.everything() for owner in obj["metadata"].get("ownerReferences") or ()]
-    return {f"{owner['kind'].lower()}s.{owner['apiVersion'].rpartition('/')[0]}".rstrip(".") for owner in owners}
+def _assumed_empty(decoded: Decoded, exported: frozenset[str], lacks_namespaces: bool) -> frozenset[str]:
+    """Return the kinds of the guide's command that have no objects, if it was used and nothing shows that any exist."""
+    asked = exported | decoded.failed
+    is_by_the_guide = asked >= _SIGNS_OF_THE_GUIDE and (lacks_namespaces or asked >= _SIGNS_IN_ALL_NAMESPACES)
+    if not is_by_the_guide or ANY_RESOURCE in decoded.failed:
+        return frozenset()
+    kinds = _OTHERS_OF_THE_GUIDE
+    if not asked.isdisjoint(_END_OF_THE_GUIDE):
+        kinds |= {*_END_OF_THE_GUIDE, "ingressclasses.networking.k8s.io"}
+    mentioned = {plural for obj in decoded.objects.everything() for plural in _plurals_shown_by(obj)}
+    return frozenset(resource for resource in kinds - asked if resource.partition(".")[0] not in mentioned)
+
+
+def _plurals_shown_by(obj: Object) -> Iterator[str]:
+    """Yield the resources, without their API groups, of which *obj* shows that the cluster has an object."""
+    references = [*(obj["metadata"].get("ownerReferences") or ())]
+    if obj["kind"] == "Event":
+        references += filter(None, (obj.get("involvedObject"), obj.get("related")))
+    for reference in references:
+        group = reference.get("apiVersion", "").rpartition("/")[0]
+        # A custom resource may have the name of a built-in kind, as Calico's NetworkPolicy has.
+        if "." not in group or group.endswith(".k8s.io"):
+            kind = reference.get("kind", "").lower()
+            yield f"{kind}es" if kind.endswith("s") else f"{re.sub('y$', 'ie', kind)}s"
+    if (obj["apiVersion"], obj["kind"]) == ("v1", "ResourceQuota"):
+        for name, used in (get_path(obj, "status.used") or {}).items():
+            if used != "0":
+                yield name.removeprefix("count/").partition(".")[0]
 
 
 def _lacks_namespaces(decoded: Decoded, used: list[str], declared: list[str]) -> bool:

@@ -87,6 +87,8 @@ class Decoded(NamedTuple):
     """The resources of those objects."""
     unserved: Mapping[str, int]
     """The number of objects of each kind that has no definition, such as "Certificate (cert-manager.io/v1)"."""
+    failed: frozenset[str]
+    """The resources that kubectl could not read."""
 
 
 def decode_export(export: Export, progress: Progress) -> Decoded:
@@ -122,7 +124,7 @@ def decode_export(export: Export, progress: Progress) -> Decoded:
             objects.add(resource.group_resource, obj)
     listed = (_resource_of(registry, version, kind.removesuffix("List")) for version, kind in export.lists)
     resources = frozenset(resource.group_resource for resource in listed if resource)
-    return Decoded(objects, resources, tuple(dict.fromkeys(invalid)), frozenset(damaged), unserved)
+    return Decoded(objects, resources, tuple(dict.fromkeys(invalid)), frozenset(damaged), unserved, export.failed)
 
 
 class _InvalidError(ValueError):

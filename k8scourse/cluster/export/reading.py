@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Any, NamedTuple
 
 from k8scourse.cluster.credentials.screening import screen
+from k8scourse.cluster.export.messages import error_about, without_messages
 from k8scourse.host.encoding import decode_text
 from k8scourse.host.export_files import REMEDY, ExportError, File, unpacked
 from k8scourse.kube.machinery import yaml_composer
@@ -19,9 +20,6 @@ _MAX_VALUES = 20_000_000
 _LOG_START, _LOG_END = "==== START logs for container ", "==== END logs for container "
 """`kubectl cluster-info dump` prints these around each log."""
 _DUMP_END = re.compile(r"^Cluster info dumped to .*", re.MULTILINE)
-_MESSAGES = ("Error from server", "error: ", "Warning: ")
-"""How the lines of kubectl's standard error begin, which `&>` puts into the file."""
-_MESSAGE = re.compile(f"^({'|'.join(_MESSAGES)}).*", re.MULTILINE)
 _JSON_ITEM = re.compile(r"^ {8}\{$", re.MULTILINE)
 """The first line of an item in a list that kubectl has printed."""
 _STARS = re.compile(r"(?<=[ \[])\*(?=\*\*)")
@@ -51,6 +49,8 @@ class Export(NamedTuple):
     masked_values: int = 0
     open_ended: str = ""
     """The name of a file that ends where more could have followed, such as after `---`."""
+    failed: frozenset[str] = frozenset()
+    """The resources that kubectl could not read, according to its errors in the files."""
 
     @property
     def is_from_server(self) -> bool:
@@ -65,7 +65,8 @@ class Export(NamedTuple):
         """Return a file from which `read_export` reads the same content."""
         documents = [{"apiVersion": version, "kind": kind, "items": []} for version, kind in sorted(self.lists)]
         documents.append({"apiVersion": "v1", "kind": "List", "items": [item.value for item in self.items]})
-        return "\n".join(json.dumps(document, separators=(",", ":")) for document in documents).encode()
+        lines = [json.dumps(document, separators=(",", ":")) for document in documents]
+        return "\n".join([*map(error_about, sorted(self.failed)), *lines]).encode()
 
 
 def ignore_progress(_step: str, _done: float) -> None:
@@ -97,12 +98,13 @@ def read_unmasked(files: Iterable[File], progress: Progress = ignore_progress) -
     """Do what `read_export` does, but keep all values. This is for course material, and for a caller that screens."""
     items: list[Item] = []
     lists: set[tuple[str, str]] = set()
+    failed: set[str] = set()
     names = []
     open_ended = ""
     with gc_paused():
         for name, content in unpacked(files):
             names.append(name)
-            text = _text_of(name, content)
+            text = without_messages(_text_of(name, content), failed)
             open_ended = name if _OPEN_END.search(text[-100:]) else open_ended
             for document in _documents(name, text, progress):
                 items += _items_of(document, name, lists)
@@ -111,7 +113,7 @@ def read_unmasked(files: Iterable[File], progress: Progress = ignore_progress) -
     if not any(map(_is_object, items)):
         raise ExportError(f"{names[0] if names else 'The export'}: There is no Kubernetes object in it. {REMEDY}")
     objects = tuple(Item(_without_bookkeeping(item), item.place) for item in items)
-    return Export(objects, frozenset(lists), open_ended=open_ended)
+    return Export(objects, frozenset(lists), open_ended=open_ended, failed=frozenset(failed))
 
 
 class _CutOffError(Exception):
@@ -131,7 +133,7 @@ class _Document(NamedTuple):
 
 def _text_of(name: str, content: bytes) -> str:
     try:
-        return _without_messages(_without_logs(decode_text(content).replace("\r\n", "\n")))
+        return _without_logs(decode_text(content).replace("\r\n", "\n"))
     except UnicodeDecodeError as error:
         line = content.count(b"\n", 0, error.start) + 1
         raise ExportError(f"{name}:{line}: This is not a text file. {REMEDY}") from None
@@ -172,12 +174,6 @@ def _without_logs(text: str) -> str:
         lines.append("" if is_log else line)
         is_log = is_log and _LOG_END not in line
     return "\n".join(lines)
-
-
-def _without_messages(text: str) -> str:
-    """Replace kubectl's warnings and errors with empty lines."""
-    has_messages = text.startswith(_MESSAGES) or any(f"\n{start}" in text for start in _MESSAGES)
-    return _MESSAGE.sub("", text) if has_messages else text
 
 
 def _json_documents(text: str) -> Iterator[_Document]:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from k8scourse.kube.kinds.registry import UnknownResourceError
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.machinery.unknown import UnknownResultError
 from k8scourse.kube.next_steps import Place
 from k8scourse.kube.shell.machine import ProgramResult
 
@@ -82,7 +83,7 @@ def explain_command(cluster: Cluster, words: list[str]) -> str:
         return ""
     try:
         explanation = cluster.fork().explain(target, namespace=namespace)
-    except (ApiError, LookupError, ValueError, OSError) as error:
+    except (ApiError, UnknownResultError, LookupError, ValueError, OSError) as error:
         return f"Cannot explain {target}: {error}{_other_namespace(cluster, target, namespace)}"
     lines = [explanation.details() if is_verbose else explanation.summary()]
     if not is_verbose and lines[0] != explanation.details():

@@ -30,6 +30,10 @@ class Log(str):
     """A container's log. Only a client in this process sees its `notes`, which say what it lacks."""
 
     notes: Sequence[str] = ()
+    has_requests: bool = False
+    """Whether the container has sent requests."""
+    unknown: Unknown | None = None
+    """Why the copy of a real cluster cannot know the result of one of them."""
 
 
 class PortTarget(Protocol):

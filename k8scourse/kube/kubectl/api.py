@@ -49,6 +49,10 @@ class Api:
         """Simulator notes about the last failed request. They apply only if the command fails too."""
         self.unknown: Unknown | None = None
         """What the copy of a real cluster does not know about the last response."""
+        self.gaps: list[Unknown] = []
+        """Why the real cluster may have other objects than those that were read so far."""
+        self.unknown_output: Unknown | None = None
+        """Why the output of a container is unknown. Later requests, such as that of `--rm`, do not change this."""
 
     @property
     def user(self) -> str:
@@ -106,6 +110,10 @@ class Api:
         response = self._handler(request)
         self._warn(response.warnings)
         self.unknown = response.unknown
+        if response.unknown is not None and request.info.subresource == "log":
+            self.unknown_output = response.unknown
+        elif response.unknown is not None and response.unknown.is_about_objects:
+            self.gaps.append(response.unknown)
         if response.code < 400:
             self.object = response.body
             self.notes += (*response.notes, *response_notes(request, response.body))

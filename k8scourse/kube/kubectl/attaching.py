@@ -66,6 +66,7 @@ def attach(session: Session, pod: Object, container: str) -> Events:
     stdin = session.stdin or "" if session.flag("stdin") else None
     code = yield from streaming.relay(session, connection, connection.attach(stdin, terminal=terminal))
     session.console.missing = connection.missing
+    session.api.unknown_output = connection.unknown or session.api.unknown_output
     session.console.notes += connection.take_notes()
     # The main process's own exit code is only in the pod's status, so this one is a refusal.
     if code:

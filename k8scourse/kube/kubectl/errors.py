@@ -11,7 +11,7 @@ from collections.abc import Iterable, Sequence
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.status import ApiError, kubectl_message, standard_error_message, unsimulated_feature
-from k8scourse.kube.machinery.unknown import Unknown
+from k8scourse.kube.machinery.unknown import UNKNOWN_EXIT_CODE, Unknown
 
 _UNSIMULATED_KINDS = {
     "Gateway API": "(?:GRPC|TLS|TCP|UDP)Route|ListenerSet|BackendTLSPolic(?:y|ie)",
@@ -64,7 +64,7 @@ class UnknownOutcomeError(KubectlError):
     """The copy of a real cluster cannot know the result. The exit code differs from that of a denial."""
 
     def __init__(self, unknown: Unknown) -> None:
-        super().__init__(f"the result is unknown. {unknown}", exit_code=2)
+        super().__init__(f"the result is unknown. {unknown}", exit_code=UNKNOWN_EXIT_CODE)
         self.unknown = unknown
 
 

@@ -37,6 +37,7 @@ from k8scourse.kube.kubectl.session import FALSE_WORDS, TRUE_WORDS, Clock, Conso
 from k8scourse.kube.machinery import duration
 from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.machinery.unknown import exit_code_with
 from k8scourse.kube.next_steps import Surroundings
 from k8scourse.kube.shell.events import INTERRUPTED, Event, Events, Interrupted, Wait, Write
 from k8scourse.kube.shell.kernel import DeadlineExceeded
@@ -179,18 +180,20 @@ class Kubectl:
             if self._on_failure is not None:
                 self._on_failure(terminal_text(error))
             code, missing = exit_code(error), missing_feature(error)
-            console.notes += (*unsimulated_kind_notes(error), *api.failure_notes)
             failures = tuple(map(_as_failure, flatten(error)))
             unknown = api.unknown
-            if isinstance(error, UnknownOutcomeError):
-                unknown, stated = error.unknown, str(error.unknown)
+            for part in flatten(error):
+                if isinstance(part, UnknownOutcomeError):
+                    unknown, stated = part.unknown, str(part.unknown)
+            console.notes += (note for note in (*unsimulated_kind_notes(error), *api.failure_notes) if note != stated)
+        unknown = unknown or api.unknown_output
         # An error that states what is unknown needs no note about it.
         console.notes += (note for note in dict.fromkeys(api.notes) if note != stated)
         yield from (Write(text, is_error) for is_error, text in terminal.take())
         return Output(
             stdout=terminal.stdout,
             stderr=terminal.stderr,
-            exit_code=code,
+            exit_code=exit_code_with(unknown, code),
             status=api.status,
             warnings=tuple(api.warnings),
             object=api.object,

@@ -6,8 +6,9 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Protocol
 
 from k8scourse.errors import K8sCourseError
+from k8scourse.host.characters import escape_controls
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.machinery.unknown import Unknown
+from k8scourse.kube.machinery.unknown import Unknown, require_known
 from k8scourse.kube.machinery.yaml import Document
 
 
@@ -80,12 +81,17 @@ class Output:
     terminal: str = field(default="", repr=False)
     """Both streams in order of writing."""
 
+    def __bool__(self) -> bool:
+        require_known(self.unknown)
+        return True
+
     def __str__(self) -> str:
         return self.terminal
 
     def _repr_pretty_(self, printer: PrettyPrinter, cycle: bool) -> None:
         """Display the output in IPython as a terminal would."""
-        printer.text("\n".join(filter(None, (self.terminal.removesuffix("\n"), *map(format_note, self.notes)))))
+        lines = (self.terminal.removesuffix("\n"), *map(format_note, self.notes))
+        printer.text(escape_controls("\n".join(filter(None, lines))))
 
     @property
     def ok(self) -> bool:

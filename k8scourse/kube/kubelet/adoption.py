@@ -13,7 +13,14 @@ from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_termina
 from k8scourse.kube.kubelet.dependencies import KUBELET, Dependencies
 from k8scourse.kube.kubelet.environment import missing_source
 from k8scourse.kube.kubelet.mounting import bound_volumes, find_mount_failure, volumes_in_use
-from k8scourse.kube.kubelet.observations import Observation, Observations, failure_in, workload_of
+from k8scourse.kube.kubelet.observations import (
+    Observation,
+    Observations,
+    SourceData,
+    data_read_by,
+    failure_in,
+    workload_of,
+)
 from k8scourse.kube.kubelet.reasons import open_reasons
 from k8scourse.kube.kubelet.runtime import (
     CONTAINERS,
@@ -52,6 +59,7 @@ def adopt_pods(tools: Dependencies, runtimes: dict[ObjectKey, PodRuntime], templ
     attached = _attached_disks(pods, states, informers)
     warnings = _latest_warnings(informers)
     observations: list[Observation] = []
+    data: SourceData = {}
     for pod in pods:
         runtime, uid = states[key_of(pod)], pod["metadata"]["uid"]
         if not is_terminal(pod) and _has_known_obstacle(pod, runtime, tools, attached):
@@ -65,7 +73,10 @@ def adopt_pods(tools: Dependencies, runtimes: dict[ObjectKey, PodRuntime], templ
             specs = (pod["spec"], templates[uid]) if uid in templates else (pod["spec"],)
             place = pod["metadata"]["namespace"], workload_of(pod)
             observations += [Observation(*place, name, specs, runtime.containers[name].failure) for name in observed]
-    tools.observations = Observations(observations)
+            for container in all_containers(pod):
+                if runtime.containers[container["name"]].failure is not None:
+                    data |= data_read_by(pod, container, informers)
+    tools.observations = Observations(observations, data)
 
 
 def is_resting(pod: Object, runtime: PodRuntime) -> bool:

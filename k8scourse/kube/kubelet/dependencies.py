@@ -6,7 +6,7 @@ from typing import Any
 
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.client.events import EventRecorder
-from k8scourse.kube.kubelet.observations import Observations
+from k8scourse.kube.kubelet.observations import Observations, data_read_by
 from k8scourse.kube.kubelet.processes import Processes
 from k8scourse.kube.kubelet.runtime import ContainerRuntime, ObservedFailure
 from k8scourse.kube.machinery.objects import Object
@@ -45,6 +45,19 @@ class Dependencies:
         """Return how a changed container failed in the export, if the simulator cannot tell whether it works now."""
         is_simulated = not self.observations or not self.processes.servers.is_assumed(container)
         return None if is_simulated else self.observations.failure_before_change(pod, container)
+
+    def failure_before_new_data(self, pod: Object, container: Object) -> ObservedFailure | None:
+        """Return how a container failed in the export, if a ConfigMap or Secret that it reads has changed since.
+
+        In a task, the observed failure goes on.
+        """
+        observations = self.observations
+        failure = None if observations.assumes_repairs else observations.failure_of(pod, container)
+        if failure is None:
+            return None
+        present = data_read_by(pod, container, self.informers)
+        has_changed = any(data != observations.data.get(source, data) for source, data in present.items())
+        return failure if has_changed else None
 
     def event(
         self, pod: Object, container: Object, state: ContainerRuntime, kind: str, reason: str, message: str

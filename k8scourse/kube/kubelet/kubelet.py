@@ -620,6 +620,8 @@ class Kubelet(Component):
         self._source_changed(SECRETS, old, new)
 
     def _source_changed(self, resource: str, old: Object | None, new: Object | None) -> None:
+        if self.tools.observations and new is not None:
+            self._wake_reconfigured(new["metadata"]["namespace"])
         # Metadata changes are not visible to containers.
         if old is None and new is not None:
             # For a pod that has started without it, a new source was empty until now.
@@ -633,6 +635,14 @@ class Kubelet(Component):
                 runtime = self._pods.get(key_of(pod))
                 if runtime is not None and any(source in (state.pinned or ()) for state in runtime.containers.values()):
                     self._update_reasons(pod, runtime)
+
+    def _wake_reconfigured(self, namespace: str) -> None:
+        """Let the exported Pods restart whose failing containers would now read other ConfigMaps or Secrets."""
+        for pod in self.informers.list("pods", namespace):
+            runtime = self._pods.get(key_of(pod))
+            if runtime is not None and any(self.tools.failure_before_new_data(pod, one) for one in all_containers(pod)):
+                runtime.exported = None
+                self.enqueue(key_of(pod))
 
     def claim_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: a claim was bound, or its volume has grown."""
@@ -700,6 +710,9 @@ class Kubelet(Component):
         """Return a container's log. *query* holds the API's log options. Raises ApiError."""
         log = Log(self.queries.log(pod, container, query))
         log.notes = tuple(self.notes.of_log(pod, find_container(pod, container), log))
+        runtime = self._pods.get(key_of(pod))
+        if runtime is not None and (state := runtime.containers.get(container)) is not None:
+            log.has_requests, log.unknown = bool(state.responses), state.unknown
         return log
 
     def connect(self, pod: Object, container: str, command: Sequence[str] = ()) -> ContainerConnection:

@@ -12,6 +12,7 @@ from collections.abc import Iterable, Mapping
 from copy import copy
 from typing import Any, NamedTuple
 
+from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.component_helpers.container_restart import container_should_restart
 from k8scourse.kube.component_helpers.pod_requests import is_sidecar
 from k8scourse.kube.images.behavior import repository
@@ -24,6 +25,7 @@ from k8scourse.kube.kubelet.runtime import (
     ContainerRuntime,
     ObservedFailure,
 )
+from k8scourse.kube.kubelet.sources import used_by_environment, used_by_volume
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.shell.commands import ProcessExit
@@ -36,6 +38,9 @@ _SETTINGS = ("name", "image", "command", "args", "env", "envFrom", "livenessProb
 _CRASH_LOOP = ("CrashLoopBackOff", "RunContainerError")
 _RESTARTS_OF_A_LOOP = 3
 """A container that is ready between its crashes counts as crashing from this number of restarts."""
+
+SourceData = dict[tuple[str, str, str], dict[str, str]]
+"""The values of ConfigMaps and Secrets, by resource, name and namespace."""
 
 
 class Observation(NamedTuple):
@@ -59,7 +64,9 @@ class _Identity(NamedTuple):
 class Observations:
     """The observed behavior of containers, by their settings. It never changes, so forks share it."""
 
-    def __init__(self, observations: Iterable[Observation] = ()) -> None:
+    def __init__(self, observations: Iterable[Observation] = (), data: SourceData | None = None) -> None:
+        self.data: SourceData = data or {}
+        """What the failing containers read at the time of the export."""
         self._failures: dict[str, ObservedFailure | None] = {}
         self._by_namespace: dict[str, dict[_Identity, set[str]]] = {}
         self.assumes_repairs = False
@@ -121,6 +128,21 @@ def workload_of(pod: Object) -> str:
     if owner["kind"] == "Job":
         return re.sub(r"-\d{8,}$", "", owner["name"])
     return owner["name"].removesuffix(f"-{(pod['metadata'].get('labels') or {}).get('pod-template-hash', '')}")
+
+
+def data_read_by(pod: Object, container: Object, informers: Informers) -> SourceData:
+    """Return the present values of the ConfigMaps and Secrets in a container's environment and volumes."""
+    mounted = {mount["name"] for mount in container.get("volumeMounts") or ()}
+    volumes = [volume for volume in pod["spec"].get("volumes") or () if volume["name"] in mounted]
+    sources = [*used_by_environment(container), *(key for volume in volumes for key, _ in used_by_volume(volume))]
+    namespace = pod["metadata"]["namespace"]
+    data: SourceData = {}
+    for resource, name in sources:
+        source = informers.get(resource, name, namespace) or {}
+        values = {**(source.get("data") or {}), **(source.get("binaryData") or {})}
+        # A stand-in gains an empty value whenever another Pod refers to a new key.
+        data[resource, name, namespace] = {key: value for key, value in values.items() if value}
+    return data
 
 
 def settings_of(pod: Object, container: Object) -> str:

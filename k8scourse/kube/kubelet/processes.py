@@ -796,7 +796,7 @@ class Processes:
         machine = self.machine_now(pod, container, runtime, state, network)
         machine.may_assume = not for_client
         found = exec_command(command, machine)
-        if for_client and (found is None or found.code):
+        if for_client:
             require_known(network.unknown)
         return found and found._replace(uses_network=network.was_asked)
 

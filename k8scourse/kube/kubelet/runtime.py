@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 
 from k8scourse.kube.images.application import Exit, Launch
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.shell.commands import ProcessExit
 from k8scourse.kube.shell.machine import OPEN, NetworkReply
 from k8scourse.kube.shell.process import Demand
@@ -272,6 +273,11 @@ class ContainerRuntime:
     def latest_replies(self) -> dict[str, tuple[NetworkReply, ...]]:
         """The current responses of all backends, for each URL that the process has requested."""
         return {response.url: response.replies for response in self.responses}
+
+    @property
+    def unknown(self) -> Unknown | None:
+        """Why the result of a request that the process has sent is unknown, or None."""
+        return next((reply.unknown for response in self.responses for reply in response.replies if reply.unknown), None)
 
     def add_log_lines(self, time: int, lines: Iterable[str]) -> None:
         """Add lines to the log that do not follow from the main process."""

@@ -76,6 +76,9 @@ class ContainerStarter:
         use_latest_build(container["image"], self._tools.images)
         image = self._tools.processes.image(container)
         state.failure = self._tools.observations.failure_of(pod, container)
+        doubtful = self._tools.failure_before_new_data(pod, container)
+        if doubtful is not None:
+            state.failure = None
         if state.failure is not None and state.failure.code == Code.OBSERVED_WAITING:
             state.state, state.reason = WAITING, state.failure.facts["status"]
             return
@@ -96,9 +99,11 @@ class ContainerStarter:
             self._tools.event(pod, container, state, "Warning", "Failed", messages.ERROR.format(reason=error[1]))
             self._tools.requeue_at(pod, self._tools.now + restarts.SYNC_RETRY)
             return
-        if not self._tools.observations.assumes_repairs and (failed := self._tools.failure_to_repair(pod, container)):
+        if doubtful is None and not self._tools.observations.assumes_repairs:
+            doubtful = self._tools.failure_to_repair(pod, container)
+        if doubtful is not None:
             state.state, state.reason, state.message = WAITING, OUTCOME_UNKNOWN, ""
-            original = failed.pod["metadata"]["name"]
+            original = doubtful.pod["metadata"]["name"]
             state.why = reason_for(pod, Code.REPAIR_UNKNOWN, container=container["name"], original=original)
             return
         # From here on it has been created, even if its process cannot be started.

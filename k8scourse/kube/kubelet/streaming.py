@@ -179,6 +179,7 @@ class ContainerConnection:
             for time, line in lines[shown:]:
                 yield Write(f"{format_timestamp(time)} {line}" if options.get("timestamps") else line)
             shown = len(lines)
+            self.unknown = self.unknown or state.unknown
         return 0
 
     def ask(self, url: str, at: int = 0) -> NetworkReply:

@@ -11,9 +11,15 @@ UNKNOWN = "unknown"
 """The outcome of such a request, and the text of such a cell in a matrix."""
 UNKNOWN_REASON = "UnknownInCopy"
 """The reason of the Status with which the API server of a copy declines to answer."""
+UNKNOWN_EXIT_CODE = 2
 
 Cause = Literal[
-    "kinds not exported", "namespaces not exported", "invalid objects", "no definition", "changed container"
+    "kinds not exported",
+    "namespaces not exported",
+    "invalid objects",
+    "stand-ins",
+    "no definition",
+    "changed container",
 ]
 
 _NAMES = {
@@ -22,6 +28,8 @@ _NAMES = {
     "configmaps": "ConfigMaps",
     "daemonsets": "DaemonSets",
     "networkpolicies": "NetworkPolicies",
+    "persistentvolumeclaims": "PersistentVolumeClaims",
+    "persistentvolumes": "PersistentVolumes",
     "poddisruptionbudgets": "PodDisruptionBudgets",
     "pods": "Pods",
     "rolebindings": "RoleBindings",
@@ -39,8 +47,8 @@ class Unknown:
     """Why the copy of a real cluster cannot know a result. `str()` says what is missing, and how to get it.
 
     Attributes:
-        cause: "kinds not exported", "namespaces not exported", "invalid objects", "no definition" (of a custom
-            resource) or "changed container" (that failed in the export).
+        cause: "kinds not exported", "namespaces not exported", "invalid objects", "stand-ins",
+            "no definition" (of a custom resource) or "changed container" (that failed in the export).
         resources: The resources on which the result depends, such as "poddisruptionbudgets.policy".
         namespace: The namespace in which they are needed, or "" for the whole cluster.
         name: The name of the changed container.
@@ -59,6 +67,11 @@ class Unknown:
         """Return a JSON-serializable dict."""
         return {"cause": self.cause, "resources": list(self.resources), "namespace": self.namespace, "name": self.name}
 
+    @property
+    def is_about_objects(self) -> bool:
+        """Whether it is unknown which objects exist, and not only whether one of them will work."""
+        return self.cause != "changed container"
+
     def __str__(self) -> str:
         return f"{self._problem()} {self._remedy()}"
 
@@ -75,6 +88,8 @@ class Unknown:
         kinds = f"{', '.join(first)} and {last}" if first else last
         if self.cause == "invalid objects":
             return f"Some {kinds} of the export are invalid, and were left out."
+        if self.cause == "stand-ins":
+            return f"The export lacks {kinds} that other objects need. The copy has stand-ins with made-up values."
         if self.cause == "namespaces not exported":
             place = f"the namespace {self.namespace}" if self.namespace else "some namespaces"
             return f"The export lacks the {kinds} of {place}."
@@ -92,6 +107,8 @@ class Unknown:
         if self.cause == "namespaces not exported":
             return "Export again with `-A`, which includes all namespaces."
         plurals = self._plurals
+        if self.cause == "stand-ins" and plurals == ["secrets"]:
+            return "Only the real cluster has their values."
         if len(plurals) > 1 or plurals[0] not in _ALWAYS_LISTED:
             return f"Export again with `-A`, and with `{','.join(plurals)}` among the kinds."
         path = f"/apis/{self.resources[0].partition('.')[2]}/v1/{plurals[0]}"
@@ -118,6 +135,11 @@ class UnknownResultError(K8sCourseError, TypeError):
 
     def __str__(self) -> str:
         return f"The result is unknown. {self.unknown}"
+
+
+def exit_code_with(unknown: Unknown | None, code: int) -> int:
+    """Return the exit code of a command or a script, which is never 0 if a result in it is unknown."""
+    return code or (0 if unknown is None else UNKNOWN_EXIT_CODE)
 
 
 def require_known(unknown: Unknown | None) -> None:

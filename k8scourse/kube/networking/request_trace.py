@@ -89,6 +89,8 @@ class RequestTrace:
     """Why the port that is assumed to be open probably is not."""
     unknown: Unknown | None = None
     """On the copy of a real cluster, why the outcome is unknown. Otherwise None."""
+    notes: tuple[str, ...] = ()
+    """What such a copy assumes about the network."""
 
     def __bool__(self) -> bool:
         require_known(self.unknown)
@@ -128,4 +130,4 @@ class RequestTrace:
         lines = [f"{self.source} -> {self.url}"]
         lines += [f"  {'->' if hop.passed else 'x '} {hop.kind} {hop.name}: {hop.message}" for hop in self.hops]
         code = f" (HTTP {self.code})" if self.code is not None else ""
-        return "\n".join([*lines, f"{self.outcome}{code}: {self.reason}"])
+        return "\n".join([*lines, f"{self.outcome}{code}: {self.reason}", *(f"Note: {note}" for note in self.notes)])

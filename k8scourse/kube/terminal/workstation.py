@@ -18,6 +18,7 @@ from k8scourse.kube.images.builder.image_builder import ImageBuilder
 from k8scourse.kube.kubectl.kubectl import ClientProgram, Kubectl, advance
 from k8scourse.kube.kubectl.output import Output, Terminal
 from k8scourse.kube.kubectl.session import Clock, Console
+from k8scourse.kube.machinery.unknown import exit_code_with
 from k8scourse.kube.networking.public_names import is_public
 from k8scourse.kube.next_steps import Surroundings
 from k8scourse.kube.shell.builtins import COMMAND_RUNNERS, SHELLS
@@ -223,7 +224,7 @@ class Workstation(Kernel):
             stdout=terminal.stdout,
             stderr=terminal.stderr,
             terminal=terminal.text,
-            exit_code=self.shell.code,
+            exit_code=exit_code_with(self._api_result.unknown, self.shell.code),
             missing=self.missing,
             is_unknown_command=self.missing in self._unknown_commands,
             notes=self.take_notes(),
@@ -446,15 +447,16 @@ def _combine(outputs: list[Output], *, text: bool = True) -> Output:
         return outputs[0] if outputs else Output()
     printed = outputs if text else []
     incomplete = next((each for each in outputs if each.missing), Output())
+    unknown = next((each.unknown for each in outputs if each.unknown), None)
     return Output(
         stdout="".join(each.stdout for each in printed),
         stderr="".join(each.stderr for each in printed),
         terminal="".join(each.terminal for each in printed),
-        exit_code=outputs[-1].exit_code,
+        exit_code=exit_code_with(unknown, outputs[-1].exit_code),
         status=next((each.status for each in reversed(outputs) if each.status), None),
         object=next((each.object for each in reversed(outputs) if each.object), None),
         missing=incomplete.missing,
-        unknown=next((each.unknown for each in outputs if each.unknown), None),
+        unknown=unknown,
         is_unknown_command=incomplete.is_unknown_command,
         notes=tuple(dict.fromkeys(note for each in printed for note in each.notes)),
         failures=tuple(failure for each in outputs for failure in each.failures),

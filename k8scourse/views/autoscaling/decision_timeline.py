@@ -130,7 +130,7 @@ def scaling_timeline(cluster: BaseCluster, name: str, *, namespace: str = "defau
     if not kind:
         kind = _SCALED_OBJECTS if cluster.view.informers.get(_SCALED_OBJECTS, name, namespace) else AUTOSCALERS
     resource = cluster.view.registry.lookup(kind)
-    obj = cluster.get(resource.group_resource, name, namespace=namespace)
+    obj = cluster.get(resource.group_resource, name, namespace=namespace, allow_unknown=True)
     autoscaler = name if resource.group_resource == AUTOSCALERS else autoscaler_name(obj)
     now = cluster.now - cluster.view.config.clock
     since = now - parse_duration(last) if last else 0

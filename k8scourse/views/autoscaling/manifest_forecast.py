@@ -59,4 +59,4 @@ def forecast_html(before: BaseCluster, after: BaseCluster, scaler: Reference, te
 
 def _strategy(cluster: BaseCluster, scaler: Reference) -> Strategy:
     kind, namespace, name = scaler
-    return strategy_from_manifest(cluster.get(kind, name, namespace=namespace))
+    return strategy_from_manifest(cluster.get(kind, name, namespace=namespace, allow_unknown=True))

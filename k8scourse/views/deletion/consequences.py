@@ -159,7 +159,7 @@ def what_would_be_deleted(
     policy = propagation or strategy_for(resource).default_propagation
     if policy not in POLICIES:
         raise ValueError(f'unknown propagation policy "{policy}"; choose from {", ".join(POLICIES)}')
-    obj = cluster.get(resource.group_resource, name, namespace=namespace)
+    obj = cluster.get(resource.group_resource, name, namespace=namespace, allow_unknown=True)
     subject = (resource.kind, obj["metadata"].get("namespace", ""), name)
     duration = parse_duration(within) if isinstance(within, str) else within
     trace = replay(cluster, {**obj, "kind": resource.kind}, resource, policy, duration)

@@ -93,8 +93,6 @@ def only_the_shop(items: list[Object]) -> None:
         (without("PersistentVolume"), "kubectl delete pod db-0 -n shop", "data-db-0"),
         (without("StatefulSet"), "kubectl delete pod db-0 -n shop", "StatefulSet db"),
         (without("Node"), SCALE, "nodes"),
-        (without("Secret"), "kubectl get secrets -n shop", "secrets"),
-        (without("Secret"), "kubectl get secret other -n shop", "secrets"),
         (only_the_shop, DRAIN, "namespaces"),
     ],
 )

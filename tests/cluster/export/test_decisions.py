@@ -7,16 +7,20 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from IPython.lib.pretty import pretty
 
 from k8scourse import ApiError, Cluster, UnknownResultError
 from k8scourse.cluster.export.reading import ignore_progress, read_export
 from k8scourse.kube.apiserver.request import Request
 from k8scourse.views import access, policies
+from k8scourse.views.transcript import Transcript
 from k8scourse.widgets import AccessMatrix, EscalationGraph, PolicyGraph, WhoCan
 from tests.support.exports import Object, as_file, exported, load, original, pick, pods_of
 
 DRAIN = "drain n1 --ignore-daemonsets --timeout=60s"
 REQUEST = "exec db-0 -n shop -- wget -qO- -T 2 http://web"
+TEST_POD = "kubectl run test -n shop --rm -i --restart=Never --image=busybox --"
+FORBIDDEN = 'Error from server (Forbidden): poddisruptionbudgets.policy is forbidden: User "ann" cannot list them'
 DENY_ALL = {
     "apiVersion": "networking.k8s.io/v1",
     "kind": "NetworkPolicy",
@@ -40,6 +44,12 @@ COMMANDS = {
     "get secrets --as=ann -n shop": 1,
     "get networkpolicies -n shop": 0,
     "get pdb -n shop -o yaml": 0,
+    "get pdb web -n shop": 1,
+    "get networkpolicies,services -n shop": 0,
+    "get services,pdb -n shop -o name": 0,
+    "get --raw /apis/policy/v1/poddisruptionbudgets": 0,
+    "describe pdb -n shop": 0,
+    "describe pdb web -n shop": 1,
 }
 """Each with its exit code on a cluster that has no budgets, no policies and no binding for Ann."""
 
@@ -164,10 +174,117 @@ def test_another_client_of_the_api_gets_an_error_too() -> None:
         sparse().create(review)
 
 
-def test_a_test_pod_whose_request_is_unknown_does_not_succeed() -> None:
-    output = sparse().shell("kubectl run test -n shop --rm -i --restart=Never --image=busybox -- wget -qO- http://web")
-    assert not output.ok
-    assert "the result is unknown" in str(output)
+@pytest.mark.parametrize(
+    "script",
+    [
+        f"{TEST_POD} wget -qO- http://web",
+        f"{TEST_POD} sh -c 'sleep 5; wget -qO- http://web || echo blocked'",
+        "kubectl exec db-0 -n shop -- sh -c 'wget -qO- http://web || echo blocked'",
+        "kubectl auth can-i get pods --as=ann | cat",
+        "kubectl get pdb\necho done",
+    ],
+)
+def test_no_later_command_hides_an_unknown_result(script: str) -> None:
+    copy = sparse()
+    outputs = [copy.fork().shell(script)]
+    if " -- " in script:
+        outputs.append(copy.kubectl(script.removeprefix("kubectl ")))
+    for output in outputs:
+        assert not output.ok
+        assert "the result is unknown" in str(output)
+        with pytest.raises(UnknownResultError):
+            bool(output)
+
+
+@pytest.mark.parametrize(("kind", "name"), [("pdb", "web"), ("pvc", "data-db-0"), ("secrets", "login")])
+def test_neither_an_absence_nor_a_stand_in_is_read_as_a_fact(kind: str, name: str) -> None:
+    copy = sparse()
+    with pytest.raises(UnknownResultError):
+        copy.list(kind, namespace="shop")
+    with pytest.raises(UnknownResultError):
+        copy.get(kind, name, namespace="shop")
+    for command in (f"get {kind} -A", f"get {kind} {name} -n shop -o yaml", f"describe {kind} {name} -n shop"):
+        assert copy.kubectl(command).exit_code == 2
+    assert len(copy.list(kind, namespace="shop", allow_unknown=True)) == (0 if kind == "pdb" else 1)
+
+
+def test_an_overview_works_on_an_export_of_only_pods() -> None:
+    copy = load(exported(kinds="pods"))
+    assert copy.kubectl("get all -A").ok
+    assert copy.kubectl("get all,pdb -A").unknown.resources == ("poddisruptionbudgets.policy",)
+    assert "trainer" in str(copy.explain(f"pod/{pods_of(copy, 'trainer')[0]['metadata']['name']}", namespace="shop"))
+    assert access.who_could_become_admin(copy).unknown
+
+
+def without_budgets() -> list[Object]:
+    return [item for item in exported() if item["kind"] != "PodDisruptionBudget"]
+
+
+def test_a_result_says_once_that_a_kind_without_objects_is_assumed_to_be_empty() -> None:
+    copy = load(without_budgets())
+    results = [copy.request("shop/db-0", "http://web"), copy.connect("shop/db-0", "svc/shop/web", 80)]
+    for result in (*results, copy.kubectl(REQUEST), copy.kubectl(DRAIN)):
+        assert result.unknown is None
+        assert sum("assumed to be complete" in note for note in result.notes) == 1
+
+
+@pytest.mark.parametrize(
+    "error",
+    [
+        FORBIDDEN,
+        "Error from server (Timeout): the server was unable to return a response in the time allotted",
+        # Windows PowerShell wraps the messages, and reports the first as an error of its own.
+        "kubectl : Error from server (Forbidden): nodes is\nforbidden: no\nAt line:1 char:1\n+ kubectl get\n+ ~~~\n"
+        "    + CategoryInfo : NotSpecified\n    + FullyQualifiedErrorId : NativeCommandError\n \n"
+        + FORBIDDEN.replace(" is ", " \nis "),
+    ],
+)
+def test_kubectls_error_in_the_file_makes_its_kind_unknown_also_after_saving(error: str) -> None:
+    throttling = b"I0105 10:00:00.000001 7 request.go:700] Waited for 1s due to client-side throttling\n"
+    export = read_export([("cluster.json", throttling + as_file(without_budgets()) + f"\n{error}\n".encode())])
+    saved = read_export([("saved", export.to_json())])
+    assert saved.failed == export.failed
+    assert Cluster.from_export(saved).kubectl(DRAIN).unknown.resources == ("poddisruptionbudgets.policy",)
+
+
+def test_a_forbidden_kind_leaves_the_other_kinds_definite() -> None:
+    items = [item for item in without_budgets() if item["kind"] != "PriorityClass"]
+    error = FORBIDDEN.replace("poddisruptionbudgets.policy", "priorityclasses.scheduling.k8s.io")
+    assert Cluster.from_export(read_export([("a", as_file(items) + f"\n{error}\n".encode())])).list("pdb") == []
+
+
+def test_an_event_about_a_budget_shows_that_the_export_lacks_budgets() -> None:
+    budget = {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "name": "web", "namespace": "shop"}
+    metadata = {"name": "web.1", "namespace": "shop"}
+    event = {"apiVersion": "v1", "kind": "Event", "metadata": metadata, "involvedObject": budget, "reason": "NoPods"}
+    assert load([*without_budgets(), event]).kubectl(DRAIN).unknown.cause == "kinds not exported"
+
+
+@pytest.mark.parametrize(("name", "status"), [("mail", "OutcomeUnknown"), ("settings", "CrashLoopBackOff")])
+def test_a_crash_is_unknown_after_a_change_to_a_configmap_that_the_container_reads(name: str, status: str) -> None:
+    items = exported()
+    for kind in ("Deployment", "ReplicaSet", "Pod"):
+        spec = pick(items, kind, "mailer")["spec"]
+        spec.get("template", {"spec": spec})["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": "mail"}}]
+    copy = load(items)
+    copy.kubectl(["patch", "configmap", name, "-n", "shop", "-p", '{"data": {"mode": "test"}}'], check=True)
+    copy.kubectl("rollout restart deployment/mailer -n shop", check=True)
+    copy.run("6m")
+    rows = copy.kubectl("get pods -l app=mailer -n shop --no-headers").stdout.splitlines()
+    assert {row.split()[2].replace("Error", "CrashLoopBackOff") for row in rows} == {status}
+
+
+def test_the_escape_codes_of_an_export_are_only_in_a_commands_data() -> None:
+    name = "ann\x1b[2J"
+    real = original()
+    real.kubectl(["create", "clusterrolebinding", "ann", "--clusterrole=cluster-admin", f"--user={name}"], check=True)
+    copy = load(exported(real))
+    output = copy.kubectl("get clusterrolebinding ann -o jsonpath={..name}")
+    assert name in output.stdout
+    results = [access.who_can(copy, "get", "pods"), access.who_could_become_admin(copy), Transcript([("", output)])]
+    for text in (*map(str, results), pretty(output)):
+        assert "ann^[[2J" in text
+        assert "\x1b" not in text
 
 
 def test_an_invalid_policy_makes_connections_unknown() -> None:

@@ -185,7 +185,9 @@ def test_a_name_is_missing_if_its_kind_was_exported_and_otherwise_assumed() -> N
     for kinds, starts in ((KINDS, True), (f"{KINDS},secrets", False)):
         cluster = load(exported(kinds=kinds))
         cluster.shell(f"{script}; sleep 60", check=True)
-        secrets = [secret for secret in cluster.list("secrets", namespace="shop") if is_stand_in(secret)]
+        secrets = [
+            secret for secret in cluster.list("secrets", namespace="shop", allow_unknown=True) if is_stand_in(secret)
+        ]
         assert ("smtp" in [secret["metadata"]["name"] for secret in secrets]) == starts
         assert (
             any("envFrom" in pod["spec"]["containers"][0] and is_pod_ready(pod) for pod in pods_of(cluster, "web"))

@@ -10,6 +10,7 @@ from k8scourse.kube.kubectl.errors import AggregateError, KubectlError, raise_al
 from k8scourse.kube.kubectl.recording import record_shown
 from k8scourse.kube.kubectl.resource_builder import Builder, Info
 from k8scourse.kube.kubectl.session import Session
+from k8scourse.kube.kubectl.unknown_reads import with_unknown_reads
 from k8scourse.kube.machinery.status import ApiError
 
 _NO_TYPE = (
@@ -31,6 +32,7 @@ def run(session: Session) -> None:
     # The second argument may be a name prefix.
     if errors and len(words) == 2 and _not_found(errors[0]):
         return _describe_by_prefix(session, words, errors[0])
+    errors = with_unknown_reads(session, errors, has_objects=bool(infos))
     first = True
     for info in infos:
         try:
@@ -81,9 +83,9 @@ def _describe_by_prefix(session: Session, words: list[str], not_found: Exception
     infos, errors = builder.do().infos()
     raise_all(errors)
     found = [info for info in infos if info.name.startswith(words[1])]
-    if not found:
-        raise not_found
+    errors = with_unknown_reads(session, [] if found else [not_found], has_objects=bool(found))
     # The flag's default does not apply, because kubectl disabled events after the exact lookup failed.
     events = session.flag("show-events") if session.changed("show-events") else False
     for info in found:
         session.terminal.out(_describe_object(session, info, events) + "\n")
+    raise_all(errors)

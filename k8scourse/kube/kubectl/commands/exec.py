@@ -93,7 +93,7 @@ def _execute(session: Session, pod: Object, container: str, command: list[str]) 
                 session, connection, connection.execute(command, stdin, terminal=terminal)
             )
             session.console.missing = connection.missing
-            session.api.unknown = connection.unknown
+            session.api.unknown_output = connection.unknown
             session.console.notes += connection.take_notes()
         else:
             response = session.api.call("POST", path, body=options)

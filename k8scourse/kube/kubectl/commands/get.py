@@ -12,13 +12,7 @@ from k8scourse.kube.apiserver.request import read_url
 from k8scourse.kube.kinds.registry import ResourceInfo
 from k8scourse.kube.kubectl import streaming
 from k8scourse.kube.kubectl.commands import watching
-from k8scourse.kube.kubectl.errors import (
-    KubectlError,
-    NotSimulatedError,
-    SilentExitError,
-    UnknownOutcomeError,
-    raise_all,
-)
+from k8scourse.kube.kubectl.errors import KubectlError, NotSimulatedError, SilentExitError, raise_all
 from k8scourse.kube.kubectl.printers import tabwriter
 from k8scourse.kube.kubectl.printers.objects import ObjectPrinter, object_printer
 from k8scourse.kube.kubectl.printers.sorting import sort_objects, sort_rows
@@ -26,6 +20,7 @@ from k8scourse.kube.kubectl.printers.tables import TableOptions, TablePrinter, p
 from k8scourse.kube.kubectl.recording import record_printed, record_table
 from k8scourse.kube.kubectl.resource_builder import Builder, BuilderResult, Info
 from k8scourse.kube.kubectl.session import Session
+from k8scourse.kube.kubectl.unknown_reads import with_unknown_reads
 from k8scourse.kube.machinery.json_body import encode_json
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.shell.events import Events
@@ -83,6 +78,7 @@ def _raw(session: Session) -> None:
     if not isinstance(body, str | dict):
         raise NotSimulatedError("streaming with --raw")
     session.terminal.out(body if isinstance(body, str) else encode_json(body))
+    raise_all(with_unknown_reads(session, [], has_objects=False))
 
 
 def _builder(session: Session, *, table: bool) -> Builder:
@@ -141,9 +137,8 @@ def _print_tables(session: Session, result: BuilderResult) -> None:
     separator = "" if session.flag("no-headers") else "\n"
     text = separator.join(tabwriter.table(block) for block in blocks if block)
     session.terminal.out(text)
+    errors = with_unknown_reads(session, errors, has_objects=bool(text))
     # Report an empty result on stderr to keep stdout clean for pipes.
-    if not text and not errors:
-        _reject_unknown_absence(session)
     if not text and not result.ignore_not_found and not errors:
         _print_nothing_found(session, [info.resource for info in infos])
     raise_all(errors)
@@ -170,12 +165,6 @@ def _sort_tables(infos: list[Info], path: str) -> list[Info]:
     return shown
 
 
-def _reject_unknown_absence(session: Session) -> None:
-    """Raise UnknownOutcomeError if a result is empty only because the export of a real cluster lacks its kind."""
-    if session.api.unknown is not None:
-        raise UnknownOutcomeError(session.api.unknown)
-
-
 def _print_nothing_found(session: Session, resources: list[ResourceInfo]) -> None:
     # Omit the namespace if any resource is cluster-scoped.
     if not session.flag("all-namespaces") and all(resource.namespaced for resource in resources):
@@ -186,11 +175,11 @@ def _print_nothing_found(session: Session, resources: list[ResourceInfo]) -> Non
 
 def _print_objects(session: Session, result: BuilderResult, printer: ObjectPrinter) -> None:
     infos, errors = result.infos()
-    # One object was asked for by name, so there is nothing else to show.
-    if errors and result.single:
+    has_failed = bool(errors)
+    errors = with_unknown_reads(session, errors, has_objects=bool(infos))
+    # One object was asked for by name, so there is nothing else to show. An empty list would say that there are none.
+    if (has_failed and result.single) or (not infos and session.api.gaps):
         raise_all(errors)
-    if not infos and not errors:
-        _reject_unknown_absence(session)
     if not infos and result.ignore_not_found:
         return raise_all(errors)
     objects = [info.obj or {} for info in infos]
