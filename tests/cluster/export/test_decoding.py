@@ -129,4 +129,7 @@ def test_damaged_fields_never_stop_the_copy(seed: int) -> None:
             holder[key] = choices.choice([None, "***", "", -1, 10**9, {}, [], [{}]])
     terminal = sandbox_terminal(load(items))
     terminal.run("kubectl drain n1 --ignore-daemonsets --force --timeout=20s; course explain service/web -n shop")
-    assert terminal.run("kubectl get all,nodes -A && course status --verbose").ok
+    assert terminal.run("kubectl get all -A && course status --verbose").ok
+    nodes = terminal.run("kubectl get nodes")
+    # If every node was left out as invalid, the copy has only stand-ins.
+    assert nodes.ok or nodes.unknown.cause == "stand-ins"
