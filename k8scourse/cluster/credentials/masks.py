@@ -21,8 +21,9 @@ _NO_VALUE = re.compile(
 """Switches, placeholders (also in Base64), and what stands for a value that is somewhere else."""
 _PATH = re.compile(r"\.?(/[a-z_.][a-z\d_.-]*){2,}/?")
 _VAULT_PATH = re.compile(r"(vault:)?[a-z][a-z\d_-]*(/[a-z][a-z\d_.-]*)+(#[\w.-]+)?")
+_MESSAGE = re.compile(r"[a-z]+; [a-z]+\b.*")
 _BASE64 = re.compile(r"(?:[A-Za-z\d+/]{4})+(?:[A-Za-z\d+/]{2}==|[A-Za-z\d+/]{3}=)?")
-_BETWEEN_ACTIONS = re.compile(rf"{HIDDEN_ACTION.pattern}|(?P<text>\w[^\s{{]*)")
+_BETWEEN_ACTIONS = re.compile(rf"{HIDDEN_ACTION.pattern}|[\w+/][^\s{{]*")
 _SECRET_ANNOTATION = re.compile(r".+/.*(auth|tls|ssl|ca|cert|from)-secret")
 """Such an annotation has the name of a Secret, which need not be among the objects."""
 _START_LENGTH = 6
@@ -79,7 +80,9 @@ class Masks:
     def placeholder(self, value: str) -> str:
         """Return what replaces *value* in this place. Base64 remains Base64, and a template keeps its code."""
         if HIDDEN_ACTION.search(value):
-            return _BETWEEN_ACTIONS.sub(lambda part: self._plain(part[0]) if part["text"] else part[0], value)
+            return _BETWEEN_ACTIONS.sub(
+                lambda part: part[0] if has_no_value(part[0]) else self.placeholder(part[0]), value
+            )
         if text := _decoded(value):
             return encoded(self._plain(text))
         if value in self.binary_values or (value.endswith("=") and _BASE64.fullmatch(value)):
@@ -113,7 +116,12 @@ class Masks:
         """Return whether *value* is a credential, to judge by its *name*."""
         if not is_credential(name) or has_no_value(value) or _PATH.fullmatch(value):
             return False
-        if _SECRET_ANNOTATION.fullmatch(name):
+        # A line of a message, such as "invalid token: has expired", is also YAML.
+        if (
+            _SECRET_ANNOTATION.fullmatch(name)
+            or _MESSAGE.fullmatch(value)
+            or (name.endswith(" token") and " " in value)
+        ):
             return False
         if ("vault" in name.lower() or value.startswith(("vault:", "secret/"))) and _VAULT_PATH.fullmatch(value):
             return False

@@ -6,12 +6,12 @@ import re
 from collections.abc import Callable
 
 from k8scourse.cluster.credentials.masks import HIDDEN_ACTION, Masks, hidden_action
-from k8scourse.cluster.credentials.names import is_credential, may_refer
+from k8scourse.cluster.credentials.names import describes_credential, is_address, is_credential, may_refer
 from k8scourse.cluster.credentials.secret_blocks import secret_blocks
 from k8scourse.cluster.credentials.texts import mask_confidential, mask_text
 
 _TEMPLATE_FILE = re.compile(r"(.*/)?templates/.*|.*\.(tpl|tmpl|gotmpl)")
-_CHART_CODE = re.compile(r"^[ \t]*\{\{-? (?:\$\w+ :=|(?:if|with|range) )", re.MULTILINE)
+_CHART_CODE = re.compile(r"^[ \t]*\{\{-? (?:\$\w+ :=|(?:if|with|range) )|\{\{[^{}]*\.Values\.", re.MULTILINE)
 _STRING = r'"(?:[^"\\\n]|\\.)*+"|`[^`]*+`'
 _ACTION = re.compile(
     rf"""\{{\{{(?: -?\s*(?P<comment>/\*(?s:(?!\{{\{{-?\s*/\*).)*?\*/)\s*-?
@@ -33,10 +33,11 @@ _FIELD = re.compile(
 )
 _REFERRING_FIELD = re.compile(r"key|name|\w+Name")
 _COMPOSED = re.compile(
-    rf"""^[ -]*(?P<name>[\w.-]+):[ ]+["']?(?P<value>(?=\S*{HIDDEN_ACTION.pattern})[^\s"'/]+)(?=["']?[ \r]*$)""",
+    rf"""^[ -]*(?P<name>[\w.-]+):[ ]+["']?(?P<value>(?=\S*{HIDDEN_ACTION.pattern})[^\s"'/][^\s"':]*)(?=["']?[ \r]*$)""",
     re.MULTILINE,
 )
 """A value that consists of actions and of text."""
+_DEFINITION = re.compile(r'\{\{-?\s*define "([^"]+)"')
 _URL_PASSWORD = re.compile(r"://[^\s/:@]*:\Z")
 _CONTEXT_LENGTH = 200
 
@@ -57,16 +58,30 @@ def mask_template(text: str, masks: Masks, mask_rest: Callable[[str], str]) -> s
     hidden = _ACTION.sub(hide, text)
     blocks = list(secret_blocks(hidden))
     masked = {}
+    helper = ""
     for action, place in zip(actions, HIDDEN_ACTION.finditer(hidden), strict=False):
         before = hidden[max(place.start() - _CONTEXT_LENGTH, 0) : place.start()]
-        is_in_secret = any(start <= place.start() < end for start, end in blocks)
-        masked[place[0]] = _mask_action(action, _field_name(before), masks, is_in_secret=is_in_secret)
-    hidden = _COMPOSED.sub(lambda setting: _mask_composed(setting, masks), hidden)
+        if definition := _DEFINITION.match(action[0]):
+            helper = definition[1]
+        is_in_secret = _is_within(place, blocks)
+        masked[place[0]] = _mask_action(action, _field_name(before) or helper, masks, is_in_secret=is_in_secret)
+    hidden = _COMPOSED.sub(
+        lambda setting: _mask_composed(setting, masks, is_in_secret=_is_within(setting, blocks)), hidden
+    )
     return HIDDEN_ACTION.sub(lambda place: masked.get(place[0], place[0]), mask_rest(hidden))
 
 
-def _mask_composed(setting: re.Match[str], masks: Masks) -> str:
-    if not is_credential(setting["name"]) or may_refer(setting["name"]):
+def _is_within(match: re.Match[str], blocks: list[tuple[int, int]]) -> bool:
+    return any(start <= match.start() < end for start, end in blocks)
+
+
+def _mask_composed(setting: re.Match[str], masks: Masks, *, is_in_secret: bool) -> str:
+    name = setting["name"]
+    if is_in_secret:
+        is_confidential = not (is_address(name) or describes_credential(name))
+    else:
+        is_confidential = is_credential(name) and not may_refer(name)
+    if not is_confidential:
         return setting[0]
     return setting[0].removesuffix(setting["value"]) + masks.placeholder(setting["value"])
 

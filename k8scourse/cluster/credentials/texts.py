@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Sequence
 from itertools import pairwise
 
-from k8scourse.cluster.credentials.masks import Masks, has_no_value
+from k8scourse.cluster.credentials.masks import Masks, encoded, has_no_value
 from k8scourse.cluster.credentials.names import describes_credential, is_address, is_credential, is_secret_address
 from k8scourse.cluster.credentials.secret_blocks import secret_blocks
 
@@ -80,7 +80,13 @@ _COMMENTED_SETTING = re.compile(
     (?: "(?P<double>[^"\n]+)" | '(?P<single>[^'\n]+)' | (?P<value>[^\s|>]\S*) ) (?=[ \t\r]*(?:\#|$))""",
     re.VERBOSE | re.MULTILINE,
 )
-_SENTENCE = re.compile(r"[^\W\d_]+[,;:]?(?: [^\W\d_][^\s]*)+[.!?][ \t\r]*$", re.MULTILINE)
+_COMMENTED_BLOCK = re.compile(r"(#[ ]*)[\w.-]+: [|>].*\n(?P<value>(?:[ ]*\1 .*\n?)+)")
+_COMMENT = re.compile(r"(?<!\S)#.*")
+_COMMENT_WORD = re.compile(r"""[^\s#"']+""")
+_GROUP = re.compile(
+    r"^( *)(?:secrets|credentials|passwords|tokens|secretEnv):.*\n(?P<value>(?:\1 .*\n?)+)", re.MULTILINE
+)
+_SENTENCE = re.compile(r"[^\W\d_]+[,;:]?(?: [^\W\d_][^\s]*)+[.!?][ \t\r]*$|[a-z]+; [a-z]+\b(?!=)", re.MULTILINE)
 _SMALL_NUMBER = re.compile(r"\d{1,5}")
 _RANDOM = re.compile(r"(?=.*\d.*\d)(?=.*[a-z])(?=.*[A-Z])[A-Za-z\d+/]{20,}={0,2}")
 _READABLE = re.compile(r"[a-z]{7}|^/[a-z]+/")
@@ -117,8 +123,23 @@ def mask_config_file(text: str, masks: Masks) -> str:
 def mask_commented_entries(text: str, masks: Masks) -> str:
     """Mask the entries of Secrets that are commented out in YAML."""
     for start, end in reversed(list(secret_blocks(text))):
-        text = text[:start] + _mask_settings(_COMMENTED_SETTING, text[start:end], masks) + text[end:]
-    return text
+        text = text[:start] + _mask_comments(text[start:end], masks) + text[end:]
+    return _replace_values(_GROUP, text, lambda _, lines: _mask_comments(lines, masks))
+
+
+def _mask_comments(lines: str, masks: Masks) -> str:
+    """Mask the comments among confidential values: entries, and the plain text of a value that is in Base64."""
+    values = {word.strip("\"'") for word in lines.split()}
+
+    def mask_word(word: re.Match[str]) -> str:
+        return word[0] if has_no_value(word[0]) else masks.placeholder(word[0])
+
+    def mask_if_decoded(word: re.Match[str]) -> str:
+        return word[0] if values.isdisjoint((encoded(word[0]), encoded(f"{word[0]}\n"))) else mask_word(word)
+
+    lines = _COMMENT.sub(lambda comment: _COMMENT_WORD.sub(mask_if_decoded, comment[0]), lines)
+    lines = _replace_values(_COMMENTED_BLOCK, lines, lambda _, block: _COMMENT_WORD.sub(mask_word, block))
+    return _mask_settings(_COMMENTED_SETTING, lines, masks)
 
 
 def mask_confidential(name: str, value: str, masks: Masks) -> str:

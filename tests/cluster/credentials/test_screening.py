@@ -100,6 +100,12 @@ def test_what_git_ignores_is_left_out() -> None:
         ("a.yaml", SECRET + "stringData:\n  # a: {}\n  b: {}\n#  c: '{}'\n---\ndata:\n  # d: kept\n"),
         ("a.yaml", "# kind: Secret\n# data:\n#   a: {}\n"),
         ("kustomization.yaml", "secretGenerator:\n- name: db\n  literals:\n  # - a={}\nimages:\n# - newTag: v1\n"),
+        (
+            "a.yaml",
+            SECRET + "stringData:\n  # a: |\n  #   {}\n  b: {{ if .Values.b }}{{ .Values.b }}{{ else }}{}{{ end }}",
+        ),
+        ("values.yaml", "secrets:\n  # stripe: {}\n# storageClass: fast\n"),
+        ("templates/_a.tpl", '{{ define "db.password" }}\n{{ default "{}" .Values.a }}\n{{ end }}'),
         ("patch.yaml", "- {op: replace, path: /stringData/password, value: {}}\n"),
         ("README.md", "Token: ask Ann.\nPassword: {}\n"),
         ("settings.xml", "<password>{}</password>"),
@@ -131,6 +137,7 @@ def test_only_the_credential_is_replaced(path: str, template: str) -> None:
         "kind: ExternalSecret\nspec: {data: [{secretKey: db-pass}]}\n",
         "annotations: {vault.hashicorp.com/agent-inject-secret-db: database/creds/shop}\n",
         "message: 'invalid token: expired; retrying'\nauth: 1\n",
+        "message: |\n  error: login failed\n  invalid token: has expired\n",
         "conf: |\n  location / {\n    proxy_pass http://web:80/api;\n  }\n",
     ],
 )
@@ -185,6 +192,11 @@ def test_a_file_that_only_a_config_map_generator_reads_loses_only_its_credential
 @pytest.mark.parametrize("url", ["postgres://app:%s@db:5432/shop?mail=a@b", "https://app:%s@git.example/shop@v1"])
 def test_a_password_in_a_url_can_have_any_character(url: str, password: str) -> None:
     assert masked("a.txt", url % password) == url % "masked-1"
+
+
+def test_a_comment_does_not_reveal_what_a_secret_encodes() -> None:
+    text = SECRET + "data:\n  a: %s # echo -n %s | base64\n"
+    assert masked("a.yaml", text % (ENCODED, WORD)) == text % (b64encode(b"masked-1").decode(), "masked-1")
 
 
 def test_a_cluster_without_credentials_is_unchanged() -> None:
