@@ -11,18 +11,12 @@ import shlex
 import shutil
 import sys
 from collections.abc import MutableMapping
-from pathlib import Path
 from typing import Any
+
+from k8scourse.host.no_cluster import UNUSABLE_KUBECONFIG
 
 HINT = "In a lesson, kubectl and helm reach no real cluster. To use the simulated one, begin the cell with %%shell."
 TERMINAL_HINT = "In this terminal, kubectl and helm reach no real cluster. The simulated one is beside each lesson."
-
-_UNUSABLE_KUBECONFIG = str(Path(__file__).with_name("the-course-reaches-no-real-cluster"))
-"""A folder, whose name appears in the client's error.
-
-With an empty or missing file, clients would try localhost:8080, where a proxy may listen. A command such as
-`kind create cluster` would also write credentials into any file.
-"""
 
 _ACCESS_VARIABLES = ("KUBE", "HELM_KUBE", "BASH_ENV")
 """Prefixes. Without KUBERNETES_SERVICE_HOST, clients do not use a Pod's token. BASH_ENV could set the others again."""
@@ -37,7 +31,7 @@ def remove_cluster_access(environment: MutableMapping[str, str]) -> None:
     for name in list(environment):
         if name.startswith(_ACCESS_VARIABLES):
             del environment[name]
-    environment["KUBECONFIG"] = _UNUSABLE_KUBECONFIG
+    environment["KUBECONFIG"] = UNUSABLE_KUBECONFIG
     if os.name == "posix":
         environment["SHELL"] = "/bin/sh"  # Even for one command, zsh and fish read files that may set KUBECONFIG.
 
@@ -63,7 +57,7 @@ def hide_real_clusters(shell: Any) -> None:
 
 def _print_hint(cell: Any) -> None:
     source = cell.raw_cell
-    is_served = os.environ.get("KUBECONFIG") != _UNUSABLE_KUBECONFIG
+    is_served = os.environ.get("KUBECONFIG") != UNUSABLE_KUBECONFIG
     if is_served or source.lstrip().startswith(_SIMULATED_CELLS):
         return
     if _SHELL_ESCAPE.search(source) and _CLIENT.search(source):

@@ -6,6 +6,7 @@ import asyncio
 import atexit
 import os
 import ssl
+import sys
 import threading
 import time
 import warnings
@@ -23,6 +24,7 @@ from tornado.netutil import bind_sockets
 from tornado.routing import Matcher
 from tornado.web import Application
 
+from k8scourse.host.no_cluster import UNUSABLE_KUBECONFIG
 from k8scourse.kube.http_server.access import RequestAuthenticator
 from k8scourse.kube.http_server.certificates import make_certificate
 from k8scourse.kube.http_server.endpoint import CLOCK_SKEW_WARNING, Endpoint, Simulation
@@ -52,6 +54,14 @@ class _ServerHandle(NamedTuple):
 
     notifier: WatchNotifier
     end: Callable[[], None]
+
+
+def _kubeconfig_after_serving() -> str | None:
+    """Return the present KUBECONFIG, unless a notebook's cells could then be repeated on a real cluster."""
+    present = os.environ.get(KUBECONFIG_ENV)
+    is_served = any(present == str(server.kubeconfig) for server in _servers)
+    ipython = sys.modules.get("IPython")
+    return UNUSABLE_KUBECONFIG if ipython and ipython.get_ipython() and not is_served else present
 
 
 class ServedCluster:
@@ -90,8 +100,7 @@ class ServedCluster:
         # Startup errors propagate here.
         self._running = started.result(_THREAD_TIMEOUT)
         cluster.add_listener(self._running.notifier)
-        # `stop` restores the previous value.
-        self._previous_kubeconfig = os.environ.get(KUBECONFIG_ENV)
+        self._previous_kubeconfig = _kubeconfig_after_serving()
         os.environ[KUBECONFIG_ENV] = str(self.kubeconfig)
         _servers.append(self)
         atexit.register(self.stop)

@@ -17,6 +17,7 @@ from k8scourse.course.authoring.notebook_runner import temporary_shell
 from k8scourse.course.learner.exercise_notebook import public_part
 from k8scourse.course.learner.real_clusters import HINT
 from k8scourse.course.loader import find_task
+from k8scourse.host.no_cluster import UNUSABLE_KUBECONFIG
 from k8scourse.kube.http_server.kubeconfig import kubeconfig
 
 pytestmark = [
@@ -98,6 +99,11 @@ def test_a_shell_escape_gets_no_access_and_one_hint(shell: Any, tmp_path: Path, 
         run(shell, source)
     assert "employer" not in Path("used").read_text()
     assert capsys.readouterr().out.count(HINT) == 1
+
+
+def test_a_notebook_that_has_served_a_cluster_does_not_return_to_the_real_one(shell: Any) -> None:
+    run(shell, "from k8scourse import Cluster; Cluster(nodes=0).serve().stop()")
+    assert os.environ["KUBECONFIG"] == UNUSABLE_KUBECONFIG
 
 
 def test_servers_that_stop_in_any_order_leave_the_lesson_without_access(shell: Any) -> None:
