@@ -99,7 +99,7 @@ def test_init_and_copy_overwrite_nothing(course, capsys) -> None:
     ("old", "new", "message"),
     [
         ("per_day: 10 ", "perday: 10 ", "late.perday: .*per_day"),
-        ("time_zone: UTC", "time_zone: Mars/Olympus", "time_zone: is not a time zone"),
+        ("time_zone:", "time_zone: Mars/Olympus #", "time_zone: is not a time zone"),
         ("2030-03-01", "2030-13-01", "assignments.homework.due: month must be"),
         ("[deployments/scale-out]", "[deployments/scale-up]", r"assignments.homework.exercises\[0\]: .*scale-out"),
         ("count: 3, chapters: 1-6", "count: 9, chapters: 6", "assignments.midterm.incidents: asks for more"),

@@ -12,6 +12,8 @@ from importlib import resources
 from itertools import accumulate
 from pathlib import Path
 
+from tzlocal import get_localzone_name
+
 from k8scourse.course.content import content_dir
 from k8scourse.course.loader import EXERCISE_FILE
 from k8scourse.course.outline import read_outline
@@ -72,9 +74,10 @@ def create_course(folder: Path, plan: str | None = None) -> None:
     template = Path(str(resources.files("k8scourse.grading.classroom").joinpath("template")))
     shutil.copytree(template, folder, dirs_exist_ok=True, copy_function=shutil.copyfile)
     folder.chmod(0o700)  # It will have solutions and grades. Copying has given it the template's permissions.
-    if plan is not None:
-        text = (template.with_name("plans") / f"{plan}.yaml").read_text("utf-8")
-        (folder / COURSE_FILE).write_text(_with_route(text, plan) if plan == "day" else text, "utf-8")
+    settings = template / COURSE_FILE if plan is None else template.with_name("plans") / f"{plan}.yaml"
+    # In another zone, a deadline could pass hours early, and release the answer keys.
+    text = settings.read_text("utf-8").replace("time_zone: UTC", f"time_zone: {get_localzone_name() or 'UTC'}")
+    (folder / COURSE_FILE).write_text(_with_route(text, plan) if plan == "day" else text, "utf-8")
     if plan == "term":
         example = str(resources.files("k8scourse.course.exam").joinpath("example"))
         shutil.copytree(example, folder / "exercises/exams/final", copy_function=shutil.copyfile)

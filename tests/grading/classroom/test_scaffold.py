@@ -5,6 +5,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
+import yaml
 
 from k8scourse.grading.classroom import scaffold
 from tests.support.folders import user_file
@@ -47,3 +48,10 @@ def test_git_takes_the_sources_and_nothing_about_a_learner(tmp_path: Path) -> No
 def test_only_its_owner_can_open_a_new_course(tmp_path: Path) -> None:
     scaffold.create_course(tmp_path / "course")
     assert (tmp_path / "course").stat().st_mode & 0o777 == 0o700
+
+
+@pytest.mark.parametrize("plan", [None, "week", "term"])
+def test_deadlines_are_in_the_computers_time_zone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, plan) -> None:
+    monkeypatch.setattr(scaffold, "get_localzone_name", lambda: "America/Los_Angeles")
+    scaffold.create_course(tmp_path / "course", plan)
+    assert yaml.safe_load((tmp_path / "course/course.yaml").read_text())["time_zone"] == "America/Los_Angeles"

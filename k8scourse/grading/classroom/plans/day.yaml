@@ -4,6 +4,7 @@
 # Learners hand in at lunch and at the end, so that you see who needs help.
 title: Kubernetes in one day
 roster: false   # anyone can open the assignments, with their name as their ID
+time_zone: UTC
 
 assignments:
   morning: $morning

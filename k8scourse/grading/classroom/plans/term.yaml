@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=schemas/course.schema.json
-# A term of 14 weeks, with about three hours of lessons a week. Change the dates and the time zone.
+# A term of 14 weeks, with about three hours of lessons a week. Change the dates.
 # Homework and exams differ between learners, but the solutions of everything here are public. Supervise the exams,
 # and adapt exercises/exams/final to an application of your own if learners could look it up.
 title: Introduction to Kubernetes

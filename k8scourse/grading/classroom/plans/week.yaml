@@ -2,6 +2,7 @@
 # A course of five days, each with four to six hours of lessons and project work. `chapter/*` includes the optional
 # lessons. To shorten a day, remove `/*`, which leaves the chapter's core lessons.
 title: Kubernetes in one week
+time_zone: UTC
 
 assignments:
   monday:   # Pods, Deployments and Services
