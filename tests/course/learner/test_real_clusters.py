@@ -101,7 +101,8 @@ def test_a_shell_escape_gets_no_access_and_one_hint(shell: Any, tmp_path: Path, 
     assert capsys.readouterr().out.count(HINT) == 1
 
 
-def test_a_notebook_that_has_served_a_cluster_does_not_return_to_the_real_one(shell: Any) -> None:
+def test_a_notebook_that_has_served_a_cluster_does_not_return_to_the_real_one(shell: Any, monkeypatch) -> None:
+    monkeypatch.setattr("IPython.get_ipython", lambda: shell)
     run(shell, "from k8scourse import Cluster; Cluster(nodes=0).serve().stop()")
     assert os.environ["KUBECONFIG"] == UNUSABLE_KUBECONFIG
 
