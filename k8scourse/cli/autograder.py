@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import shutil
 import stat
 import subprocess
@@ -132,7 +133,10 @@ def _test(archive: Path) -> None:
     """Unpack an archive, and let its own copy of k8scourse grade each task. Raises BrokenAutograderError."""
     with TemporaryDirectory() as home:
         shutil.unpack_archive(archive, Path(home, "source"), "zip")
-        environment = {**os.environ, "PYTHONPATH": str(Path(home, "source", PACKAGE)), "PYTHONUTF8": "1"}
+        library = Path(home, "source", PACKAGE)
+        for module in _optional_modules():  # They are installed here, but not in Gradescope.
+            (library / f"{module}.py").write_text(f"raise ModuleNotFoundError({module!r})\n", "utf-8")
+        environment = {**os.environ, "PYTHONPATH": str(library), "PYTHONUTF8": "1"}
         command = [sys.executable, "-m", autograder_run.__name__, home, SELF_TEST]
         test = subprocess.run(command, cwd=home, env=environment, capture_output=True, encoding="utf-8")
     if test.returncode:
@@ -176,3 +180,13 @@ def _needed_folder(task: Task) -> tuple[Path, str]:
 def _requirements() -> list[str]:
     """Return the dependencies of k8scourse, excluding extras."""
     return [item for item in metadata.requires("k8scourse") or () if "extra ==" not in item]
+
+
+def _optional_modules() -> list[str]:
+    """Return the installed modules that only the extras of k8scourse require."""
+    optional = _project_names(metadata.requires("k8scourse") or ()) - _project_names([*_requirements(), "k8scourse"])
+    return [module for module, names in metadata.packages_distributions().items() if _project_names(names) & optional]
+
+
+def _project_names(requirements: Iterable[str]) -> set[str]:
+    return {re.split(r"[^\w.-]", requirement)[0].lower().replace("_", "-") for requirement in requirements}

@@ -93,17 +93,25 @@ def test_an_instructor_who_is_not_on_the_roster_gets_the_score_of_the_hand_in(co
     assert "counts only as a test" in results["output"]
 
 
-def test_an_archive_that_lacks_a_file_is_not_written(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(Path("course.yaml"), b"title: A class\nassignments: {homework: {tasks: [concepts/room-for-the-sale]}}")
-    write(Path("roster.csv"), b"learner\nada\n")
+def write_autograder_for(task: str) -> Path:
+    write(Path("course.yaml"), {"title": "A class", "roster": False, "assignments": {"homework": {"tasks": [task]}}})
     write(Path("secret.txt"), b"0123456789abcdef")
     loaded = load_course(Path())
+    return write_autograder(Path("homework"), loaded, loaded.assignments["homework"])
+
+
+def test_reading_etcd_needs_no_optional_package(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    assert write_autograder_for("etcd/read-the-password").is_file()
+
+
+def test_an_archive_that_lacks_a_file_is_not_written(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
     ignore_patterns = shutil.ignore_patterns
     monkeypatch.setattr(shutil, "ignore_patterns", lambda *patterns: ignore_patterns(*patterns, "stages.yaml"))
     with pytest.raises(BrokenAutograderError, match=r"stages\.yaml"):
-        write_autograder(Path("broken"), loaded, loaded.assignments["homework"])
-    assert not Path("broken.zip").exists()
+        write_autograder_for("concepts/room-for-the-sale")
+    assert not Path("homework.zip").exists()
 
 
 @pytest.mark.long
