@@ -208,11 +208,12 @@ class GradingJob:
                 expected=self._expected(),
             )
             added = self._added_submissions(Path(scratch, "added"))
+            accepted = self.assignment.accept_variant
             if self.sheet is None:
-                yield entries_of(submissions + added, self.roster)
+                yield entries_of(submissions + added, self.roster, accept_variant=accepted)
             else:
-                entries = entries_of(self.sheet.add_metadata(submissions) + added, self.roster, self.sheet.accounts)
-                yield self.sheet.with_standings(entries)
+                completed = self.sheet.add_metadata(submissions) + added
+                yield self.sheet.with_standings(entries_of(completed, self.roster, self.sheet.accounts, accepted))
 
     def _expected(self) -> Expected:
         learners = self.roster or ()

@@ -23,6 +23,7 @@ _UNITS = {"m": timedelta(minutes=1), "h": timedelta(hours=1), "d": timedelta(day
 _DURATION = re.compile(r"\+?\s*(\d{1,4})\s*(m|min|minutes?|h|hours?|d|days?|w|weeks?)", re.IGNORECASE)
 _EXTENSION = "extension"
 _EXCUSED = "excused"
+_LONG_AGO = datetime(2000, 1, 1, tzinfo=UTC)
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +48,8 @@ class Deadline:
     """Whether the learner has an extension."""
     zone: tzinfo = field(default=UTC, repr=False, compare=False)  # Gradebooks store a digest of the `repr`.
     """The course's time zone, on whose clock late days are counted."""
+    open_until: datetime | None = field(default=None, repr=False, compare=False)
+    """Until when the learner can hand in. Without `due`, an extension's date tells that, but makes nobody late."""
 
 
 @dataclass(frozen=True)
@@ -82,7 +85,12 @@ class GradingPolicy:
         texts = list(filter(None, (extension_of(learner, self.assignment), lms_extension)))
         if due and texts:
             due = max(apply_extension(due, text, self.zone) for text in texts)
-        return Deadline(due, self.general.late, bool(texts), self.zone)
+        dates = [apply_extension(_LONG_AGO, text, self.zone) for text in texts if not due and not _is_duration(text)]
+        return Deadline(due, self.general.late, bool(texts), self.zone, max(dates, default=due))
+
+    def has_endless_extension(self, learner: Learner) -> bool:
+        """Return whether the roster gives the learner more time, without a deadline to which to add it."""
+        return self.general.due is None and _is_duration(extension_of(learner, self.assignment))
 
     def excuses(self, learner: Learner) -> bool:
         """Return whether the roster excuses the learner from the assignment."""
@@ -107,6 +115,10 @@ def extension_of(learner: Learner, assignment: str) -> str:
 def _roster_entry(learner: Learner, assignment: str) -> str:
     # The column needs no name if the course has no other assignment.
     return learner.more.get(f"{_EXTENSION} {assignment}") or learner.more.get(_EXTENSION, "")
+
+
+def _is_duration(extension: str) -> bool:
+    return bool(_DURATION.fullmatch(extension.strip()))
 
 
 def end_of_period(start: datetime, period: timedelta) -> datetime:
@@ -140,7 +152,7 @@ def check_extensions(learners: Sequence[Learner], assignments: Sequence[str], ro
                 raise InvalidExtensionError(f"{roster}:1: {column}: {remedy}")
             try:
                 if text.casefold() != _EXCUSED:
-                    apply_extension(datetime(2000, 1, 1, tzinfo=UTC), text, UTC)
+                    apply_extension(_LONG_AGO, text, UTC)
             except InvalidExtensionError as error:
                 raise InvalidExtensionError(f"{roster}: learner {learner.id}, column {column}: {error}") from error
 

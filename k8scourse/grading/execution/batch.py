@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Collection, Generator, Iterator, Sequence
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from contextlib import AbstractContextManager
@@ -14,7 +15,7 @@ from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.workers import RequestExecutor
 from k8scourse.grading.scores.grades import LearnerGrades
-from k8scourse.grading.submissions.discovery import Submission
+from k8scourse.grading.submissions.discovery import Submission, combined
 from k8scourse.grading.submissions.ownership import Ownership
 
 
@@ -35,7 +36,10 @@ class GradingPool(Protocol):
 
 
 def entries_of(
-    submissions: Sequence[Submission], roster: Sequence[Learner] | None, enrolled: Sequence[Account] = ()
+    submissions: Sequence[Submission],
+    roster: Sequence[Learner] | None,
+    enrolled: Sequence[Account] = (),
+    accept_variant: Collection[str] = (),
 ) -> list[GradingEntry]:
     """Return a sorted entry for each learner who is on the roster or has a submission.
 
@@ -44,8 +48,8 @@ def entries_of(
     """
     if roster is None:
         rows = set(enrolled)
-        return _with_unique_ids([], [_entry_without_roster(submission, rows) for submission in submissions])
-    ownership = Ownership(submissions, roster, enrolled)
+        return _with_unique_ids([], [_entry_without_roster(submission, rows) for submission in _by_name(submissions)])
+    ownership = Ownership(submissions, roster, enrolled, accept_variant)
     listed = []
     for learner in roster:
         submission, doubts = ownership.submission_of(learner), ownership.doubts_of(learner)
@@ -57,6 +61,15 @@ def entries_of(
         entry = GradingEntry(_unlisted_learner(unowned.submission), unowned.submission, on_roster=False)
         unlisted.append(entry._replace(problem=unowned.cause.problem, suggestion=ownership.suggestion(unowned)))
     return _with_unique_ids(listed, unlisted)
+
+
+def _by_name(submissions: Sequence[Submission]) -> list[Submission]:
+    """Combine the plain files and folders of one name, whatever IDs they have inside."""
+    plain: defaultdict[str, list[Submission]] = defaultdict(list)
+    for submission in submissions:
+        if submission.account is None:
+            plain[submission.learner].append(submission)
+    return [*(submission for submission in submissions if submission.account), *map(combined, plain.values())]
 
 
 def _entry_without_roster(submission: Submission, enrolled: Collection[Account]) -> GradingEntry:

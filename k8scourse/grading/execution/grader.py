@@ -73,6 +73,8 @@ class GradingEntry(NamedTuple):
     """Why the submission counts for nobody on the roster, with the remedy."""
     suggestion: str = ""
     """Who on the roster may have sent it."""
+    foreign_uploads: tuple[str, ...] = ()
+    """The uploads that counted for the learner in an earlier run, and no longer do."""
 
 
 @dataclass(frozen=True)
@@ -118,6 +120,7 @@ class Grader:
         graded += sorted(self.dropped_faults)
         typed = submission.typed_names if submission else ()
         owner = [entry.learner.id, entry.on_roster, entry.doubts, typed, entry.learner.team, entry.standing]
+        owner += entry.foreign_uploads
         return digest([build_id(), self.max_steps, self.known, owner, graded, files])
 
     def variants(self, task: Task, learner: Learner) -> list[Variant]:
@@ -155,7 +158,7 @@ class Grader:
             rejected = RejectedFile("", "is not on the roster; nothing was graded")
             return LearnerGrades(entry.learner.id, (), (rejected,))
         try:
-            return _Grading(self, entry, performer).grades()
+            record = _Grading(self, entry, performer).grades()
         except (WorkerClosedError, WorkerStartError):
             raise
         except Exception as error:  # noqa: BLE001 - whatever one learner's files cause affects only that learner
@@ -165,7 +168,8 @@ class Grader:
                 replace(self.ungraded(item, entry), status="unread", reason=reason, fingerprint=contents)
                 for item in self.items
             ]
-            return LearnerGrades(entry.learner.id, tuple(grades), final=False, standing=entry.standing)
+            record = LearnerGrades(entry.learner.id, tuple(grades), final=False, standing=entry.standing)
+        return replace(record, foreign_uploads=entry.foreign_uploads)
 
     def ungraded(self, item: GradedItem, entry: GradingEntry) -> Grade:
         """Return a pending grade without a reason."""

@@ -22,6 +22,7 @@ from k8scourse.grading.gradebook.earlier_scores import with_earlier_scores, with
 from k8scourse.grading.gradebook.history import Author, GradebookChange, HistoryEntry
 from k8scourse.grading.gradebook.overrides_file import Overrides
 from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE, read_repairs, write_repairs
+from k8scourse.grading.gradebook.senders import PresentUploads
 from k8scourse.grading.gradebook.tables import (
     ATTEMPTS,
     CHANGES,
@@ -80,15 +81,16 @@ class Gradebook:
     ) -> tuple[list[GradingEntry], dict[str, list[str]]]:
         """Record the uploads. Return the entries with the time of each file, and the learners for each problem.
 
-        *received* is as for `Uploads.date`. A dry run leaves the database unchanged.
+        *received* is as for `Uploads.update`. A dry run leaves the database unchanged.
         """
         dated = []
         problems: defaultdict[str, list[str]] = defaultdict(list)
+        present = PresentUploads(entries)
         with write_transaction(self._engine, dry_run=dry_run) as connection:
             runs = run_times(connection, rules.assignment)
             for entry in entries:
                 uploads = Uploads(connection, entry, rules, runs)
-                dated.append(entry._replace(submission=entry.submission and uploads.date(entry.submission, received)))
+                dated.append(uploads.update(present, received))
                 for problem in sorted(uploads.problems):
                     problems[problem].append(entry.learner.id)
         return dated, dict(problems)
@@ -413,6 +415,7 @@ def _update_attempts(
     changed: list[rows.Row] = []
     attempts: dict[str, dict[str, list[Grade]]] = {record.learner: {} for record in batch}
     for record in batch:
+        foreign = record.foreign_uploads
         for current in record.grades:
             grades = record.attempts(current)
             present = [records.attempt_row(record.learner, grade) for grade in grades if _is_attempt(grade)]
@@ -420,7 +423,7 @@ def _update_attempts(
             changed += [{**row, "number": number} for number, row in enumerate([*absent, *present], 1)]
             # An upload that is in doubt now is still one attempt, so its stored score must not compete with it.
             submitted = {records.attempt_row(record.learner, grade)["answer"] for grade in grades}
-            gone = [row for row in absent if row["answer"] not in submitted]
+            gone = [row for row in absent if row["answer"] not in submitted and row["upload"] not in foreign]
             earlier = [records.attempt_from_row(row, is_collected=False) for row in gone]
             attempts[record.learner][current.exercise] = [*earlier, *grades]
     rows.upsert(connection, ATTEMPTS, changed, there)

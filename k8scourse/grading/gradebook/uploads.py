@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import json
-from collections import defaultdict
 from collections.abc import Mapping
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime
 
 from sqlalchemy import Connection, select
@@ -13,16 +12,19 @@ from sqlalchemy import Connection, select
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.gradebook import history, rows
+from k8scourse.grading.gradebook.senders import Content, PresentUploads
 from k8scourse.grading.gradebook.tables import ATTEMPTS, UPLOADS
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.lms.timestamps import format_timestamp, normalize_timestamp
 from k8scourse.grading.sanitize import digest
-from k8scourse.grading.submissions.discovery import Submission, fingerprint
+from k8scourse.grading.submissions.discovery import Sender, Submission
+from k8scourse.grading.submissions.doubts import FORMER_GROUP, Doubt
 
 EVERYONE = "*"
 """The name with which `--received` replaces every time that it has given."""
 
 _MISMATCH = "the download does not match its times (download both again, or grade with `--received LEARNER=TIME`)"
+_FOREIGN = "an upload that counted earlier belongs to another learner or group, and no longer counts"
 _KEPT = f'kept the time from an earlier `--received` (to correct it, write "LEARNER=TIME" or "{EVERYONE}=TIME")'
 _ABSENT = f'a run after the `--received` time did not find this work (only "LEARNER=TIME" or "{EVERYONE}=TIME" applies)'
 
@@ -39,6 +41,12 @@ class _Upload:
     """The time from the LMS or from a timestamp file."""
     received: str = ""
     """The time from `--received`, which overrules that."""
+    senders: list[Sender] = field(default_factory=list)
+    is_foreign: bool = False
+    """Whether it has turned out to be somebody else's. Its attempts count again if it comes back."""
+
+    def __post_init__(self) -> None:
+        self.senders = [Sender(*sender) for sender in self.senders]
 
 
 def run_times(connection: Connection, assignment: str) -> list[str]:
@@ -52,6 +60,7 @@ class Uploads:
     """What one learner has uploaded for one assignment, in this run or in an earlier one."""
 
     def __init__(self, connection: Connection, entry: GradingEntry, rules: GradingPolicy, runs: list[str]) -> None:
+        self._entry = entry
         self.problems: set[str] = set()
         self._connection = connection
         self._learner = entry.learner.id
@@ -63,11 +72,38 @@ class Uploads:
         content = json.loads(self._stored[0]["content"]) if self._stored else {}
         self._known = {name: _Upload(**fields) for name, fields in content.items()}
 
-    def date(self, submission: Submission, received: Mapping[str, str]) -> Submission:
-        """Record a submission, and return it with its times. *received* has the times of `--received` by name."""
-        files: defaultdict[SubmissionTime, set[str]] = defaultdict(set)
-        for path in (*submission.notebooks, *submission.other_files):
-            files[submission.arrival(path)].add(fingerprint(path)[:12])
+    def update(self, present: PresentUploads, received: Mapping[str, str]) -> GradingEntry:
+        """Record the learner's uploads. Return their entry with the times, and the uploads that no longer count.
+
+        *received* has the times of `--received` by name.
+        """
+        entry = self._entry
+        disowned = []
+        for upload in self._known.values():
+            at = normalize_timestamp(upload.stated, self._rules.zone)
+            if not upload.is_foreign and present.is_foreign(entry, tuple(upload.files), upload.senders, at):
+                upload.is_foreign = True
+                disowned.append(upload)
+        submission = entry.submission and self._date(entry.submission, present.of(entry), received)
+        if submission or disowned:
+            row = {"learner": self._learner, "assignment": self._rules.assignment}
+            content = json.dumps(self._known, default=asdict)
+            rows.upsert(self._connection, UPLOADS, [{**row, "content": content}], self._stored)
+        if entry.on_roster and any(upload.is_foreign for upload in disowned):
+            self.problems.add(_FOREIGN)
+        foreign = {}
+        for name, upload in self._known.items():
+            if upload.is_foreign or (entry.doubts and present.is_in_doubt(entry, tuple(upload.files))):
+                foreign[name] = upload
+        groups = [one for upload in foreign.values() if upload.is_foreign for one in upload.senders if one.is_group]
+        # The learner may have done the work with that group, and have left it since.
+        doubts = [Doubt(FORMER_GROUP, "the former group")] if groups and not submission else []
+        return entry._replace(submission=submission, foreign_uploads=tuple(foreign), doubts=(*entry.doubts, *doubts))
+
+    def _date(
+        self, submission: Submission, contents: Mapping[SubmissionTime, Content], received: Mapping[str, str]
+    ) -> Submission:
+        files = {arrival: content.files for arrival, content in contents.items()}
         # A learner's name refers to the files that the LMS has not dated, or else to the latest ones.
         arrivals = sorted(files, key=lambda arrival: (not arrival.at, arrival.late is not False, arrival.at))
         times = {}
@@ -76,11 +112,7 @@ class Uploads:
             # The same files can come by email and through the LMS. They are one upload, with the earlier time.
             first = next(other for other in arrivals if files[other] == files[arrival])
             dated = first if first.source and arrival.source else arrival
-            times[arrival] = self._add(dated, sorted(files[arrival]), own_time, received)
-        row = {"learner": self._learner, "assignment": self._rules.assignment}
-        rows.upsert(
-            self._connection, UPLOADS, [{**row, "content": json.dumps(self._known, default=asdict)}], self._stored
-        )
+            times[arrival] = self._add(dated, contents[arrival], own_time, received)
         for name in self._known.keys() - {time.upload for time in times.values()}:
             time = self._time(self._known[name])
             attempts = ATTEMPTS.update().where(ATTEMPTS.c.learner == self._learner, ATTEMPTS.c.upload == name)
@@ -88,11 +120,17 @@ class Uploads:
         return submission.with_times(times.__getitem__)
 
     def _add(
-        self, arrival: SubmissionTime, files: list[str], own_time: str, received: Mapping[str, str]
+        self, arrival: SubmissionTime, content: Content, own_time: str, received: Mapping[str, str]
     ) -> SubmissionTime:
+        files = list(content.files)
         # A time that comes inside the download cannot be out of date, so a new one is a new upload.
         name = digest([self._rules.assignment, files, "" if arrival.source else arrival.at])[:16]
         upload = self._known.setdefault(name, _Upload(files, self._runs[-1], arrival.late))
+        if upload.is_foreign and content.senders.isdisjoint(upload.senders):
+            # The learner's own files are the same as the foreign ones, but have their own time.
+            upload = self._known[name] = _Upload(files, self._runs[-1], arrival.late)
+        upload.is_foreign = False
+        upload.senders = sorted({*upload.senders, *content.senders})
         upload.late = False if upload.late is False else arrival.late  # What Canvas once had on time stays so.
         stated = arrival.at
         if arrival.source:
@@ -119,7 +157,8 @@ class Uploads:
     def _contradicts(self, upload: _Upload, stated: str, source: str) -> bool:
         """Return whether a worksheet's time has changed without the files, or files are newer than their time."""
         is_listed = source == "worksheet"
-        others = [one for one in self._known.values() if one.stated == stated or (is_listed and one.stated > stated)]
+        own = [one for one in self._known.values() if not one.is_foreign]
+        others = [one for one in own if one.stated == stated or (is_listed and one.stated > stated)]
         is_newer = bool(source and others) and not any(set(upload.files) <= set(other.files) for other in others)
         return is_newer or (is_listed and bool(upload.stated))
 

@@ -18,6 +18,8 @@ class GradeEntry:
     points: float
     comment: str = ""
     is_excused: bool = False
+    typed_comment: str = ""
+    """What the teacher has written in the LMS, as HTML. The `comment` follows it."""
 
     def scale_to(self, maximum: str) -> float | None:
         """Scale the grade to the maximum from the LMS table, unless that is 0, as for extra credit in Canvas."""

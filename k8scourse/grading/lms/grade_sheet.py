@@ -15,9 +15,10 @@ from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.lms import canvas, moodle, moodle_times
 from k8scourse.grading.lms.grade_entry import GradeEntry, parse_number
 from k8scourse.grading.lms.layout import SubmissionTime
+from k8scourse.grading.lms.moodle_edits import MoodleEdits
 from k8scourse.grading.sanitize import label
 from k8scourse.grading.submissions.discovery import RejectedFile, Submission
-from k8scourse.grading.submissions.doubts import NOT_IN_WORKSHEET, SIMILAR_GROUPS
+from k8scourse.grading.submissions.doubts import NOT_IN_WORKSHEET, similar_groups_cause
 
 _NOT_DOWNLOADED = RejectedFile("the work that the worksheet lists as submitted", "is not in the download")
 _REOPENED = RejectedFile("the earlier attempt", "was reopened in Moodle, which leaves its files out of the download")
@@ -131,7 +132,7 @@ class GradeSheet:
             return [replace(submission, doubt=NOT_IN_WORKSHEET)]
         members = [number for numbers in namesakes.values() for number in numbers]
         dated = self._with_time(replace(submission, group=group), members)
-        dated = replace(dated, doubt=SIMILAR_GROUPS) if len(namesakes) > 1 else dated
+        dated = replace(dated, doubt=similar_groups_cause(list(namesakes))) if len(namesakes) > 1 else dated
         accounts = [self.known[number][0] for number in members]
         return [replace(dated, learner=self._sender_id(account), account=account) for account in accounts]
 
@@ -160,6 +161,12 @@ class GradeSheet:
             old = parse_number(cell)
             if old is not None and number in entered and (new := entered[number].scale_to(maximum)) != old:
                 yield number, old, new
+
+    def edits(self, entered: Mapping[str, GradeEntry], record: Path, earlier: Path, now: str) -> MoodleEdits | None:
+        """Return what was typed in Moodle since the exports in *record*, or None if the sheet is not Moodle's."""
+        if self._worksheet is None:
+            return None
+        return MoodleEdits(self._worksheet, entered, record, _read_export(earlier), self._zone, now)
 
     def text(self, entered: Mapping[str, GradeEntry], earlier: Path | None = None, now: str = "") -> str:
         """Return the CSV for the LMS to import, given grades keyed by LMS ID.

@@ -32,6 +32,7 @@ GRADED = "Last modified (grade)"
 """Worksheet column names. Moodle expects them in the uploading user's language."""
 
 FEEDBACK = "feedback.html"
+LINE_BREAK = "<br>"
 
 _ENTRY = re.compile(r"(?P<name>[^/]*?)_(?:(?P<id>\d+)_|(?<=^Default group_))assignsubmission_[a-z]+(_.*)?", re.DOTALL)
 """The number is a participant's, or a group's. The learners who are in no group share a folder without one."""
@@ -143,7 +144,9 @@ class Worksheet:
     def cells(self, entry: GradeEntry) -> tuple[str, str]:
         """Return the grade and the comment that stand for an entry in this worksheet."""
         points = entry.scale_to(self.maximum())
-        comment = html.escape(entry.comment, quote=False).replace("\n", "<br>")
+        comment = html.escape(entry.comment, quote=False).replace("\n", LINE_BREAK)
+        if comment and entry.typed_comment:
+            comment = entry.typed_comment + LINE_BREAK + comment
         return "" if points is None else format_number(points), comment if self.table.column(COMMENTS) >= 0 else ""
 
     def text(

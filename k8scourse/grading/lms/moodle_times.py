@@ -37,6 +37,6 @@ def changed_times(
     times = {number: normalize_timestamp(text) for number, text in earlier.column(GRADED).items()}
     for number in entered.keys() & times.keys():
         grade, comment = worksheet.cells(entered[number])
-        if grade != old_grades[number] or comment not in ("", old_comments[number]):
+        if grade not in ("", old_grades[number]) or comment not in ("", old_comments[number]):
             times[number] = now
     return times

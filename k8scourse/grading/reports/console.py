@@ -83,10 +83,11 @@ def print_attention(attention: Attention, out: TextIO, details: str) -> None:
 
 
 def _packed(items: Sequence[str]) -> list[list[str]]:
-    """Put as many items on each row as fit."""
+    """Put as many items on each row as fit. An item that contains the separator has a row to itself."""
     rows: list[list[str]] = []
     for item in items:
-        if rows and len("; ".join([*rows[-1], item])) <= _ROW_WIDTH:
+        may_share = bool(rows) and "; " not in item and "; " not in rows[-1][0]
+        if may_share and len("; ".join([*rows[-1], item])) <= _ROW_WIDTH:
             rows[-1].append(item)
         else:
             rows.append([item])

@@ -15,9 +15,10 @@ from k8scourse.grading.gradebook import history
 from k8scourse.grading.lms import canvas, moodle, nbgrader
 from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.grade_sheet import GradeSheet
+from k8scourse.grading.lms.moodle_edits import MoodleEdits
 from k8scourse.grading.lms.timestamps import format_timestamp
 from k8scourse.grading.reports.exports import REPORTS
-from k8scourse.grading.reports.output_folder import FEEDBACK, LAST_EXPORT, SHEETS
+from k8scourse.grading.reports.output_folder import EXPORT_RECORD, FEEDBACK, LAST_EXPORT, SHEETS
 from k8scourse.grading.reports.outputs import Outputs
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
@@ -30,6 +31,10 @@ _UNEQUAL_GROUP = (
     "Individually and download the submissions again, or settle the grades that differ)"
 )
 _LOCKED = "locked or overridden in Moodle, so it gets neither this grade nor the report (unlock it, and download again)"
+_TYPED = (
+    "changed in Moodle since the export, so it gets neither this grade nor the report "
+    "(set the same points here, or clear the grade there and download the worksheet again)"
+)
 _NO_FOLDER = f"Moodle can deliver only a report on a named group's upload, so send these yourself from {REPORTS}/"
 _NO_NOTEBOOK = (
     f"nbgrader cannot deliver this report, because no notebook came from `nbgrader submit` (send it from {REPORTS}/)"
@@ -40,7 +45,7 @@ def lms_file_names(entries: Sequence[GradingEntry], sheet: GradeSheet | None) ->
     """Return the files that `Delivery` may write or remove, relative to the output folder."""
     names = [SHEETS[sheet.system]] if sheet else []
     if sheet and sheet.system == moodle.SYSTEM:
-        return [*names, LAST_EXPORT, FEEDBACK]
+        return [*names, LAST_EXPORT, EXPORT_RECORD, FEEDBACK]
     return [*names, FEEDBACK] if any(_moodle_folder(entry, sheet) for entry in entries) else names
 
 
@@ -57,14 +62,14 @@ class Delivery:
         self._outputs = outputs
         self._sheet = sheet
         self._exchange = exchange
+        self._now = format_timestamp(history.clock())
         self._entries = {entry.learner.id: entry for entry in outputs.entries if entry.on_roster}
         self._rows = {entry.account.id: name for name, entry in self._entries.items() if entry.account}
 
     def attention(self) -> Attention:
         """Return what is not delivered, and what the instructor should know before they import the rest."""
         attention = self._sheet_attention(self._sheet) if self._sheet else {}
-        withheld = self._outputs.embargo.withheld(self._outputs.marks())
-        attention["can still hand in, so comments and answer keys are withheld (grade again after that)"] = withheld
+        attention |= self._outputs.embargo.withheld(self._outputs.marks())
         if self._exchange is not None:
             submitters = [entry for entry in self._entries.values() if entry.submission]
             attention[_NO_NOTEBOOK] = [entry.learner.id for entry in submitters if not feedback_notebooks(entry)]
@@ -78,16 +83,21 @@ class Delivery:
             "graded, although Moodle has only a draft": self._learners(sheet.drafts),
         }
         if sheet.system == moodle.SYSTEM:
-            explained = set(self._locked).union(*self._recipients.values())
+            explained = self._kept_by_moodle.union(*self._recipients.values())
             attention[_NO_FOLDER] = [name for name in self._rows.values() if name not in explained]
         if sheet.refusal:
             return {"no grade is exported": [sheet.refusal], **attention}
         return attention | {
             _UNEQUAL_GROUP: self._unequal_canvas_groups,
             _LOCKED: self._locked,
+            _TYPED: sorted(
+                f"{self._rows[number]} has {theirs:g} there and {ours:g} here"
+                for number, (theirs, ours) in self._typed.items()
+            ),
             f"the export differs from a grade that is already in {sheet.system.capitalize()}": [
                 f"{self._rows[number]} from {old:g} to " + ("none (remove it there)" if new is None else f"{new:g}")
                 for number, old, new in sheet.differences(self._exported)
+                if number not in self._typed
             ],
             "exported as the maximum, because a Moodle assignment has no grades above it": [
                 item.learner
@@ -137,6 +147,28 @@ class Delivery:
     def _locked(self) -> list[str]:
         return self._learners(self._sheet.refused_changes(self._exported) if self._sheet else [])
 
+    @cached_property
+    def _edits(self) -> MoodleEdits | None:
+        if self._sheet is None or self._sheet.refusal:
+            return None
+        record = self._outputs.folder / EXPORT_RECORD
+        return self._sheet.edits(self._exported, record, self._last_export(self._sheet), self._now)
+
+    @cached_property
+    def _typed(self) -> dict[str, tuple[float, float]]:
+        typed = self._edits.typed if self._edits else {}
+        return {number: grades for number, grades in typed.items() if self._rows[number] not in self._locked}
+
+    @cached_property
+    def _kept_by_moodle(self) -> set[str]:
+        """The learners who keep another grade in Moodle, which their report would contradict."""
+        return {*self._locked, *self._learners(list(self._typed))}
+
+    def _last_export(self, sheet: GradeSheet) -> Path:
+        # The instructor may have moved or edited the export, so the next one is compared with a copy.
+        copy = self._outputs.folder / LAST_EXPORT
+        return copy if copy.is_file() else self._outputs.folder / SHEETS[sheet.system]
+
     def write_sheet(self) -> Path | None:
         """Write the grades for import into the LMS. Return their path, or None if the LMS cannot take them."""
         if self._sheet is None:
@@ -145,9 +177,10 @@ class Delivery:
         if self._sheet.refusal:
             path.unlink(missing_ok=True)
             return None
-        # The instructor may have moved or edited the export, so the next one is compared with a copy.
-        earlier = copy if copy.is_file() else path
-        text = self._sheet.text(self._exported, earlier, format_timestamp(history.clock()))
+        entered = self._edits.entries if self._edits else self._exported
+        text = self._sheet.text(entered, self._last_export(self._sheet), self._now)
+        if self._edits:
+            self._edits.save()
         for target in (path, copy) if self._sheet.system == moodle.SYSTEM else (path,):
             with atomic_write(target) as file:
                 file.write(text)
@@ -155,7 +188,7 @@ class Delivery:
 
     def remove_files(self) -> None:
         """Remove the LMS files of an earlier run, so that they are not mistaken for results of this one."""
-        for name in set(lms_file_names(self._outputs.entries, self._sheet)) - {LAST_EXPORT}:
+        for name in set(lms_file_names(self._outputs.entries, self._sheet)) - {LAST_EXPORT, EXPORT_RECORD}:
             (self._outputs.folder / name).unlink(missing_ok=True)
 
     # Reports
@@ -171,7 +204,7 @@ class Delivery:
 
     def _has_shareable_report(self, names: Sequence[str]) -> bool:
         if self._group_of(names[0]) is None:
-            return names[0] not in self._locked
+            return names[0] not in self._kept_by_moodle
         return any(map(self._has_only_group_work, names))
 
     def _group_of(self, name: str) -> Account | None:
@@ -209,8 +242,8 @@ class Delivery:
         """Return the one report that all members get. It has their grade and comments only if these are the same."""
         shared = [member for member in members if self._has_only_group_work(member[0].learner)]
         record, marks = max(shared, key=lambda member: member[0].earned)
-        has_locked_member = any(other.learner in self._locked for other, _ in members)
-        if has_locked_member or any(other.marks != marks.marks for _, other in members):
+        has_other_grade = any(other.learner in self._kept_by_moodle for other, _ in members)
+        if has_other_grade or any(other.marks != marks.marks for _, other in members):
             scores = (FinalGrade(one.exercise, one.earned, one.points, (_GROUP_NOTE,)) for one in record.grades)
             marks = replace(marks, marks=tuple(scores))
         title = self._sheet.group_name(group) if self._sheet else group.name

@@ -14,7 +14,10 @@ from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.reports.html import document, element
 from k8scourse.grading.reports.report import style
+from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrades
+
+_WITHHELD = "so comments and answer keys are withheld"
 
 
 class Embargo:
@@ -31,7 +34,9 @@ class Embargo:
         self, entries: Sequence[GradingEntry], items: Sequence[GradedItem], rules: GradingPolicy, now: datetime
     ) -> None:
         listed = [entry for entry in entries if entry.on_roster]
-        with_time = {entry.learner.id for entry in listed if _has_time(entry, rules, now)}
+        self._endless = {entry.learner.id for entry in listed if rules.has_endless_extension(entry.learner)}
+        with_time = self._endless | {entry.learner.id for entry in listed if _has_time(entry, rules, now)}
+        self._with_time = with_time
         groups = {_group_of(entry) for entry in listed if entry.learner.id in with_time} - {None}
         # The members of a team share their variant, except in an exam.
         shares_variants = not all(isinstance(item, Exam) for item in items)
@@ -51,11 +56,19 @@ class Embargo:
             return grades
         return replace(grades, marks=tuple(replace(mark, comment="") for mark in grades.marks))
 
-    def withheld(self, grades: Iterable[FinalGrades]) -> list[str]:
-        """Return the learners from whom a report or a comment is kept."""
-        if not self._waiting:
-            return []
-        return [one.learner for one in grades if one.learner in self._waiting and (self._has_key or one.comment)]
+    def withheld(self, grades: Iterable[FinalGrades]) -> Attention:
+        """Return the learners from whom a report or a comment is kept, by the reason."""
+        attention: Attention = {}
+        for final in grades if self._waiting else ():
+            if final.learner in self._waiting and (self._has_key or final.comment):
+                attention.setdefault(self._reason(final.learner), []).append(final.learner)
+        return attention
+
+    def _reason(self, learner: str) -> str:
+        if learner in self._endless:
+            return f"an extension has no end, {_WITHHELD} (add `due` to the assignment, or write the extension's date)"
+        who = "can" if learner in self._with_time else "a member of their group can"
+        return f"{who} still hand in, {_WITHHELD} (grade again after that)"
 
 
 def placeholder(name: str) -> str:
@@ -67,7 +80,8 @@ def placeholder(name: str) -> str:
 def _has_time(entry: GradingEntry, rules: GradingPolicy, now: datetime) -> bool:
     deadline = rules.deadline(entry.learner, entry.standing.extension)
     grace = deadline.late.grace if deadline.late else timedelta()
-    return deadline.due is not None and now <= end_of_period(deadline.due.astimezone(rules.zone), grace)
+    end = deadline.open_until
+    return end is not None and now <= end_of_period(end.astimezone(rules.zone), grace)
 
 
 def _group_of(entry: GradingEntry) -> Account | None:

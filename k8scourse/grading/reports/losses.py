@@ -67,7 +67,7 @@ def loss_warnings(
     late: list[list[str]] = []
     doubts: defaultdict[str, list[str]] = defaultdict(list)
     absent = [learner for (learner, _), reasons in audit.losses.items() if NOT_SUBMITTED in reasons]
-    teams: defaultdict[tuple[str, ...], list[FinalGrades]] = defaultdict(list)
+    teams: defaultdict[tuple[str, ...], list[tuple[LearnerGrades, FinalGrades]]] = defaultdict(list)
     for record, final in marked:
         due = assignment.policy.deadline(people[record.learner], record.standing.extension).due
         if due and (penalties := _late_penalties(final, due, assignment.policy)):
@@ -77,7 +77,7 @@ def loss_warnings(
         for problem, item in _doubts(record, final, assignment, audit):
             doubts[problem].append(item)
         if team := people[record.learner].team:
-            teams[team].append(final)
+            teams[team].append((record, final))
     is_lateness_common = len(late) >= max(_MIN_LEARNERS, _MANY * (len(marked) - len(set(absent))))
     attention = {
         "course.yaml differs from what was handed out (run `k8scourse course assign`, or use `drop`)": [
@@ -181,11 +181,18 @@ def _higher_score(
     return None
 
 
-def _behind_teammates(members: Sequence[FinalGrades], assignment: Assignment) -> Iterator[str]:
+def _behind_teammates(members: Sequence[tuple[LearnerGrades, FinalGrades]], assignment: Assignment) -> Iterator[str]:
+    """Yield the grades that are lower because a teammate has a better answer, and not by a decision or a penalty."""
     exams = {task.id for task in assignment.exercises if isinstance(task, Exam)}
-    marks = [(member.learner, mark) for member in members for mark in member.marks if mark.exercise not in exams]
+    marks = [(final.learner, mark) for _, final in members for mark in final.marks if mark.exercise not in exams]
+    scores: Counter[tuple[str, str]] = Counter()
+    for record, _ in members:
+        for grade in record.grades:
+            scores[record.learner, grade.exercise] = max(one.earned or 0 for one in record.attempts(grade))
     for learner, mark in marks:
-        best = max(other.earned or 0 for _, other in marks if other.exercise == mark.exercise)
+        task = mark.exercise
+        better = [one for name, one in marks if one.exercise == task and scores[name, task] > scores[learner, task]]
+        best = max((other.earned or 0 for other in better), default=0)
         if mark.earned is not None and mark.earned < best:
             yield f"{learner}, {mark.exercise}: {mark.earned:g} instead of {best:g}"
 

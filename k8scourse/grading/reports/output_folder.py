@@ -26,6 +26,7 @@ SUMMARIES = (ANSWERS_FILE, JSONL_FILE, FINAL_GRADES_FILE, RUN_ATTENTION, ALL_ATT
 CHANGED_GRADES = "changed-grades.csv"
 SHEETS = {system: f"{system}-grades.csv" for system in (canvas.SYSTEM, moodle.SYSTEM)}
 LAST_EXPORT = ".moodle-export.csv"
+EXPORT_RECORD = ".moodle-exports.json"
 FEEDBACK = "moodle-feedback.zip"
 
 

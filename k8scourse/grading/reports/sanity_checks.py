@@ -14,6 +14,7 @@ from k8scourse.grading.scores.grades import (
     LearnerGrades,
 )
 from k8scourse.grading.scores.repairs import awaited_goals, undecided_goals
+from k8scourse.grading.submissions.discovery import Submission
 from k8scourse.grading.submissions.doubts import SHARED_ID
 
 _PENDING = "pending, so not exported (correct the files, or set the points)"
@@ -28,14 +29,23 @@ Attention = dict[str, list[str]]
 
 def unmatched_warnings(entries: Sequence[GradingEntry]) -> Attention:
     """Return the submissions that were not graded because their owner is unknown."""
-    problems: defaultdict[str, list[str]] = defaultdict(list)
+    problems: defaultdict[str, dict[str, None]] = defaultdict(dict)
     for entry in entries:
-        if not entry.on_roster:
-            learner = entry.learner
-            details = ", ".join(filter(None, (learner.name, learner.email)))
-            item = f"{learner.id} ({details})" if details else learner.id
-            problems[entry.problem].append(f"{item}; did you mean {entry.suggestion}?" if entry.suggestion else item)
-    return dict(problems)
+        if not entry.on_roster and entry.submission:
+            problems[entry.problem][_describe_unmatched(entry, entry.submission)] = None
+    return {problem: list(items) for problem, items in problems.items()}
+
+
+def _describe_unmatched(entry: GradingEntry, submission: Submission) -> str:
+    files = ", ".join(submission.names)
+    if submission.group and submission.doubt:  # Each member has a copy of it.
+        return files
+    if submission.inner_id:
+        item = f"{files} has the ID {submission.inner_id}"
+    else:
+        details = ", ".join(filter(None, (entry.learner.name, entry.learner.email)))
+        item = f"{submission.learner} ({details})" if details else submission.learner
+    return f"{item} (did you mean {entry.suggestion}?)" if entry.suggestion else item
 
 
 def grading_warnings(marked: Iterable[tuple[LearnerGrades, FinalGrades]]) -> Attention:

@@ -170,7 +170,7 @@ def compute_final_grades(
     """
     standing = standing or Standing()
     deadline = rules.deadline(learner, standing.extension)
-    is_open = now is not None and deadline.due is not None and now <= deadline.due
+    is_open = now is not None and deadline.open_until is not None and now <= deadline.open_until
     marks = []
     for name, own in attempts.items():
         decision = decisions.get(name, GradeOverride())

@@ -122,6 +122,8 @@ class LearnerGrades:
     excerpts: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
     """The start of each file that was not graded, if that leaves a grade pending. It is stored like `answers`."""
     standing: Standing = field(default_factory=Standing)
+    foreign_uploads: tuple[str, ...] = ()
+    """The uploads whose attempts the gradebook remembers, and that no longer count for this learner."""
 
     def attempts(self, current: Grade) -> list[Grade]:
         """Return the attempts at the exercise of one of the `grades`, which comes last."""
@@ -154,6 +156,7 @@ class LearnerGrades:
             "problems": [asdict(rejected) for rejected in self.rejected_files],
             "earlier": [grade.to_dict() for grade in self.earlier],
             "standing": self.standing._asdict(),
+            **({"foreign_uploads": list(self.foreign_uploads)} if self.foreign_uploads else {}),
         }
 
     @classmethod
@@ -165,6 +168,7 @@ class LearnerGrades:
             tuple(RejectedFile(**rejected) for rejected in data["problems"]),
             earlier=tuple(map(_grade, data.get("earlier", ()))),
             standing=Standing(**data.get("standing", {})),
+            foreign_uploads=tuple(data.get("foreign_uploads", ())),
         )
 
 

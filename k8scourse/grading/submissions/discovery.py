@@ -13,7 +13,9 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, tzinfo
 from pathlib import Path
+from typing import NamedTuple
 
+from k8scourse.course.tasks.assignment_file import normalized_id
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.lms.layout import Layout, PlainLayout, SubmissionTime, list_visible, read_metadata
 from k8scourse.grading.lms.timestamps import normalize_timestamp
@@ -27,6 +29,7 @@ from k8scourse.grading.submissions.archives import (
 from k8scourse.grading.submissions.doubts import Cause
 from k8scourse.grading.submissions.file_types import NOTEBOOK_SUFFIX, file_type
 from k8scourse.grading.submissions.notebooks import MAX_BYTES, UnreadableNotebookError, size_limit_message
+from k8scourse.grading.submissions.typed_ids import id_in_archive
 
 MAX_NOTEBOOKS = 400
 """The maximum number of notebooks per learner. A working folder has about 250."""
@@ -52,6 +55,14 @@ class RejectedFile:
 
     file: str
     reason: str
+
+
+class Sender(NamedTuple):
+    """The LMS account or the group under which files came. A learner's plain folder has the defaults."""
+
+    system: str = ""
+    id: str = ""
+    is_group: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,6 +93,19 @@ class Submission:
     """How it contradicts the grade sheet."""
     is_combined: bool = False
     """Whether it came by several ways, so that only a part of it may be the group's."""
+    senders: Mapping[Path, Sender] = field(default_factory=dict)
+    """The sender of each file, if it was combined."""
+    inner_id: str = ""
+    """The ID inside a hand-in that is in nobody's folder, if the name of the file has another."""
+
+    @property
+    def sender(self) -> Sender:
+        """The account or the group under which it came."""
+        if self.group:
+            # Only Moodle's download has a number of the group itself.
+            number = self.group.id if self.group.system == "moodle" else ""
+            return Sender(self.group.system, number or self.group.name, is_group=True)
+        return Sender(self.account.system, f"{self.account.id} {self.account.name}") if self.account else Sender()
 
     def arrival(self, path: Path) -> SubmissionTime:
         """Return the submission time of a file, which may be unknown."""
@@ -100,8 +124,12 @@ class Submission:
 
 def combined(submissions: Sequence[Submission]) -> Submission:
     """Return what one learner has sent by several ways, under the account of the first. Each file keeps its time."""
+    senders: dict[Path, Sender] = {}
+    for submission in submissions:
+        senders |= dict.fromkeys((*submission.notebooks, *submission.other_files), submission.sender)
     return replace(
         submissions[0],
+        senders=senders,
         other_roots=tuple(root for one in submissions for root in (one.root, *one.other_roots)),
         notebooks=tuple(path for one in submissions for path in one.notebooks),
         other_files=tuple(path for one in submissions for path in one.other_files),
@@ -136,14 +164,17 @@ def find_submissions(
         if top / name in skipped or name in _SYSTEM_FILES:
             continue
         for account, arrival, is_typed in arranged.owners(name):
-            identity = (account.system, account.id, account.email, account.name)
+            inner_id = "" if account.system else id_in_archive(top / name)
+            inner_id = "" if inner_id == normalized_id(account.id) else inner_id
+            identity = (account.system, account.id, account.email, account.name, inner_id)
             if identity not in builders:
                 # The members of a group share their archives, so each learner needs a folder to extract them into.
                 folder = extract_dir / str(len(builders)) if extract_dir else None
                 builders[identity] = _SubmissionBuilder(account, top, folder, extracted, zone, skipped)
             builders[identity].names[label(name)] = is_typed
             builders[identity].add(top / name, arrival)
-    return sorted((builder.submission() for builder in builders.values()), key=lambda item: item.learner)
+    submissions = [replace(builder.submission(), inner_id=identity[-1]) for identity, builder in builders.items()]
+    return sorted(submissions, key=lambda item: item.learner)
 
 
 class _SubmissionBuilder:

@@ -9,6 +9,10 @@ from typing import NamedTuple
 from k8scourse.course.tasks.assignment_file import normalized_id
 from k8scourse.grading.classroom.accounts import name_keys
 from k8scourse.grading.classroom.roster import Learner
+from k8scourse.grading.sanitize import label
+
+_MIN_TYPO_LENGTH = 3
+"""A shorter text differs by one key from an ID by chance."""
 
 
 class Cause(NamedTuple):
@@ -50,10 +54,11 @@ NOT_IN_WORKSHEET = Cause(
     "the download and the worksheet disagree about who has sent a submission",
     "not graded, because the worksheet has no such participant or group (download both again, from one assignment)",
 )
-SIMILAR_GROUPS = Cause(
-    "the download does not tell this learner's group from another one with a similar name",
-    "not graded, because Moodle gives several groups this name in a download (rename one, and download both again)",
+OTHER_ID = Cause(
+    "a hand-in is named after one learner, and has the ID of another inside",
+    "not graded, because the file's name and the ID inside it disagree (move it into its learner's folder)",
 )
+FORMER_GROUP = Cause("the work that counted earlier belongs to a group of which this learner is no longer a member")
 UNKNOWN_GROUP = Cause(
     "a group's submission may count for this learner, but the roster's column `group` lacks its name in Canvas"
 )
@@ -68,6 +73,15 @@ def teammate_cause(teammate: str) -> Cause:
     return Cause(f"the submission of the teammate {teammate} may be meant for the whole group")
 
 
+def similar_groups_cause(groups: Sequence[str]) -> Cause:
+    """Return the cause for the work of Moodle groups whose names are the same in a download."""
+    names = " and ".join(f'"{label(group)}"' for group in groups)
+    return Cause(
+        "the download does not tell this learner's group from another one with a similar name",
+        f"not graded, because a download has one name for the groups {names} (rename one, and download both again)",
+    )
+
+
 def is_second_submission(name: str, learner: Learner) -> bool:
     """Return whether a name looks like that of another folder or file of the learner, such as "ada (1)"."""
     return name.casefold().startswith(learner.id.casefold()) and bool(re.match(r"[\W_]", name[len(learner.id) :]))
@@ -75,13 +89,20 @@ def is_second_submission(name: str, learner: Learner) -> bool:
 
 def suggested_id(typed: str, roster: Sequence[Learner]) -> str:
     """Return the only ID on the roster that somebody can have meant, or "" if there are several or none."""
+    text = normalized_id(typed)
+    candidates = learners_named(typed, roster)
+    if not candidates and len(text) >= _MIN_TYPO_LENGTH:
+        candidates = [learner for learner in roster if _differs_by_one_key(text, normalized_id(learner.id))]
+    return candidates[0].id if len(candidates) == 1 else ""
+
+
+def learners_named(typed: str, roster: Sequence[Learner]) -> list[Learner]:
+    """Return the learners whose name or address a text is, or with whose ID it begins."""
     names, text = name_keys(typed), normalized_id(typed)
     by_name = [learner for learner in roster if not names.isdisjoint(name_keys(learner.name))]
     by_address = [learner for learner in roster if normalized_id(learner.email).partition("@")[0] == text]
     by_prefix = [learner for learner in roster if is_second_submission(typed, learner)]
-    by_typo = [learner for learner in roster if _differs_by_one_key(text, normalized_id(learner.id))]
-    candidates = by_name or by_address or by_prefix or by_typo
-    return candidates[0].id if len(candidates) == 1 else ""
+    return by_name or by_address or by_prefix
 
 
 def _differs_by_one_key(first: str, second: str) -> bool:

@@ -6,7 +6,7 @@ A submission that has no certain owner counts for nobody, and leaves everyone pe
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -21,10 +21,12 @@ from k8scourse.grading.submissions.doubts import (
     CONTRADICTION,
     NOT_ON_ROSTER,
     OTHER_GROUP,
+    OTHER_ID,
     UNKNOWN_GROUP,
     Cause,
     Doubt,
     is_second_submission,
+    learners_named,
     suggested_id,
     teammate_cause,
 )
@@ -49,14 +51,20 @@ class Ownership:
         submissions: The submissions, which a grade sheet may have completed.
         roster: The learners.
         enrolled: The accounts that the grade sheet lists, so that who owns one does not depend on who has submitted.
+        accept_variant: The learners who, as the instructor knows, have opened the assignment with another ID.
 
     Attributes:
         unowned: The submissions that count for nobody.
     """
 
     def __init__(
-        self, submissions: Sequence[Submission], roster: Sequence[Learner], enrolled: Sequence[Account] = ()
+        self,
+        submissions: Sequence[Submission],
+        roster: Sequence[Learner],
+        enrolled: Sequence[Account] = (),
+        accept_variant: Collection[str] = (),
     ) -> None:
+        self._accept_variant = accept_variant
         self._roster = roster
         self._enrolled = set(enrolled)
         self._by_label = {label(learner.id): learner for learner in roster}
@@ -107,12 +115,15 @@ class Ownership:
         """Return the IDs of the learners who may have sent a submission, or "" if that would be a guess."""
         if unowned.candidates or unowned.submission.account:
             return " or ".join(learner.id for learner in unowned.candidates)
-        return suggested_id(unowned.submission.learner, self._roster)
+        submission = unowned.submission
+        return suggested_id(submission.inner_id, self._roster) or suggested_id(submission.learner, self._roster)
 
     def _may_own(self, learner: Learner, unowned: Unowned, has_work: bool) -> bool:
         submission = unowned.submission
         if learner in unowned.candidates:
             return True
+        if unowned.cause == OTHER_ID:
+            return False
         if submission.account is None:
             return not has_work or is_second_submission(submission.learner, learner)
         if has_work:
@@ -143,10 +154,26 @@ class Ownership:
     def _place_folder(self, submission: Submission) -> None:
         name = submission.learner
         # Hand in names a file after the ID as the learner typed it.
-        if learner := self._by_label.get(name) or self._by_typed_id.get(normalized_id(name)):
+        learner = self._by_label.get(name) or self._by_typed_id.get(normalized_id(name))
+        teams = self._teams.get(("", group_key(name)), {}).values()
+        named = [learner] if learner else [member for team in teams for member in team]
+        author = self._by_typed_id.get(submission.inner_id)
+        if author and (rivals := self._rivals(author, named or learners_named(name, self._roster), bool(named))):
+            self.unowned.append(Unowned(submission, OTHER_ID, [*rivals, author]))
+        elif learner:
             self._give(submission, [learner])
+        elif author and not named:
+            self._give(replace(submission, typed_names=submission.names), [author])
         else:
             self._place_group(submission, Account("", name, name), None)
+
+    def _rivals(self, author: Learner, named: Sequence[Learner], is_exact: bool) -> Sequence[Learner]:
+        """Return the learners whom a file's name suggests, unless the ID of *author* inside it is to be expected."""
+        for learner in named:
+            may_borrow = author.id in learner.team or learner.id in self._accept_variant
+            if learner == author or (is_exact and may_borrow):
+                return []
+        return named
 
     def _place_account(self, submission: Submission, account: Account) -> None:
         owner = self._matches.owners.get(account)

@@ -13,6 +13,7 @@ from k8scourse.grading.classroom.policy import Deadline, GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.gradebook import history
+from k8scourse.grading.gradebook.senders import PresentUploads
 from k8scourse.grading.gradebook.tables import METADATA
 from k8scourse.grading.gradebook.uploads import EVERYONE, Uploads, run_times
 from k8scourse.grading.lms.layout import SubmissionTime
@@ -47,8 +48,10 @@ class Runs:
         arrivals = {write(self.folder / name, name.partition("_")[0]): time for name, time in files.items()}
         submission = Submission(self.learner.id, tuple(arrivals), self.folder, arrivals=arrivals)
         earlier_runs = run_times(self.connection, self.policy.assignment)
-        uploads = Uploads(self.connection, GradingEntry(self.learner, submission), self.policy, earlier_runs)
-        dated = uploads.date(submission, received or {})
+        entry = GradingEntry(self.learner, submission)
+        uploads = Uploads(self.connection, entry, self.policy, earlier_runs)
+        dated = uploads.update(PresentUploads([entry]), received or {}).submission
+        assert dated is not None
         self.problems = " ".join(uploads.problems)
         return [dated.arrival(path) for path in arrivals]
 

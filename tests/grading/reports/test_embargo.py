@@ -60,6 +60,10 @@ def test_one_members_extension_holds_back_the_reports_of_the_whole_group(course)
     course.submit({"Red_7_assignsubmission_file/a.ipynb": course.notebook("ada", 1)})
     assert course.grade()["bob"] == "1"
     assert in_archive() == [True] and WITHHELD in sent("bob")
+    assert (
+        "group can still hand in, so comments and answer keys are withheld (grade again after that): bob"
+        in course.attention
+    )
 
 
 @pytest.mark.parametrize("is_hidden", [True, False])
@@ -87,3 +91,20 @@ def test_an_exam_keeps_its_fixes_from_a_learner_with_an_extension_but_not_from_t
     course.submit(files)
     course.grade()
     assert ["Faults and fixes" in sent(name) for name in ("ada", "bob")] == [False, True]
+
+
+@pytest.mark.parametrize(("extension", "is_withheld"), [("2031-02-01", True), ("2020-01-01", False), ("3d", True)])
+def test_an_extension_counts_without_a_due_date_and_makes_nobody_late(course, extension, is_withheld) -> None:
+    hide_a_goal()
+    use_worksheet(course, "")
+    del course.assignment["due"]
+    Path("roster.csv").write_text(
+        f"learner,name,extension homework\nada,{NAMES['ada']},\nbob,{NAMES['bob']},{extension}\n"
+    )
+    course.submit(
+        download("moodle", {"ada": {"a.ipynb": course.notebook("ada", 1)}, "bob": {"a.ipynb": course.notebook("bob")}})
+    )
+    assert course.grade() == {"ada": "", "bob": "3"}
+    assert in_archive() == [True, is_withheld]
+    assert "late" not in course.attention
+    assert ("an extension has no end" in course.attention) == (extension == "3d")

@@ -66,7 +66,8 @@ def test_groups_that_a_download_cannot_tell_apart_are_pending(course) -> None:
     use_groups(course, {"ada": "A_1", "bob": "A 1", "cyd": "C"})
     course.submit({f"{name}_assignsubmission_file/a.ipynb": course.notebook("cyd") for name in ("A 1_5", "C_6")})
     assert course.grade() == {"ada": "", "bob": "", "cyd": "3", "eve": "0"}
-    assert "rename one" in course.attention
+    assert 'the groups "A_1" and "A 1" (rename one' in course.attention
+    assert "did you mean" not in course.attention
 
 
 def test_without_a_roster_each_member_of_a_moodle_group_is_exported_unless_the_group_is_in_doubt(course) -> None:
@@ -135,6 +136,7 @@ def test_unequal_grades_of_a_canvas_group_are_not_exported(course) -> None:
     course.grade()
     assert list(course.column("canvas-grades.csv", "ID", "Homework (9)").values())[1:] == ["", "", "0", "0"]
     assert "Each Student Individually" in course.attention
+    assert "less than a teammate" not in course.attention
 
 
 def test_swapped_addresses_on_the_roster_leave_both_learners_pending(course) -> None:
@@ -151,7 +153,7 @@ def test_swapped_addresses_on_the_roster_leave_both_learners_pending(course) -> 
 def test_the_instructor_sees_the_name_of_an_unmatched_file_and_classmates_do_not(course) -> None:
     course.submit({"homework_adda.handin.zip": b"", "bob/a.ipynb": course.notebook("bob")})
     course.grade()
-    assert "adda; did you mean ada?" in course.attention
+    assert "adda (did you mean ada?)" in course.attention
     with reviewing(course) as client:
         assert (
             "homework_adda.handin.zip" in client.request(client.site.url("answer", learner="ada", task=PLACE_ID)).text
@@ -177,3 +179,56 @@ def test_unrelated_histories_under_one_typed_id_are_pending_until_the_instructor
     if has_roster:
         course.submit({"ada/a.zip": later, "ada/b.zip": other})
         assert course.grade() == {"ada": "3", "bob": "0", "cyd": "0", "eve": "0"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "totals"),
+    [
+        ("final version.zip", ["3", "0", "0", "0"]),
+        ("cy.zip", ["3", "0", "0", "0"]),
+        ("homework_bob.handin.zip", ["", "", "0", "0"]),
+        ("bob (1).zip", ["", "", "0", "0"]),
+        ("bob/homework_ada.handin.zip", ["0", "3", "0", "0"]),
+    ],
+)
+def test_a_loose_hand_in_belongs_to_the_id_inside_unless_its_name_contradicts_that(course, name, totals) -> None:
+    course.hand_out()
+    course.submit({name: hand_in_from(course, "work", 3)})
+    assert list(course.grade().values()) == totals
+
+
+@pytest.mark.slow
+def test_a_misfiled_hand_in_stops_counting_when_it_is_in_doubt_or_with_its_author(course) -> None:
+    course.hand_out()
+    archive = hand_in_from(course, "work", 3)
+    course.assignment["accept_variant"] = ["bob"]
+    course.submit({"bob.zip": archive})
+    assert course.grade()["bob"] == "3"
+    del course.assignment["accept_variant"]
+    assert course.grade()["bob"] == ""
+    course.submit({"ada/work.zip": archive})
+    assert course.grade() == {"ada": "3", "bob": "0", "cyd": "0", "eve": "0"}
+
+
+@pytest.mark.slow
+def test_a_learner_who_changes_groups_has_only_the_work_of_the_present_one(course) -> None:
+    course.hand_out()
+    work = {"Red_1": course.manifest("bob").encode(), "Blue_2": b"# nothing"}
+    course.submit({f"{group}_assignsubmission_file/place.yaml": text for group, text in work.items()})
+    for group, total in (("Red", "3"), ("Green", ""), ("Blue", "0"), ("Red", "3")):
+        use_groups(course, {"ada": group, "bob": "Red", "cyd": "Blue"})
+        if group == "Green":
+            sheet = Path(course.assignment["worksheet"])
+            sheet.write_text(sheet.read_text().replace("Submitted", "No submission", 1))
+        assert course.grade()["ada"] == total
+        assert ("is no longer a member" in course.attention) == (group == "Green")
+        assert "no longer in the submissions" not in course.attention
+
+
+def test_a_replaced_answer_still_counts_although_a_classmate_has_the_same_file(course) -> None:
+    same = {"place.yaml": course.manifest("ada").encode()}
+    course.submit(download("moodle", {"ada": same}))
+    course.grade()
+    course.submit(download("moodle", {"ada": {"place.yaml": b"# nothing"}, "bob": same}))
+    assert course.grade()["ada"] == "3"

@@ -1,0 +1,49 @@
+"""Finds the ID that a learner typed when they opened an assignment. Every hand-in has it, whatever its name."""
+
+from __future__ import annotations
+
+import zipfile
+from collections.abc import Iterable
+from pathlib import Path, PurePath
+
+from k8scourse.course.tasks.assignment_file import FOLDER, MANIFEST, MAX_BYTES, normalized_id, read_manifest
+from k8scourse.grading.lms.layout import read_metadata
+from k8scourse.grading.sanitize import label
+
+_MAX_MANIFESTS = 20
+_BOUNDED_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
+"""With other methods, `zipfile` may decompress far more than it is asked to read."""
+
+
+def id_in_archive(path: Path) -> str:
+    """Return the normalized ID in a hand-in, or "" for any other file or folder."""
+    if path.is_symlink() or not path.is_file():
+        return ""
+    try:
+        with zipfile.ZipFile(path) as archive:
+            members = [member for member in archive.infolist() if _is_manifest(PurePath(member.filename))]
+            readable = [member for member in members[:_MAX_MANIFESTS] if member.compress_type in _BOUNDED_METHODS]
+            return _only_id(_read(archive, member) for member in readable)
+    except Exception:  # noqa: BLE001 - unpacking the file reports what is wrong with it
+        return ""
+
+
+def id_in_files(paths: Iterable[Path]) -> str:
+    """Return the normalized ID in the files of an unpacked hand-in, or ""."""
+    manifests = list(filter(_is_manifest, paths))
+    return _only_id(read_metadata(path, MAX_BYTES) for path in manifests[:_MAX_MANIFESTS])
+
+
+def _is_manifest(path: PurePath) -> bool:
+    return path.name == MANIFEST and path.match(f"{FOLDER}/*/{MANIFEST}")
+
+
+def _read(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> bytes:
+    with archive.open(member) as file:
+        return file.read(MAX_BYTES)
+
+
+def _only_id(manifests: Iterable[bytes | None]) -> str:
+    assignments = filter(None, map(read_manifest, manifests))
+    ids = {normalized_id(label(assignment.learner)) for assignment in assignments}
+    return ids.pop() if len(ids) == 1 else ""
