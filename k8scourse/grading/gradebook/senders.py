@@ -55,7 +55,8 @@ class PresentUploads:
             if not holder.on_roster:
                 continue
             # Gradebooks of 0.8.0 and earlier have no senders. They have the time from either learner's row.
-            if not senders and at and at in (arrival.at, *(time.at for time in own)):
+            has_same_time = bool(at) and at in (arrival.at, *(time.at for time in own))
+            if not senders and (has_same_time or _has_number_of_group(entry, holder.submission)):
                 return True
             typed_id = _typed_id(holder.submission, arrival)
             if typed_id in _ids(holder.learner) - _ids(entry.learner):
@@ -85,6 +86,13 @@ def _contents(submission: Submission) -> dict[SubmissionTime, Content]:
         files[arrival].add(fingerprint(path)[:12])
         senders[arrival].add(submission.senders.get(path, sender))
     return {arrival: Content(tuple(sorted(files[arrival])), frozenset(senders[arrival])) for arrival in files}
+
+
+def _has_number_of_group(entry: GradingEntry, submission: Submission | None) -> bool:
+    """Return whether a learner's participant number is that of the Moodle group, for which 0.8.0 mistook it."""
+    if submission is None or entry.account is None:
+        return False
+    return submission.sender == Sender(moodle.SYSTEM, entry.account.id, is_group=True)
 
 
 def _typed_id(submission: Submission | None, arrival: SubmissionTime) -> str:

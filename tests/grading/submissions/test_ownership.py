@@ -194,6 +194,8 @@ def test_unrelated_histories_under_one_typed_id_are_pending_until_the_instructor
 )
 def test_a_loose_hand_in_belongs_to_the_id_inside_unless_its_name_contradicts_that(course, name, totals) -> None:
     course.hand_out()
+    if "/" in name:
+        course.assignment["accept_variant"] = ["bob"]
     course.submit({name: hand_in_from(course, "work", 3)})
     assert list(course.grade().values()) == totals
 
