@@ -293,6 +293,7 @@ def test_nothing_half_written_stays(graded) -> None:
         *SIGNS,
         MANIFEST,
         ".grading.lock",
+        ".inputs.json",
         "attention.json",
         "attention.txt",
         "hand-ins.json",
