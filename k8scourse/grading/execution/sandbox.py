@@ -23,8 +23,8 @@ from typing import Any, TypeVar
 T = TypeVar("T")
 
 _PACKAGE = Path(__file__).resolve().parents[2]
-_PRIVATE_FOLDERS = ("course", "grading")
-"""The subpackages whose data includes solutions and the fault catalog of exams."""
+_READABLE_FOLDERS = ("analysis", "cluster", "kube", "scenario", "shop", "views")
+"""The subpackages whose data the simulator reads. Others have solutions and the faults of exams."""
 
 _HOST_EVENTS = (
     "open",
@@ -106,7 +106,4 @@ def _path_to_read(event: str, arguments: tuple[Any, ...]) -> Path | None:
 
 
 def _is_package_data(path: Path) -> bool:
-    if not path.is_relative_to(_PACKAGE):
-        return False
-    # File names are case-insensitive on macOS, and resolving a path does not normalize them.
-    return all(part.casefold() not in _PRIVATE_FOLDERS for part in path.relative_to(_PACKAGE).parts[:1])
+    return any(path.is_relative_to(_PACKAGE / folder) for folder in _READABLE_FOLDERS)

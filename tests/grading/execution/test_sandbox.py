@@ -1,6 +1,7 @@
 """The second barrier, tested without the first: the sandboxed functions access the host directly."""
 
 import os
+import re
 import socket
 import sqlite3
 import subprocess
@@ -68,10 +69,18 @@ def test_solutions_are_unreadable_in_a_checkout_and_in_a_wheel() -> None:
             run_sandboxed(path.read_bytes)
 
 
-@pytest.mark.parametrize("pattern", ["course/on_call/faults/*.yaml", "grading/classroom/template/**/exercise.yaml"])
-def test_the_fault_catalog_and_the_example_solution_are_unreadable(pattern: str) -> None:
+def test_every_solution_and_fault_is_unreadable_wherever_the_package_keeps_it() -> None:
+    has_answers = re.compile(r"^(solution|catalog|faults):|^ +options:", re.M)
+    private = [path for path in PACKAGE.rglob("*.yaml") if has_answers.search(path.read_text("utf-8"))]
+    assert {"exercise.yaml", "faults.yaml", "01-concepts.yaml"} <= {path.name for path in private}
+    for path in private:
+        with pytest.raises(PermissionError):
+            run_sandboxed(path.read_bytes)
+
+
+def test_the_data_of_a_new_package_is_unreadable() -> None:
     with pytest.raises(PermissionError):
-        run_sandboxed(next(PACKAGE.glob(pattern)).read_bytes)
+        run_sandboxed((PACKAGE / "new_package" / "exercise.yaml").read_bytes)
 
 
 def test_time_zones_are_readable() -> None:
