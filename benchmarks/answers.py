@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8scourse.course.loader import load_solution
-from k8scourse.course.tasks.model import AnswerPart, Task
+from k8scourse.content.loader import load_solution
 from k8scourse.kube.machinery.yaml import ManifestError, dump_yaml, read_documents
+from k8scourse.tasks.model import AnswerPart, Task
 
 SECRET = "the secret of a benchmark"
 

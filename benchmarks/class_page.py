@@ -18,15 +18,15 @@ from benchmarks.answers import learner_id
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.grading import grading_command
 from benchmarks.measure import Measurement, child_cpu_seconds, report, side_by_side
-from k8scourse.course.checking.checker import log_of
-from k8scourse.course.learner.attempt import REQUESTED_CHECK
-from k8scourse.course.loader import exercise_ids, find_task, load_solution
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.handout import variant_id
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import Variant
+from k8scourse.checking.checker import log_of
+from k8scourse.content.loader import exercise_ids, find_task, load_solution
+from k8scourse.course.attempts.attempt import REQUESTED_CHECK
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.session.action_log import START_OVER, ActionLog, setting
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.handout import variant_id
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import Variant
 from tools.browser.review import running_review
 
 CLASS_SIZE = 100

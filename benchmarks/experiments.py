@@ -17,15 +17,15 @@ from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.lessons import built_site
 from benchmarks.measure import Measurement, report_parts
 from benchmarks.opening import installed_baseline
-from k8scourse.course.loader import experiment_ids
+from k8scourse.content.loader import experiment_ids
 from tools.browser.experiment import ExperimentPage
 from tools.browser.lab import running_browser
 from tools.browser.static_site import served_site
 
 _TRY = """
 import sys, time
-from k8scourse.course.learner.experiment import Experiment
-from k8scourse.course.loader import find_experiment
+from k8scourse.course.experiments.experiment import Experiment
+from k8scourse.content.loader import find_experiment
 from k8scourse.widgets.experiment import ExperimentWidget
 
 experiment = Experiment(find_experiment(sys.argv[1]))

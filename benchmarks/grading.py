@@ -18,10 +18,10 @@ from typing import Any
 from benchmarks.answers import SECRET, answers_of, learner_id, with_unique_comment
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, child_cpu_seconds, report, side_by_side
-from k8scourse.course.loader import exercise_ids
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.model import Task
+from k8scourse.content.loader import exercise_ids
 from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.model import Task
 
 EXERCISES = 8
 CLASS_SIZE = 300
@@ -73,7 +73,7 @@ def whole_class(folder: Path, exercises: Sequence[Task]) -> tuple[float, float, 
 _PROGRAM = """
 import json, pathlib, sys, tempfile
 from benchmarks import grading
-from k8scourse.course.loader import find_task
+from k8scourse.content.loader import find_task
 with tempfile.TemporaryDirectory() as folder:
     exercises = [find_task(name) for name in sys.argv[2:]]
     figures = grading.whole_class(pathlib.Path(folder), exercises)

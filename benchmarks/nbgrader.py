@@ -22,10 +22,10 @@ from typing import Any
 from benchmarks.answers import SECRET, answers_of, learner_id, with_unique_request
 from benchmarks.grading import grading_command
 from benchmarks.measure import Measurement, child_cpu_seconds, report
-from k8scourse.course.loader import exercise_ids, find_task
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.model import Task
+from k8scourse.content.loader import exercise_ids, find_task
 from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.model import Task
 
 LEARNERS = 100
 EXERCISES = 8

@@ -10,8 +10,8 @@ from tempfile import TemporaryDirectory
 
 from benchmarks.measure import Measurement, alternately, report, time_program
 from benchmarks.simulator import STARTUP
-from k8scourse.course.content import content_dir
-from k8scourse.course.learner.lab import sync_work_folder
+from k8scourse.content.folders import content_dir
+from k8scourse.course.launcher.lab import sync_work_folder
 from tests.support.own_course import LESSON, add_cell, create_own_course
 
 _BUILD = """

@@ -18,9 +18,9 @@ from playwright.sync_api import Page
 
 from benchmarks.editor import WATCH_TERMINAL
 from benchmarks.measure import Measurement, report
+from k8scourse.content.outline import course_outline
 from k8scourse.course import Attempt
-from k8scourse.course.learner.progress import Progress
-from k8scourse.course.outline import course_outline
+from k8scourse.course.working_folder.progress import Progress
 from tools.browser.lab import TOKEN, Lab, running_browser, running_course
 from tools.browser.workbench import WorkbenchPage
 

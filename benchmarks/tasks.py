@@ -18,12 +18,12 @@ from tempfile import TemporaryDirectory
 
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, best_of, report_parts, side_by_side
+from k8scourse.content.folders import content_dir
+from k8scourse.content.loader import exercise_ids, find_task, task_ids
 from k8scourse.course import Attempt
-from k8scourse.course.content import content_dir
-from k8scourse.course.loader import exercise_ids, find_task, task_ids
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.session.actions import Action
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.variants import SELF_STUDY
 
 SLOWEST_CHECKS = (
     "capstone/ship-it",
@@ -69,11 +69,11 @@ with tempfile.TemporaryDirectory() as folder:
 _INCIDENT_PROGRAM = """
 import sys, tempfile, time
 from k8scourse.course import Attempt
-from k8scourse.course.learner import on_call
+from k8scourse.course.on_call import next_incident
 from k8scourse.widgets import TaskWorkbench
 
 step, chapter, fault = sys.argv[1:]
-on_call._candidates = lambda *_: [on_call.Draw([int(chapter)], [fault], "", {})]
+next_incident._candidates = lambda *_: [next_incident.Draw([int(chapter)], [fault], "", {})]
 with tempfile.TemporaryDirectory() as folder:
     start = time.process_time()
     attempt = Attempt.open(f"on-call/chapter-{chapter}", folder)
@@ -90,10 +90,10 @@ with tempfile.TemporaryDirectory() as folder:
 _EXAM_PROGRAM = """
 import sys, time
 from pathlib import Path
-from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.loader import load_task
+from k8scourse.checking.checker import check_answer
+from k8scourse.content.loader import load_task
 
-exam = load_task(Path("k8scourse/course/exam/example"))
+exam = load_task(Path("k8scourse/tasks/exams/example"))
 for seed in range(9):
     if seed == 1:  # The first learner pays for the imports.
         start = time.process_time()
@@ -130,7 +130,7 @@ for line in sys.stdin:
 _EXPLAIN_PROGRAM = """
 import sys, time
 from k8scourse import Cluster
-from k8scourse.course.learner.sandbox_cluster import SANDBOX_CLUSTER, sandbox_terminal
+from k8scourse.course.sandbox.sandbox_cluster import SANDBOX_CLUSTER, sandbox_terminal
 
 terminal = sandbox_terminal(Cluster.from_config(SANDBOX_CLUSTER))
 assert all(output.ok for _, output in terminal.transcript(sys.argv[1]))

@@ -8,8 +8,8 @@ from functools import partial
 
 from benchmarks.measure import Measurement, alternately, report
 from k8scourse.api import Cluster
-from k8scourse.course.learner.sandbox import sandbox_session
-from k8scourse.course.learner.sandbox_cluster import sandbox_terminal
+from k8scourse.course.sandbox.sandbox_cluster import sandbox_terminal
+from k8scourse.course.sandbox.saved_sandbox import sandbox_session
 from k8scourse.kube.kubectl.waiting import MAX_WAIT
 from k8scourse.session.event_sourcing import typing
 from k8scourse.session.session import Session

@@ -44,7 +44,7 @@ def pytest_collectstart(collector: pytest.Collector) -> None:
     """Keep a lesson in a clone from reading or changing the work of the learner who tests it."""
     if not (isinstance(collector, IPyNbFile) and _mentions_us(collector.path)):
         return
-    from k8scourse.course.learner.progress import SCRATCH_VARIABLE, is_scratch
+    from k8scourse.course.working_folder.progress import SCRATCH_VARIABLE, is_scratch
 
     if not is_scratch():
         folder = TemporaryDirectory()
@@ -61,7 +61,7 @@ def _mentions_us(path: Path) -> bool:
 def _is_exercise(path: Path) -> bool:
     if not _mentions_us(path):
         return False
-    from k8scourse.course.learner.exercise_notebook import is_exercise_notebook
+    from k8scourse.course.assignments.exercise_notebook import is_exercise_notebook
 
     return is_exercise_notebook(path.read_bytes())
 
@@ -84,7 +84,7 @@ class TaskFile(IPyNbFile):
     """A task's file or an exercise's notebook. Its tests are the solution, and the notebook's answer if it has one."""
 
     def collect(self) -> Generator[IPyNbCell, None, None]:
-        from k8scourse.course.authoring.solved_notebooks import notebooks_for
+        from k8scourse.authoring.solved_notebooks import notebooks_for
         from k8scourse.errors import K8sCourseError
 
         try:

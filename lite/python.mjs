@@ -1,5 +1,5 @@
 // The kernel's worker loads Pyodide through this module, so that the page learns how the download is going, and so that
-// a file request that has failed in the page is an error in Python. js/src/labextension/static-site.js is the other side.
+// a file request that has failed in the page is an error in Python. js/src/labextension/hosting/static-site.js is the other side.
 
 const REPORT_BYTES = 250000;
 const channel = new BroadcastChannel("k8scourse:download");

@@ -1,4 +1,4 @@
-# The routes through the course, from the shortest to the longest. k8scourse/course/routes.py describes the keys.
+# The routes through the course, from the shortest to the longest. k8scourse/content/routes.py describes the keys.
 evening:
   title: One evening
   about: Run a shop, release a new version, and repair an outage.

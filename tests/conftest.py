@@ -10,6 +10,9 @@ from hypothesis import HealthCheck, settings
 
 from k8scourse.cluster import base
 from k8scourse.cluster.control_plane import ControlPlane
+from k8scourse.content.loader import load_task
+from k8scourse.tasks.model import Task
+from tests.support.course.exercises import write_exercise
 from tests.support.grading.classes import make_exercises
 from tests.support.started_clusters import fork_of_started, needs_a_real_start
 
@@ -67,3 +70,8 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
 def root(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A folder with the two exercises of support/grading/classes.py."""
     return make_exercises(tmp_path_factory.mktemp("course") / "exercises")
+
+
+@pytest.fixture
+def small(tmp_path: Path) -> Task:
+    return load_task(write_exercise(tmp_path), strict=True)

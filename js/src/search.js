@@ -1,4 +1,4 @@
-// Searches the index that k8scourse/course/search_index.py builds, for the Course menu and for the book.
+// Searches the index that k8scourse/content/search_index.py builds, for the Course menu and for the book.
 import { stopwords } from "@orama/stopwords/english";
 import MiniSearch from "minisearch";
 import { stemmer } from "stemmer";

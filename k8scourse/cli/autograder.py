@@ -23,14 +23,14 @@ from typing import BinaryIO
 import k8scourse
 from k8scourse.cli import autograder_run
 from k8scourse.cli.autograder_run import ROSTER, SECRET, SELF_TEST, SETTINGS
-from k8scourse.course.content import content_dir
-from k8scourse.course.tasks.model import Task
+from k8scourse.content.folders import DATA_FOLDER, content_dir
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.classroom.assigned import write_record
 from k8scourse.grading.classroom.course import Assignment, Course
 from k8scourse.grading.classroom.lesson_tasks import PROJECT
 from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.host.output import OutputFolder, check_replaceable
+from k8scourse.tasks.model import Task
 
 PACKAGE = "lib"
 _ZIP_COMMENT = b"Created by k8scourse course autograder"
@@ -159,7 +159,7 @@ def _populate(folder: Path, exercises: Sequence[Task], roster: Path | None, secr
             continue
         source, name = _needed_folder(exercise)
         shutil.copytree(source, folder / PACKAGE / "exercises" / name, ignore=unneeded, dirs_exist_ok=True)
-    shutil.rmtree(folder / PACKAGE / "k8scourse" / "course" / "data", ignore_errors=True)
+    shutil.rmtree(folder / PACKAGE / "k8scourse" / DATA_FOLDER, ignore_errors=True)
     for source, name in ((roster, ROSTER), (secret, SECRET)):
         if source is not None:
             shutil.copyfile(source, folder / name)

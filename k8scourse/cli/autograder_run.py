@@ -9,9 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.loader import find_task
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.content.loader import find_task
 from k8scourse.grading.audit import GradeAudit
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.assigned import with_record
@@ -32,6 +30,8 @@ from k8scourse.grading.submissions.discovery import Submission, find_submissions
 from k8scourse.grading.submissions.doubts import CONTRADICTION
 from k8scourse.grading.submissions.receipts import find_hand_ins
 from k8scourse.host.atomic import atomic_write
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.variants import SELF_STUDY
 
 SETTINGS = "settings.json"
 ROSTER = "roster.csv"

@@ -12,7 +12,7 @@ from typing import Any
 import yaml
 
 from k8scourse.api import Cluster
-from k8scourse.course.learner.sandbox_cluster import SANDBOX_CLUSTER
+from k8scourse.course.sandbox.sandbox_cluster import SANDBOX_CLUSTER
 from k8scourse.host.workspace import HostWorkspace
 from k8scourse.kube.machinery.timestamps import format_time
 

@@ -15,13 +15,12 @@ from pathlib import Path
 from rich.console import Console
 from rich.progress import track
 
+from k8scourse.checking.starting_state import BrokenTaskError
 from k8scourse.cli import autograder, grade, review
 from k8scourse.cli.grade import GradingJob, UsageError
 from k8scourse.cli.subparsers import SubParsers, add_verb, group_help
-from k8scourse.course.checking.starting_state import BrokenTaskError
-from k8scourse.course.content import FILES_FOLDER, content_dir, using_course
-from k8scourse.course.exam.model import Exam
-from k8scourse.course.loader import (
+from k8scourse.content.folders import FILES_FOLDER, content_dir, using_course
+from k8scourse.content.loader import (
     NAME,
     NAME_RULE,
     exercise_ids,
@@ -31,7 +30,6 @@ from k8scourse.course.loader import (
     load_solution,
     task_ids,
 )
-from k8scourse.course.tasks.earlier_versions import earlier_versions
 from k8scourse.grading.classroom.assigned import asks_the_same, read_task_lists
 from k8scourse.grading.classroom.config_file import read_config_file
 from k8scourse.grading.classroom.course import (
@@ -53,6 +51,8 @@ from k8scourse.grading.reports.console import print_attention
 from k8scourse.host.characters import is_safe_line
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import suggest
+from k8scourse.tasks.earlier_versions import earlier_versions
+from k8scourse.tasks.exams.model import Exam
 
 PRACTICE_NOTICE = (
     "The solutions of built-in tasks and incidents are part of every k8scourse installation. For grades that "
@@ -296,7 +296,7 @@ def _describe_moodle_upload(upload: Path, recipients: Path) -> None:
 
 def _validate_own_exercises(course: Course, assignment: Assignment) -> None:
     """Refuse an exercise that fails validation."""
-    from k8scourse.course.authoring.validation import blocking_errors
+    from k8scourse.authoring.validation import blocking_errors
 
     own = [one for one in assignment.exercises if one.source_id in course.own_exercises and not isinstance(one, Exam)]
     errors = [f"{one.id}: {error}" for one in own for error in blocking_errors(one, load_solution(one))]
@@ -311,7 +311,7 @@ def _validate_own_exercises(course: Course, assignment: Assignment) -> None:
 
 def _exam_errors(course: Course, exams: Sequence[Exam]) -> list[str]:
     """Verify that each learner's exam or incident is broken, diagnosable and solvable."""
-    from k8scourse.course.fault_verifier import fault_errors
+    from k8scourse.checking.fault_verifier import fault_errors
 
     ids = [learner.id for learner in course.learners] if course.learners else ["anyone"]
     pairs = [(exam, learner) for exam in exams for learner in ids]

@@ -11,14 +11,13 @@ from typing import TextIO
 from rich.console import Console
 from rich.progress import track
 
+from k8scourse.authoring import fault_search
+from k8scourse.authoring.draft import DraftError, StartError, draft_task, named_files
+from k8scourse.authoring.exam_validation import application_errors, stated_value_errors
+from k8scourse.authoring.export_start import MANIFEST_SUFFIXES, disclosures, exported_start
 from k8scourse.cli.subparsers import SubParsers, add_verb
-from k8scourse.course.authoring import fault_search
-from k8scourse.course.authoring.draft import DraftError, StartError, draft_task, named_files
-from k8scourse.course.authoring.exam_validation import application_errors, stated_value_errors
-from k8scourse.course.authoring.export_start import MANIFEST_SUFFIXES, disclosures, exported_start
-from k8scourse.course.content import COURSE_FILE
-from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam
-from k8scourse.course.loader import EXERCISE_FILE, load_task, read_manifest
+from k8scourse.content.folders import COURSE_FILE
+from k8scourse.content.loader import EXERCISE_FILE, load_task, read_manifest
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.encoding import decode_text
 from k8scourse.host.export_files import ExportError
@@ -26,6 +25,7 @@ from k8scourse.host.output import OutputConflictError
 from k8scourse.kube.addons.addon import names as addon_names
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.shell.filesystem import printable
+from k8scourse.tasks.exams.private import FAULTS_FILE, PrivateExam
 
 
 def add_parsers(verbs: SubParsers) -> None:

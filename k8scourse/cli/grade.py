@@ -15,9 +15,8 @@ from functools import partial
 from pathlib import Path
 from typing import TextIO
 
-from k8scourse.course.loader import TaskNotFoundError
-from k8scourse.course.outline import OutlineError
-from k8scourse.course.tasks.assignment_file import AssignmentError
+from k8scourse.content.loader import TaskNotFoundError
+from k8scourse.content.outline import OutlineError
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.audit import GradeAudit
 from k8scourse.grading.classroom.course import OVERRIDES_FILE, SUBMISSIONS_FOLDER, Assignment, Course, check_worksheet
@@ -77,6 +76,7 @@ from k8scourse.host.atomic import atomic_write
 from k8scourse.host.output import OutputConflictError, OutputFolder
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, suggest
+from k8scourse.tasks.assignment_file import AssignmentError
 
 
 class UsageError(K8sCourseError):

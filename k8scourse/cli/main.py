@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from k8scourse import __version__
 from k8scourse.cli.subparsers import group_help
-from k8scourse.course.content import ContentNotFoundError
+from k8scourse.content.folders import ContentNotFoundError
 from k8scourse.host.build import build_id
 from k8scourse.host.installation import install_hint
 from k8scourse.kube.machinery.manifest_error import ManifestError

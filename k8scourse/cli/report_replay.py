@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
-from k8scourse.course.content import COURSE_FILE, use_course
-from k8scourse.course.learner.problem_report.file_format import ReportError, parse_report
-from k8scourse.course.learner.problem_report.replay import replay
+from k8scourse.content.folders import COURSE_FILE, use_course
+from k8scourse.course.problem_report.file_format import ReportError, parse_report
+from k8scourse.course.problem_report.replay import replay
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.execution.workers import CPU_TIMEOUT_SECONDS, Worker, WorkerDiedError, WorkerTimeoutError

@@ -20,7 +20,7 @@ from prompt_toolkit.document import Document
 
 from k8scourse.cli.cluster_options import add_cluster_options, make_cluster
 from k8scourse.cli.subparsers import SubParsers
-from k8scourse.course.learner.sandbox_cluster import sandbox_terminal
+from k8scourse.course.sandbox.sandbox_cluster import sandbox_terminal
 from k8scourse.host.encoding import decode_text
 from k8scourse.kube.kubectl.output import format_note
 from k8scourse.kube.shell.events import EditRequest

@@ -12,17 +12,14 @@ from contextlib import nullcontext
 from pathlib import Path
 from typing import TextIO
 
+from k8scourse.authoring.exam_validation import private_exam_errors
+from k8scourse.authoring.experiment_validation import validate_experiment
+from k8scourse.authoring.validation import VARIANTS, ValidationReport, validate_task, variants_of
+from k8scourse.checking.fault_verifier import fault_errors
 from k8scourse.cli import drafting
 from k8scourse.cli.subparsers import SubParsers, add_verb, group_help
-from k8scourse.course.authoring.exam_validation import private_exam_errors
-from k8scourse.course.authoring.experiment_validation import validate_experiment
-from k8scourse.course.authoring.validation import VARIANTS, ValidationReport, validate_task, variants_of
-from k8scourse.course.content import COURSE_FILE, content_dir
-from k8scourse.course.exam.model import Exam
-from k8scourse.course.exam.private import PrivateExam
-from k8scourse.course.fault_verifier import fault_errors
-from k8scourse.course.learner.exercise_notebook import is_exercise_notebook, notebook_name, notebook_text
-from k8scourse.course.loader import (
+from k8scourse.content.folders import COURSE_FILE, content_dir
+from k8scourse.content.loader import (
     EXERCISE_FILE,
     EXPERIMENTS_FOLDER,
     LESSON_FOLDER,
@@ -31,13 +28,16 @@ from k8scourse.course.loader import (
     load_all,
     load_solution,
 )
-from k8scourse.course.tasks.model import Task
+from k8scourse.course.assignments.exercise_notebook import is_exercise_notebook, notebook_name, notebook_text
 from k8scourse.host.edits import keeping_edits
 from k8scourse.host.output import OutputConflictError, OutputFolder, check_replaceable
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.pytest_plugin import NBVAL_PLUGIN
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from k8scourse.scenario.grammar import MissingJsonschemaError
+from k8scourse.tasks.exams.model import Exam
+from k8scourse.tasks.exams.private import PrivateExam
+from k8scourse.tasks.model import Task
 
 _WIDTH = 24
 
@@ -118,7 +118,7 @@ def task_files(paths: Sequence[Path], *, with_experiments: bool = False) -> list
 
 def _test(paths: Sequence[Path], folder: Path | None) -> int:
     """Let nbval test the answers in notebooks and the solutions of tasks, or write these tests to *folder*."""
-    from k8scourse.course.authoring.solved_notebooks import notebooks_for
+    from k8scourse.authoring.solved_notebooks import notebooks_for
 
     answered = [path for path in paths if path.suffix == ".ipynb"]
     others = [path for path in paths if path not in answered]

@@ -9,8 +9,10 @@ from pathlib import Path
 
 from k8scourse.cli.report_replay import limited_replay
 from k8scourse.cli.subparsers import SubParsers, add_verb
-from k8scourse.course.content import using_course
-from k8scourse.course.learner.archive import (
+from k8scourse.content.folders import using_course
+from k8scourse.course.launcher.lab import sync_work_folder
+from k8scourse.course.problem_report.file_format import MAX_REPORT_BYTES
+from k8scourse.course.transfer.archive import (
     HISTORY_NOTE,
     ArchiveError,
     hand_in,
@@ -18,17 +20,15 @@ from k8scourse.course.learner.archive import (
     pack_work,
     restore_work,
 )
-from k8scourse.course.learner.course_source import course_of
-from k8scourse.course.learner.lab import sync_work_folder
-from k8scourse.course.learner.problem_report.file_format import MAX_REPORT_BYTES
-from k8scourse.course.learner.progress import WORK_FOLDER, source_around, working_folder
-from k8scourse.course.learner.stray_work import merge_stray_attempts, merge_stray_lesson_files
-from k8scourse.course.learner.work_folder import OUTLINE_FILE
-from k8scourse.course.tasks.assignment_file import AssignmentError
+from k8scourse.course.working_folder.course_files import OUTLINE_FILE
+from k8scourse.course.working_folder.course_source import course_of
+from k8scourse.course.working_folder.progress import WORK_FOLDER, source_around, working_folder
+from k8scourse.course.working_folder.stray_work import merge_stray_attempts, merge_stray_lesson_files
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.sanitize import printable
 from k8scourse.host.atomic import write_new_file
 from k8scourse.session.event_sourcing import STYLE
+from k8scourse.tasks.assignment_file import AssignmentError
 
 
 def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:

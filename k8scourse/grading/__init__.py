@@ -2,12 +2,12 @@
 
 A grade depends on the record of what was asked, the submission, the present checks and the instructor's decisions.
 
-- `course/tasks/assignment_file.py`: The format of the file that goes out.
+- `tasks/assignment_file.py`: The format of the file that goes out.
 - `classroom/handouts.py`, `classroom/assigned.py`: Write that file, and the record of each learner's values, texts and
   faults.
-- `course/learner/assignments.py`, `course/learner/archive.py`: Open it in a working folder, and write the file that
+- `course/assignments/received.py`, `course/transfer/archive.py`: Open it in a working folder, and write the file that
   comes back.
-- `course/tasks/receipt.py`: What a hand-in says that the learner received, and what their Check showed.
+- `tasks/receipt.py`: What a hand-in says that the learner received, and what their Check showed.
 - `gradebook/uploads.py`: Owns the time of each upload, which is identified by its content.
 - `execution/reader.py`: Turns each upload into an attempt with a trusted time, and names every other file.
 - `execution/grader.py`, `scores/final_grades.py`: Grade each attempt alone; choose among the scores, and give the grade

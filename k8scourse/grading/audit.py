@@ -14,14 +14,14 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from k8scourse.course.tasks.handout import variant_id
-from k8scourse.course.tasks.receipt import Check, Claim, Receipt
 from k8scourse.grading.classroom.course import Assignment
 from k8scourse.grading.classroom.policy import apply_extension, end_of_period, extension_of
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from k8scourse.tasks.handout import variant_id
+from k8scourse.tasks.receipt import Check, Claim, Receipt
 
 FAILED_GOAL = "a goal that also fails in the learner's Check"
 HIDDEN_GOAL = "a hidden goal"

@@ -7,14 +7,14 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.loader import TaskNotFoundError, find_task
-from k8scourse.course.tasks.handout import parse_handout
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.checking.checker import check_answer
+from k8scourse.checking.result import TaskResult
+from k8scourse.content.loader import TaskNotFoundError, find_task
 from k8scourse.grading.submissions.discovery import read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
+from k8scourse.tasks.handout import parse_handout
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY
 
 _OPENING = re.compile(r"^%(handout|exercise|task|workbench) +(\S.*)", re.MULTILINE)
 

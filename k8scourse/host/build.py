@@ -8,7 +8,7 @@ from pathlib import Path
 BUILD_FILE = "BUILD"
 """Has the digest in a copy of the package that is shipped without its source, as on the static site."""
 _SOURCE_SUFFIXES = (".py", ".yaml", ".json", ".txt", ".tpl", ".css")
-_SKIPPED_FOLDERS = ("widgets", "course/data")
+_SKIPPED_FOLDERS = ("widgets", "content/data")
 """These differ between a clone, a wheel and an autograder. Each task has a digest of its own."""
 
 

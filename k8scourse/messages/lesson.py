@@ -1,4 +1,4 @@
-"""What the JupyterLab extension asks a kernel. js/src/labextension/protocol.js is the other side."""
+"""What the JupyterLab extension asks a kernel. js/src/labextension/kernels/protocol.js is the other side."""
 
 from collections.abc import Callable, Mapping, Sequence
 from typing import NotRequired, TypedDict

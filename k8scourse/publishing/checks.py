@@ -8,9 +8,9 @@ from contextlib import chdir
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from k8scourse.course.authoring.notebook_runner import run_notebook
-from k8scourse.course.content import using_course
-from k8scourse.course.outline import Outline, Page
+from k8scourse.authoring.notebook_runner import run_notebook
+from k8scourse.content.folders import using_course
+from k8scourse.content.outline import Outline, Page
 from k8scourse.publishing.material import Material
 
 

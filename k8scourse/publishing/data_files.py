@@ -24,7 +24,7 @@ def data_files(root: Path, names: tuple[str, ...] = (*CONTENT, *TEMPLATES)) -> d
             skipped = {*_GENERATED, "files"} if Path(folder) == root / name else _GENERATED
             subfolders[:] = [subfolder for subfolder in subfolders if subfolder not in skipped]
             paths += [Path(folder, file) for file in files if file not in _FOLDER_SETTINGS]
-    return {f"k8scourse/course/data/{path.relative_to(root).as_posix()}": path for path in sorted(paths)}
+    return {f"k8scourse/content/data/{path.relative_to(root).as_posix()}": path for path in sorted(paths)}
 
 
 def content_names(root: Path) -> list[str]:

@@ -16,15 +16,15 @@ from pathlib import Path
 from typing import Any, NamedTuple
 from urllib.parse import quote
 
-from k8scourse.course.checking.starting_state import BrokenTaskError
-from k8scourse.course.content import content_file
-from k8scourse.course.learner.experiment import Experiment
-from k8scourse.course.loader import find_experiment
-from k8scourse.course.outline import Chapter, Page, course_outline
-from k8scourse.course.tasks.model import Task
+from k8scourse.checking.starting_state import BrokenTaskError
+from k8scourse.content.folders import content_file
+from k8scourse.content.loader import find_experiment
+from k8scourse.content.outline import Chapter, Page, course_outline
+from k8scourse.course.experiments.experiment import Experiment
 from k8scourse.host.atomic import atomic_write
 from k8scourse.kube.machinery.version import RELEASE
 from k8scourse.publishing.pages import topic_figure
+from k8scourse.tasks.model import Task
 from k8scourse.views.drawing.markup import Html, element, fragment
 from k8scourse.widgets.bundle import inlined, picture_styles
 from k8scourse.widgets.experiment import ExperimentWidget

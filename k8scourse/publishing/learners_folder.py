@@ -7,7 +7,7 @@ import zipfile
 from pathlib import Path
 from typing import BinaryIO
 
-from k8scourse.course.content import PUBLISHED_FOLDER, content_dir
+from k8scourse.content.folders import PUBLISHED_FOLDER, content_dir
 from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.host.edits import keeping_edits
 from k8scourse.host.output import OutputFolder

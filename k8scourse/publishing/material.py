@@ -16,10 +16,8 @@ from urllib.parse import unquote, urlsplit
 
 from markdown_it import MarkdownIt
 
-from k8scourse.course.content import COURSE_FILE, FILES_FOLDER, content_dir
-from k8scourse.course.learner.task_card import TaskCard
-from k8scourse.course.learner.work_folder import plain_notebook, serialize_notebook
-from k8scourse.course.loader import (
+from k8scourse.content.folders import COURSE_FILE, FILES_FOLDER, content_dir
+from k8scourse.content.loader import (
     EXERCISE_FILE,
     STARTS_FOLDER,
     TaskNotFoundError,
@@ -28,13 +26,15 @@ from k8scourse.course.loader import (
     find_lesson_start,
     find_task,
 )
-from k8scourse.course.outline import Outline, OutlineError, Page, stray_notebooks
-from k8scourse.course.stray_notebooks import suggests_answers
-from k8scourse.course.syllabus import Syllabus
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.content.outline import Outline, OutlineError, Page, stray_notebooks
+from k8scourse.content.stray_notebooks import suggests_answers
+from k8scourse.content.syllabus import Syllabus
+from k8scourse.course.help.task_card import TaskCard
+from k8scourse.course.working_folder.course_files import plain_notebook, serialize_notebook
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.publishing.pages import generated_pages
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY
 
 _MAGIC = re.compile(r"(%%?\w+) *(\S*)")
 _LOADS_COURSE = re.compile(r"%(re)?load_ext k8scourse\b|.*\bnew_cluster\(")

@@ -11,7 +11,7 @@ import zipfile
 from pathlib import Path
 
 from k8scourse import __version__
-from k8scourse.course.content import DATA_FOLDER, PACKAGE, ContentNotFoundError, content_dir
+from k8scourse.content.folders import DATA_FOLDER, PACKAGE, ContentNotFoundError, content_dir
 from k8scourse.publishing.data_files import CONTENT, TEMPLATES, data_files
 
 WHEEL = f"k8scourse-{__version__}-py3-none-any.whl"

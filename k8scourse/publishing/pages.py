@@ -10,10 +10,10 @@ from html import escape
 from typing import Any
 from urllib.parse import quote
 
-from k8scourse.course.content import content_dir
-from k8scourse.course.loader import find_experiment
-from k8scourse.course.outline import START_PAGE, Chapter, Outline, Page
-from k8scourse.course.routes import Route
+from k8scourse.content.folders import content_dir
+from k8scourse.content.loader import find_experiment
+from k8scourse.content.outline import START_PAGE, Chapter, Outline, Page
+from k8scourse.content.routes import Route
 
 PROJECT_PART = "Project"
 NAVIGATION = re.compile(r"^---\n\nPrevious: .*", re.M)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from k8scourse._lazy import lazy_exports
 
 if TYPE_CHECKING:
-    from k8scourse.course.learner.controls import Control
+    from k8scourse.course.experiments.controls import Control
     from k8scourse.widgets.access_matrix import AccessMatrix
     from k8scourse.widgets.escalation_graph import EscalationGraph
     from k8scourse.widgets.etcd_performance import EtcdPerformance
@@ -51,7 +51,7 @@ __all__ = [
 _EXPORTS = {
     "AccessMatrix": "k8scourse.widgets.access_matrix",
     "LivePicture": "k8scourse.widgets.live_picture",
-    "Control": "k8scourse.course.learner.controls",
+    "Control": "k8scourse.course.experiments.controls",
     "EscalationGraph": "k8scourse.widgets.escalation_graph",
     "EtcdPerformance": "k8scourse.widgets.etcd_performance",
     "TaskWorkbench": "k8scourse.widgets.task_workbench",

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
+from k8scourse.course.attempts.attempt import Attempt
 from k8scourse.messages.workbench import AnswerCells
 from k8scourse.session.action_log import has_work
+from k8scourse.tasks.answer_cells import answer_cell, answer_source
 from k8scourse.widgets.check_scheduler import work_signature
 
 

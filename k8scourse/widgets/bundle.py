@@ -7,7 +7,7 @@ import re
 from functools import cache
 from importlib import resources
 
-from k8scourse.course.content import ContentNotFoundError
+from k8scourse.content.folders import ContentNotFoundError
 from k8scourse.views.drawing.markup import Html
 from k8scourse.views.drawing.style_sheets import style_sheet
 

@@ -7,10 +7,10 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from enum import Enum, auto
 
-from k8scourse.course.checking.checker import Steps
-from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.learner.goals import Problem, problems_of
+from k8scourse.checking.checker import Steps
+from k8scourse.checking.result import TaskResult
+from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.help.goals import Problem, problems_of
 from k8scourse.simulation.engine import gc_paused
 
 _IDLE_FACTOR = 5

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 import ipywidgets
 
-from k8scourse.course.learner.controls import Control
+from k8scourse.course.experiments.controls import Control
 from k8scourse.messages.common import PlainText
 from k8scourse.messages.editor import BoundText, ControlDescription
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import cast
 
-from k8scourse.course.learner.experiment import Experiment
-from k8scourse.course.learner.question import Outcome
+from k8scourse.course.experiments.experiment import Experiment
+from k8scourse.course.experiments.question import Outcome
 from k8scourse.messages.common import PlainText
 from k8scourse.messages.experiment import (
     ExperimentStart,

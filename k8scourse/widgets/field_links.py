@@ -11,7 +11,7 @@ from typing import Any
 import ipywidgets
 from traitlets import TraitError
 
-from k8scourse.course.learner.controls import Control
+from k8scourse.course.experiments.controls import Control
 from k8scourse.messages.editor import LinkedControl
 
 _QUOTED_SCALAR = re.compile(r"true|false|-?\d+(\.\d+)?")

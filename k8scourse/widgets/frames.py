@@ -9,7 +9,7 @@ from k8scourse.messages.picture import Traffic
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
-    from k8scourse.course.tasks.model import Goal
+    from k8scourse.tasks.model import Goal
 
 SOLVED = "solved task"
 """The mark of the task as a whole. No goal can have this ID."""

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.learner.debrief import debriefs_of, distraction_note, own_commands
-from k8scourse.course.learner.goals import goals_of
-from k8scourse.course.on_call.incident import Incident
+from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.help.debrief import debriefs_of, distraction_note, own_commands
+from k8scourse.course.help.goals import goals_of
 from k8scourse.messages.task import CardDebrief, CardGoal, GoalsCard
+from k8scourse.tasks.incidents.incident import Incident
 from k8scourse.views.drawing.markup import Html, element, fragment, prose
 
 _OWN_SHOP = "This is a copy of your shop. Nothing here changes the files of your milestones."

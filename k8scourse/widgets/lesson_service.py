@@ -9,14 +9,14 @@ from IPython.core.error import UsageError
 
 from k8scourse._lazy import import_without_gc
 from k8scourse.api import Cluster
-from k8scourse.course.learner.cell_history import Cell, CellHistory
-from k8scourse.course.learner.cluster_magics import ClusterMagics
-from k8scourse.course.learner.lesson_folder import LessonFolder
-from k8scourse.course.learner.magics import CourseMagics, NotAssignedError
-from k8scourse.course.learner.ordered_requests import OrderedRequests
-from k8scourse.course.learner.real_clusters import hide_real_clusters
-from k8scourse.course.learner.task_card import TaskCard
-from k8scourse.course.learner.temporary_server import temporary_course
+from k8scourse.course.extension.ordered_requests import OrderedRequests
+from k8scourse.course.help.task_card import TaskCard
+from k8scourse.course.launcher.real_clusters import hide_real_clusters
+from k8scourse.course.lessons.cell_history import Cell, CellHistory
+from k8scourse.course.magics.cluster_magics import ClusterMagics
+from k8scourse.course.magics.task_magics import CourseMagics, NotAssignedError
+from k8scourse.course.working_folder.lesson_folder import LessonFolder
+from k8scourse.course.working_folder.temporary_server import temporary_course
 from k8scourse.messages.common import Empty, ErrorStatus
 from k8scourse.messages.editor import ChangedLines, ChangesRequest, Diagnostics, DraftRequest
 from k8scourse.messages.lesson import (
@@ -118,8 +118,8 @@ class LessonService:
         Raises:
             UsageError: If there is no such task, or no cluster yet.
         """
-        from k8scourse.course.learner.sandbox import open_sandbox
-        from k8scourse.course.learner.sandbox_copy import SavedCopy
+        from k8scourse.course.sandbox.sandbox_copy import SavedCopy
+        from k8scourse.course.sandbox.saved_sandbox import open_sandbox
         from k8scourse.session.event_sourcing import Sandbox
         from k8scourse.widgets.sandbox_workbench import SandboxWorkbench
         from k8scourse.widgets.task_workbench import TaskWorkbench
@@ -150,8 +150,8 @@ class LessonService:
 
         Without a setting, it continues with the *edit*, unless the experiment's file has changed since.
         """
-        from k8scourse.course.learner.experiment import Experiment
-        from k8scourse.course.loader import TaskNotFoundError, find_experiment
+        from k8scourse.content.loader import TaskNotFoundError, find_experiment
+        from k8scourse.course.experiments.experiment import Experiment
         from k8scourse.widgets.experiment import ExperimentWidget
 
         hide_real_clusters(self._ipython)
@@ -307,7 +307,7 @@ class LessonService:
 
     def _warm_up_task(self, request: WarmUpTaskRequest) -> Empty:
         """Simulate a task's starting state while the learner reads, and open nothing."""
-        from k8scourse.course.checking.starting_state import starting_state
+        from k8scourse.checking.starting_state import starting_state
 
         import_without_gc("k8scourse.widgets.task_workbench")
         task, variant = self._course.task(request["task"].partition(" ")[0])
@@ -316,10 +316,10 @@ class LessonService:
 
     def _report(self, request: ReportRequest) -> ReportBody:
         """Return the kernel's part of a problem report. If the page has lost its kernel, this is a new one."""
-        from k8scourse.course.learner.problem_report import collect
-        from k8scourse.course.learner.problem_report.file_format import Report, format_report
-        from k8scourse.course.learner.progress import Progress
-        from k8scourse.course.learner.sandbox import LOG_FILE
+        from k8scourse.course.problem_report import collect
+        from k8scourse.course.problem_report.file_format import Report, format_report
+        from k8scourse.course.sandbox.saved_sandbox import LOG_FILE
+        from k8scourse.course.working_folder.progress import Progress
 
         if handout := request.get("handout"):
             self._course.select_handout(handout)
@@ -338,7 +338,7 @@ class LessonService:
         return {"text": format_report(report), "contents": collect.describe_contents(report)}
 
     def _transfer(self, request: TransferRequest) -> object:
-        from k8scourse.course.learner.replies import REPLIES
+        from k8scourse.course.extension.replies import REPLIES
 
         if request["action"] not in REPLIES:
             raise UsageError("this page is older than the course: reload it")

@@ -12,8 +12,8 @@ import comm
 from IPython.core.magic import Magics, line_magic, magics_class, no_var_expand
 from IPython.display import display
 
-from k8scourse.course.learner.magics import CourseMagics, NotAssignedError, register_course_magics
-from k8scourse.course.learner.task_card import TaskCard
+from k8scourse.course.help.task_card import TaskCard
+from k8scourse.course.magics.task_magics import CourseMagics, NotAssignedError, register_course_magics
 from k8scourse.widgets.lesson_service import COMM_TARGET, LessonService
 
 _WIDGET_VIEW = "application/vnd.jupyter.widget-view+json"

@@ -13,7 +13,7 @@ import traitlets
 from ipywidgets import CallbackDispatcher, ValueWidget, Widget
 
 from k8scourse.api import Cluster
-from k8scourse.course.learner.controls import Control
+from k8scourse.course.experiments.controls import Control
 from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.messages.workbench import KnownVersions, TerminalOutput, Versions, WorkbenchFile, WorkbenchState

@@ -25,8 +25,8 @@ from k8scourse.widgets.live_picture import LivePicture, check_fields, unstored_s
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
+    from k8scourse.checking.task_session import TaskSession
     from k8scourse.cluster.base import BaseCluster
-    from k8scourse.course.checking.task_session import TaskSession
 
 Panel = Callable[["Cluster"], CourseWidget]
 """Creates the picture for a cluster."""

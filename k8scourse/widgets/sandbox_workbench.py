@@ -5,10 +5,10 @@ from __future__ import annotations
 from base64 import b64decode
 from collections.abc import Sequence
 
-from k8scourse.course.learner import added_files
-from k8scourse.course.learner.sandbox import add_files
-from k8scourse.course.learner.sandbox_copy import SavedCopy
-from k8scourse.course.learner.temporary_server import temporary_course
+from k8scourse.course.sandbox import added_files
+from k8scourse.course.sandbox.sandbox_copy import SavedCopy
+from k8scourse.course.sandbox.saved_sandbox import add_files
+from k8scourse.course.working_folder.temporary_server import temporary_course
 from k8scourse.host import export_files
 from k8scourse.messages.common import ErrorStatus
 from k8scourse.messages.workbench import (

@@ -7,17 +7,17 @@ from dataclasses import replace
 from itertools import chain
 from typing import TYPE_CHECKING
 
-from k8scourse.course.checking.answer_cluster import Moment
-from k8scourse.course.checking.finale.drill import Drill
-from k8scourse.course.checking.starting_state import deployed_state
-from k8scourse.course.learner.finale_report import Drills, Figure, Play, play_of, reference_files, stated_drills
-from k8scourse.course.learner.present_goals import is_program_online
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import Variant
+from k8scourse.checking.answer_cluster import Moment
+from k8scourse.checking.finale.drill import Drill
+from k8scourse.checking.starting_state import deployed_state
+from k8scourse.course.help.present_goals import is_program_online
+from k8scourse.course.project.finale_report import Drills, Figure, Play, play_of, reference_files, stated_drills
 from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.kube.shell.process_record import ShownField
 from k8scourse.messages.picture import Frame, RequestPath, StoryStep, Traffic
 from k8scourse.simulation.engine import gc_paused
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import Variant
 from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.live.preview import Preview
 from k8scourse.views.live.scene import Caption, Scene

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8scourse.course.checking.result import Diagnosis, TaskResult
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.learner.goals import GoalView, goals_of, score_text
-from k8scourse.course.learner.walkthrough import INTRODUCTION
-from k8scourse.course.on_call.incident import Incident
-from k8scourse.course.tasks.project import EARLIER, is_added_goal
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.checking.result import Diagnosis, TaskResult
+from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.help.goals import GoalView, goals_of, score_text
+from k8scourse.course.help.walkthrough import INTRODUCTION
 from k8scourse.messages.task import CardGoal, CardHint, CardSolution, CardWarning, ExamCard, GoalsCard
+from k8scourse.tasks.incidents.incident import Incident
+from k8scourse.tasks.project import EARLIER, is_added_goal
+from k8scourse.tasks.variants import SELF_STUDY
 from k8scourse.widgets.check_scheduler import CheckRun, CheckScheduler, Purpose
 from k8scourse.widgets.incident_card import exam_review, incident_card
 

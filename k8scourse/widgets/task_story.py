@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections import Counter
 
 from k8scourse.analysis.reasons.words import as_sentence
+from k8scourse.checking.diagnosis.observation import discreet_caption
 from k8scourse.cluster.base import BaseCluster
-from k8scourse.course.checking.diagnosis.observation import discreet_caption
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.learner.present_goals import (
+from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.help.present_goals import (
     holding_goals,
     is_program_online,
     observable_goals,
@@ -19,11 +19,11 @@ from k8scourse.course.learner.present_goals import (
     shows_expected_page,
     waits_for,
 )
-from k8scourse.course.tasks.model import Goal
-from k8scourse.course.tasks.project import EARLIER, is_added_goal
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.session.actions import Action
+from k8scourse.tasks.model import Goal
+from k8scourse.tasks.project import EARLIER, is_added_goal
 from k8scourse.views.live.scene import pod_state
 from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
 from k8scourse.widgets.panels import PanelTabs

@@ -12,11 +12,10 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Unpack
 
-from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.learner.attempt import EXAM_SETTINGS, Attempt
-from k8scourse.course.learner.project_files import export
-from k8scourse.course.learner.unapplied import files_to_offer
-from k8scourse.course.tasks.model import TaskInstance
+from k8scourse.checking.result import TaskResult
+from k8scourse.course.attempts.attempt import EXAM_SETTINGS, Attempt
+from k8scourse.course.help.unapplied import files_to_offer
+from k8scourse.course.project.project_files import export
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals, read_arrivals
 from k8scourse.kube.machinery.duration import MINUTE, parse_duration
 from k8scourse.kube.shell.process_record import ShownField
@@ -33,6 +32,7 @@ from k8scourse.messages.workbench import (
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.session.session import FileUse, note
 from k8scourse.simulation.engine import StepLimitError
+from k8scourse.tasks.model import TaskInstance
 from k8scourse.views.live.disclosure import AUTHORED
 from k8scourse.views.live.scene import key_of
 from k8scourse.widgets.answer_mirror import AnswerMirror

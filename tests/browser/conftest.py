@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
-from k8scourse.course.learner.lab import sync_work_folder
+from k8scourse.course.launcher.lab import sync_work_folder
 from tools.browser.chromium import BrowserNotFoundError, find_browser
 from tools.browser.lab import TIMEOUT_MS, TOKEN, Lab, notebook_of, running_browser, running_course, running_lab
 from tools.browser.static_site import Site, served_site

@@ -11,7 +11,7 @@ from zipfile import ZipFile
 import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
-from k8scourse.course.questions import asked_beside
+from k8scourse.content.questions import asked_beside
 from k8scourse.grading.classroom.scaffold import create_course
 from k8scourse.grading.gradebook import history
 from tests.support.browser.learner import Learner

@@ -8,7 +8,7 @@ import pytest
 import yaml
 from playwright.sync_api import Page, expect
 
-from k8scourse.course.learner.sandbox_copy import SavedCopy
+from k8scourse.course.sandbox.sandbox_copy import SavedCopy
 from tests.support.exports import as_file, exported
 from tests.support.valuables import PROJECT, export, planted_in
 from tools.browser.course_menu import menu_command

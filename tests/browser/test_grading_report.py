@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page
 
-from k8scourse.course.loader import find_task
+from k8scourse.content.loader import find_task
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.request_handlers import handle_request

@@ -16,7 +16,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from k8scourse.cli.main import main
-from k8scourse.course.learner.kernel_transport import IPC_OPTION
+from k8scourse.course.launcher.kernel_transport import IPC_OPTION
 from tests.support.browser import visit
 from tests.support.own_course import create_own_course
 from tools.browser.hub import DEDICATED, SHARED, Hub, running_hub

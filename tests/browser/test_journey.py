@@ -18,17 +18,17 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from k8scourse import __version__
-from k8scourse.course.content import content_dir
-from k8scourse.course.learner import lab as lab_module
-from k8scourse.course.learner.archive import restore_work
-from k8scourse.course.learner.problem_report.file_format import parse_report
-from k8scourse.course.learner.problem_report.replay import replay
-from k8scourse.course.learner.work_folder import cell_sources
-from k8scourse.course.loader import find_task, load_solution
-from k8scourse.course.outline import course_outline
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.content.folders import content_dir
+from k8scourse.content.loader import find_task, load_solution
+from k8scourse.content.outline import course_outline
+from k8scourse.course.launcher import lab as lab_module
+from k8scourse.course.problem_report.file_format import parse_report
+from k8scourse.course.problem_report.replay import replay
+from k8scourse.course.transfer.archive import restore_work
+from k8scourse.course.working_folder.course_files import cell_sources
 from k8scourse.host.build import build_id
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.variants import SELF_STUDY
 from tests.support.browser.learner import Learner
 from tests.support.earlier_work import download_of
 from tools.browser.course_menu import choose_route, menu_command

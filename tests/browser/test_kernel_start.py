@@ -13,7 +13,7 @@ from tempfile import TemporaryDirectory
 import pytest
 from playwright.sync_api import BrowserContext, Page, expect
 
-from k8scourse.course.learner.lab import sync_work_folder
+from k8scourse.course.launcher.lab import sync_work_folder
 from tests.support.browser import visit
 from tests.support.browser.restless_learner import RestlessLearner, running_place
 from tools.browser.lab import TOKEN, Lab, running_lab, running_launcher

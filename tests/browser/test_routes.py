@@ -6,7 +6,7 @@ import re
 
 from playwright.sync_api import Page, expect
 
-from k8scourse.course.learner.progress import Progress
+from k8scourse.course.working_folder.progress import Progress
 from tests.support.browser.learner import Learner
 from tools.browser.lab import TOKEN, Lab, axe_findings
 

@@ -18,14 +18,14 @@ import nbformat
 import pytest
 from playwright.sync_api import BrowserContext, Page, Route, expect
 
-from k8scourse.course.learner.archive import pack_work
-from k8scourse.course.learner.sandbox import open_sandbox
-from k8scourse.course.learner.work_folder import VERSION_KEY
-from k8scourse.course.loader import exercise_ids, find_task, load_solution
-from k8scourse.course.outline import course_notebooks
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.content.loader import exercise_ids, find_task, load_solution
+from k8scourse.content.outline import course_notebooks
+from k8scourse.course.sandbox.saved_sandbox import open_sandbox
+from k8scourse.course.transfer.archive import pack_work
+from k8scourse.course.working_folder.course_files import VERSION_KEY
 from k8scourse.host.build import build_id
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.variants import SELF_STUDY
 from tools.browser.course_menu import choose_route, menu_command
 from tools.browser.experiment import ExperimentPage
 from tools.browser.lab import axe_findings, notebook_of
@@ -55,10 +55,10 @@ EXPIRE_NOTIFICATIONS = """() => document.getAnimations()
     .filter(({ animationName }) => animationName === "Toastify__trackProgress")
     .forEach((timer) => timer.finish())"""
 SOLUTIONS = """
-from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.loader import exercise_ids, find_task, load_solution
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.checking.checker import check_answer
+from k8scourse.content.loader import exercise_ids, find_task, load_solution
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.variants import SELF_STUDY
 
 for name in exercise_ids():
     exercise = find_task(name)

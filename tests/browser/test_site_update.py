@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from k8scourse.course.content import content_dir
-from k8scourse.course.learner import lab
+from k8scourse.content.folders import content_dir
+from k8scourse.course.launcher import lab
 from tools.browser.static_site import served_site
 from tools.build import static_site
 

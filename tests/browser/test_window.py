@@ -11,11 +11,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
+from k8scourse.content.folders import content_dir
+from k8scourse.content.outline import course_outline
 from k8scourse.course import Attempt
-from k8scourse.course.content import content_dir
-from k8scourse.course.learner.progress import Progress
-from k8scourse.course.on_call.incident import Incident
-from k8scourse.course.outline import course_outline
+from k8scourse.course.working_folder.progress import Progress
+from k8scourse.tasks.incidents.incident import Incident
 from tools.browser.lab import TOKEN, Lab, axe_findings
 
 LESSON = "notebooks/01-core-concepts/01-first-application.ipynb"

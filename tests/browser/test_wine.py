@@ -11,9 +11,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from k8scourse.course.learner.archive import restore_work
-from k8scourse.course.learner.lab import FIRST_PAGE
-from k8scourse.course.learner.progress import Progress
+from k8scourse.course.launcher.lab import FIRST_PAGE
+from k8scourse.course.transfer.archive import restore_work
+from k8scourse.course.working_folder.progress import Progress
 from tests.support.browser import visit
 from tools.browser.lab import free_port
 from tools.browser.wine import PYTHON, wine_environment

@@ -9,14 +9,14 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
+from k8scourse.checking.checker import check_answer
+from k8scourse.content.loader import find_task, load_solution
 from k8scourse.course import Attempt
-from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.learner.exercise_notebook import handout_notebook, public_part
-from k8scourse.course.loader import find_task, load_solution
-from k8scourse.course.on_call.incident import Incident
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.handout import parse_handout
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.course.assignments.exercise_notebook import handout_notebook, public_part
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.handout import parse_handout
+from k8scourse.tasks.incidents.incident import Incident
+from k8scourse.tasks.variants import SELF_STUDY
 from tests.support.exams import example_exam
 from tools.browser.lab import TIMEOUT_MS, Lab, axe_findings
 from tools.browser.workbench import WorkbenchPage

@@ -14,11 +14,9 @@ import pytest
 from k8scourse.cli import grade
 from k8scourse.cli.autograder_run import grade_submission
 from k8scourse.cli.main import main
-from k8scourse.course import loader
-from k8scourse.course.exam.model import Exam
-from k8scourse.course.loader import load_solution
-from k8scourse.course.questions import asked_beside
-from k8scourse.course.tasks.handout import variant_id
+from k8scourse.content import loader
+from k8scourse.content.loader import load_solution
+from k8scourse.content.questions import asked_beside
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.roster import variant_for
@@ -27,6 +25,8 @@ from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import make_check_request
 from k8scourse.grading.gradebook import history
 from k8scourse.grading.notebook_check import check_notebook
+from k8scourse.tasks.exams.model import Exam
+from k8scourse.tasks.handout import variant_id
 from tests.support.exams import EXAMPLE
 from tests.support.folders import snapshot
 from tests.support.grading.classes import PREDICT, fill_in
@@ -238,7 +238,7 @@ def test_the_autograder_runs_hidden_goals_and_hides_their_results(course, monkey
     shutil.move("autograders/homework", home / "source")
     fill_in(handed_out("ada", home / "submission") / f"{OWN}.ipynb", solution("ada"))
     (home / "submission_metadata.json").write_text(json.dumps({"users": [{"email": "ada@example.org"}]}))
-    monkeypatch.setattr("k8scourse.course.loader.content_dir", lambda name: home / "source" / "lib" / name)
+    monkeypatch.setattr("k8scourse.content.loader.content_dir", lambda name: home / "source" / "lib" / name)
     loader._find_task.cache_clear()  # Another test may have loaded this ID from its own autograder.
     results = grade_submission(home)
     assert results["score"] == 10
@@ -293,7 +293,7 @@ def test_the_autograder_uses_the_penalty_of_the_course(course, monkeypatch) -> N
     shutil.move("autograders/homework", home / "source")
     break_a_rule(home / "submission")
     (home / "submission_metadata.json").write_text(json.dumps({"users": [{"email": "ada@example.org"}]}))
-    monkeypatch.setattr("k8scourse.course.loader.content_dir", lambda name: home / "source" / "lib" / name)
+    monkeypatch.setattr("k8scourse.content.loader.content_dir", lambda name: home / "source" / "lib" / name)
     loader._find_task.cache_clear()  # Another test may have loaded this ID from its own autograder.
     assert grade_submission(home)["score"] == 7
 

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli.main import main
-from k8scourse.course.learner.progress import Progress
-from k8scourse.course.loader import find_task
-from k8scourse.course.outline import course_outline
+from k8scourse.content.loader import find_task
+from k8scourse.content.outline import course_outline
+from k8scourse.course.working_folder.progress import Progress
 
 
 def test_each_chapter_has_its_solved_tasks_and_what_comes_next(

@@ -7,8 +7,8 @@ from collections.abc import Callable
 import pytest
 
 from k8scourse import Cluster, MemoryWorkspace
-from k8scourse.course.checking.answer_cluster import AnswerBackend
-from k8scourse.course.learner.notebook import new_cluster
+from k8scourse.checking.answer_cluster import AnswerBackend
+from k8scourse.course.lessons.notebook import new_cluster
 from k8scourse.scenario.cluster_backend import ClusterBackend
 
 

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.learner.archive import hand_in
-from k8scourse.course.learner.attempt import Attempt
+from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.transfer.archive import hand_in
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.workers import WorkerDiedError

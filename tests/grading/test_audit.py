@@ -11,10 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.learner.archive import hand_in, pack_work
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.tasks.handout import variant_id
-from k8scourse.course.tasks.receipt import Claim
+from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.transfer.archive import hand_in, pack_work
 from k8scourse.grading import audit
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.handouts import hand_out
@@ -22,6 +20,8 @@ from k8scourse.grading.classroom.policy import Deadline, LatePenalty
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
 from k8scourse.grading.scores.grades import LearnerGrades, Standing
+from k8scourse.tasks.handout import variant_id
+from k8scourse.tasks.receipt import Claim
 from tests.support.exams import EXAMPLE
 from tests.support.grading.classes import PLACE_ID, PREDICT_ID, hide_a_goal, pod, write
 from tests.support.grading.downloads import SECRET, Course, open_attempt, opened, zipped

@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.learner.archive import hand_in
-from k8scourse.course.loader import load_task
-from k8scourse.course.tasks.variants import substitute_variables
+from k8scourse.content.loader import load_task
+from k8scourse.course.transfer.archive import hand_in
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.review.assignment import Place
+from k8scourse.tasks.variants import substitute_variables
 from tests.support.exams import EXAMPLE
 from tests.support.grading.downloads import SECRET, open_attempt, opened
 from tests.support.grading.reviewing import reviewing

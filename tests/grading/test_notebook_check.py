@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 
+from k8scourse.authoring.notebook_runner import with_answers
 from k8scourse.cli.main import main
-from k8scourse.course.authoring.notebook_runner import with_answers
-from k8scourse.course.learner.exercise_notebook import notebook_name
-from k8scourse.course.loader import find_task, load_solution
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.model import Task
+from k8scourse.content.loader import find_task, load_solution
+from k8scourse.course.assignments.exercise_notebook import notebook_name
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.model import Task
 
 NAME = "annotations/configure-ingresses"
 

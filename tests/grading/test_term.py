@@ -6,22 +6,22 @@ from pathlib import Path
 import pytest
 import yaml
 
-from k8scourse.course.checking.starting_state import correct_options
-from k8scourse.course.exam.private import fault_variable
-from k8scourse.course.learner import archive
-from k8scourse.course.learner.archive import pack_work, restore_work
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.learner.lab import sync_work_folder
-from k8scourse.course.loader import find_task, load_solution, load_task
-from k8scourse.course.on_call.incident import Incident, assigned_ids
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.model import Task
+from k8scourse.checking.starting_state import correct_options
+from k8scourse.content.loader import find_task, load_solution, load_task
+from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.launcher.lab import sync_work_folder
+from k8scourse.course.transfer import archive
+from k8scourse.course.transfer.archive import pack_work, restore_work
 from k8scourse.grading.classroom.assigned import asks_the_same, with_record, write_record
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.classroom.scaffold import create_course
 from k8scourse.grading.execution import request_handlers
 from k8scourse.session.actions import Action
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.exams.private import fault_variable
+from k8scourse.tasks.incidents.incident import Incident, assigned_ids
+from k8scourse.tasks.model import Task
 from tests.support.grading.classes import right_pod
 from tests.support.grading.downloads import NAMES, SECRET, Course, open_attempt, opened
 
@@ -140,7 +140,7 @@ def test_an_answer_is_checked_again_only_after_a_change_to_the_solutions_or_the_
     assert len(checked) == 1
     edit("alternatives:\n", f"alternatives:\n  - {{description: Allowed., append: {extra}}}\n")
     assert term.grade()["ada"] == "10"
-    monkeypatch.setattr("k8scourse.course.tasks.model.build_id", lambda: "another")
+    monkeypatch.setattr("k8scourse.tasks.model.build_id", lambda: "another")
     assert term.grade()["ada"] == "10"
     assert len(checked) == 3
 
@@ -190,7 +190,7 @@ def test_a_copied_log_that_was_continued_is_listed_and_keeps_its_points(term: Co
 
 
 def test_deleting_a_fault_changes_only_the_exams_that_had_it(tmp_path: Path) -> None:
-    folder = shutil.copytree(Path(__file__).parents[2] / "k8scourse/course/exam/example", tmp_path / "exams/library")
+    folder = shutil.copytree(Path(__file__).parents[2] / "k8scourse/tasks/exams/example", tmp_path / "exams/library")
     faults = []
     for name in ("unfair", "second", "third"):
         faults.append({"id": name, "object": "Service/$(catalog)", "set": {"spec.selector.app": name}})

@@ -20,11 +20,10 @@ from hypothesis import HealthCheck, Phase, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
 
-from k8scourse.course.content import content_dir
-from k8scourse.course.learner import archive
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.loader import find_task
-from k8scourse.course.tasks import model
+from k8scourse.content.folders import content_dir
+from k8scourse.content.loader import find_task
+from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.transfer import archive
 from k8scourse.grading.audit import GradeAudit
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import variant_for
@@ -33,6 +32,7 @@ from k8scourse.grading.execution import request_handlers
 from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import Grader
 from k8scourse.grading.scores.final_grades import compute_final_grades
+from k8scourse.tasks import model
 from tests.support.effort import examples
 from tests.support.grading.downloads import CANVAS_HEADER, Course, open_attempt, opened
 from tests.support.grading.in_process import HereWorkers
@@ -290,9 +290,9 @@ def without_unsaved_text(name: str, content: bytes) -> bytes:
 
 
 FAULTS = {
-    "a handout's log stays beside its notebook": ("course.learner.progress.working_folder", Path.cwd),
+    "a handout's log stays beside its notebook": ("course.working_folder.progress.working_folder", Path.cwd),
     "grading draws the variants again": ("grading.classroom.course.with_record", lambda task, _: task),
-    "a written answer is packed unsaved": ("course.learner.archive._validated", without_unsaved_text),
+    "a written answer is packed unsaved": ("course.transfer.archive._validated", without_unsaved_text),
     "only the last milestone counts": (
         "grading.classroom.course.select_tasks",
         lambda *_, issued=(): [f"project/{MILESTONES[-1]}"],

@@ -13,18 +13,18 @@ from pathlib import Path
 import pytest
 import yaml
 
-from k8scourse.course.exam.model import Exam
-from k8scourse.course.learner.archive import hand_in
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.on_call.incident import Incident
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.assignment_file import read_assignment_file
-from k8scourse.course.tasks.handout import parse_handout
-from k8scourse.course.tasks.model import Task
+from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.transfer.archive import hand_in
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.classroom.scaffold import PLANS, create_course
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.assignment_file import read_assignment_file
+from k8scourse.tasks.exams.model import Exam
+from k8scourse.tasks.handout import parse_handout
+from k8scourse.tasks.incidents.incident import Incident
+from k8scourse.tasks.model import Task
 from tests.support.grading.classes import answer, notebook, write
 from tests.support.grading.downloads import SECRET, open_attempt, opened
 

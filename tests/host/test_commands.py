@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from k8scourse.cli.main import main
-from k8scourse.course.learner.work_folder import copy_course
+from k8scourse.course.working_folder.course_files import copy_course
 from k8scourse.host.filenames import is_portable
 from k8scourse.host.output import OutputConflictError
 from k8scourse.kube.http_server.kubeconfig import KubeconfigFile, kubeconfig

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.learner.progress import Progress
+from k8scourse.course.working_folder.progress import Progress
 
 SOLVED = {"solved": True}
 

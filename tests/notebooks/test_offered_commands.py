@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.course.learner.course_command import USAGE
-from k8scourse.course.learner.sandbox import open_sandbox, sandbox_session
-from k8scourse.course.outline import course_notebooks
+from k8scourse.content.outline import course_notebooks
+from k8scourse.course.attempts.course_command import USAGE
+from k8scourse.course.sandbox.saved_sandbox import open_sandbox, sandbox_session
 from tests.support.offered_commands import ROOT, cells, inline_commands, offered_commands, shell_blocks
 from tools.parity.transfer import run_python
 

@@ -13,10 +13,10 @@ from pathlib import Path
 import pytest
 
 import start
-from k8scourse.course.exam.model import Exam
-from k8scourse.course.outline import course_notebooks
+from k8scourse.content.outline import course_notebooks
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.tasks.exams.model import Exam
 from tests.support.exams import EXAMPLE
 from tests.support.grading.classes import archive, fill_in
 from tests.support.grading.downloads import handed_out
@@ -28,7 +28,7 @@ PROBE = """
 import json, pathlib, sys
 import k8scourse
 from k8scourse.kube.kinds.schemas import type_schema
-from k8scourse.course.content import content_dir
+from k8scourse.content.folders import content_dir
 home = pathlib.Path(k8scourse.__file__).parent
 print(json.dumps({
     "home": str(home),
@@ -40,7 +40,7 @@ print(json.dumps({
 }))
 """
 CORE = "analysis cluster kube.kubectl kube.helm kube.shell kube.terminal session views"
-LEARNER = "course widgets kube.http_server"
+LEARNER = "tasks checking content course authoring widgets kube.http_server"
 IMPORT_ALL = """
 import importlib, pkgutil, sys
 for name in sys.argv[1:]:

@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli.main import main
-from k8scourse.course.learner.experiment import Experiment
-from k8scourse.course.loader import experiment_ids, find_experiment
+from k8scourse.content.loader import experiment_ids, find_experiment
+from k8scourse.course.experiments.experiment import Experiment
 from k8scourse.publishing.experiment_page import Recording, experiments_file, record_all
 from k8scourse.widgets.experiment import ExperimentWidget
 

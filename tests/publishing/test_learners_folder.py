@@ -13,11 +13,11 @@ from IPython.core.interactiveshell import InteractiveShell
 
 from k8scourse.cli import publishing
 from k8scourse.cli.main import main
-from k8scourse.course.content import content_dir, using_course
-from k8scourse.course.learner.course_source import course_around
-from k8scourse.course.learner.folder_search import choose_working_folder
-from k8scourse.course.learner.lab import sync_work_folder
-from k8scourse.course.learner.magics import CourseMagics, NotAssignedError
+from k8scourse.content.folders import content_dir, using_course
+from k8scourse.course.launcher.lab import sync_work_folder
+from k8scourse.course.magics.task_magics import CourseMagics, NotAssignedError
+from k8scourse.course.working_folder.course_source import course_around
+from k8scourse.course.working_folder.folder_search import choose_working_folder
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.host.build import build_id

@@ -8,12 +8,12 @@ import pytest
 
 from k8scourse.cli.main import main
 from k8scourse.cli.publishing import material_of
-from k8scourse.course.content import using_course
-from k8scourse.course.learner.on_call import finished_chapters
-from k8scourse.course.on_call.pool import topics
-from k8scourse.course.outline import course_outline
+from k8scourse.content.folders import using_course
+from k8scourse.content.outline import course_outline
+from k8scourse.course.on_call.next_incident import finished_chapters
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.publishing.checks import prerequisite_warnings
+from k8scourse.tasks.incidents.pool import topics
 from tests.support.own_course import EXERCISE, LESSON, TASK, TASK_FILE, add_cell, edit
 
 EXPERIMENT_FILE = "exercises/labs/experiments/find-the-pods.yaml"

@@ -10,15 +10,15 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli import grade as grade_command
-from k8scourse.course.content import content_dir
-from k8scourse.course.learner.archive import hand_in, restore_work
-from k8scourse.course.learner.assignments import find_assignment
-from k8scourse.course.learner.progress import Progress
-from k8scourse.course.loader import find_task
-from k8scourse.course.tasks.earlier_versions import at_version, earlier_versions
+from k8scourse.content.folders import content_dir
+from k8scourse.content.loader import find_task
+from k8scourse.course.assignments.received import find_assignment
+from k8scourse.course.transfer.archive import hand_in, restore_work
+from k8scourse.course.working_folder.progress import Progress
 from k8scourse.grading.classroom.assigned import asks_the_same
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.handouts import hand_out
+from k8scourse.tasks.earlier_versions import at_version, earlier_versions
 from tests.support.grading.in_process import HereWorkers
 from tests.support.term import ASSIGNMENTS, LATER_LEARNERS, RECORDED_LEARNERS, do_assignment, open_item, run
 

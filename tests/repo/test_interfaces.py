@@ -35,4 +35,4 @@ def test_only_lessons_call_the_constructor_that_can_reach_the_host() -> None:
         for path, node in syntax_nodes("Cluster(")
         if isinstance(node, ast.Call) and ast.unparse(node.func).rpartition(".")[2] in ("Cluster", "BaseCluster")
     }
-    assert callers == {"course/learner/notebook.py"}, "use Cluster.from_config, whose workspace is in memory"
+    assert callers == {"course/lessons/notebook.py"}, "use Cluster.from_config, whose workspace is in memory"

@@ -17,12 +17,12 @@ import yaml
 from k8scourse import Cluster
 from k8scourse.cli.main import main
 from k8scourse.course import Attempt
-from k8scourse.course.learner.added_files import Upload
-from k8scourse.course.learner.archive import hand_in, pack_work
-from k8scourse.course.learner.problem_report.collect import task_report
-from k8scourse.course.learner.problem_report.file_format import Report, format_report
-from k8scourse.course.learner.sandbox import add_files, open_sandbox
-from k8scourse.course.learner.sandbox_copy import SavedCopy
+from k8scourse.course.problem_report.collect import task_report
+from k8scourse.course.problem_report.file_format import Report, format_report
+from k8scourse.course.sandbox.added_files import Upload
+from k8scourse.course.sandbox.sandbox_copy import SavedCopy
+from k8scourse.course.sandbox.saved_sandbox import add_files, open_sandbox
+from k8scourse.course.transfer.archive import hand_in, pack_work
 from k8scourse.session.actions import Action
 from tests.support.grading.classes import PLACE_ID
 from tests.support.grading.downloads import Course, open_attempt, opened

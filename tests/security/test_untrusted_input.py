@@ -14,10 +14,8 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.cli.scenario import cluster_backend_factory
-from k8scourse.course.learner import sandbox
-from k8scourse.course.loader import find_task
-from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.content.loader import find_task
+from k8scourse.course.sandbox import saved_sandbox
 from k8scourse.grading.execution import request_handlers as judging
 from k8scourse.grading.execution.batch import entries_of
 from k8scourse.grading.execution.grader import Grader
@@ -33,6 +31,8 @@ from k8scourse.scenario.runner import run_scenario
 from k8scourse.session.action_log import ActionLog
 from k8scourse.session.actions import Action
 from k8scourse.session.session import Session
+from k8scourse.tasks.model import DEFAULT_MAX_STEPS, Task
+from k8scourse.tasks.variants import SELF_STUDY
 from tests.support.grading.classes import answer, notebook, write
 from tests.support.security.attacks import (
     POD,
@@ -167,7 +167,7 @@ def test_other_actions_in_a_scenario_cannot_reach_the_host(tmp_path: Path) -> No
 
 
 def save_sandbox(folder: Path, actions: Iterable[Action]) -> None:
-    action_log = ActionLog(folder / "my-work" / sandbox.LOG_FILE)
+    action_log = ActionLog(folder / "my-work" / saved_sandbox.LOG_FILE)
     for action in actions:
         action_log.append(action.to_json())
 
@@ -182,7 +182,7 @@ def test_a_restored_sandbox_cannot_reach_the_host(tmp_path: Path, tmp_path_facto
             # A command that waits for input must not take the next one as its input.
             actions += [Action("line", f"kubectl {command}"), Action("cancel"), Action("interrupt")]
         save_sandbox(work, actions)
-        restored = sandbox.open_sandbox(work)
+        restored = saved_sandbox.open_sandbox(work)
     assert canary.accesses == set()
     assert "configmap/finished created" in restored.session.scrollback
 

@@ -8,10 +8,10 @@ import pytest
 import yaml
 
 from k8scourse import Cluster
+from k8scourse.content.loader import find_task, milestone_ids
 from k8scourse.course import Attempt
-from k8scourse.course.learner.finale_report import reference_files
-from k8scourse.course.learner.project_files import export
-from k8scourse.course.loader import find_task, milestone_ids
+from k8scourse.course.project.finale_report import reference_files
+from k8scourse.course.project.project_files import export
 from k8scourse.shop.repository import shop_repository
 
 needs_bash = pytest.mark.skipif(os.name != "posix", reason="needs Bash")

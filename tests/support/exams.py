@@ -7,11 +7,11 @@ from importlib import resources
 from itertools import count
 from pathlib import Path
 
-from k8scourse.course.exam.private import PrivateExam
-from k8scourse.course.loader import find_task, load_task
-from k8scourse.course.tasks.variants import FAULT
+from k8scourse.content.loader import find_task, load_task
+from k8scourse.tasks.exams.private import PrivateExam
+from k8scourse.tasks.variants import FAULT
 
-EXAMPLE = Path(str(resources.files("k8scourse.course.exam").joinpath("example")))
+EXAMPLE = Path(str(resources.files("k8scourse.tasks.exams").joinpath("example")))
 
 
 @cache

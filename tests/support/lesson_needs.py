@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from k8scourse.course.outline import Page
+from k8scourse.content.outline import Page
 
 
 def unmet_needs(pages: Sequence[Page]) -> list[tuple[str, str]]:

@@ -4,9 +4,9 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.course import Attempt
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.solution import parse_solution
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.solution import parse_solution
+from k8scourse.tasks.variants import SELF_STUDY
 
 
 def goal(name: str, **more: Any) -> dict[str, Any]:

@@ -9,7 +9,21 @@ from k8scourse.cluster.config import ClusterConfig
 from k8scourse.cluster.control_plane import ControlPlane
 from k8scourse.host.workspace import MemoryWorkspace, Workspace
 
-FOLDERS = ("analysis", "conformance", "course", "kube", "scenario", "session", "shop", "views", "widgets")
+FOLDERS = (
+    "analysis",
+    "authoring",
+    "checking",
+    "conformance",
+    "content",
+    "course",
+    "kube",
+    "scenario",
+    "session",
+    "shop",
+    "tasks",
+    "views",
+    "widgets",
+)
 """Where nearly every test starts a cluster, and the start itself is not the subject."""
 MAX_CLUSTERS = 64
 

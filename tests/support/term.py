@@ -20,17 +20,17 @@ from tempfile import TemporaryDirectory
 
 from k8scourse import __version__
 from k8scourse.cli.main import main
-from k8scourse.course.content import content_dir
-from k8scourse.course.learner.archive import hand_in, open_assignment, pack_work
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.loader import exercise_ids, find_task, task_ids
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.assignment_file import Item
-from k8scourse.course.tasks.handout import parse_handout
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import Variant, substitute_variables
+from k8scourse.content.folders import content_dir
+from k8scourse.content.loader import exercise_ids, find_task, task_ids
+from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.transfer.archive import hand_in, open_assignment, pack_work
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.assignment_file import Item
+from k8scourse.tasks.handout import parse_handout
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import Variant, substitute_variables
 
 RECORDED_LEARNERS = {"ada": "right", "ben": "unusual", "cyd": "wrong"}
 LATER_LEARNERS = {"dan": "right", "eve": "unusual", "fay": "wrong"}

@@ -8,7 +8,7 @@ from pathlib import Path
 import nbformat
 import pytest
 
-from k8scourse.course.authoring.notebook_runner import run_notebook
+from k8scourse.authoring.notebook_runner import run_notebook
 from k8scourse.host.output import MANIFEST
 from tools.lessons.exercise_notebooks import main
 

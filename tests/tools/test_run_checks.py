@@ -80,7 +80,7 @@ def test_a_failure_can_cancel_the_later_batches(
         ("tests/host/test_locks.py", "tests/host"),
         ("tests/support/grading/classes.py", "tests/grading"),
         ("tools/checks/run.py", "tests/tools"),
-        ("exercises/etcd/quorum/exercise.yaml", "tests/course"),
+        ("exercises/etcd/quorum/exercise.yaml", "tests/content"),
         ("README.md", "tests/repo"),
     ],
 )

@@ -5,8 +5,8 @@ from contextlib import closing
 
 import pytest
 
-from k8scourse.course.learner.experiment import Experiment
-from k8scourse.course.loader import find_experiment
+from k8scourse.content.loader import find_experiment
+from k8scourse.course.experiments.experiment import Experiment
 from k8scourse.widgets.experiment import ExperimentWidget
 from tests.support.small_tasks import goal, manifest, small_task
 from tests.support.views.playing import wires

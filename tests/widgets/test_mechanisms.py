@@ -10,7 +10,7 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.course import Attempt
-from k8scourse.course.learner.lesson_start import lesson_cluster, lesson_start
+from k8scourse.course.lessons.lesson_start import lesson_cluster, lesson_start
 from k8scourse.widgets import TaskWorkbench
 from k8scourse.widgets.live_picture import LivePicture
 from k8scourse.widgets.panels import find_panels

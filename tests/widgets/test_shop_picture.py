@@ -5,8 +5,8 @@ import re
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.course.checking.finale.drill import Drill
-from k8scourse.course.learner.finale_report import Figure
+from k8scourse.checking.finale.drill import Drill
+from k8scourse.course.project.finale_report import Figure
 from k8scourse.scenario.failure_reasons import FailureReason
 from k8scourse.views.live.shop import CLOSED_SHOP
 from k8scourse.widgets import shop_picture

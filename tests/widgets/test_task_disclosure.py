@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
+from k8scourse.authoring.help_validation import fault_variants
+from k8scourse.content.loader import find_task
 from k8scourse.course import Attempt
-from k8scourse.course.authoring.help_validation import fault_variants
-from k8scourse.course.loader import find_task
 from k8scourse.widgets import TaskWorkbench
 from tests.support.widgets.workbench import View, open_task
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from k8scourse.course.checking.result import Diagnosis, RemedyStep
+from k8scourse.checking.result import Diagnosis, RemedyStep
 from k8scourse.widgets.check_scheduler import CheckScheduler, Purpose
 from k8scourse.widgets.task_pane import TaskPane
 from tests.support.small_tasks import create, goal, question, small_attempt

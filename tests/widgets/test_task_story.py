@@ -12,13 +12,13 @@ from zipfile import ZipFile
 
 import pytest
 
-from k8scourse.course.checking.answer_log import TypedManifest, actions_for, parse_answer
-from k8scourse.course.checking.answers import AnswerParseError
-from k8scourse.course.learner.finale_report import reference_files
-from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
-from k8scourse.course.outline import course_outline
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.project import is_added_goal
+from k8scourse.checking.answer_log import TypedManifest, actions_for, parse_answer
+from k8scourse.checking.answers import AnswerParseError
+from k8scourse.content.loader import exercise_ids, find_task, load_solution, task_ids
+from k8scourse.content.outline import course_outline
+from k8scourse.course.project.finale_report import reference_files
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.project import is_added_goal
 from k8scourse.widgets.frames import SOLVED
 from k8scourse.widgets.task_story import TaskStory
 from tests.support import small_tasks

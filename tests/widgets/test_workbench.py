@@ -8,11 +8,11 @@ from typing import Any
 import pytest
 
 from k8scourse import Cluster, MemoryWorkspace
+from k8scourse.checking.answer_log import TypedCommand, actions_for, parse_answer
+from k8scourse.content.loader import exercise_ids, find_task, load_solution, task_ids
 from k8scourse.course import Attempt
-from k8scourse.course.checking.answer_log import TypedCommand, actions_for, parse_answer
-from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.variants import SELF_STUDY
 from k8scourse.widgets import TaskWorkbench, Terminal, Workbench, task_workbench
 from k8scourse.widgets.panels import PANELS, PanelTabs
 from tests.support.widgets.workbench import View, elapsed, open_task, verdicts

@@ -6,8 +6,8 @@ import re
 
 from playwright.sync_api import FrameLocator, Locator, Page, expect
 
-from k8scourse.course.loader import find_experiment
-from k8scourse.course.outline import Chapter
+from k8scourse.content.loader import find_experiment
+from k8scourse.content.outline import Chapter
 
 _OPEN = "(path) => void jupyterapp.commands.execute('docmanager:open', { path })"
 

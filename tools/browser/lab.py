@@ -19,7 +19,7 @@ from typing import Any
 import psutil
 from playwright.sync_api import BrowserContext, Locator, Page, sync_playwright
 
-from k8scourse.course.learner.lab import lab_environment, lab_options, sync_work_folder
+from k8scourse.course.launcher.lab import lab_environment, lab_options, sync_work_folder
 from tools import ROOT
 from tools.browser.chromium import find_browser
 from tools.build.bundle import install_packages, jupyter_data_dir
@@ -78,15 +78,11 @@ class Lab:
 
 
 NO_NEWS = {"@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": False}}
-# Earlier versions of `open_lab` start the server as a child, which would outlive its parent.
 _OPEN_LAB = """
 import os, pathlib, sys
-from k8scourse.course.learner import lab
+from k8scourse.course.launcher import lab
 lab.sync_work_folder(pathlib.Path.cwd())
-if hasattr(lab, "lab_command"):  # Up to release 0.5.0
-    command = lab.lab_command(pathlib.Path.cwd(), sys.argv[1:])
-else:
-    command = [sys.executable, "-m", "jupyterlab", *lab.lab_options(pathlib.Path.cwd(), sys.argv[1:])]
+command = [sys.executable, "-m", "jupyterlab", *lab.lab_options(pathlib.Path.cwd(), sys.argv[1:])]
 os.execve(sys.executable, command, os.environ | lab.lab_environment())
 """
 _METADATA = {"kernelspec": {"name": "python3", "display_name": "Python 3", "language": "python"}}

@@ -3,9 +3,9 @@
 import argparse
 from pathlib import Path
 
-from k8scourse.course.learner.finale_report import reference_files
-from k8scourse.course.learner.project_files import export
-from k8scourse.course.loader import find_task
+from k8scourse.content.loader import find_task
+from k8scourse.course.project.finale_report import reference_files
+from k8scourse.course.project.project_files import export
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)

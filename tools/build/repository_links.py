@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from urllib.parse import quote
 
-from k8scourse.course.outline import START_PAGE
+from k8scourse.content.outline import START_PAGE
 
 GITHUB = "https://github.com"
 _GITHUB_REMOTE = re.compile(r"(?:\w+://)?(?:[^/@]+@)?github\.com[:/]([\w.-]+/[\w.-]+?)(?:\.git)?/?")

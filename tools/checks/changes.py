@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.loader import EXPERIMENTS_FOLDER, exercise_ids, task_ids
-from k8scourse.course.outline import course_notebooks
+from k8scourse.content.loader import EXPERIMENTS_FOLDER, exercise_ids, task_ids
+from k8scourse.content.outline import course_notebooks
 from k8scourse.errors import K8sCourseError
 
 

@@ -34,8 +34,8 @@ from tools.checks.changes import Changes
 PROGRESS_SECONDS = 15
 BROWSER = "tests/browser"
 JOURNEY = f"{BROWSER}/test_journey.py::test_a_learner_solves_tasks_loses_the_kernel_and_continues_on_a_new_server"
-VALIDATION = "tests/course/test_exercises.py::test_the_task_passes_the_quick_validation"
-LARGE_AREAS = ("kube", "course", "grading", "conformance")
+VALIDATION = "tests/content/test_exercises.py::test_the_task_passes_the_quick_validation"
+LARGE_AREAS = ("kube", "checking", "course", "grading", "conformance")
 """The folders of tests whose fast tier has a process of its own. All other folders share one."""
 MINUTES = {"test": (1, 9), "ci": (15, 20)}
 """The minutes that further cores do not shorten, and the CPU minutes that they share."""
@@ -88,7 +88,7 @@ def mirror_folders(files: Iterable[Path]) -> list[str]:
         elif top in ("tools", "notebooks"):
             folders.add(f"tests/{top}")
         elif top == "exercises":
-            folders.add("tests/course")
+            folders.add("tests/content")
     return sorted(folders)
 
 

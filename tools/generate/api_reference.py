@@ -43,7 +43,7 @@ RESULTS = (
     "k8scourse.analysis.access.queries.Permission",
     "k8scourse.kube.networking.request_trace.RequestTrace",
     "k8scourse.kube.http_server.service.ServedCluster",
-    "k8scourse.course.checking.result.TaskResult",
+    "k8scourse.checking.result.TaskResult",
     "k8scourse.kube.terminal.session.TerminalSession",
 )
 """The classes that nobody imports, but whose members the callers of public functions use."""

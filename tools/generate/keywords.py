@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from k8scourse.course.checking import keywords  # noqa: F401 (Importing it declares the keywords.)
-from k8scourse.course.tasks.keywords import KEYWORDS
+from k8scourse.checking import keywords  # noqa: F401 (Importing it declares the keywords.)
+from k8scourse.tasks.keywords import KEYWORDS
 
 PAGE = Path(__file__).parents[2] / "docs" / "keywords.md"
 _OPENING = """\
-<!-- Written by `python -m tools.generate.keywords`. Edit the records in k8scourse/course/checking/keywords. -->
+<!-- Written by `python -m tools.generate.keywords`. Edit the records in k8scourse/checking/keywords. -->
 # Keywords of goals
 
 A [goal](tasks.md#goals) performs the **actions** in its `do`. It is met if its **expectations** then hold."""

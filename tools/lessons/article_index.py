@@ -8,7 +8,7 @@ from pathlib import Path
 
 import yaml
 
-from k8scourse.course.outline import Chapter, Outline, Page
+from k8scourse.content.outline import Chapter, Outline, Page
 from k8scourse.publishing import pages
 from tools.lessons.execute_notebooks import LessonError
 

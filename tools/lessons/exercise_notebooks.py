@@ -14,13 +14,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.authoring.notebook_runner import with_answers
-from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.loader import exercise_ids, find_task, load_solution
-from k8scourse.course.tasks.answer_cells import as_answers, starting_answers
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.authoring.notebook_runner import with_answers
+from k8scourse.checking.checker import check_answer
+from k8scourse.content.loader import exercise_ids, find_task, load_solution
 from k8scourse.host.output import OutputConflictError, OutputFolder
+from k8scourse.tasks.answer_cells import as_answers, starting_answers
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY
 
 _ANSWER = "%%answer "
 

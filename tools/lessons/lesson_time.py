@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.loader import find_task
+from k8scourse.content.loader import find_task
 
 PROSE_WORDS_PER_MINUTE = 130
 CODE_WORDS_PER_MINUTE = 100

@@ -28,9 +28,9 @@ from typing import Any
 import yaml
 
 from k8scourse import Cluster
-from k8scourse.course.learner.lesson_start import lesson_cluster, lesson_start
-from k8scourse.course.learner.namespace import preloaded_names
-from k8scourse.course.outline import course_notebooks
+from k8scourse.content.outline import course_notebooks
+from k8scourse.course.lessons.lesson_start import lesson_cluster, lesson_start
+from k8scourse.course.magics.namespace import preloaded_names
 from k8scourse.host.workspace.disk import DiskWorkspace
 from tools import ROOT
 

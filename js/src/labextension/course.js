@@ -1,11 +1,11 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { Signal } from "@lumino/signaling";
 import { Queue } from "../queue.js";
-import { Assignment } from "./assignment.js";
-import { Glossary } from "./glossary.js";
+import { Assignment } from "./assignments/assignment.js";
+import { WrittenAnswers } from "./assignments/written-answers.js";
+import { isStaticSite } from "./hosting/static-site.js";
+import { Glossary } from "./lesson/glossary.js";
 import { recall, remember } from "./memory.js";
-import { isStaticSite } from "./static-site.js";
-import { WrittenAnswers } from "./written-answers.js";
 
 /** @import {Contents} from "@jupyterlab/services" */
 /** @import {Chapter, Outline, Route, Step} from "./files.js" */

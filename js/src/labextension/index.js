@@ -2,21 +2,21 @@ import { CodeCellModel } from "@jupyterlab/cells";
 import { EditorExtensionRegistry, IEditorExtensionRegistry } from "@jupyterlab/codemirror";
 import { INotebookTracker } from "@jupyterlab/notebook";
 import { skipEqualWrites } from "../dom.js";
-import { addressPlugin } from "./address.js";
-import { magicCell } from "./cells.js";
-import { wrapCellExecutor } from "./executor.js";
-import { isOnHub } from "./hub.js";
-import { protocolOf } from "./kernel.js";
-import { connectionLostPlugin } from "./notice.js";
+import { magicCell } from "./cells/cells.js";
+import { wrapCellExecutor } from "./cells/executor.js";
+import { manifestPath, sourceOf } from "./cells/sources.js";
+import { holdOutputWhilePlaying } from "./cells/watching.js";
+import { widgetsPlugin } from "./docks/widgets.js";
+import { isOnHub } from "./hosting/hub.js";
+import { protocolOf } from "./kernels/kernel.js";
+import { addressPlugin } from "./navigation/address.js";
 import { shellPlugin } from "./shell.js";
-import { manifestPath, sourceOf } from "./sources.js";
-import { holdOutputWhilePlaying } from "./watching.js";
-import { widgetsPlugin } from "./widgets.js";
+import { connectionLostPlugin } from "./ui/notice.js";
 
 /** @import {ICellModel} from "@jupyterlab/cells" */
 /** @import {NotebookPanel} from "@jupyterlab/notebook" */
 /** @import {ChangesRequest} from "../messages.js" */
-/** @import {CellService} from "./cells.js" */
+/** @import {CellService} from "./cells/cells.js" */
 
 /**
  * Returns the path and the text of each manifest that a notebook has above a cell.

@@ -5,27 +5,17 @@ import { INotebookTracker } from "@jupyterlab/notebook";
 import { IRenderMimeRegistry } from "@jupyterlab/rendermime";
 import { Widget } from "@lumino/widgets";
 import { element, targetOf } from "../dom.js";
-import { arrival, followHistory } from "./address.js";
-import { editAnswer } from "./assignment-dialogs.js";
-import { HAND_IN, OPEN_ITEM } from "./assignment-views.js";
-import { CourseBar } from "./bar.js";
-import { BrowserCopy } from "./browser-copy.js";
-import { CopyOffers } from "./copy-offers.js";
+import { editAnswer } from "./assignments/assignment-dialogs.js";
+import { HAND_IN, OPEN_ITEM } from "./assignments/assignment-views.js";
+import { CopyOffers } from "./backup/backup-offers.js";
+import { BrowserCopy } from "./backup/browser-backup.js";
+import { DownloadReminder } from "./backup/download-reminder.js";
+import { cellExecutor } from "./cells/executor.js";
+import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./cells/protection.js";
 import { Course } from "./course.js";
-import { CourseView, restoreLayout } from "./course-view.js";
-import { DownloadReminder } from "./download-reminder.js";
-import { Entrance } from "./entrance.js";
-import { cellExecutor } from "./executor.js";
-import { isOnHub } from "./hub.js";
-import { cyclePanes, forwardSave, mentionF6, redirectTyping } from "./keyboard.js";
-import { DockLayout } from "./layout.js";
-import { LessonCopies } from "./lesson-copies.js";
-import { recall, remember } from "./memory.js";
-import { Navigator, TOPICS_FRAGMENT } from "./navigator.js";
-import { InterruptionNotice } from "./notice.js";
-import { COMMANDS, CoursePanel } from "./panel.js";
-import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
-import { reportProblem } from "./report.js";
+import { cyclePanes, forwardSave, mentionF6, redirectTyping } from "./docks/keyboard.js";
+import { DockLayout } from "./docks/layout.js";
+import { isOnHub } from "./hosting/hub.js";
 import {
   endLoadingScreen,
   followAddress,
@@ -33,17 +23,27 @@ import {
   isStaticSite,
   linkToAddresses,
   pathInAddress,
-} from "./static-site.js";
+} from "./hosting/static-site.js";
+import { stopUnusedKernels } from "./kernels/unused-kernels.js";
+import { recall, remember } from "./memory.js";
+import { CourseBar } from "./menu/bar.js";
+import { COMMANDS, CoursePanel } from "./menu/panel.js";
+import { arrival, followHistory } from "./navigation/address.js";
+import { CourseView, restoreLayout } from "./navigation/course-view.js";
+import { Entrance } from "./navigation/entrance.js";
+import { Navigator, TOPICS_FRAGMENT } from "./navigation/navigator.js";
+import { reportProblem } from "./problem-report/report.js";
 import styles from "./styles/index.css";
-import { Transfer } from "./transfer.js";
-import { stopUnusedKernels } from "./unused-kernels.js";
-import { WorkFolder } from "./work-folder.js";
+import { LessonCopies } from "./transfer/lesson-updates.js";
+import { Transfer } from "./transfer/transfer.js";
+import { WorkFolder } from "./transfer/work-folder.js";
+import { InterruptionNotice } from "./ui/notice.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
 /** @import {IDocumentWidget} from "@jupyterlab/docregistry" */
 /** @import {CommandRegistry} from "@lumino/commands" */
 /** @import {EventDetails} from "../types.js" */
-/** @import {Lesson} from "./lesson.js" */
+/** @import {Lesson} from "./lesson/lesson.js" */
 
 const ADAPTIVE_THEME = "apputils:adaptive-theme";
 const ANNOUNCED = "announced replaced tasks";

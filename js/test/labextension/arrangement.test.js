@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { arrangementFor } from "../../src/labextension/arrangement.js";
+import { arrangementFor } from "../../src/labextension/docks/arrangement.js";
 
 const WINDOWS = [
   ["a laptop", 1366, 768, "columns"],

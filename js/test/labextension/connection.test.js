@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mock, test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { Signal } from "@lumino/signaling";
-import { KernelConnection, SILENT_MS } from "../../src/labextension/connection.js";
+import { KernelConnection, SILENT_MS } from "../../src/labextension/kernels/connection.js";
 import { elapse } from "./support/browser.js";
 
 let lastId = 0;

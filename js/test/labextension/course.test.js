@@ -2,11 +2,11 @@
 import "./support/browser.js";
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { dueText } from "../../src/labextension/assignment.js";
-import { assignmentEnding, HAND_IN, OPEN_ITEM } from "../../src/labextension/assignment-views.js";
+import { dueText } from "../../src/labextension/assignments/assignment.js";
+import { assignmentEnding, HAND_IN, OPEN_ITEM } from "../../src/labextension/assignments/assignment-views.js";
 import { Course } from "../../src/labextension/course.js";
-import { ending } from "../../src/labextension/ending.js";
-import { COMMANDS, CoursePanel } from "../../src/labextension/panel.js";
+import { ending } from "../../src/labextension/lesson/ending.js";
+import { COMMANDS, CoursePanel } from "../../src/labextension/menu/panel.js";
 import { redraw } from "../../src/redraw.js";
 import { expectWarnings, press, texts } from "./support/browser.js";
 import {

@@ -4,19 +4,19 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { EditorView } from "@codemirror/view";
 import { CommandRegistry } from "@lumino/commands";
-import { writeAnswers, writtenAnswers } from "../../src/labextension/answers.js";
-import { magicCell } from "../../src/labextension/cells.js";
-import { Glossary } from "../../src/labextension/glossary.js";
-import { Page } from "../../src/labextension/page.js";
-import { Presenter } from "../../src/labextension/presenter.js";
+import { writeAnswers, writtenAnswers } from "../../src/labextension/cells/answers.js";
+import { magicCell } from "../../src/labextension/cells/cells.js";
 import {
   ignoreRestructuringShortcuts,
   isProtected,
   protectByDefault,
   setProtected,
-} from "../../src/labextension/protection.js";
-import { stillFigure } from "../../src/labextension/static-site.js";
-import { holdOutputWhilePlaying } from "../../src/labextension/watching.js";
+} from "../../src/labextension/cells/protection.js";
+import { holdOutputWhilePlaying } from "../../src/labextension/cells/watching.js";
+import { stillFigure } from "../../src/labextension/hosting/static-site.js";
+import { Glossary } from "../../src/labextension/lesson/glossary.js";
+import { Page } from "../../src/labextension/lesson/page.js";
+import { Presenter } from "../../src/labextension/lesson/presenter.js";
 import { elapse, emit, place, press, pressKey, textOf, texts, useStaticSite } from "./support/browser.js";
 import { Clipboard, NotebookActions } from "./support/jupyterlab.js";
 import { code, kernelOf, markdown, newPanel, sourcesIn } from "./support/lab.js";

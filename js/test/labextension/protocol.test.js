@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Protocol, SLOW_MS } from "../../src/labextension/protocol.js";
+import { Protocol, SLOW_MS } from "../../src/labextension/kernels/protocol.js";
 import { Chance } from "../chance.js";
 
 /** The contract of OrderedRequests, which tests/widgets/test_lesson_service.py checks against the real one. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
-import { reportBody, reportHead } from "../../src/labextension/report-text.js";
+import { reportBody, reportHead } from "../../src/labextension/problem-report/report-text.js";
 
 const never = () => new Promise(() => {});
 const fail = () => Promise.reject(new Error("stopped"));

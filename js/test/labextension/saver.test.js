@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { Signal } from "@lumino/signaling";
-import { Saver } from "../../src/labextension/saver.js";
+import { Saver } from "../../src/labextension/saving/saver.js";
 
 function saverOf(document, host = {}) {
   return new Saver(document, { changed: () => {}, canSave: async () => true, isAutomatic: () => true, ...host });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isCard, isLesson, magicLine, taskOf, usesCourse } from "../../src/labextension/sources.js";
+import { isCard, isLesson, magicLine, taskOf, usesCourse } from "../../src/labextension/cells/sources.js";
 
 test("a task cell names its task and variant", () => {
   assert.equal(taskOf("%task rbac/read-pods"), "rbac/read-pods");

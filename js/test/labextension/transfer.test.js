@@ -4,21 +4,25 @@ import assert from "node:assert/strict";
 import { describe, mock, test } from "node:test";
 import { element } from "../../src/dom.js";
 import { EditQueue, pageEdits } from "../../src/edits.js";
-import { editAnswer } from "../../src/labextension/assignment-dialogs.js";
-import { CourseBar } from "../../src/labextension/bar.js";
-import { MAX_DELAY_MS, QUIET_MS, UNSEEN_CHANGES_MS } from "../../src/labextension/browser-copy.js";
-import { BrowserFiles, toBase64 } from "../../src/labextension/browser-files.js";
-import { CopyOffers } from "../../src/labextension/copy-offers.js";
-import { copyStore } from "../../src/labextension/copy-store.js";
-import { CONSENT_MS, DownloadReminder, RESULTS_BETWEEN_REMINDERS } from "../../src/labextension/download-reminder.js";
-import { MAX_START_MS } from "../../src/labextension/kernel.js";
-import { LessonCopies } from "../../src/labextension/lesson-copies.js";
-import { SLOW_MS } from "../../src/labextension/protocol.js";
-import { reportProblem } from "../../src/labextension/report.js";
-import { ownerOf, RESEND_MS } from "../../src/labextension/save-status.js";
-import { Transfer } from "../../src/labextension/transfer.js";
+import { editAnswer } from "../../src/labextension/assignments/assignment-dialogs.js";
+import { CopyOffers } from "../../src/labextension/backup/backup-offers.js";
+import { copyStore } from "../../src/labextension/backup/backup-store.js";
+import { MAX_DELAY_MS, QUIET_MS, UNSEEN_CHANGES_MS } from "../../src/labextension/backup/browser-backup.js";
+import {
+  CONSENT_MS,
+  DownloadReminder,
+  RESULTS_BETWEEN_REMINDERS,
+} from "../../src/labextension/backup/download-reminder.js";
+import { MAX_START_MS } from "../../src/labextension/kernels/kernel.js";
+import { SLOW_MS } from "../../src/labextension/kernels/protocol.js";
+import { CourseBar } from "../../src/labextension/menu/bar.js";
+import { reportProblem } from "../../src/labextension/problem-report/report.js";
+import { ownerOf, RESEND_MS } from "../../src/labextension/saving/save-status.js";
+import { BrowserFiles, toBase64 } from "../../src/labextension/transfer/browser-files.js";
+import { LessonCopies } from "../../src/labextension/transfer/lesson-updates.js";
+import { Transfer } from "../../src/labextension/transfer/transfer.js";
+import { BACKGROUND_PATIENCE_MS, PATIENCE_MS, WorkFolder } from "../../src/labextension/transfer/work-folder.js";
 import { POLL_MS } from "../../src/labextension/waiting.js";
-import { BACKGROUND_PATIENCE_MS, PATIENCE_MS, WorkFolder } from "../../src/labextension/work-folder.js";
 import { downloads, elapse, emit, expectWarnings, press, pressKey, texts, useStaticSite } from "./support/browser.js";
 import { shown } from "./support/jupyterlab.js";
 import { kernelOf, markdown, setKernelStatus, sourcesIn, startLab } from "./support/lab.js";

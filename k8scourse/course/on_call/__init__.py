@@ -1,1 +1,1 @@
-"""Incidents: one fault from a shared pool in a running shop, for self-study, assignments and the practice exam."""
+"""The page On call: which incident or prediction a learner gets next, and when."""

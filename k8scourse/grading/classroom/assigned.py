@@ -10,15 +10,15 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.exam.model import Exam
-from k8scourse.course.tasks.digests import requirements_digest, start_digest
-from k8scourse.course.tasks.earlier_versions import earlier_versions
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import AssignedVariant, Variant, parse_options
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDiagnostic
+from k8scourse.tasks.digests import requirements_digest, start_digest
+from k8scourse.tasks.earlier_versions import earlier_versions
+from k8scourse.tasks.exams.model import Exam
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import AssignedVariant, Variant, parse_options
 
 RECORDS_FOLDER = "records"
 

@@ -10,9 +10,8 @@ from importlib import resources
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.content import COURSE_FILE, using_course
-from k8scourse.course.exam.model import Exam
-from k8scourse.course.loader import (
+from k8scourse.content.folders import COURSE_FILE, using_course
+from k8scourse.content.loader import (
     NAME,
     NAME_RULE,
     TaskNotFoundError,
@@ -23,10 +22,7 @@ from k8scourse.course.loader import (
     task_ids,
     task_path,
 )
-from k8scourse.course.on_call.incident import assigned_ids, assigned_ids_for_topics, listed_topics
-from k8scourse.course.on_call.pool import topics
-from k8scourse.course.outline import Chapter, Page, course_outline, readable_outline
-from k8scourse.course.tasks.model import Task
+from k8scourse.content.outline import Chapter, Page, course_outline, readable_outline
 from k8scourse.grading.classroom.assigned import has_record, read_deadlines, read_task_lists, with_record
 from k8scourse.grading.classroom.config_file import ConfigFile, read_config_file
 from k8scourse.grading.classroom.lesson_tasks import PROJECT, in_course, select_tasks
@@ -42,6 +38,10 @@ from k8scourse.grading.classroom.written import Criterion, WrittenQuestion
 from k8scourse.host.characters import is_safe_line
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, suggest
 from k8scourse.scenario.model import Path as KeyPath
+from k8scourse.tasks.exams.model import Exam
+from k8scourse.tasks.incidents.incident import assigned_ids, assigned_ids_for_topics, listed_topics
+from k8scourse.tasks.incidents.pool import topics
+from k8scourse.tasks.model import Task
 
 OVERRIDES_FILE = "overrides.yaml"
 EXERCISES_FOLDER = "exercises"

@@ -9,20 +9,9 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
-from k8scourse.course.learner.assignments import assignment_files
-from k8scourse.course.learner.exercise_notebook import public_part
-from k8scourse.course.outline import Chapter
-from k8scourse.course.tasks.assignment_file import (
-    ANYONE,
-    SUFFIX,
-    Item,
-    LearnerAssignment,
-    normalized_id,
-    read_assignment_file,
-    write_assignment_file,
-)
-from k8scourse.course.tasks.handout import parse_handout
-from k8scourse.course.tasks.variants import derive_seed
+from k8scourse.content.outline import Chapter
+from k8scourse.course.assignments.exercise_notebook import public_part
+from k8scourse.course.assignments.received import assignment_files
 from k8scourse.grading.classroom.accounts import Account, match_accounts
 from k8scourse.grading.classroom.assigned import write_deadlines, write_record, write_task_list
 from k8scourse.grading.classroom.course import Assignment, Course
@@ -35,6 +24,17 @@ from k8scourse.grading.sanitize import escape_formula, file_name
 from k8scourse.host.encoding import encode_for_spreadsheets
 from k8scourse.host.filenames import is_portable
 from k8scourse.host.output import OutputFolder
+from k8scourse.tasks.assignment_file import (
+    ANYONE,
+    SUFFIX,
+    Item,
+    LearnerAssignment,
+    normalized_id,
+    read_assignment_file,
+    write_assignment_file,
+)
+from k8scourse.tasks.handout import parse_handout
+from k8scourse.tasks.variants import derive_seed
 
 PREVIEW_FOLDER = "preview"
 RECIPIENTS = "recipients.csv"

@@ -12,12 +12,12 @@ from pathlib import Path
 from typing import Literal
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-from k8scourse.course.tasks.model import Task
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.classroom.config_file import ConfigFile
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.lms.timestamps import parse_time
 from k8scourse.scenario.diagnostics import suggest
+from k8scourse.tasks.model import Task
 
 _UNITS = {"m": timedelta(minutes=1), "h": timedelta(hours=1), "d": timedelta(days=1), "w": timedelta(weeks=1)}
 _DURATION = re.compile(r"\+?\s*(\d{1,4})\s*(m|min|minutes?|h|hours?|d|days?|w|weeks?)", re.IGNORECASE)

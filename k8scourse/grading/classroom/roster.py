@@ -13,12 +13,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from k8scourse.course.exam.model import Exam
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY, Variant, derive_seed
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.classroom.csv_tables import CsvRow, CsvTable, UnreadableTableError, read_table
 from k8scourse.scenario.diagnostics import one_of
+from k8scourse.tasks.exams.model import Exam
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY, Variant, derive_seed
 
 COLUMNS = ("learner", "name", "email")
 MAX_ID_LENGTH = 200

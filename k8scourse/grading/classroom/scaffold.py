@@ -14,14 +14,14 @@ from pathlib import Path
 
 from tzlocal import get_localzone_name
 
-from k8scourse.course.content import content_dir
-from k8scourse.course.loader import EXERCISE_FILE
-from k8scourse.course.outline import read_outline
-from k8scourse.course.schema import task_schema
-from k8scourse.course.tasks.model import Task
+from k8scourse.content.folders import content_dir
+from k8scourse.content.loader import EXERCISE_FILE
+from k8scourse.content.outline import read_outline
+from k8scourse.content.task_schema import task_schema
 from k8scourse.grading.classroom.course import COURSE_FILE, course_schema
 from k8scourse.host.output import OutputConflictError, check_replaceable
 from k8scourse.scenario import grammar
+from k8scourse.tasks.model import Task
 
 PLANS = ("day", "week", "term")
 
@@ -79,7 +79,7 @@ def create_course(folder: Path, plan: str | None = None) -> None:
     text = settings.read_text("utf-8").replace("time_zone: UTC", f"time_zone: {get_localzone_name() or 'UTC'}")
     (folder / COURSE_FILE).write_text(_with_route(text, plan) if plan == "day" else text, "utf-8")
     if plan == "term":
-        example = str(resources.files("k8scourse.course.exam").joinpath("example"))
+        example = str(resources.files("k8scourse.tasks.exams").joinpath("example"))
         shutil.copytree(example, folder / "exercises/exams/final", copy_function=shutil.copyfile)
     is_in_clone = folder.resolve().is_relative_to(content_dir("exercises").parent.resolve())
     (folder / ".gitignore").write_text(_GITIGNORE + (_IGNORE_ALL if is_in_clone else ""), "utf-8")

@@ -10,11 +10,11 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from k8scourse.course.tasks.assignment_file import MANIFEST, SUFFIX
-from k8scourse.course.tasks.variants import SELF_STUDY, derive_seed
 from k8scourse.grading.classroom.assigned import RECORDS_FOLDER
 from k8scourse.grading.classroom.roster import InvalidRosterError
 from k8scourse.host.encoding import decode_text
+from k8scourse.tasks.assignment_file import MANIFEST, SUFFIX
+from k8scourse.tasks.variants import SELF_STUDY, derive_seed
 
 MIN_SECRET_LENGTH = 16
 """In characters. Shorter secrets can be brute-forced."""

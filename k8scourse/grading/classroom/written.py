@@ -7,11 +7,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from k8scourse.course.tasks.model import Task
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.lms.grade_entry import parse_number
 from k8scourse.grading.sanitize import digest, printable
 from k8scourse.scenario.diagnostics import suggest
+from k8scourse.tasks.model import Task
 
 
 class InvalidRubricScoreError(K8sCourseError, ValueError):

@@ -16,7 +16,7 @@ from typing import Any
 from distributed import Client, KilledWorker, LocalCluster
 from distributed.gc import disable_gc_diagnosis
 
-from k8scourse.course.loader import task_path
+from k8scourse.content.loader import task_path
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.execution.workers import (

@@ -14,14 +14,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from k8scourse import __version__
-from k8scourse.course.checking.answers import MAX_ANSWER_LENGTH
-from k8scourse.course.checking.result import ResultCache
-from k8scourse.course.exam.model import Exam
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.assignment_file import normalized_id
-from k8scourse.course.tasks.earlier_versions import at_version
-from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task
-from k8scourse.course.tasks.variants import SELF_STUDY, Variant
+from k8scourse.checking.answers import MAX_ANSWER_LENGTH
+from k8scourse.checking.result import ResultCache
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.assigned import asks_the_same, received, regrading_doubt, versions_that_count
 from k8scourse.grading.classroom.roster import Learner, variant_for
@@ -50,6 +44,12 @@ from k8scourse.grading.submissions.discovery import RejectedFile, Submission, fi
 from k8scourse.grading.submissions.doubts import Doubt
 from k8scourse.host.build import build_id
 from k8scourse.session.actions import is_log
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.assignment_file import normalized_id
+from k8scourse.tasks.earlier_versions import at_version
+from k8scourse.tasks.exams.model import Exam
+from k8scourse.tasks.model import DEFAULT_MAX_STEPS, Task
+from k8scourse.tasks.variants import SELF_STUDY, Variant
 
 MAX_ATTEMPTS = 20
 """The maximum number of graded attempts per exercise."""

@@ -13,14 +13,9 @@ from itertools import combinations
 from pathlib import Path
 from typing import Literal, NamedTuple
 
-from k8scourse.course.checking.answers import is_empty
-from k8scourse.course.content import content_dir
-from k8scourse.course.learner.answer_text import answers_digest
-from k8scourse.course.tasks.answer_cells import starting_answers
-from k8scourse.course.tasks.assignment_file import SUFFIX
-from k8scourse.course.tasks.handout import variant_id
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY, Variant
+from k8scourse.checking.answers import is_empty
+from k8scourse.content.folders import content_dir
+from k8scourse.course.attempts.answer_text import answers_digest
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_read_log_request, make_read_request
 from k8scourse.grading.lms.layout import SubmissionTime
@@ -32,6 +27,11 @@ from k8scourse.grading.submissions.plain_files import answered_part, answered_qu
 from k8scourse.grading.submissions.work_folders import WorkFolders, saved_attempt
 from k8scourse.scenario.diagnostics import one_of, suggest
 from k8scourse.session.actions import is_log
+from k8scourse.tasks.answer_cells import starting_answers
+from k8scourse.tasks.assignment_file import SUFFIX
+from k8scourse.tasks.handout import variant_id
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY, Variant
 
 MAX_WARNINGS = 10
 """The number of warnings that are kept for one notebook or grade."""

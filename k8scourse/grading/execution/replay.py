@@ -7,15 +7,15 @@ from collections.abc import Mapping
 from typing import Any
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.checker import log_of
-from k8scourse.course.checking.net_change import object_diff
-from k8scourse.course.checking.objects import object_title
-from k8scourse.course.checking.task_session import TaskSession
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import Variant
+from k8scourse.checking.checker import log_of
+from k8scourse.checking.net_change import object_diff
+from k8scourse.checking.objects import object_title
+from k8scourse.checking.task_session import TaskSession
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.session.actions import Action, ActionError
 from k8scourse.simulation.engine import StepLimitError
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import Variant
 
 MAX_PICTURES = 200
 """The number of steps, counted from the last, that have a picture of the cluster."""

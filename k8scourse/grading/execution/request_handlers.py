@@ -15,14 +15,10 @@ from functools import cache, lru_cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from k8scourse.course.authoring.misconceptions import misconceptions_of
-from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.checking.starting_state import BrokenTaskError
-from k8scourse.course.loader import find_task, load_task, task_path
-from k8scourse.course.tasks.assignment_file import read_manifest
-from k8scourse.course.tasks.earlier_versions import at_version, earlier_versions
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import AssignedVariant, parse_options
+from k8scourse.authoring.misconceptions import misconceptions_of
+from k8scourse.checking.checker import check_answer
+from k8scourse.checking.starting_state import BrokenTaskError
+from k8scourse.content.loader import find_task, load_task, task_path
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.sandbox import run_sandboxed
@@ -30,6 +26,10 @@ from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.submissions.attempt_logs import read_attempt, with_saved_files
 from k8scourse.grading.submissions.discovery import read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
+from k8scourse.tasks.assignment_file import read_manifest
+from k8scourse.tasks.earlier_versions import at_version, earlier_versions
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import AssignedVariant, parse_options
 
 
 class _OutdatedRequestError(K8sCourseError):

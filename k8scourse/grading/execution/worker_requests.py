@@ -8,8 +8,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.loader import is_built_in
-from k8scourse.course.tasks.model import Task
+from k8scourse.content.loader import is_built_in
+from k8scourse.tasks.model import Task
 
 WorkerRequest = Mapping[str, Any]
 Reply = dict[str, Any]

@@ -11,7 +11,6 @@ from pathlib import Path
 
 from sqlalchemy import Connection, and_
 
-from k8scourse.course.exam.private import PrivateExam
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
@@ -47,6 +46,7 @@ from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.scores.repairs import RepairDecision, RepairDecisions
 from k8scourse.host.characters import is_safe_line
 from k8scourse.scenario.diagnostics import suggest
+from k8scourse.tasks.exams.private import PrivateExam
 
 _BATCH_SIZE = 200
 """Number of learners per batch, which bounds memory use."""

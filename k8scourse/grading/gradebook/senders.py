@@ -6,7 +6,6 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from k8scourse.course.tasks.assignment_file import normalized_id
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.lms import moodle
@@ -14,6 +13,7 @@ from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.sanitize import label
 from k8scourse.grading.submissions.discovery import Sender, Submission, fingerprint
 from k8scourse.grading.submissions.typed_ids import id_in_files
+from k8scourse.tasks.assignment_file import normalized_id
 
 Files = tuple[str, ...]
 """The sorted digests of the files in an upload."""

@@ -10,27 +10,27 @@ from itertools import accumulate, groupby, pairwise
 from typing import Literal, TypedDict
 
 from k8scourse.analysis.reasons.words import as_sentence
-from k8scourse.course.checking.checker import log_of
-from k8scourse.course.checking.diagnosis.causes import why
-from k8scourse.course.checking.diagnosis.command_lines import (
+from k8scourse.checking.checker import log_of
+from k8scourse.checking.diagnosis.causes import why
+from k8scourse.checking.diagnosis.command_lines import (
     command_name,
     flag_and_value,
     is_wait,
     only_reads,
     split_words,
 )
-from k8scourse.course.checking.net_change import yaml_lines
-from k8scourse.course.checking.objects import object_id, object_title
-from k8scourse.course.checking.task_session import CommandRecord, TaskSession
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.model import Goal, Task
-from k8scourse.course.tasks.variants import Variant, substitute_variables
-from k8scourse.course.wording.listings import Line, Listing, edit_listing, without_margin
+from k8scourse.checking.net_change import yaml_lines
+from k8scourse.checking.objects import object_id, object_title
+from k8scourse.checking.task_session import CommandRecord, TaskSession
+from k8scourse.checking.wording.listings import Line, Listing, edit_listing, without_margin
 from k8scourse.grading.lecture.mistakes import Mistake, WorkState, describe, replayed
 from k8scourse.grading.lecture.object_changes import changed_objects
 from k8scourse.grading.lecture.pictures import pictures
 from k8scourse.messages.picture import StoryStep
 from k8scourse.session.actions import Action
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.model import Goal, Task
+from k8scourse.tasks.variants import Variant, substitute_variables
 
 _MAX_COMMANDS = 8
 _MAX_SITUATION = 320

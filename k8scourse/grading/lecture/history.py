@@ -10,13 +10,13 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any, TypedDict
 
-from k8scourse.course.checking.diagnosis.command_lines import only_reads
-from k8scourse.course.learner.attempt import REQUESTED_CHECK
-from k8scourse.course.tasks.model import Task
+from k8scourse.checking.diagnosis.command_lines import only_reads
+from k8scourse.course.attempts.attempt import REQUESTED_CHECK
 from k8scourse.grading.sanitize import digest
 from k8scourse.grading.submissions.attempt_logs import carried_actions
 from k8scourse.session.action_log import ActionLog, Record, has_work
 from k8scourse.session.actions import Action, check_limits, merged
+from k8scourse.tasks.model import Task
 
 MAX_STATES = 30
 """The number of different Checks that are read from one log."""

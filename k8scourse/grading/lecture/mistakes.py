@@ -15,22 +15,22 @@ from dataclasses import replace
 from functools import cached_property, lru_cache
 from typing import Literal, NamedTuple
 
-from k8scourse.course.authoring.misconceptions import Match, known_result, misconceptions_of
-from k8scourse.course.checking.answer_log import ParsedAnswer
-from k8scourse.course.checking.checker import checked_work, failed_cases, finish
-from k8scourse.course.checking.diagnosis.advice import advise
-from k8scourse.course.checking.diagnosis.causes import why
-from k8scourse.course.checking.diagnosis.changes import CandidateEdit, Change, field_names, scalars
-from k8scourse.course.checking.diagnosis.mistake_sentences import slip_in, state_at
-from k8scourse.course.checking.diagnosis.mistakes import LocatedMistake, as_a_whole, one_mistake
-from k8scourse.course.checking.diagnosis.object_commands import is_restart
-from k8scourse.course.checking.diagnosis.observation import observation
-from k8scourse.course.checking.diagnosis.requests import Obstacle
-from k8scourse.course.checking.diagnosis.search import first_fix
-from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
-from k8scourse.course.checking.diagnosis.statements import explains_itself
-from k8scourse.course.checking.diagnosis.strategies import FOR_INDEPENDENT_GOALS, STRATEGIES
-from k8scourse.course.checking.diagnosis.symptoms import (
+from k8scourse.authoring.misconceptions import Match, known_result, misconceptions_of
+from k8scourse.checking.answer_log import ParsedAnswer
+from k8scourse.checking.checker import checked_work, failed_cases, finish
+from k8scourse.checking.diagnosis.advice import advise
+from k8scourse.checking.diagnosis.causes import why
+from k8scourse.checking.diagnosis.changes import CandidateEdit, Change, field_names, scalars
+from k8scourse.checking.diagnosis.mistake_sentences import slip_in, state_at
+from k8scourse.checking.diagnosis.mistakes import LocatedMistake, as_a_whole, one_mistake
+from k8scourse.checking.diagnosis.object_commands import is_restart
+from k8scourse.checking.diagnosis.observation import observation
+from k8scourse.checking.diagnosis.requests import Obstacle
+from k8scourse.checking.diagnosis.search import first_fix
+from k8scourse.checking.diagnosis.snapshot import Case, Snapshot
+from k8scourse.checking.diagnosis.statements import explains_itself
+from k8scourse.checking.diagnosis.strategies import FOR_INDEPENDENT_GOALS, STRATEGIES
+from k8scourse.checking.diagnosis.symptoms import (
     departures_of,
     first_cause,
     is_attempted,
@@ -40,21 +40,21 @@ from k8scourse.course.checking.diagnosis.symptoms import (
     symptom_of,
     without_variant,
 )
-from k8scourse.course.checking.diagnosis.trials import Trials
-from k8scourse.course.checking.goal_runner import Effort, GoalRunner, works_of
-from k8scourse.course.checking.keywords.access_bounds import Counterexample
-from k8scourse.course.checking.keywords.effect_steps import differing_effect
-from k8scourse.course.checking.replay import Replay, Submitted
-from k8scourse.course.checking.result import AnswerProblem, GoalResult
-from k8scourse.course.checking.task_session import TaskSession
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY, Variant, without_variables
+from k8scourse.checking.diagnosis.trials import Trials
+from k8scourse.checking.goal_runner import Effort, GoalRunner, works_of
+from k8scourse.checking.keywords.access_bounds import Counterexample
+from k8scourse.checking.keywords.effect_steps import differing_effect
+from k8scourse.checking.replay import Replay, Submitted
+from k8scourse.checking.result import AnswerProblem, GoalResult
+from k8scourse.checking.task_session import TaskSession
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.lecture.object_changes import changed_objects
 from k8scourse.grading.sanitize import digest
 from k8scourse.kube.machinery.fieldpath import MISSING, all_fields, get_path
 from k8scourse.scenario.findings import FieldValue
 from k8scourse.session.actions import Action
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY, Variant, without_variables
 
 Kind = Literal["goal", "choice", "rule", "refusal", "slip"]
 

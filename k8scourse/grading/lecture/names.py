@@ -7,9 +7,9 @@ import re
 import unicodedata
 from collections.abc import Iterable
 
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import Variant
 from k8scourse.grading.classroom.roster import Learner
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import Variant
 
 LATIN = "A-Za-z\u00c0-\u00d6\u00d8-\u00f6\u00f8-\u024f\u1e00-\u1eff"
 """The letters of the Latin script, for a character class."""

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from k8scourse.course.checking.diagnosis.changes import Change, Target, compare
-from k8scourse.course.checking.diagnosis.symptoms import place_of
-from k8scourse.course.checking.objects import is_default, object_id, stored_objects
-from k8scourse.course.checking.task_session import TaskSession
+from k8scourse.checking.diagnosis.changes import Change, Target, compare
+from k8scourse.checking.diagnosis.symptoms import place_of
+from k8scourse.checking.objects import is_default, object_id, stored_objects
+from k8scourse.checking.task_session import TaskSession
 from k8scourse.kube.machinery.fieldpath import MISSING
 from k8scourse.kube.machinery.objects import Object
 

@@ -7,13 +7,13 @@ from dataclasses import replace
 from typing import cast
 
 from k8scourse.api import Cluster
+from k8scourse.checking.diagnosis.snapshot import Case
+from k8scourse.checking.diagnosis.symptoms import without_variant
+from k8scourse.checking.keywords.access_bounds import Counterexample
 from k8scourse.cluster.config import VisitorsConfig
-from k8scourse.course.checking.diagnosis.snapshot import Case
-from k8scourse.course.checking.diagnosis.symptoms import without_variant
-from k8scourse.course.checking.keywords.access_bounds import Counterexample
-from k8scourse.course.tasks.model import Goal
 from k8scourse.grading.lecture.mistakes import WorkState, counterexample_of
 from k8scourse.messages.picture import StoryStep
+from k8scourse.tasks.model import Goal
 
 _URL = re.compile(r"http://(?!localhost|127\.)[\w.:/-]+")
 """An address that is not inside the client's own Pod."""

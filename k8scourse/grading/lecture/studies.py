@@ -8,11 +8,9 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from k8scourse.course.authoring.misconceptions import known_result
-from k8scourse.course.checking.checker import log_of
-from k8scourse.course.checking.objects import stored_objects
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY, Variant
+from k8scourse.authoring.misconceptions import known_result
+from k8scourse.checking.checker import log_of
+from k8scourse.checking.objects import stored_objects
 from k8scourse.grading.lecture.example import authors_example, build_example
 from k8scourse.grading.lecture.history import History, Log, read_history
 from k8scourse.grading.lecture.invented_names import InventedNames
@@ -20,6 +18,8 @@ from k8scourse.grading.lecture.mistakes import TooLongError, WorkState, replayed
 from k8scourse.grading.lecture.names import NameFilter, given_text
 from k8scourse.session.actions import Action, ActionError
 from k8scourse.simulation.engine import gc_paused
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY, Variant
 
 
 @gc_paused()

@@ -10,9 +10,7 @@ from math import inf
 from pathlib import Path
 from typing import Any, NamedTuple, TypeVar
 
-from k8scourse.course.checking.result import ResultCache
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.checking.result import ResultCache
 from k8scourse.grading.execution.worker_requests import Reply, make_study_request
 from k8scourse.grading.execution.workers import WorkerDiedError, WorkerPool, WorkerTimeoutError
 from k8scourse.grading.lecture.example import Example
@@ -22,6 +20,8 @@ from k8scourse.grading.lecture.names import names_in
 from k8scourse.grading.sanitize import digest
 from k8scourse.grading.scores.grades import Grade
 from k8scourse.host.build import build_id
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY
 
 T = TypeVar("T")
 R = TypeVar("R")

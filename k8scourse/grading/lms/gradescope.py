@@ -13,13 +13,13 @@ from typing import Any
 
 import yaml
 
-from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.lms import timestamps
 from k8scourse.grading.lms.layout import GRADESCOPE_METADATA as METADATA
 from k8scourse.grading.lms.layout import Owner, SubmissionTime
 from k8scourse.grading.sanitize import label, printable
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from k8scourse.tasks.model import Task
 
 SYSTEM = "gradescope"
 _NOT_FINAL = "THIS SCORE IS NOT FINAL. Each answer that is marked PENDING counts as 0 until your instructor grades it."

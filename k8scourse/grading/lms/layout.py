@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Literal, NamedTuple, Protocol
 
-from k8scourse.course.tasks.assignment_file import HAND_IN_NAME
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.sanitize import label
+from k8scourse.tasks.assignment_file import HAND_IN_NAME
 
 GRADESCOPE_METADATA = "submission_metadata.yml"
 

@@ -6,8 +6,6 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from k8scourse.course.exam.model import Exam
-from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.policy import GradingPolicy, end_of_period
 from k8scourse.grading.classroom.written import GradedItem
@@ -16,6 +14,8 @@ from k8scourse.grading.reports.html import document, element
 from k8scourse.grading.reports.report import style
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrades
+from k8scourse.tasks.exams.model import Exam
+from k8scourse.tasks.model import Task
 
 _WITHHELD = "so comments and answer keys are withheld"
 

@@ -9,10 +9,10 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 
-from k8scourse.course.tasks.model import Task
 from k8scourse.grading.reports.exports import People
 from k8scourse.grading.sanitize import digest
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from k8scourse.tasks.model import Task
 
 POLL_SECONDS = 3
 """The interval between scans of the submissions folder."""

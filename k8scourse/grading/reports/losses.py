@@ -8,9 +8,6 @@ from datetime import datetime
 from itertools import chain
 from pathlib import Path
 
-from k8scourse.course.exam.model import Exam
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.receipt import Claim
 from k8scourse.grading.audit import (
     DECISION,
     HIDDEN_GOAL,
@@ -32,6 +29,9 @@ from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.host.build import build_id
+from k8scourse.tasks.exams.model import Exam
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.receipt import Claim
 
 _ALMOST_EVERYONE = 0.8
 _MANY = 0.5

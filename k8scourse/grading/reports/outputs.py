@@ -8,7 +8,6 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
 
-from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
@@ -39,6 +38,7 @@ from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.grading.scores.repairs import RepairDecisions, decided_record
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
+from k8scourse.tasks.model import Task
 
 
 @dataclass(frozen=True)

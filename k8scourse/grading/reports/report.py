@@ -8,10 +8,7 @@ from importlib import resources
 from typing import Any
 
 from k8scourse.analysis.reasons.words import as_sentence
-from k8scourse.course.checking.feedback import format_location
-from k8scourse.course.tasks.handout import variant_id
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY, without_variables
+from k8scourse.checking.feedback import format_location
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.reports.html import Html, document, element, prose, table
@@ -20,6 +17,9 @@ from k8scourse.grading.scores.final_grades import FinalGrades, points_text
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.submissions.discovery import RejectedFile
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.tasks.handout import variant_id
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY, without_variables
 from k8scourse.views.drawing.style_sheets import minify
 
 _Goals = Sequence[Mapping[str, Any]]

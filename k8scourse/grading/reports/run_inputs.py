@@ -8,8 +8,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from k8scourse.course.content import COURSE_FILE
-from k8scourse.course.tasks.model import Task
+from k8scourse.content.folders import COURSE_FILE
 from k8scourse.grading.classroom.course import SUBMISSIONS_FOLDER, Assignment
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.gradebook.comments_file import COMMENTS_FILE, read_comments
@@ -17,6 +16,7 @@ from k8scourse.grading.reports.output_folder import RUN_INPUTS
 from k8scourse.grading.sanitize import digest
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
+from k8scourse.tasks.model import Task
 
 Inputs = dict[str, str]
 """A digest of each input, by the words for it."""

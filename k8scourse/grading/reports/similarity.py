@@ -19,11 +19,11 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 from k8scourse.grading.execution.worker_requests import Reply
 from k8scourse.grading.execution.workers import WorkerDiedError, WorkerTimeoutError
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY, Variant
 
 Evaluator = Callable[[Task, Variant, Mapping[str, str]], Reply]
 

@@ -7,13 +7,13 @@ from functools import lru_cache
 
 from markdown_it import MarkdownIt
 
-from k8scourse.course.exam.model import Exam
-from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.assigned import received, statement
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.reports.html import Html, element
 from k8scourse.grading.sanitize import printable
 from k8scourse.session.actions import HEADER
+from k8scourse.tasks.exams.model import Exam
+from k8scourse.tasks.model import Task
 
 MAX_SHOWN_LENGTH = 100_000
 """The number of characters of an answer that a page shows."""

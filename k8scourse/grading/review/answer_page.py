@@ -6,7 +6,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.written import WrittenQuestion
 from k8scourse.grading.reports.html import Html, element, prose
 from k8scourse.grading.reports.report import result_details
@@ -17,6 +16,7 @@ from k8scourse.grading.review.grade_form import Fields, deduction_forms, grade_f
 from k8scourse.grading.review.layout import Site, display_name
 from k8scourse.grading.scores.final_grades import points_text
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.tasks.model import Task
 from k8scourse.views.drawing.markup import fragment
 
 _KEYS = (

@@ -10,7 +10,6 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
-from k8scourse.course.tasks.receipt import Check
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.audit import GradeAudit, Reasons
 from k8scourse.grading.classroom.course import Assignment
@@ -53,6 +52,7 @@ from k8scourse.grading.scores.repairs import (
 )
 from k8scourse.grading.submissions.receipts import load_hand_ins
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.tasks.receipt import Check
 
 
 class UnknownAnswerError(K8sCourseError, LookupError):

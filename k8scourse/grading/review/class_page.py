@@ -6,8 +6,8 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterable, Sequence
 
-from k8scourse.course.questions import Prediction, Question
-from k8scourse.course.wording.listings import Line, Listing
+from k8scourse.checking.wording.listings import Line, Listing
+from k8scourse.content.questions import Prediction, Question
 from k8scourse.grading.gradebook.comments_file import GroupComment, GroupComments
 from k8scourse.grading.lecture.survey import Group, Story
 from k8scourse.grading.reports.class_scores import MEAN_NOTE, ExerciseStatistics

@@ -11,10 +11,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple, TypeVar
 
-from k8scourse.course.learner.lesson_answers import ReadFile, explanations, first_choices
-from k8scourse.course.questions import Prediction, Question, asked_beside
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.receipt import log_checksum
+from k8scourse.content.questions import Prediction, Question, asked_beside
+from k8scourse.course.lessons.lesson_answers import ReadFile, explanations, first_choices
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.workers import WorkerPool
@@ -27,6 +25,8 @@ from k8scourse.grading.scores.grades import Grade
 from k8scourse.grading.submissions.discovery import Submission, read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
 from k8scourse.grading.submissions.work_folders import WorkFolders, saved_attempt
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.receipt import log_checksum
 
 T = TypeVar("T")
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from k8scourse.course.exam.private import PrivateExam
 from k8scourse.grading.reports.html import Html, element, prose
 from k8scourse.grading.review.assignment import Answer, AssignmentReview
 from k8scourse.grading.scores.repairs import GoalData
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.tasks.exams.private import PrivateExam
 
 DECISION_KEYS = (("a x", "accept, refuse the repair"),)
 

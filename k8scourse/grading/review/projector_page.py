@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Sequence
 
-from k8scourse.course.wording.listings import Listing
+from k8scourse.checking.wording.listings import Listing
 from k8scourse.grading.lecture.example import Example
 from k8scourse.grading.lecture.survey import Group
 from k8scourse.grading.reports.html import Html, element, prose

@@ -22,7 +22,6 @@ from tornado.iostream import StreamClosedError
 from tornado.netutil import bind_sockets
 from tornado.web import Application, HTTPError, RequestHandler
 
-from k8scourse.course.tasks.model import Task
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.execution.worker_requests import Reply, make_replay_request
 from k8scourse.grading.execution.workers import Worker, WorkerDiedError, WorkerTimeoutError
@@ -40,6 +39,7 @@ from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.overview import GRADE_FILES, overview_page
 from k8scourse.grading.review.projector_page import projector_page
 from k8scourse.grading.sanitize import printable
+from k8scourse.tasks.model import Task
 from k8scourse.widgets.bundle import picture_styles, read_chunk
 
 T = TypeVar("T")

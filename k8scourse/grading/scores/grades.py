@@ -6,8 +6,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from typing import Any, Literal, NamedTuple
 
-from k8scourse.course.checking.feedback import format_location
-from k8scourse.course.checking.result import penalty_on
+from k8scourse.checking.feedback import format_location
+from k8scourse.checking.result import penalty_on
 from k8scourse.grading.submissions.discovery import RejectedFile
 
 Status = Literal[

@@ -11,21 +11,21 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
-from k8scourse.course.checking.checker import log_of
-from k8scourse.course.checking.goal_runner import Effort
-from k8scourse.course.checking.replay import Replay
-from k8scourse.course.checking.task_session import TaskSession
-from k8scourse.course.learner.answer_text import all_answers, file_answers
-from k8scourse.course.learner.project_files import project_files, valid_files
-from k8scourse.course.learner.unapplied import applying, files_to_try
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.receipt import log_checksum
-from k8scourse.course.tasks.variants import Variant
+from k8scourse.checking.checker import log_of
+from k8scourse.checking.goal_runner import Effort
+from k8scourse.checking.replay import Replay
+from k8scourse.checking.task_session import TaskSession
+from k8scourse.course.attempts.answer_text import all_answers, file_answers
+from k8scourse.course.help.unapplied import applying, files_to_try
+from k8scourse.course.project.project_files import project_files, valid_files
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
 from k8scourse.session.action_log import ActionLog, has_work
 from k8scourse.session.actions import MAX_ACTIONS, Action, ActionError, check_limits
 from k8scourse.simulation.engine import StepLimitError
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.receipt import log_checksum
+from k8scourse.tasks.variants import Variant
 
 MAX_DISCARDED_LOGS = 3
 

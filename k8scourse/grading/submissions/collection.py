@@ -8,8 +8,6 @@ from datetime import UTC, tzinfo
 from pathlib import Path
 from typing import NamedTuple
 
-from k8scourse.course.tasks.assignment_file import HAND_IN_NAME
-from k8scourse.course.tasks.model import Task
 from k8scourse.grading.lms import canvas, nbgrader
 from k8scourse.grading.lms.detection import UnknownLayoutError, detect_layout
 from k8scourse.grading.lms.layout import WithPlainEntries, list_visible
@@ -19,6 +17,8 @@ from k8scourse.grading.submissions.discovery import Submission, find_submissions
 from k8scourse.grading.submissions.file_types import NOTEBOOK_SUFFIX
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
 from k8scourse.grading.submissions.plain_files import answered_part
+from k8scourse.tasks.assignment_file import HAND_IN_NAME
+from k8scourse.tasks.model import Task
 
 
 class Expected(NamedTuple):

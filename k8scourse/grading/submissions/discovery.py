@@ -15,7 +15,6 @@ from datetime import UTC, tzinfo
 from pathlib import Path
 from typing import NamedTuple
 
-from k8scourse.course.tasks.assignment_file import normalized_id
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.lms.layout import Layout, PlainLayout, SubmissionTime, list_visible, read_metadata
 from k8scourse.grading.lms.timestamps import normalize_timestamp
@@ -30,6 +29,7 @@ from k8scourse.grading.submissions.doubts import Cause
 from k8scourse.grading.submissions.file_types import NOTEBOOK_SUFFIX, file_type
 from k8scourse.grading.submissions.notebooks import MAX_BYTES, UnreadableNotebookError, size_limit_message
 from k8scourse.grading.submissions.typed_ids import id_in_archive
+from k8scourse.tasks.assignment_file import normalized_id
 
 MAX_NOTEBOOKS = 400
 """The maximum number of notebooks per learner. A working folder has about 250."""

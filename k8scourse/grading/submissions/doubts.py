@@ -6,10 +6,10 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from k8scourse.course.tasks.assignment_file import normalized_id
 from k8scourse.grading.classroom.accounts import name_keys
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.sanitize import label
+from k8scourse.tasks.assignment_file import normalized_id
 
 _MIN_TYPO_LENGTH = 3
 """A shorter text differs by one key from an ID by chance."""

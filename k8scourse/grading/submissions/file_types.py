@@ -6,10 +6,10 @@ import re
 from pathlib import Path
 from typing import Literal
 
-from k8scourse.course.tasks.assignment_file import FOLDER, MANIFEST
 from k8scourse.grading.lms.layout import read_metadata
 from k8scourse.grading.submissions.archives import ZIP_SUFFIX, member_names
 from k8scourse.grading.submissions.notebooks import MAX_BYTES
+from k8scourse.tasks.assignment_file import FOLDER, MANIFEST
 
 NOTEBOOK_SUFFIX = ".ipynb"
 

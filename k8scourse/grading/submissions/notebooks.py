@@ -11,9 +11,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from k8scourse.course.tasks.answer_cells import FORMAT
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.sanitize import printable
+from k8scourse.tasks.answer_cells import FORMAT
 
 MAX_BYTES = 10 * 1024 * 1024
 """The maximum notebook size in bytes. A notebook without images is typically a few kilobytes."""

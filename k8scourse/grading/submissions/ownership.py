@@ -10,7 +10,6 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from k8scourse.course.tasks.assignment_file import normalized_id
 from k8scourse.grading.classroom.accounts import Account, match_accounts, may_belong_to, name_keys
 from k8scourse.grading.classroom.roster import Learner, group_key
 from k8scourse.grading.lms import canvas, moodle
@@ -30,6 +29,7 @@ from k8scourse.grading.submissions.doubts import (
     suggested_id,
     teammate_cause,
 )
+from k8scourse.tasks.assignment_file import normalized_id
 
 _GROUP_KEYS = {"": group_key, moodle.SYSTEM: moodle.group_key, canvas.SYSTEM: canvas.name_key}
 """How to compare the names of groups, for each system whose downloads have them."""

@@ -7,12 +7,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
 from pathlib import Path
 
-from k8scourse.course.tasks.assignment_file import MANIFEST, MAX_BYTES, Item
-from k8scourse.course.tasks.receipt import Check, Claim, Receipt, read_receipt
 from k8scourse.grading.audit import HandedIn
 from k8scourse.grading.lms.layout import SubmissionTime, read_metadata
 from k8scourse.grading.submissions.discovery import Submission
 from k8scourse.host.atomic import atomic_write
+from k8scourse.tasks.assignment_file import MANIFEST, MAX_BYTES, Item
+from k8scourse.tasks.receipt import Check, Claim, Receipt, read_receipt
 
 MAX_MANIFESTS = 100
 """The limit for one learner."""

@@ -6,9 +6,9 @@ import zipfile
 from collections.abc import Iterable
 from pathlib import Path, PurePath
 
-from k8scourse.course.tasks.assignment_file import FOLDER, MANIFEST, MAX_BYTES, normalized_id, read_manifest
 from k8scourse.grading.lms.layout import read_metadata
 from k8scourse.grading.sanitize import label
+from k8scourse.tasks.assignment_file import FOLDER, MANIFEST, MAX_BYTES, normalized_id, read_manifest
 
 _MAX_MANIFESTS = 20
 _BOUNDED_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)

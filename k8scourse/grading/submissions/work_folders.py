@@ -6,13 +6,13 @@ import re
 from pathlib import Path
 from typing import NamedTuple
 
-from k8scourse.course.content import FILES_FOLDER
-from k8scourse.course.learner.work_folder import PREFERENCES_FILE
-from k8scourse.course.questions import EXPLANATIONS_FOLDER
-from k8scourse.course.tasks.assignment_file import FOLDER as ASSIGNMENTS_FOLDER
-from k8scourse.course.tasks.assignment_file import MANIFEST
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.content.folders import FILES_FOLDER
+from k8scourse.content.questions import EXPLANATIONS_FOLDER
+from k8scourse.course.working_folder.course_files import PREFERENCES_FILE
 from k8scourse.grading.submissions.discovery import Submission
+from k8scourse.tasks.assignment_file import FOLDER as ASSIGNMENTS_FOLDER
+from k8scourse.tasks.assignment_file import MANIFEST
+from k8scourse.tasks.variants import SELF_STUDY
 
 ATTEMPTS_FOLDER = "my-work"
 

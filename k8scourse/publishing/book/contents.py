@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from urllib.parse import quote, unquote, urlsplit
 
-from k8scourse.course.outline import START_PAGE, Chapter, Outline, Page
-from k8scourse.course.routes import Route
+from k8scourse.content.outline import START_PAGE, Chapter, Outline, Page
+from k8scourse.content.routes import Route
 
 COVER = "index.html"
 PRACTICE_SECTION = "practice"

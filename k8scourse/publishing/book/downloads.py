@@ -9,13 +9,13 @@ from collections import Counter
 from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
-from k8scourse.course.content import content_file
-from k8scourse.course.loader import find_lesson_start, find_task
-from k8scourse.course.outline import Page
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.solution import has_files
-from k8scourse.course.tasks.variants import SELF_STUDY, substitute_variables
+from k8scourse.content.folders import content_file
+from k8scourse.content.loader import find_lesson_start, find_task
+from k8scourse.content.outline import Page
 from k8scourse.publishing.book.endings import has_public_solution
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.solution import has_files
+from k8scourse.tasks.variants import SELF_STUDY, substitute_variables
 
 _LESSON = re.compile(r"^%lesson +(\S+) *$", re.M)
 _FILE_MODE = 0o100644

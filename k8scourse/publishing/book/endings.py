@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from k8scourse.course.learner.walkthrough import WalkthroughStep, walkthrough_of
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.wording.listings import Line, Listing
+from k8scourse.checking.wording.listings import Line, Listing
+from k8scourse.course.help.walkthrough import WalkthroughStep, walkthrough_of
 from k8scourse.publishing.book.listings import command_with_output, file_listing, markdown, wrapping_lines
+from k8scourse.tasks.model import Task
 from k8scourse.views.drawing.markup import Child, Html, element
 
 _VISIBLE_COLUMNS = 72

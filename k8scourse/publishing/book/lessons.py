@@ -9,12 +9,10 @@ from urllib.parse import quote, urlsplit
 
 from bs4 import BeautifulSoup, Tag
 
-from k8scourse.course.loader import find_task
-from k8scourse.course.on_call.incident import is_personal_incident
-from k8scourse.course.outline import INCIDENT_TITLE, START_PAGE
-from k8scourse.course.search_index import GLOSSARY_PAGE
-from k8scourse.course.syllabus import course_syllabus
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.content.loader import find_task
+from k8scourse.content.outline import INCIDENT_TITLE, START_PAGE
+from k8scourse.content.search_index import GLOSSARY_PAGE
+from k8scourse.content.syllabus import course_syllabus
 from k8scourse.publishing.book.contents import Contents, Entry, linked_file, root_of
 from k8scourse.publishing.book.listings import file_listing, listing, parse, terminal
 from k8scourse.publishing.book.prose import is_still, mark_definitions, typeset
@@ -22,6 +20,8 @@ from k8scourse.publishing.book.still_figures import repeats_the_picture, still_f
 from k8scourse.publishing.book.stills import Still, around_screenshot
 from k8scourse.publishing.book.tasks import task_box
 from k8scourse.publishing.pages import NAVIGATION
+from k8scourse.tasks.incidents.incident import is_personal_incident
+from k8scourse.tasks.variants import SELF_STUDY
 from k8scourse.views.drawing.markup import Html, element, fragment
 
 Cell = Mapping[str, Any]

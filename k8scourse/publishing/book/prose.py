@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from bs4 import BeautifulSoup, Tag
 
-from k8scourse.course.predictions import RenderedOption, predictions_in_html
+from k8scourse.content.predictions import RenderedOption, predictions_in_html
 from k8scourse.publishing.book.listings import markdown, parse
 
 COURSE_ONLY = "k8s-course-only"

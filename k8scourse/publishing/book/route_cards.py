@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from k8scourse.course.outline import Outline
-from k8scourse.course.routes import Route
+from k8scourse.content.outline import Outline
+from k8scourse.content.routes import Route
 from k8scourse.publishing.book.contents import Contents, Entry
 
 

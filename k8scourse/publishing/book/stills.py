@@ -13,10 +13,10 @@ from io import StringIO
 from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
 
-from k8scourse.course.authoring.notebook_runner import temporary_shell
-from k8scourse.course.content import content_file
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.outline import Page
+from k8scourse.authoring.notebook_runner import temporary_shell
+from k8scourse.content.folders import content_file
+from k8scourse.content.outline import Page
+from k8scourse.course.attempts.attempt import Attempt
 from k8scourse.messages.picture import PresentFrame, StoryStep
 from k8scourse.widgets.base import update_all
 from k8scourse.widgets.live_picture import LivePicture

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from k8scourse.course.learner.hints import hint_texts
-from k8scourse.course.learner.task_card import TaskCard
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.course.help.hints import hint_texts
+from k8scourse.course.help.task_card import TaskCard
 from k8scourse.publishing.book.contents import exercise_anchor
 from k8scourse.publishing.book.endings import ending
 from k8scourse.publishing.book.listings import file_listing, markdown
 from k8scourse.publishing.book.prose import typeset
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY
 from k8scourse.views.drawing.markup import Html, element, fragment, prose
 
 

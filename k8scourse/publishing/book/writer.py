@@ -14,13 +14,13 @@ from typing import Any
 import jinja2
 
 from k8scourse import __version__
-from k8scourse.course.authoring.notebook_runner import run_notebook
-from k8scourse.course.content import ContentNotFoundError, content_dir, content_file
-from k8scourse.course.loader import find_task
-from k8scourse.course.outline import START_PAGE, Outline, course_outline, notebook_files
-from k8scourse.course.questions import INTERVIEW_PAGE, course_questions, questions_on_path
-from k8scourse.course.search_index import search_index
-from k8scourse.course.syllabus import course_syllabus
+from k8scourse.authoring.notebook_runner import run_notebook
+from k8scourse.content.folders import ContentNotFoundError, content_dir, content_file
+from k8scourse.content.loader import find_task
+from k8scourse.content.outline import START_PAGE, Outline, course_outline, notebook_files
+from k8scourse.content.questions import INTERVIEW_PAGE, course_questions, questions_on_path
+from k8scourse.content.search_index import search_index
+from k8scourse.content.syllabus import course_syllabus
 from k8scourse.kube.machinery.version import RELEASE
 from k8scourse.publishing.book.contents import PRACTICE_SECTION, Contents, Entry, Part, exercise_notebook, root_of
 from k8scourse.publishing.book.downloads import archive, archive_path, lesson_files

@@ -28,7 +28,7 @@ A frame is one cluster at one time: its scene, its visitors' page, its clock and
 runs ahead on copies, so the card ticks a goal only if the checker has passed it and the frame on the screen has its
 mark. A test and a step back keep the marks of the present.
 
-- `course/learner/present_goals.py`: Whether a goal holds in the learner's own cluster, and how long that will take.
+- `course/help/present_goals.py`: Whether a goal holds in the learner's own cluster, and how long that will take.
 - `widgets/task_story.py`: When the cluster fast-forwards, which tests play, and when the task is shown as solved.
 - `widgets/task_pane.py`: The words on the card, including the score for each number of ticks.
 - `widgets/live_picture.py`: The frames of the story, of a test and of the present.

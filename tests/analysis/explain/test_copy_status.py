@@ -7,7 +7,7 @@ import re
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.course.learner.sandbox_cluster import sandbox_terminal
+from k8scourse.course.sandbox.sandbox_cluster import sandbox_terminal
 from tests.support.exports import exported, load, pick, pods_of
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.analysis.explain.overview import Assessment, Entry, entries
-from k8scourse.course.learner.sandbox_cluster import SANDBOX_CLUSTER
+from k8scourse.course.sandbox.sandbox_cluster import SANDBOX_CLUSTER
 from k8scourse.views.policies.connection_graph import connection_graph
 
 WEB = "kubectl create deployment web --image=nginx:1.27; kubectl expose deployment web --port=80"

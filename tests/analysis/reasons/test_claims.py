@@ -15,15 +15,15 @@ import k8scourse
 from k8scourse import Cluster
 from k8scourse.analysis.reasons.links import commands
 from k8scourse.analysis.reasons.words import table
+from k8scourse.content.folders import content_dir
+from k8scourse.content.loader import exercise_ids, find_task, task_ids
+from k8scourse.content.outline import course_outline
 from k8scourse.course import Attempt
-from k8scourse.course.content import content_dir
-from k8scourse.course.learner.lesson_start import lesson_cluster, lesson_start
-from k8scourse.course.loader import exercise_ids, find_task, task_ids
-from k8scourse.course.outline import course_outline
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.course.lessons.lesson_start import lesson_cluster, lesson_start
 from k8scourse.kube.controllers import garbage_collector
 from k8scourse.kube.machinery.reasons import Code
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.variants import SELF_STUDY
 from k8scourse.views.live.scene import SceneBuilder
 from k8scourse.views.live.story import steps_since
 from k8scourse.widgets import LivePicture, RoleGraph

@@ -15,7 +15,7 @@ import pytest
 
 import k8scourse
 from k8scourse.analysis.reasons.words import table
-from k8scourse.course.checking import keywords as _keywords  # noqa: F401 (Importing it declares the keywords.)
+from k8scourse.checking import keywords as _keywords  # noqa: F401 (Importing it declares the keywords.)
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.scenario.failure_reasons import DECLARED, templates
 

@@ -12,7 +12,7 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.cluster.export.reading import ignore_progress, read_export
-from k8scourse.course.learner.sandbox_cluster import sandbox_terminal
+from k8scourse.course.sandbox.sandbox_cluster import sandbox_terminal
 from tests.support.exports import as_file, exported, load, pick, pods_of
 
 

@@ -9,7 +9,7 @@ import pytest
 from k8scourse import Cluster
 from k8scourse.analysis.reasons.links import open_findings
 from k8scourse.cluster.export.stand_ins import is_stand_in
-from k8scourse.course.learner.sandbox_cluster import sandbox_terminal
+from k8scourse.course.sandbox.sandbox_cluster import sandbox_terminal
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.machinery.reasons import Code, subject_of
 from tests.support.exports import KINDS, Object, exported, load, original, pick, pods_of

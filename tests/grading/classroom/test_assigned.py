@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom import assigned
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY
 from tests.support.grading.classes import PLACE_ID, place
 from tests.support.grading.downloads import SECRET
 

@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from k8scourse.course.loader import TaskNotFoundError
+from k8scourse.content.loader import TaskNotFoundError
 from k8scourse.grading.classroom import lesson_tasks
 
 KNOWN = ["pods/extra", "pods/label", "pods/run", "project/extra", "start/try"]

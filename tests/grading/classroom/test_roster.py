@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.loader import TaskNotFoundError, exercise_ids, select_exercises
-from k8scourse.course.tasks.variants import SELF_STUDY, AssignedVariant
+from k8scourse.content.loader import TaskNotFoundError, exercise_ids, select_exercises
 from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, read_roster, variant_for
+from k8scourse.tasks.variants import SELF_STUDY, AssignedVariant
 from tests.support.exams import example_exam
 from tests.support.grading.classes import PLACE_ID, PREDICT_ID, make_exercises
 from tests.support.small_tasks import small_task

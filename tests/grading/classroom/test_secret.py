@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.tasks.assignment_file import LearnerAssignment, write_assignment_file
-from k8scourse.course.tasks.variants import derive_seed
 from k8scourse.grading.classroom.roster import InvalidRosterError
 from k8scourse.grading.classroom.secret import read_secret
+from k8scourse.tasks.assignment_file import LearnerAssignment, write_assignment_file
+from k8scourse.tasks.variants import derive_seed
 from tests.support.folders import user_file
 
 SECRET = "0123456789\nabcdef"

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from k8scourse.course.loader import find_task
+from k8scourse.content.loader import find_task
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.scores.grades import Grade

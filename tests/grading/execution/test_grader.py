@@ -5,7 +5,7 @@ import json
 import pytest
 import yaml
 
-from k8scourse.course.loader import find_task
+from k8scourse.content.loader import find_task
 from k8scourse.grading.classroom.assigned import with_record, write_record
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.execution import request_handlers

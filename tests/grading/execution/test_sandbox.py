@@ -16,16 +16,16 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from k8scourse.course.loader import EXERCISE_FILE, exercise_ids, find_task, load_solution
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.content.loader import EXERCISE_FILE, exercise_ids, find_task, load_solution
 from k8scourse.grading.execution import request_handlers as judging
 from k8scourse.grading.execution.dask_pool import LOCAL, DaskPool
 from k8scourse.grading.execution.sandbox import run_sandboxed
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_check_request
 from k8scourse.grading.execution.workers import Worker
 from k8scourse.publishing.data_files import data_files
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.model import DEFAULT_MAX_STEPS
+from k8scourse.tasks.variants import SELF_STUDY
 
 ROOT = Path(__file__).resolve().parents[3]
 PACKAGE = ROOT / "k8scourse"
@@ -70,7 +70,7 @@ def test_solutions_are_unreadable_in_a_checkout_and_in_a_wheel() -> None:
 
 
 def test_every_solution_and_fault_is_unreadable_wherever_the_package_keeps_it() -> None:
-    has_answers = re.compile(r"^(solution|catalog|faults):|^ +options:", re.M)
+    has_answers = re.compile(r"^(solution|catalog):|^  (inject|wrong):", re.M)
     private = [path for path in PACKAGE.rglob("*.yaml") if has_answers.search(path.read_text("utf-8"))]
     assert {"exercise.yaml", "faults.yaml", "01-concepts.yaml"} <= {path.name for path in private}
     for path in private:

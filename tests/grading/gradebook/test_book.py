@@ -15,7 +15,7 @@ from alembic.script import ScriptDirectory
 from sqlalchemy import create_engine, inspect, text
 
 from k8scourse.cli import gradebook
-from k8scourse.course.loader import find_task
+from k8scourse.content.loader import find_task
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.gradebook.book import Gradebook

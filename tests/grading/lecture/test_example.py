@@ -5,13 +5,13 @@ import re
 
 import pytest
 
-from k8scourse.course.checking.checker import log_of
-from k8scourse.course.loader import find_task, load_solution
-from k8scourse.course.outline import course_outline
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.checking.checker import log_of
+from k8scourse.content.loader import find_task, load_solution
+from k8scourse.content.outline import course_outline
 from k8scourse.grading.lecture.example import Example, authors_example, build_example
 from k8scourse.grading.lecture.mistakes import Mistake, WorkState, replayed
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.variants import SELF_STUDY
 
 pytestmark = pytest.mark.slow
 

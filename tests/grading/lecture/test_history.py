@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.learner.attempt import Attempt
+from k8scourse.course.attempts.attempt import Attempt
 from k8scourse.grading.lecture.history import MAX_STATES, History, read_history
 from k8scourse.session.action_log import ActionLog
 from k8scourse.widgets.check_scheduler import CheckScheduler, Purpose

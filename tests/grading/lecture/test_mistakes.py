@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.checking.checker import log_of
-from k8scourse.course.loader import find_task, load_solution
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY, substitute_variables
+from k8scourse.checking.checker import log_of
+from k8scourse.content.loader import find_task, load_solution
 from k8scourse.grading import classroom
 from k8scourse.grading.lecture.mistakes import Mistake, WorkState, replayed
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY, substitute_variables
 
 pytestmark = pytest.mark.slow
 

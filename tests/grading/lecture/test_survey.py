@@ -6,11 +6,11 @@ from types import SimpleNamespace
 
 import pytest
 
-from k8scourse.course.loader import load_task
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.content.loader import load_task
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.lecture.mistakes import Mistake
 from k8scourse.grading.lecture.survey import GradedWork, Group, Occurrence, State, Story, Survey, _without_consequences
+from k8scourse.tasks.variants import SELF_STUDY
 from tests.support.grading.in_process import HereWorkers
 
 TASK = SimpleNamespace(id="apps/lab")

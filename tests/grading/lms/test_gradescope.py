@@ -3,7 +3,7 @@
 import json
 from dataclasses import replace
 
-from k8scourse.course.loader import find_task
+from k8scourse.content.loader import find_task
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.execution.batch import entries_of
 from k8scourse.grading.execution.grader import GradingEntry

@@ -3,7 +3,7 @@
 import io
 from dataclasses import replace
 
-from k8scourse.course.loader import find_task
+from k8scourse.content.loader import find_task
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.class_scores import class_statistics
 from k8scourse.grading.reports.console import MAX_LISTED, MAX_ROWS, print_attention, print_class

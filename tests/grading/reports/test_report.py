@@ -4,11 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.loader import find_task
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.checking.checker import check_answer
+from k8scourse.content.loader import find_task
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import make_check_request
@@ -17,6 +14,9 @@ from k8scourse.grading.reports.report import report
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import Grade, LearnerGrades, first_reason
 from k8scourse.session.actions import HEADER, Action, format_log
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.model import DEFAULT_MAX_STEPS
+from k8scourse.tasks.variants import SELF_STUDY
 from tests.support.exams import example_exam
 from tests.support.grading.classes import with_final_grades
 from tests.support.grading.raw_scores import (

@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.loader import load_task
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.content.loader import load_task
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.execution.grader import Grader
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.reports.similarity import IdenticalLogs, SimilarityFinding, find_similarities
 from k8scourse.grading.scores.grades import LearnerGrades
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY
 from tests.support.grading.classes import PLACE, answer, pod
 from tests.support.grading.in_process import SECRET, InProcess, submit
 from tests.support.grading.raw_scores import (

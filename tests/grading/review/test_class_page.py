@@ -14,17 +14,17 @@ from types import SimpleNamespace
 
 import pytest
 
-from k8scourse.course.learner.archive import hand_in, open_assignment
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.learner.progress import Progress
-from k8scourse.course.loader import find_task
-from k8scourse.course.questions import asked_beside
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.content.loader import find_task
+from k8scourse.content.questions import asked_beside
+from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.transfer.archive import hand_in, open_assignment
+from k8scourse.course.working_folder.progress import Progress
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.gradebook.comments_file import GroupComment, read_comments, write_comments
 from k8scourse.grading.lecture import survey
 from k8scourse.grading.lecture.mistakes import Mistake
 from k8scourse.grading.review import class_study
+from k8scourse.tasks.variants import SELF_STUDY
 from tests.support.grading.downloads import Course
 from tests.support.grading.in_process import HereWorkers, InProcess
 from tests.support.grading.reviewing import Client, reviewing

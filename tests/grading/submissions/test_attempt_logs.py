@@ -6,15 +6,15 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.learner.archive import pack_work
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.loader import find_task, load_solution
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.handout import parse_handout, serialize_handout
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.content.loader import find_task, load_solution
+from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.transfer.archive import pack_work
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.submissions.attempt_logs import read_attempt
 from k8scourse.session.actions import Action
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.handout import parse_handout, serialize_handout
+from k8scourse.tasks.variants import SELF_STUDY
 from tests.support import small_tasks
 from tests.support.grading.classes import PLACE_ID, PREDICT_ID, fill_in
 from tests.support.grading.downloads import NAMES, SECRET, download, opened

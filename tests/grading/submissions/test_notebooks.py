@@ -5,8 +5,8 @@ import time
 
 import pytest
 
-from k8scourse.course.learner.exercise_notebook import notebook_text
-from k8scourse.course.loader import find_task
+from k8scourse.content.loader import find_task
+from k8scourse.course.assignments.exercise_notebook import notebook_text
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
 from tests.support.grading.classes import BROKEN, PLACE_ID, answer, code, made_for, notebook, place
 

@@ -4,8 +4,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from k8scourse.course.tasks.model import AnswerPart
 from k8scourse.grading.submissions.plain_files import answered_part
+from k8scourse.tasks.model import AnswerPart
 from tests.support.grading.downloads import LAYOUTS, download, zipped
 
 EXERCISES = [

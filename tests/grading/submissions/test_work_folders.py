@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.tasks.assignment_file import FOLDER, MANIFEST
 from k8scourse.grading.submissions.discovery import Submission
 from k8scourse.grading.submissions.work_folders import WorkFolders, saved_attempt
+from k8scourse.tasks.assignment_file import FOLDER, MANIFEST
 
 
 @pytest.mark.parametrize(

@@ -6,11 +6,11 @@ from pathlib import Path
 import pytest
 
 from k8scourse import Cluster
+from k8scourse.checking.answer_cluster import AnswerBackend
+from k8scourse.checking.checker import check_answer
 from k8scourse.cli.main import main
-from k8scourse.course.checking.answer_cluster import AnswerBackend
-from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.learner.sandbox import open_sandbox
-from k8scourse.course.loader import find_task
+from k8scourse.content.loader import find_task
+from k8scourse.course.sandbox.saved_sandbox import open_sandbox
 from k8scourse.scenario.cluster_backend import ClusterBackend
 
 SECRET = "class-secret"

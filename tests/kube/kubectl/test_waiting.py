@@ -12,8 +12,8 @@ import pytest
 from k8scourse import Cluster
 from k8scourse.cli.shell import interact
 from k8scourse.course import Attempt
-from k8scourse.course.learner.sandbox import open_sandbox
-from k8scourse.course.learner.sandbox_cluster import sandbox_terminal
+from k8scourse.course.sandbox.sandbox_cluster import sandbox_terminal
+from k8scourse.course.sandbox.saved_sandbox import open_sandbox
 from k8scourse.session.actions import Action
 from k8scourse.session.event_sourcing import EventSourcedSession, Sandbox
 

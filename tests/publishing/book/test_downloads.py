@@ -4,8 +4,8 @@ from io import BytesIO
 from pathlib import Path
 from zipfile import ZipFile
 
-from k8scourse.course.content import using_course
-from k8scourse.course.outline import Page, course_outline
+from k8scourse.content.folders import using_course
+from k8scourse.content.outline import Page, course_outline
 from k8scourse.publishing.book.downloads import archive, lesson_files
 from tests.support.own_course import LESSON, add_cell
 

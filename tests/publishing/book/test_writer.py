@@ -11,10 +11,10 @@ from bs4 import BeautifulSoup
 
 from k8scourse import __version__
 from k8scourse.cli.publishing import material_of
-from k8scourse.course.content import PUBLISHED_FOLDER, using_course
-from k8scourse.course.loader import find_task
-from k8scourse.course.outline import course_outline
-from k8scourse.course.questions import course_questions, questions_on_path
+from k8scourse.content.folders import PUBLISHED_FOLDER, using_course
+from k8scourse.content.loader import find_task
+from k8scourse.content.outline import course_outline
+from k8scourse.content.questions import course_questions, questions_on_path
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.publishing.book.contents import Contents, page_path
 from k8scourse.publishing.book.listings import parse

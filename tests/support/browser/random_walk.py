@@ -29,7 +29,7 @@ from playwright.sync_api import Error as BrowserError
 from playwright.sync_api import TimeoutError as BrowserTimeoutError
 
 from k8scourse.cli.main import main as run_command
-from k8scourse.course.loader import find_task
+from k8scourse.content.loader import find_task
 from k8scourse.grading.classroom.scaffold import create_course
 from tools.browser.course_menu import menu_command
 from tools.browser.lab import TIMEOUT_MS, TOKEN, Lab, running_browser, running_checkout, running_course

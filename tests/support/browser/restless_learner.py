@@ -20,8 +20,8 @@ from pathlib import Path
 from playwright.sync_api import BrowserContext, Dialog, Locator, Page, expect
 from playwright.sync_api import Error as BrowserError
 
-from k8scourse.course.learner.lab import sync_work_folder
-from k8scourse.course.loader import find_task
+from k8scourse.content.loader import find_task
+from k8scourse.course.launcher.lab import sync_work_folder
 from tools.browser.lab import ROOT, TIMEOUT_MS, TOKEN, Lab, running_browser, running_lab, running_launcher
 
 START = "notebooks/00-start.ipynb"

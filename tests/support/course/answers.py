@@ -8,8 +8,8 @@ from types import SimpleNamespace
 import yaml
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.rules.evidence import Evidence, Violation
-from k8scourse.course.checking.rules.writes import WriteTracker
+from k8scourse.checking.rules.evidence import Evidence, Violation
+from k8scourse.checking.rules.writes import WriteTracker
 
 _TASK = SimpleNamespace(names=lambda name: name in ("web", "api", "nginx"))
 """A task whose text has these names."""

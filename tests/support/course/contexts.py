@@ -4,11 +4,11 @@ from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from k8scourse.course.checking.answer_cluster import AnswerBackend
-from k8scourse.course.checking.starting_state import prepare
-from k8scourse.course.tasks.model import Task
+from k8scourse.checking.answer_cluster import AnswerBackend
+from k8scourse.checking.starting_state import prepare
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UnmetExpectation
+from k8scourse.tasks.model import Task
 from tests.support.course.answers import run, started
 from tests.support.course.exercises import make_exercise
 

@@ -8,13 +8,13 @@ from typing import NamedTuple
 
 import yaml
 
-from k8scourse.course.authoring.draft import complete_draft
-from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.loader import load_solution, load_task
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY, substitute_variables
+from k8scourse.authoring.draft import complete_draft
+from k8scourse.checking.checker import check_answer
+from k8scourse.checking.result import TaskResult
+from k8scourse.content.loader import load_solution, load_task
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import SELF_STUDY, substitute_variables
 
 _START_KEYS = ("cluster", "addons", "given", "setup", "files", "opening")
 

@@ -9,8 +9,8 @@ from typing import Any
 
 import yaml
 
-from k8scourse.course.loader import reference_shop
-from k8scourse.course.on_call.shop import Shop
+from k8scourse.content.loader import reference_shop
+from k8scourse.tasks.incidents.shop import Shop
 
 Objects = dict[str, Any]
 """The objects of a shop, by Kind/name."""

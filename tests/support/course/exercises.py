@@ -7,10 +7,10 @@ from pathlib import Path
 
 import yaml
 
-from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.loader import load_task
-from k8scourse.course.tasks.model import Task
+from k8scourse.checking.checker import check_answer
+from k8scourse.checking.result import TaskResult
+from k8scourse.content.loader import load_task
+from k8scourse.tasks.model import Task
 
 EXERCISE = """\
 title: The small one

@@ -6,11 +6,11 @@ import re
 from collections.abc import Mapping
 from pathlib import Path
 
+from k8scourse.checking.result import Diagnosis
+from k8scourse.content.loader import load_solution
 from k8scourse.course import Attempt
-from k8scourse.course.checking.result import Diagnosis
-from k8scourse.course.loader import load_solution
-from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.model import Task
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.model import Task
 
 
 def gives_advice(task: Task) -> bool:

@@ -1,6 +1,6 @@
 """Checks a task's goals after some commands."""
 
-from k8scourse.course.checking.result import GoalResult, TaskResult
+from k8scourse.checking.result import GoalResult, TaskResult
 from tests.support.small_tasks import small_task
 
 

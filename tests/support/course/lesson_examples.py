@@ -5,13 +5,13 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Sequence
 
+from k8scourse.checking.diagnosis.command_lines import command_name, only_reads
+from k8scourse.checking.objects import manifest_objects
+from k8scourse.content.folders import content_dir
+from k8scourse.content.outline import Page, course_outline
 from k8scourse.course import Attempt
-from k8scourse.course.checking.diagnosis.command_lines import command_name, only_reads
-from k8scourse.course.checking.objects import manifest_objects
-from k8scourse.course.content import content_dir
-from k8scourse.course.outline import Page, course_outline
-from k8scourse.course.tasks.model import Task
 from k8scourse.session.actions import Action
+from k8scourse.tasks.model import Task
 
 CORE_PAGES = {
     name: page for chapter in course_outline().chapters for page in chapter.pages if page.core for name in page.tasks

@@ -5,11 +5,11 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
+from k8scourse.content.loader import reference_shop
 from k8scourse.course import Attempt
-from k8scourse.course.learner.progress import Progress
-from k8scourse.course.loader import reference_shop
-from k8scourse.course.on_call.incident import Incident
-from k8scourse.course.on_call.pool import topics
+from k8scourse.course.working_folder.progress import Progress
+from k8scourse.tasks.incidents.incident import Incident
+from k8scourse.tasks.incidents.pool import topics
 
 INCIDENT = "on-call/incident-1"
 

@@ -9,12 +9,12 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.loader import find_task
-from k8scourse.course.tasks.model import Task
+from k8scourse.content.loader import find_task
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.scores.final_grades import FinalGrades, compute_final_grades
 from k8scourse.grading.scores.grades import LearnerGrades
+from k8scourse.tasks.model import Task
 
 PLACE = """\
 title: Put the pod on its node

@@ -16,13 +16,13 @@ from pathlib import Path
 import yaml
 
 from k8scourse.cli.main import main
-from k8scourse.course.learner.archive import open_assignment
-from k8scourse.course.learner.assignments import find_assignment
-from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.tasks.handout import parse_handout
+from k8scourse.course.assignments.received import find_assignment
+from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.transfer.archive import open_assignment
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.tasks.handout import parse_handout
 from tests.support.grading.classes import PLACE_ID, answer, archive, make_exercises, notebook, place, pod, write
 
 SECRET = "a fixed secret for the tests"

@@ -6,13 +6,13 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.tasks.assignment_file import Item
-from k8scourse.course.tasks.receipt import Check, Claim, Receipt
 from k8scourse.grading.audit import HandedIn
 from k8scourse.grading.classroom.course import Assignment
 from k8scourse.grading.classroom.policy import Deadline, GradingPolicy, LatePenalty
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.scores.grades import Grade
+from k8scourse.tasks.assignment_file import Item
+from k8scourse.tasks.receipt import Check, Claim, Receipt
 from tests.support.small_tasks import goal, small_task
 
 TASK = small_task(goal("a", points=4), goal("b", points=6), type="exercise")

@@ -11,9 +11,9 @@ import pytest
 from k8scourse import Cluster
 from k8scourse.analysis.reasons.words import plain, with_causes, word
 from k8scourse.analysis.system_objects import is_system
+from k8scourse.authoring.help_validation import fault_variants
+from k8scourse.content.loader import find_task, task_ids
 from k8scourse.course import Attempt
-from k8scourse.course.authoring.help_validation import fault_variants
-from k8scourse.course.loader import find_task, task_ids
 from k8scourse.kube.machinery.fieldpath import all_fields, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.shell.process_record import ShownField

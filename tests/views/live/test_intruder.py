@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.analysis.images.writable_code import writable_code
-from k8scourse.course.learner.lesson_start import lesson_cluster, lesson_start
+from k8scourse.course.lessons.lesson_start import lesson_cluster, lesson_start
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.widgets.mechanisms import IntruderPicture
 from tests.support.views.playing import line_of, play, wires

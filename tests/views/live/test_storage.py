@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from k8scourse.course.learner.lesson_start import lesson_cluster, lesson_start
+from k8scourse.course.lessons.lesson_start import lesson_cluster, lesson_start
 from k8scourse.kube.machinery.well_known import ZONE_LABEL
 from k8scourse.views.live.storage import StorageSceneBuilder
 from k8scourse.widgets import StorageMap

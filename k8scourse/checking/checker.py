@@ -1,0 +1,426 @@
+"""From an answer to its score. The workbench, answer cells, the grader and validation all go through this module.
+
+    answer --replay--> session --goals, on forks--> points --rules--> penalty
+
+The result is a function of the task, the variant and the log. Nothing here reads a clock or a file, and limits are
+counted in simulation steps.
+"""
+
+from __future__ import annotations
+
+import warnings
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
+from itertools import filterfalse, islice
+from typing import Any, TypeVar
+
+from k8scourse.api import Cluster
+from k8scourse.checking.answer_log import ParsedAnswer, parse_answer
+from k8scourse.checking.answers import AnswerParseError
+from k8scourse.checking.diagnosis.observation import observation
+from k8scourse.checking.diagnosis.search import diagnose
+from k8scourse.checking.diagnosis.snapshot import Case, Snapshot
+from k8scourse.checking.diagnosis.symptoms import explained
+from k8scourse.checking.evaluation_cache import cached_evaluation
+from k8scourse.checking.exam_goals.runner import ExamRunner
+from k8scourse.checking.goal_runner import (
+    Effort,
+    GoalRunner,
+    PassedTests,
+    Steps,
+    UncheckableError,
+    Work,
+    works_of,
+)
+from k8scourse.checking.locations import located_result, violation_note
+from k8scourse.checking.phases import PHASES, PollingPhase
+from k8scourse.checking.replay import Replay, Submitted
+from k8scourse.checking.result import (
+    AnswerProblem,
+    Diagnosis,
+    Evaluation,
+    GoalResult,
+    GoalStatus,
+    ResultCache,
+    TaskResult,
+)
+from k8scourse.checking.rules.evidence import Violation
+from k8scourse.checking.rules.exemptions import outcome_violations, without_excused
+from k8scourse.checking.rules.practice import weighed
+from k8scourse.checking.task_session import Checkpoint, TaskSession
+from k8scourse.checking.undecided import undecided_problem
+from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.scenario.keywords import NotSimulatedError
+from k8scourse.session.actions import Action
+from k8scourse.simulation.engine import StepLimitError, gc_paused
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.exams.private import PrivateExam
+from k8scourse.tasks.handout import TOLERATED, Handout
+from k8scourse.tasks.model import DEFAULT_MAX_STEPS, Task, TaskInstance
+from k8scourse.tasks.variants import Variant
+
+T = TypeVar("T")
+_Diagnoses = dict[object, dict[str, Diagnosis]]
+"""The diagnosis of each goal, under a key for the commands and files that it is about."""
+
+
+@dataclass
+class CheckedWork:
+    """The evaluation of one checkpoint, which a session keeps between checks, and its latest diagnoses."""
+
+    runner: GoalRunner
+    evaluation: Evaluation
+    diagnoses: _Diagnoses = field(default_factory=dict)
+
+
+@dataclass
+class EarlierChecks:
+    """What the checks of one attempt keep for the next.
+
+    Attributes:
+        works: The evaluation of each present checkpoint.
+        passed: The tests that the latest files of a milestone have passed, even in a check that was interrupted.
+    """
+
+    works: dict[Work, CheckedWork] = field(default_factory=dict)
+    passed: PassedTests | None = None
+
+    def passed_by(self, files: Mapping[str, str]) -> PassedTests:
+        """Return the tests that a milestone's *files* have passed, and forget those of any other files."""
+        if self.passed is None or self.passed.files != files:
+            self.passed = PassedTests(files)
+        return self.passed
+
+
+def check_answer(
+    task: Task,
+    variant: Variant,
+    answers: Mapping[str, str],
+    *,
+    max_steps: int = DEFAULT_MAX_STEPS,
+    phases: Sequence[PollingPhase] = PHASES,
+    stops_at_failure: bool = False,
+    diagnoses: bool = False,
+    explains: bool = False,
+    cache: ResultCache | None = None,
+) -> TaskResult:
+    """Grade an answer. One that is invalid or hostile gets a result that says so.
+
+    Args:
+        task: The task.
+        variant: Its values.
+        answers: The text of each part by name, which is "" if there is only one: a manifest, a script, a Dockerfile,
+            choices or a workbench log.
+        max_steps: The simulation steps that the goals may take. Each action of the answer gets ten times as many.
+        phases: The timings of the autoscalers with which the answer must work.
+        stops_at_failure: Skip the goals after a failed one. Then only `complete` is meaningful.
+        diagnoses: Search for the mistake behind the first failed goal. This never changes the score.
+        explains: Give each failed goal the cause that needs no search. Nor does this change the score.
+        cache: Shares evaluations between processes and runs.
+
+    Returns:
+        The points for each goal, the broken rules, and the lines of the answer to look at.
+
+    Raises:
+        BrokenTaskError: If the task's own steps fail.
+    """
+    instance = task.instance(variant)
+    try:
+        parsed = parse_answer(task, instance, answers)
+    except AnswerParseError as error:
+        return located_result(task, variant, answers, ParsedAnswer(), _unchecked(instance, error.problem))
+    if sum(note.kind == "missing" for note in parsed.notes) == len(task.parts):
+        return located_result(task, variant, answers, ParsedAnswer(), _unchecked(instance, None, "unanswered"))
+    submitted = Submitted.of(task, variant, parsed)
+    effort = Effort(max_steps, tuple(phases), stops_at_failure, diagnoses, explains=explains)
+    inputs = submitted.variant_digest, submitted.entries, effort
+    evaluation = cached_evaluation(cache, task, inputs, lambda: _replay_and_evaluate(submitted, effort))
+    return located_result(task, variant, answers, parsed, evaluation)
+
+
+def check_session(
+    session: TaskSession, answers: Mapping[str, str], earlier: EarlierChecks, *, diagnoses: bool = False
+) -> Steps[TaskResult]:
+    """Grade a session that has already run the log in *answers*. It adds what it finds to *earlier*."""
+    if not any(part.is_about_cluster for part in session.task.parts):
+        # Only the final files and choices count, whatever happened in the terminal.
+        return check_answer(session.task, session.variant, answers, diagnoses=diagnoses)
+    try:
+        parsed = parse_answer(session.task, session.instance, answers)
+    except AnswerParseError:
+        return check_answer(session.task, session.variant, answers, diagnoses=diagnoses)
+    evaluation = yield from _evaluate(session, Effort(diagnoses=diagnoses), earlier)
+    # The steps of a session are not lines of the answer cell, which leaves out some actions.
+    notes = tuple(replace(note, step=None) for note in evaluation.notes)
+    return located_result(session.task, session.variant, answers, parsed, replace(evaluation, notes=notes))
+
+
+def finish(steps: Steps[T]) -> T:
+    """Run a computation to its end, and return its result."""
+    # Python's garbage collector would otherwise scan the short-lived forks again and again.
+    with gc_paused():
+        while True:
+            try:
+                next(steps)
+            except StopIteration as end:
+                return end.value
+
+
+# 1. Replay the answer
+
+
+def log_of(task: Task, variant: Variant, answers: Mapping[str, str]) -> list[Action]:
+    """Return the actions that have the effect of *answers*. Text that cannot be read is only saved as a file."""
+    try:
+        entries = parse_answer(task, task.instance(variant), answers).entries
+    except AnswerParseError:
+        parts = [part for part in task.parts if part.file_name and part.name in answers]
+        return [Action.from_json(["write", part.file_name, answers[part.name]]) for part in parts]
+    actions = [entry for entry in entries if isinstance(entry, Action)]
+    return actions if actions == entries else Replay(task, variant, entries, Effort()).session.actions
+
+
+@lru_cache(maxsize=1024)
+@gc_paused()
+def _replay_and_evaluate(submitted: Submitted, effort: Effort) -> Evaluation:
+    replay = Replay(submitted.task, submitted.variant, submitted.entries, effort)
+    if replay.is_too_long:
+        problem = AnswerProblem("too long", "the answer exceeds the limit on simulation steps")
+        return _unchecked(replay.session.instance, problem)
+    evaluation = finish(_evaluate(replay.session, effort, EarlierChecks()))
+    notes = [replace(note, step=replay.entry_at.get(note.step)) for note in evaluation.notes]
+    return replace(evaluation, notes=(*notes, *replay.failures))
+
+
+# 2. Check the goals
+
+
+def _evaluate(session: TaskSession, effort: Effort, earlier: EarlierChecks) -> Steps[Evaluation]:
+    """Evaluate the checkpoints of a session, and return the best result, or the latest of equal ones."""
+    # The learner may go on while this pauses, so everything is read from the session first.
+    works = works_of(session)
+    known = earlier.works
+    for outdated in known.keys() - works:
+        del known[outdated]
+    snapshot = Snapshot(session) if effort.diagnoses else None
+    checked: list[CheckedWork] = []
+    for work in works:
+        if work not in known:
+            passed = earlier.passed_by(work.checkpoint.files) if session.task.project else None
+            runner, evaluation = yield from _best_goals(session.task, work, effort, passed)
+            violations = _violations(session.variant, runner, evaluation.if_accepted)
+            if session.task.policy.is_from_pool:
+                # An incident does not say what to change, so no change is one that it has not asked for.
+                violations = [violation for violation in violations if not violation.is_harmless]
+            notes = map(violation_note, violations)
+            known[work] = CheckedWork(runner, replace(evaluation, notes=(*evaluation.notes, *notes)))
+        checked.append(known[work])
+        if known[work].evaluation.is_solved_without(session.instance.follow_ups):
+            break
+    best = best_work(checked)
+    if snapshot is None:
+        return _explained(session, best) if effort.explains else best.evaluation
+    return (yield from _diagnosed(snapshot, best, checked[0].diagnoses))
+
+
+def checked_work(session: TaskSession) -> CheckedWork:
+    """Check the goals of a session, without diagnoses, and return the checkpoint that counts."""
+    earlier = EarlierChecks()
+    finish(_evaluate(session, Effort(), earlier))
+    return best_work(earlier.works.values())
+
+
+def best_work(checked: Iterable[CheckedWork]) -> CheckedWork:
+    """Return the checkpoint that counts: the one with the most points, or the latest of equal ones."""
+    works = list(checked)
+    best = max(reversed(works), key=lambda work: (work.evaluation.if_accepted.earned, work.evaluation.earned))
+    # The latest work may be worth more than it is known to be.
+    return works[-1] if works[-1].runner.undecided and not best.evaluation.is_solved else best
+
+
+def _explained(session: TaskSession, checked: CheckedWork) -> Evaluation:
+    try:
+        results = explained(failed_cases(session, checked))
+    except Exception as error:  # noqa: BLE001 (An answer can contain anything, and its score must not depend on this.)
+        warnings.warn(f"{session.task.id}: the explanation failed: {error!r}", RuntimeWarning, stacklevel=1)
+        return checked.evaluation
+    return replace(checked.evaluation, goals=tuple(results.get(one.id, one) for one in checked.evaluation.goals))
+
+
+def failed_cases(session: TaskSession, checked: CheckedWork) -> list[Case]:
+    """Return all failed goals that are no questions."""
+    has_failed = any(result.verdict == "failed" and not result.is_choice for result in checked.evaluation.goals)
+    return list(_all_cases(Snapshot(session), checked)) if has_failed else []
+
+
+def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: _Diagnoses) -> Steps[Evaluation]:
+    """Add the diagnoses to an evaluation. *known* spares the search while only time passes."""
+    work = len(snapshot.commands), snapshot.is_editing, tuple(snapshot.files.items())
+    if work not in known:
+        known.clear()
+    diagnoses = known.setdefault(work, {})
+    by_goal = {}
+    for case in _cases(snapshot, checked):
+        if case.goal.id not in diagnoses:
+            diagnoses[case.goal.id] = yield from diagnose(case)
+        by_goal[case.goal.id] = diagnoses[case.goal.id]
+    results = (replace(result, diagnosis=by_goal.get(result.id)) for result in checked.evaluation.goals)
+    return replace(checked.evaluation, goals=tuple(results))
+
+
+def observations(session: TaskSession, checked: CheckedWork) -> dict[str, str]:
+    """Return what was observed for each goal that would get a diagnosis, by its ID. This takes no trials."""
+    return {case.goal.id: observation(case) for case in _cases(Snapshot(session), checked)}
+
+
+def _cases(snapshot: Snapshot, checked: CheckedWork) -> Iterator[Case]:
+    """Return the first failed goal, or each one if they are independent."""
+    policy = snapshot.task.policy
+    return islice(_all_cases(snapshot, checked), None if policy.has_independent_goals or policy.plays_drills else 1)
+
+
+def _all_cases(snapshot: Snapshot, checked: CheckedWork) -> Iterator[Case]:
+    results = list(zip(checked.runner.instance.goals, checked.evaluation.goals, strict=True))
+    met = [goal for goal, result in results if result.verdict == "passed"]
+    for goal, result in results:
+        if result.verdict == "failed" and not goal.question:
+            yield Case(snapshot, checked.runner, goal, result, met)
+
+
+def _best_goals(
+    task: Task, work: Work, effort: Effort, passed: PassedTests | None
+) -> Steps[tuple[GoalRunner, Evaluation]]:
+    """Check the goals with and without what may be test objects, and return the first of the best runs."""
+    runs = []
+    for ignored in _test_objects(work.checkpoint):
+        if isinstance(task, PrivateExam):
+            runner = ExamRunner(task, work, effort, ignored, exam=task)
+        else:
+            runner = GoalRunner(task, work, effort, ignored, passed)
+        evaluation = yield from _check_goals(runner)
+        runs.append((runner, evaluation))
+        if evaluation.is_solved or task.project:
+            break
+    return max(runs, key=lambda run: (run[1].if_accepted.earned + run[0].assumed_points, run[1].earned))
+
+
+def _test_objects(checkpoint: Checkpoint) -> Iterator[list[Object]]:
+    """Yield guesses at the objects that the learner created only to try something, the most likely one first."""
+    unnamed = [obj for obj in checkpoint.evidence.unnamed if obj not in checkpoint.extras]
+    pods = [obj for obj in unnamed if obj["kind"] == "Pod"]
+    yield [*checkpoint.extras, *pods]
+    if pods:
+        yield checkpoint.extras  # The task may ask for a Pod and leave its name to the learner.
+    if workloads := [obj for obj in unnamed if obj["kind"] in ("Deployment", "Job")]:
+        yield [*checkpoint.extras, *pods, *workloads]
+
+
+def _check_goals(runner: GoalRunner) -> Steps[Evaluation]:
+    results: list[GoalResult] = []
+    done: set[str] = set()
+    try:
+        if not runner.task.has_only_questions:
+            # This also reports a Dockerfile that does not build if all goals are hidden.
+            runner.unsimulated += _unsimulated_static_pods(
+                runner.work.checkpoint.evidence.before, runner.final_state.cluster
+            )
+        for goal in runner.instance.goals:
+            is_skipped = runner.effort.stops_at_failure and any(result.verdict != "passed" for result in results)
+            if goal.is_withheld:
+                results.append(GoalResult(goal.id, "hidden", goal.points, ""))
+            elif is_skipped or not done.issuperset(goal.after):
+                results.append(GoalResult(goal.id, "pending", goal.points, goal.feedback))
+            else:
+                results.append(runner.check(goal))
+                yield results[-1]
+            # The learner gets one try at a hidden follow-up, and is asked the next one whatever they chose.
+            is_asked = goal.is_hidden and goal in runner.instance.follow_ups and results[-1].verdict != "pending"
+            if is_asked or results[-1].verdict == "passed":
+                done.add(goal.id)
+    except UncheckableError as error:
+        return _unchecked(runner.instance, error.problem)
+    except NotSimulatedError as error:
+        return _unchecked(runner.instance, AnswerProblem("not simulated", error.what))
+    except StepLimitError:
+        limit = runner.effort.max_steps * runner.task.max_steps_factor
+        problem = AnswerProblem("too long", f"the answer exceeds the limit of {limit} simulation steps")
+        return _unchecked(runner.instance, problem)
+    notes = tuple(AnswerProblem("not simulated", text) for text in runner.unsimulated)
+    return Evaluation(tuple(results), notes, next(map(undecided_problem, runner.undecided.values()), None))
+
+
+def _unchecked(instance: TaskInstance, problem: AnswerProblem | None, verdict: GoalStatus = "pending") -> Evaluation:
+    goals = (GoalResult(goal.id, verdict, goal.points, goal.feedback) for goal in instance.goals)
+    return Evaluation(tuple(goals), problem=problem)
+
+
+def _unsimulated_static_pods(before: Cluster, after: Cluster) -> list[str]:
+    """Return the new errors of static Pods that stop only because their configuration is not simulated.
+
+    The command that edits such a manifest succeeds, so only the cluster shows this.
+    """
+    old = before.view.find_component(KubeadmNodes)
+    new = after.view.find_component(KubeadmNodes)
+    if old is None or new is None:
+        return []
+    return [error for error in new.unsimulated_errors() if error not in old.unsimulated_errors()]
+
+
+# 3. Apply the rules. Any violation that is not harmless costs the task's `penalty`, once.
+
+
+def _violations(variant: Variant, runner: GoalRunner, evaluation: Evaluation) -> list[Violation]:
+    checkpoint = runner.work.checkpoint
+    reported = list(filterfalse(runner.is_judged_by_goals, checkpoint.violations))
+    is_penalized = not all(violation.is_harmless for violation in reported)
+    is_solved = evaluation.is_solved_without(runner.instance.follow_ups)
+    is_finished = is_solved or (runner.task.policy.has_independent_goals and evaluation.earned > 0)
+    if is_penalized or not is_finished or runner.task.has_only_questions:
+        return reported
+    evidence = replace(checkpoint.evidence, after=runner.final_state.cluster)
+    violations = outcome_violations(evidence, checkpoint.rules, is_solved=is_solved)
+    violations = list(filterfalse(runner.is_judged_by_goals, violations))
+    for found in without_excused(violations, evidence, _reference_keys(runner.task, variant)):
+        violation = weighed(found, evidence, checkpoint.rules)
+        # One remark about an object is enough.
+        is_known = violation.subject and any(violation.subject == other.subject for other in reported)
+        if not (violation.is_harmless and is_known):
+            reported.append(violation)
+    return reported
+
+
+def tolerated_keys(task: Task, variant: Variant) -> list[str] | None:
+    """Return what a handout needs in place of the solutions, or None if only the grader may compare with them."""
+    if task.has_hidden_goals or task.has_only_questions:
+        return None
+    references = list(_reference_keys(task, variant))
+    return sorted(frozenset().union(*references)) if references else None
+
+
+def _reference_keys(task: Task, variant: Variant) -> Iterator[frozenset[str]]:
+    """Yield the keys of the violations that the solution has, and then those of each alternative."""
+    if isinstance(task, Handout) and TOLERATED in task.raw:
+        yield frozenset(task.raw[TOLERATED])
+    for answer in task.correct_answers(variant):
+        # Validation reports a solution that cannot run.
+        with suppress(AnswerParseError, UncheckableError, NotSimulatedError, StepLimitError):
+            yield frozenset(excused_by(task, variant, answer))
+
+
+def excused_by(task: Task, variant: Variant, answer: Any) -> Mapping[str, str]:
+    """Return the text of each violation that a correct answer excuses, by its key. That of a mere remark is empty."""
+    parsed = parse_answer(task, task.instance(variant), as_answers(task, answer, variant))
+    return _violation_texts(Submitted.of(task, variant, parsed))
+
+
+@lru_cache(maxsize=4096)
+def _violation_texts(solution: Submitted) -> Mapping[str, str]:
+    work = works_of(Replay(solution.task, solution.variant, solution.entries, Effort()).session)[-1]
+    runner = GoalRunner(solution.task, work, Effort(), work.checkpoint.extras)
+    evidence = replace(work.checkpoint.evidence, after=runner.final_state.cluster)
+    rules = work.checkpoint.rules
+    violations = [weighed(found, evidence, rules) for found in outcome_violations(evidence, rules, is_solved=True)]
+    return {violation.key: "" if violation.is_harmless else violation.text for violation in violations}

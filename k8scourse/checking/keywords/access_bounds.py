@@ -1,0 +1,210 @@
+"""The expectations `connections` and `permissions`: required ⊆ granted ⊆ permitted."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from k8scourse.analysis.access.bounds import PermissionDifference, Permissions, excess_permission, missing_permission
+from k8scourse.analysis.access.matches import source_role
+from k8scourse.analysis.access.special_verbs import all_rows
+from k8scourse.analysis.access.subjects import parse_subject
+from k8scourse.analysis.policies.bounds import PolicyComparison, TooComplexError, excess_connection
+from k8scourse.analysis.policies.references import client_policies, egress_policies, reference_policies
+from k8scourse.analysis.reasons.words import policies_phrase
+from k8scourse.checking.answer_cluster import AnswerBackend, answer_backend
+from k8scourse.checking.objects import RBAC_KINDS
+from k8scourse.checking.wording.fields import Argument, ordinal
+from k8scourse.checking.wording.network import describe_connection
+from k8scourse.checking.wording.permissions import describe_request
+from k8scourse.kube.machinery.fieldpath import Path
+from k8scourse.kube.networking.policies.network import ClusterNetwork
+from k8scourse.kube.networking.policies.policy_index import PolicyIndex
+from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS, INGRESS
+from k8scourse.kube.networking.policies.verdict import Connection, evaluate_connection
+from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation
+from k8scourse.tasks.keywords import LABELS, MAPPING, TEXTS, choice, expectation, fields, list_of, matching
+
+_POLICIES = list_of(
+    fields("podSelector", "namespace", podSelector=MAPPING, **dict.fromkeys(DIRECTIONS, list_of(MAPPING)))
+)
+_PEERS = {"to": LABELS, "only_from": list_of(LABELS), "namespaces": TEXTS, "from": LABELS, "only_to": TEXTS}
+_CONNECTIONS = fields("", "namespace", required=_POLICIES, permitted=_POLICIES, direction=choice(*DIRECTIONS), **_PEERS)
+_NEEDED_KEYS = {
+    "to": ["only_from"],
+    "only_from": ["to"],
+    "namespaces": ["to"],
+    "from": ["only_to"],
+    "only_to": ["from"],
+}
+_RULE = fields("verbs", verbs=TEXTS, apiGroups=TEXTS, resources=TEXTS, resourceNames=TEXTS, nonResourceURLs=TEXTS)
+_RULES = list_of({**_RULE, "dependentRequired": {"resources": ["apiGroups"], "apiGroups": ["resources"]}})
+_SUBJECT = matching("^(user .+|group .+|service account .+/.+)$")
+_GRANT = fields("subject", "cluster_role", subject=_SUBJECT, namespaces=TEXTS, rules=_RULES)
+_ROLES = {"egress": "source", "ingress": "destination"}
+
+
+@dataclass(frozen=True, slots=True)
+class Counterexample:
+    """A connection or request on which the answer and the task disagree, and the field that is responsible."""
+
+    expected: str
+    found: str
+    source: Mapping[str, Any] | None = None
+    """The stored object that is responsible, if known."""
+    path: Path = ()
+    observed: str = ""
+    """What is true instead of `expected`, and why, in a clause that stands alone."""
+    symptom: str = ""
+    """The same without the rule, port or resource, which the learner may have to find."""
+    command: str = ""
+    """A command that tries it, if there is one."""
+
+    def __str__(self) -> str:
+        return self.found
+
+
+@expectation(
+    "connections",
+    "{to: {app: db}, only_from: [{app: api}]}",
+    {**_CONNECTIONS, "dependentRequired": _NEEDED_KEYS, "minProperties": 1},
+    depends_on=("NetworkPolicy",),
+    words=lambda _: "the policies allow the required connections and no others",
+)
+def connections(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The NetworkPolicies allow these connections and no others. [More](tasks.md#networkpolicy-connections)."""
+    cluster = answer_backend(context).cluster
+    network = cluster.view.network
+    if "to" in argument:
+        clients = argument["only_from"], argument.get("namespaces", ())
+        specs = client_policies(cluster, argument.get("namespace", "default"), argument["to"], *clients)
+        argument = {"permitted": specs, "direction": INGRESS}
+    if "from" in argument:
+        specs = egress_policies(cluster, argument.get("namespace", "default"), argument["from"], argument["only_to"])
+        argument = {"permitted": specs, "direction": EGRESS}
+    directions = (argument["direction"],) if "direction" in argument else DIRECTIONS
+    try:
+        if "permitted" in argument:
+            permitted = reference_policies(argument["permitted"])
+            # The cluster has no IPv6, so nothing is required there, but a dual-stack cluster would allow it.
+            if extra := excess_connection(network, permitted, directions, with_ipv6=True):
+                example = _excess_connection(network, permitted, extra, directions)
+                return UnmetExpectation(replace(example, symptom="a connection that the goal forbids is still allowed"))
+        if "required" in argument:
+            required = reference_policies(argument["required"])
+            comparison = PolicyComparison(network, [network.book, required])
+            if extra := comparison.first_extra(required, network.book, directions):
+                example = _missing_connection(network, extra, directions)
+                return UnmetExpectation(replace(example, symptom="a connection that the goal needs is blocked"))
+    except TooComplexError as error:
+        return UnmetExpectation(Counterexample("policies with only the selectors that the task needs", str(error)))
+    return None
+
+
+def _excess_connection(
+    network: ClusterNetwork, permitted: PolicyIndex, connection: Connection, directions: Sequence[str]
+) -> Counterexample:
+    traffic = describe_connection(connection, directions)
+    expected = f"{traffic} is denied"
+    denying = {side.direction for side in evaluate_connection(connection, permitted, network.behaviour).denying_sides}
+    sides = [side for side in network.evaluate(connection).sides if side.direction in denying & set(directions)]
+    for side in sides:
+        for match in side.matching_rules:
+            policy = f"the {match.policy.kind} `{match.policy.name}`"
+            rule = f"the {ordinal(int(match.rule.path[-1]))} {side.direction} rule of {policy}"
+            path = (match.peer or match.port or match.rule).path
+            return Counterexample(expected, f"{rule} allows it", match.policy.source, path, f"{rule} allows {traffic}")
+    reasons = " and ".join(f"no policy isolates the {_ROLES[side.direction]} for {side.direction}" for side in sides)
+    result = f"is allowed, because {reasons}" if reasons else "is allowed"
+    return Counterexample(expected, f"it {result}", observed=f"{traffic} {result}")
+
+
+def _missing_connection(network: ClusterNetwork, connection: Connection, directions: Sequence[str]) -> Counterexample:
+    traffic = describe_connection(connection, directions)
+    expected = f"{traffic} is allowed"
+    for side in network.evaluate(connection).denying_sides:
+        if side.direction in directions:
+            names = policies_phrase([policy.name for policy in side.policies])
+            role = _ROLES[side.direction]
+            result = f"is denied: the {role} is selected by {names}, and no rule allows this {side.direction}"
+            policy = side.policies[-1].source
+            return Counterexample(expected, f"it {result}", policy, ("spec", side.direction), f"{traffic} {result}")
+    return Counterexample(expected, "it is denied", observed=f"{traffic} is denied")
+
+
+@expectation(
+    "permissions",
+    "{required: [{subject: user kim, cluster_role: view}]}",
+    {**fields(required=list_of(_GRANT), permitted=list_of(_GRANT)), "minProperties": 1},
+    is_about_settings=True,
+    depends_on=RBAC_KINDS,
+    words=lambda _: "RBAC grants the required permissions and no others",
+)
+def permissions(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """RBAC grants what is `required`, and no more than is `permitted`. [More](tasks.md#rbac-permissions)."""
+    backend = answer_backend(context)
+    policy = backend.cluster.view.policy
+    rows = all_rows(backend.cluster.view.registry)
+    required = list(parse_permissions(backend, argument.get("required", ())))
+    permitted = list(parse_permissions(backend, argument.get("permitted", ())))
+    found = excess_permission(policy, backend.start.view.policy, permitted, rows) if "permitted" in argument else None
+    found = found or missing_permission(policy, required, rows)
+    if found is None:
+        return None
+    return UnmetExpectation(replace(_permission_counterexample(backend, found, permitted), command=_can_i(found)))
+
+
+def _can_i(difference: PermissionDifference) -> str:
+    request = difference.request
+    user = difference.subject.user
+    target = f"{request.resource}.{request.group}".rstrip(".") + (f"/{request.name}" if request.name else "")
+    words = ["kubectl", "auth", "can-i", request.verb, target or request.path, f"--subresource={request.subresource}"]
+    words.append(f"--namespace={request.namespace}" if request.namespace else "--all-namespaces")
+    return shlex.join([*words, f"--as={user.name or 'someone'}", *(f"--as-group={group}" for group in user.groups)])
+
+
+def parse_permissions(backend: AnswerBackend, entries: Sequence[Argument]) -> Iterator[Permissions]:
+    """Yield the entries of `required` or `permitted`, resolving ClusterRoles as they were before the answer."""
+    for entry in entries:
+        rules = list(entry.get("rules", ()))
+        if "cluster_role" in entry:
+            role = backend.start.view.policy.cluster_roles.get(entry["cluster_role"])
+            if role is None:
+                raise UndefinedNameError(f"there is no ClusterRole {entry['cluster_role']} before the answer")
+            rules += role.get("rules") or ()
+        for namespace in entry.get("namespaces", [""]):
+            yield Permissions(parse_subject(entry["subject"]), namespace, rules)
+
+
+def _permission_counterexample(
+    backend: AnswerBackend, difference: PermissionDifference, permitted: Sequence[Permissions]
+) -> Counterexample:
+    subject, request, grant, index = difference
+    if grant is None or grant.role is None:
+        observed = f"no rule allows the {subject} to {describe_request(request)}"
+        expected = f"the {subject} can {describe_request(request)}"
+        symptom = f"the {subject} is denied a request that the goal needs"
+        return Counterexample(expected, "no rule allows it", observed=observed, symptom=symptom)
+    expected = f"the {subject} cannot {describe_request(request)}"
+    binding = grant.binding
+    role = grant.role
+    before = backend.start.view.policy
+    found = f"it is allowed by {grant.nameless_source}"
+    observed = f"the {subject} can also {describe_request(request)}, through {grant.nameless_source}"
+    symptom = f"the {subject} can do more than the goal allows"
+    scopes = {item.namespace for item in permitted if item.subject == subject}
+    if not any(binding is old for old in before.bindings):
+        if not scopes:
+            path = ("subjects", binding["subjects"].index(grant.subject))
+            return Counterexample(expected, found, binding, path, observed, symptom)
+        if not scopes & {"", grant.namespace}:
+            path = ("metadata", "namespace") if grant.namespace else ("kind",)
+            return Counterexample(expected, found, binding, path, observed, symptom)
+    if any(role is old for old in (*before.roles.values(), *before.cluster_roles.values())):
+        return Counterexample(expected, found, binding, ("roleRef",), observed, symptom)
+    source = source_role(backend.cluster.view.policy, role, grant.rules[index]) or role
+    path = ("rules", source["rules"].index(grant.rules[index]))
+    return Counterexample(expected, found, source, path, observed, symptom)

@@ -1,0 +1,52 @@
+"""An expectation about the number of ready pods over time."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from k8scourse.checking.answer_cluster import AnswerBackend, answer_backend
+from k8scourse.checking.objects import is_gone
+from k8scourse.checking.wording import objects
+from k8scourse.checking.wording.fields import Argument
+from k8scourse.kube.apiserver.storage import key_prefix
+from k8scourse.kube.component_helpers.pod_status import is_pod_ready
+from k8scourse.kube.machinery.labels import Selector, parse_selector
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.failure_reasons import failure_reason
+from k8scourse.scenario.keywords import UnmetExpectation
+from k8scourse.tasks.keywords import COUNT, expectation, fields
+
+
+@expectation(
+    "ready_pods",
+    "{selector: app=db, at_least: 2}",
+    fields("selector", "namespace", at_least=COUNT, at_most=COUNT),
+    is_symptom=True,
+    words=objects.ready_pods,
+    reasons={"ready_pods_out_of_bounds": "the number of ready Pods was {count} at one point"},
+)
+def ready_pods(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The number of ready Pods was `at_least` and `at_most` this at every moment since the answer began."""
+    selector = parse_selector(argument["selector"])
+    for count in _ready_counts(answer_backend(context), argument.get("namespace", "default"), selector):
+        if not argument.get("at_least", 0) <= count <= argument.get("at_most", count):
+            return UnmetExpectation(failure_reason("ready_pods_out_of_bounds", count=count))
+    return None
+
+
+def _ready_counts(backend: AnswerBackend, namespace: str, selector: Selector) -> Iterator[int]:
+    """Yield the number of matching ready Pods at the start of the answer and after every change."""
+    prefix = f"{key_prefix('pods')}{namespace}/"
+    ready = {key for key, record in backend.start.view.store.range(prefix) if _counts(record.value, selector)}
+    yield len(ready)
+    for change in backend.cluster.view.store.changes(backend.start.revision):
+        if change.key.startswith(prefix) and change.record is not None and _counts(change.record.value, selector):
+            ready.add(change.key)
+        else:
+            ready.discard(change.key)
+        yield len(ready)
+
+
+def _counts(pod: Object, selector: Selector) -> bool:
+    return is_pod_ready(pod) and not is_gone(pod) and selector.matches(pod["metadata"].get("labels") or {})

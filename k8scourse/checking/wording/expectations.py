@@ -1,0 +1,174 @@
+"""Describes expected and actual results in English, so that learners need not know the scenario notation."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from k8scourse.checking.wording import etcd, images, network, objects, permissions, responses
+from k8scourse.checking.wording.fields import Argument, field_name, listed, plain
+from k8scourse.kube.machinery.fieldpath import MISSING, all_fields
+from k8scourse.scenario.backend import ConnectionResult
+from k8scourse.scenario.comparisons import COMPARISONS
+from k8scourse.scenario.failure_reasons import FailureReason
+from k8scourse.scenario.findings import (
+    AccessReviewResult,
+    CommandOutput,
+    ContainerStatus,
+    FailedAction,
+    FailedExpectation,
+    FieldValue,
+    ObjectCount,
+    ObjectMissing,
+    ObjectPresent,
+    Observed,
+    PodBound,
+    PodUnbound,
+    RaftCommits,
+)
+from k8scourse.scenario.response import ActionResponse
+from k8scourse.tasks.keywords import keyword
+
+_MAX_LENGTH = 300
+"""A longer sentence explains less than the goal does."""
+
+
+def describe_expected(expected: object, command: str = "") -> str:
+    """Describe an expectation such as `scheduled: {pod: web, node: n2}`, or return "" if there are no plain words.
+
+    *command* is the kubectl command whose output the expectation is about, if it is known.
+    """
+    if isinstance(expected, FailedAction):
+        sentence = _describe_action(expected) if expected.answered else ""
+    elif not isinstance(expected, FailedExpectation):
+        sentence = str(expected or "")
+    elif expected.word == "output":
+        sentence = responses.output(expected.argument, command)
+    else:
+        sentence = keyword(expected.word).words(expected.argument)
+    return sentence if sentence and len(sentence) <= _MAX_LENGTH else ""
+
+
+def gives_away(expected: object, known: str) -> bool:
+    """Return whether describing *expected* would show a setting that the text *known* leaves to the learner."""
+    if not isinstance(expected, FailedExpectation) or expected.word != "field":
+        return False
+    argument = expected.argument
+    wanted = [argument[key] for key in COMPARISONS if key in argument and key != "absent"]
+    scalars = [value for _, value in all_fields(wanted) if isinstance(value, str | int | float)]
+    words = [str(value).lower() if isinstance(value, bool) else str(value) for value in scalars]
+    return not argument["path"].startswith("status.") and any(word not in known for word in words)
+
+
+def _describe_action(action: FailedAction) -> str:
+    argument = action.argument
+    if action.word == "kubectl":
+        return f"`kubectl {argument['command'] if isinstance(argument, dict) else argument}` succeeds"
+    if action.word in ("create", "apply", "replace") and isinstance(argument, dict):
+        obj = argument.get("object", argument)
+        return f"the API server accepts the {objects.title({**obj.get('metadata', {}), 'kind': obj.get('kind')})}"
+    return ""
+
+
+def describe_actual(found: object, expected: object = "", *, is_alone: bool = False) -> str:
+    """Describe what was observed instead of *expected*. *is_alone* means that the reader does not see *expected*."""
+    word = expected.word if isinstance(expected, FailedExpectation) else ""
+    argument = expected.argument if isinstance(expected, FailedExpectation) else {}
+    match found:
+        case PodUnbound():
+            # The part about preemption is the same for nearly every unschedulable Pod.
+            report = found.message.partition(". ")[0]
+            return "it is not scheduled" + (f"; the scheduler reports: {report}" if report else "")
+        case PodBound():
+            return f"it is on the node `{found.node}`"
+        case ObjectCount():
+            return objects.describe_count(found, argument, is_alone=is_alone)
+        case FieldValue():
+            owner = f" of the {objects.title(argument)}" if is_alone and "name" in argument else ""
+            return f"the {field_name(found.path)}{owner} is {plain(found.value)}"
+        case ContainerStatus():
+            return images.describe_container(found.status)
+        case AccessReviewResult() if argument:
+            return permissions.describe_review(argument, found)
+        case ConnectionResult():
+            return network.describe_result(found)
+        case ActionResponse():
+            return responses.describe_response(found)
+        case CommandOutput():
+            return responses.describe_output(found)
+        case RaftCommits():
+            return etcd.describe_commits(found)
+        case Observed():
+            return _describe_observed(found, word)
+    return str(found)
+
+
+def describe_observation(found: object, expected: FailedExpectation) -> str:
+    """Describe what was found in a clause that stands alone, or return "" if it has no plain words.
+
+    Args:
+        found: What was found, other than the result of a command.
+        expected: The expectation that has failed. Its argument is a mapping.
+    """
+    argument = expected.argument
+    match found:
+        case FailureReason() | RaftCommits():
+            return describe_actual(found)
+        case ObjectMissing():
+            return f"there is no {objects.title(argument)}"
+        case ObjectPresent():
+            return f"the {objects.title(argument)} still exists"
+        case PodUnbound():
+            return f"the {objects.title(argument)} is not scheduled"
+        case PodBound():
+            return f"the {objects.title(argument)} is on the node `{found.node}`"
+        case ContainerStatus():
+            return f"the {objects.title(argument)} is not as expected: {images.describe_container(found.status)}"
+        case FieldValue():
+            is_zero = found.value is MISSING and found.path.startswith("status.") and found.path.endswith("Replicas")
+            return describe_actual(FieldValue(found.path, 0) if is_zero else found, expected, is_alone=True)
+        case ObjectCount():
+            return _observed_count(found, argument)
+        case ConnectionResult():
+            return network.describe_attempt(argument, found)
+        case AccessReviewResult():
+            decision = found if found.allowed or found.reason else "denied"
+            return f"the request of `{argument['user']}`{permissions.request_clause(argument)} is {decision}"
+    return _observed_state(found, expected)
+
+
+def _observed_count(found: ObjectCount, argument: Argument) -> str:
+    if argument["kind"] == "EndpointSlice" or objects.count(argument):
+        return objects.describe_count(found, argument, is_alone=True)
+    names = listed([plain(name) for name in found.names])
+    return f"the goal finds {'the' if names else 'no such'} {argument['kind']} {names}".strip()
+
+
+def _observed_state(found: object, expected: FailedExpectation) -> str:
+    """Describe a bare value, whose meaning only its expectation gives."""
+    argument = expected.argument
+    match expected.word, found:
+        case "condition", Observed(value=Mapping() as condition):
+            return f"the {objects.title(argument)} has {objects.describe_condition(condition)}"
+        case "condition", _:
+            return f"the {objects.title(argument)} is not `{argument['type']}`"
+        case "watched", Observed(value=[]):
+            return "a client's watch stays open, and receives nothing"
+        case "raft.same_log", Observed() as observed:
+            return _describe_observed(observed, expected.word)
+        case word, Observed() as observed if description := describe_expected(expected):
+            return f"the goal expects that {description}, but finds: {_describe_observed(observed, word)}"
+    return ""
+
+
+def _describe_observed(found: Observed, word: str) -> str:
+    value = found.value
+    if word == "condition" and isinstance(value, Mapping):
+        return f"it has {objects.describe_condition(value)}"
+    if word == "container" and isinstance(value, list):
+        return found.prefix + plain(" ".join(value))
+    if word == "raft.same_log":
+        return "the logs differ"
+    if word == "build_cache":
+        reused, rebuilt = (", ".join(map(str, value[key])) or "none" for key in ("reused", "rebuilt"))
+        return f"lines from the cache: {reused}; lines that ran again: {rebuilt}"
+    return found.prefix + ("none" if value == [] else plain(value))

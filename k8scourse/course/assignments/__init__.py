@@ -1,0 +1,1 @@
+"""The assignments that a learner has received, and their notebooks."""

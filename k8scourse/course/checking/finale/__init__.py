@@ -1,4 +1,0 @@
-"""The finale of the project: four drills, each on its own copy of the learner's shop.
-
-Lessons and task files call them incidents. In the code, that word is kept for `course/on_call/`.
-"""

@@ -1,0 +1,1 @@
+"""`k8scourse lab`: starts the course's own JupyterLab."""

@@ -1,0 +1,1 @@
+"""The IPython magics that `%load_ext k8scourse` adds."""

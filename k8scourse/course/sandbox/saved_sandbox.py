@@ -1,0 +1,167 @@
+"""The learner's sandbox: a cluster without a task, whose actions are saved in the working folder."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+import shlex
+from collections.abc import Iterable, Sequence
+from pathlib import Path
+
+from k8scourse import __version__
+from k8scourse.api import Cluster
+from k8scourse.course.sandbox.added_files import AddFilesError, Selection, Upload, select_files
+from k8scourse.course.sandbox.sandbox_cluster import SANDBOX_CLUSTER, sandbox_terminal
+from k8scourse.course.working_folder.progress import Progress
+from k8scourse.course.working_folder.stray_work import merge_stray_attempts
+from k8scourse.host.mask_key import mask_key
+from k8scourse.host.workspace import MemoryWorkspace
+from k8scourse.host.workspace.base import FileInfo
+from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.shell.process_record import ProcessRecord
+from k8scourse.session.action_log import ActionLog, has_work
+from k8scourse.session.actions import Action, ActionError, check_limits
+from k8scourse.session.event_sourcing import EventSourcedSession
+from k8scourse.session.session import Session, Step, note
+
+LOG_FILE = "sandbox.jsonl"
+
+_MISSING_PATH = re.compile(r'error: the path ".*" does not exist|unable to prepare context')
+"""What kubectl and Docker print for a file or folder that is not there."""
+_OWN_FILES = "The Sandbox has its own files. To bring in yours, select Add files, or drop a folder or a ZIP file here."
+_OPENED_VERSION = "opened version"
+_UPDATED = (
+    "The course was updated since you worked here, so your actions were repeated on a new cluster. "
+    "Pods can have other names now, so a command that names one may have failed. The terminal shows the results."
+)
+_STARTUP_TIME = "15s"
+"""The time in which DNS and the addons become ready."""
+_MANIFEST_FILE = "app.yaml"
+_MANIFEST = """\
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app: web
+  template:
+    metadata:
+      labels:
+        app: web
+    spec:
+      containers:
+        - name: web
+          image: photo-shop:1.0
+"""
+
+
+def open_sandbox(folder: Path | None = None) -> EventSourcedSession:
+    """Return the sandbox in the state in which the learner left it.
+
+    Saved work may come from somebody else, so the cluster has no access to the host's files or network.
+
+    Args:
+        folder: The working folder. The default is the one that contains the current directory.
+
+    Raises:
+        OSError: If the saved work cannot be read.
+    """
+    merge_notices = merge_stray_attempts() if folder is None else []
+    sandbox = EventSourcedSession(sandbox_session, ActionLog(Progress(folder).folder / LOG_FILE))
+    sandbox.notices.extend(merge_notices)
+    if has_work(sandbox.action_log.actions) and sandbox.action_log.settings.get(_OPENED_VERSION) != __version__:
+        sandbox.notices.insert(0, _UPDATED)
+    sandbox.remember(_OPENED_VERSION, __version__)
+    return sandbox
+
+
+def add_files(sandbox: EventSourcedSession, uploads: Iterable[Upload], key: bytes = b"") -> Selection:
+    """Save a project's files in the sandbox, and print what was added and what was skipped. One Undo takes them back.
+
+    Args:
+        sandbox: The result of `open_sandbox`.
+        uploads: The files of a folder, or a ZIP file.
+        key: The result of `mask_key`. The default is the key in the folder of the sandbox's log.
+
+    Returns:
+        The files that were added and skipped.
+
+    Raises:
+        AddFilesError: If an archive cannot be read, or the files do not fit beside the earlier work.
+    """
+    log = sandbox.action_log.path
+    selection = select_files(uploads, key or mask_key(log and log.parent))
+    sandbox.sync()
+    present = sandbox.session.files.texts()
+    writes = [Action.from_json(["write", path, text]) for path, text in sorted(selection.texts.items())]
+    replaced = [write.target for write in writes if present.get(write.target, write.text) != write.text]
+    # Adding a project again must not use up the log.
+    writes = [write for write in writes if present.get(write.target) != write.text]
+    opening = Action("note", f"Adding {pluralize(len(selection.texts), 'file')}.")
+    report = Action("note", "\n".join(_report(selection, replaced)))
+    try:
+        check_limits([*sandbox.action_log.actions, opening, *writes, report])
+    except ActionError as error:
+        raise AddFilesError("These files do not fit beside your earlier work. Select Start over first.") from error
+    for action in (opening, *writes, report):
+        sandbox.do(action)
+    return selection
+
+
+def _report(selection: Selection, replaced: list[str]) -> list[str]:
+    lines = selection.describe_skipped()
+    if any(text.startswith("#!") for text in selection.texts.values()):
+        lines.append("File modes are not copied, so each file that begins with #! is assumed to be executable.")
+    if replaced:
+        lines.append(f"This replaced your version of {pluralize(len(replaced), 'file')}. Undo brings it back.")
+    if not selection.texts:
+        return [*lines, "Nothing was added."]
+    folder = posixpath.commonpath([posixpath.dirname(path) for path in selection.texts])
+    start = f"Run `cd {shlex.quote(f'/{folder}')}`. " if folder else ""
+    steps = "Build your images, and apply your manifests. Then `course status` shows what runs."
+    return [*lines, start + steps]
+
+
+class SandboxFiles(MemoryWorkspace):
+    """Files in which every script is executable. A browser does not pass on the modes of the files that it adds."""
+
+    def stat(self, path: str, *, follow_symlinks: bool = True) -> FileInfo:
+        info = super().stat(path, follow_symlinks=follow_symlinks)
+        is_script = info.kind == "file" and self.read_bytes(path).startswith(b"#!")
+        return info._replace(mode=0o755) if is_script else info
+
+
+class SandboxSession(Session):
+    """A session in which the files that are added together are one step of Undo."""
+
+    def apply(self, action: Action) -> str:
+        if action.kind == "note":
+            self._join_added_files()
+        return super().apply(action)
+
+    def _join_added_files(self) -> None:
+        """Join the writes since the last note. In the sandbox, only `add_files` puts notes around writes."""
+        start = end = len(self.actions)
+        while start and self.actions[start - 1].kind == "write":
+            start -= 1
+        if 0 < start < end and self.actions[start - 1].kind == "note":
+            self.changes = [step for step in self.changes if step.start < start]
+            self.changes.append(Step(start - 1, end + 1, "Add files"))
+
+    def _finish_command(self, command: Step, processes: Sequence[ProcessRecord]) -> str:
+        lacks_path = _MISSING_PATH.search(self.terminal.take_result().stderr)
+        has_added_files = any(action.kind == "note" for action in self.actions)
+        return note(_OWN_FILES) if lacks_path and not has_added_files else ""
+
+
+def sandbox_session(_actions: list[Action]) -> Session:
+    """Return the sandbox in its starting state."""
+    cluster = Cluster.from_config(SANDBOX_CLUSTER, workspace=SandboxFiles())
+    cluster.run(_STARTUP_TIME)
+    cluster.workspace.write_text(_MANIFEST_FILE, _MANIFEST)
+    terminal = sandbox_terminal(cluster)
+    terminal.take_notes()  # These are about the addons.
+    return SandboxSession(cluster, [_MANIFEST_FILE], terminal)

@@ -1,1 +1,0 @@
-"""The task format: its schema, its data model, variants and handouts."""

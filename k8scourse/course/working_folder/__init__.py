@@ -1,0 +1,1 @@
+"""The learner's working folder: finds it, fills it with the course's files, and keeps their progress in it."""

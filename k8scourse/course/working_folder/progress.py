@@ -1,0 +1,216 @@
+"""A summary of the learner's attempts, which the Course menu reads. It is never used for grading."""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+from collections.abc import Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from k8scourse.checking.result import TaskResult
+from k8scourse.content.folders import COURSE_FILE, PUBLISHED_FOLDER
+from k8scourse.course.working_folder.course_files import HASH_RECORD_FILE, OUTLINE_FILE, PREFERENCES_FILE
+from k8scourse.host.atomic import atomic_write
+from k8scourse.host.locks import exclusive_lock, retry_if_locked
+from k8scourse.tasks.variants import SELF_STUDY
+
+FOLDER = "my-work"
+"""The folder, inside the working folder, that holds the attempts and the summary."""
+FILE = "progress.json"
+FILES_SUFFIX = ".files.json"
+"""The suffix of the file in which an attempt keeps the learner's files, beside its log."""
+_LOCK_FILE = ".k8scourse-progress-lock"
+
+WORK_FOLDER = "work"
+"""The working folder that `k8scourse lab` creates."""
+GUEST_FOLDER = "kubernetes-course"
+"""The working folder that the tile in JupyterLab's launcher creates."""
+SCRATCH_VARIABLE = "K8SCOURSE_SCRATCH"
+"""Names a folder to use in place of the working folder of a source, so that tests leave the learner's work alone."""
+
+_SOURCE_PARTS = ("notebooks", "exercises", PUBLISHED_FOLDER, WORK_FOLDER, GUEST_FOLDER)
+
+MAX_ENTRIES = 10_000
+_MAX_NUMBER = 1_000_000
+_MAX_TEXT_LENGTH = 200
+_FIELDS: Mapping[str, type] = {
+    "best": int,
+    "points": int,
+    "solved": bool,
+    "answered": bool,
+    "helped": bool,
+    "opened": str,
+    "due": str,
+    "passes": int,
+    "reviews": int,
+    "choice": str,
+}
+
+Entry = dict[str, Any]
+
+
+def working_folder(start: Path | None = None) -> Path:
+    """Return the working folder that contains *start* (default: the current directory).
+
+    A working folder holds the copied chapter and exercise folders, each with a record of the copied files. If none
+    contains *start*, the result is that of the `source_around` around it, which need not exist yet. Outside any
+    course, it is the one that `k8scourse lab` created in *start*, or else *start* itself.
+    """
+    begin = (start or Path.cwd()).resolve()
+    for folder in (begin, *begin.parents):
+        if (folder / HASH_RECORD_FILE).is_file():
+            return folder.parent
+        # A handout is next to the copied folders, and not inside one.
+        if (folder / OUTLINE_FILE).is_file() and (folder / "notebooks").is_dir():
+            return folder
+    if source := source_around(begin):
+        return Path(os.environ[SCRATCH_VARIABLE]) if is_scratch() else _folder_for(source)
+    return begin / WORK_FOLDER if _has_copies(begin / WORK_FOLDER) else begin
+
+
+def source_around(start: Path) -> Path | None:
+    """Return the clone, the teacher's course or the built course that is *start*, or has it among its notebooks."""
+    if sys.platform == "emscripten":  # A static site has only copies, and each file operation there is slow.
+        return None
+    below = None
+    for folder in (start, *start.parents):
+        if below in (None, *_SOURCE_PARTS) and _is_source(folder):
+            return folder
+        below = folder.name
+    return None
+
+
+def is_clone(folder: Path) -> bool:
+    """Return whether a folder has the originals of the built-in lessons."""
+    has_lessons = all(_exists(folder / "notebooks" / name) for name in ("00-start.ipynb", "sandbox.ipynb"))
+    return has_lessons and not _is_working_folder(folder)
+
+
+def is_scratch() -> bool:
+    """Return whether notebooks in a source are being tested, and not studied."""
+    return bool(os.environ.get(SCRATCH_VARIABLE))
+
+
+def _exists(path: Path) -> bool:
+    """Unlike `Path.exists`, this accepts a folder that belongs to another user."""
+    return os.access(path, os.F_OK)
+
+
+def _is_source(folder: Path) -> bool:
+    is_teachers = _exists(folder / COURSE_FILE) and _exists(folder / "notebooks")
+    is_built = _exists(folder / PUBLISHED_FOLDER / COURSE_FILE)
+    return is_built or (is_teachers and folder.name != PUBLISHED_FOLDER) or is_clone(folder)
+
+
+def _is_working_folder(folder: Path) -> bool:
+    return _has_copies(folder) or _exists(folder / OUTLINE_FILE)
+
+
+def _has_copies(folder: Path) -> bool:
+    return any(_exists(folder / part / HASH_RECORD_FILE) for part in ("notebooks", "exercises"))
+
+
+def _folder_for(source: Path) -> Path:
+    """Prefer a folder that the learner already has. The tile has put it into a clone or, on a hub, beside it."""
+    work = source / WORK_FOLDER
+    if _has_copies(work) or _exists(work / FOLDER) or not is_clone(source):
+        return work
+    return next(filter(_has_copies, (source / GUEST_FOLDER, source.parent / GUEST_FOLDER)), work)
+
+
+def progress_key(task: str, variant: str = SELF_STUDY) -> str:
+    """Return the key of a task's variant. The self-study variant uses the bare task ID."""
+    return task if variant == SELF_STUDY else f"{task} {variant}"
+
+
+class Progress:
+    """For each task: the `best` score, its `points`, when it was `opened`, and the flags `solved` and `helped`.
+
+    What is to be reviewed also has the date on which it is `due`, and its number of `passes`. No value ever decreases,
+    so a solved task stays solved when the course is updated. Only a topic's schedule does, as its `reviews` increase.
+    A handout is `answered` after the first action. A prediction has the learner's first `choice`, which never changes.
+
+    Args:
+        folder: The working folder. The default is the one that contains the current directory.
+    """
+
+    def __init__(self, folder: Path | None = None) -> None:
+        self.folder = (folder or working_folder()) / FOLDER
+        self.path = self.folder / FILE
+        self._preferences = self.folder.with_name(PREFERENCES_FILE)
+
+    @property
+    def chosen_route(self) -> object:
+        """The name of the route that the learner has chosen, which may be hostile, or None."""
+        try:
+            return json.loads(self._preferences.read_bytes())["path"]
+        except (OSError, ValueError, LookupError, TypeError, RecursionError):
+            return None
+
+    def read(self) -> dict[str, Entry]:
+        """Return the entries by key. A missing or corrupt file has none; opening a task restores its entry."""
+        try:
+            return self._read()
+        except OSError:
+            return {}
+
+    def _read(self) -> dict[str, Entry]:
+        """Raise OSError for a file that is there and cannot be read, so that it is not replaced as if it were empty."""
+        try:
+            return valid_entries(json.loads(retry_if_locked(self.path.read_bytes)))
+        except (FileNotFoundError, ValueError, RecursionError):
+            return {}
+
+    def record(self, result: TaskResult, key: str = "") -> None:
+        """Record a result under *key*, by default that of its task and variant. Raises OSError."""
+        entry = {"best": result.earned, "points": result.points, "solved": result.complete}
+        self.merge({key or progress_key(result.task, result.variant): entry})
+
+    def merge(self, entries: object) -> None:
+        """Add entries, which may be hostile, keeping the higher of each value. Raises OSError."""
+        added = valid_entries(entries)
+        before = self._read()
+        if _with_entries(before, added) == before:
+            return
+        with exclusive_lock(self.folder.with_name(_LOCK_FILE)):
+            before = self._read()  # Another kernel may have written in the meantime.
+            self.folder.mkdir(parents=True, exist_ok=True)
+            if not before:  # This tells a newcomer from a learner with older work.
+                with suppress(FileExistsError), self._preferences.open("x", encoding="utf-8") as file:
+                    file.write("{}")
+            with atomic_write(self.path, durable=False) as file:
+                file.write(json.dumps(_with_entries(before, added), indent=1, sort_keys=True) + "\n")
+
+
+def _with_entries(known: dict[str, Entry], added: dict[str, Entry]) -> dict[str, Entry]:
+    return known | {key: _merged(known.get(key, {}), entry) for key, entry in added.items()}
+
+
+def _merged(known: Entry, entry: Entry) -> Entry:
+    merged = {**known, **{name: max(value, known.get(name, value)) for name, value in entry.items()}}
+    if "choice" in known:
+        merged["choice"] = known["choice"]
+    if known.get("reviews", 0) != entry.get("reviews", 0):
+        latest = max(known, entry, key=lambda one: one.get("reviews", 0))
+        merged |= {name: latest[name] for name in ("due", "passes") if name in latest}
+    return merged
+
+
+def valid_entries(entries: object) -> dict[str, Entry]:
+    """Return the entries of a parsed file, without what has another type or size than it should."""
+    if not isinstance(entries, dict):
+        return {}
+    return {
+        key: {name: value for name, value in entry.items() if _is_valid(name, value)}
+        for key, entry in list(entries.items())[:MAX_ENTRIES]
+        if isinstance(entry, dict) and len(key) <= _MAX_TEXT_LENGTH
+    }
+
+
+def _is_valid(name: str, value: Any) -> bool:
+    if type(value) is not _FIELDS.get(name):
+        return False
+    return len(value) <= _MAX_TEXT_LENGTH if isinstance(value, str) else 0 <= value <= _MAX_NUMBER

@@ -1,0 +1,247 @@
+"""The sentence, the rule and the line are about the same mistake."""
+
+from pathlib import Path
+
+import pytest
+
+from k8scourse.checking.diagnosis import search, trials
+from k8scourse.checking.diagnosis.strategies import Strategy, objects
+from k8scourse.course import Attempt
+from tests.support.course.following import advice_for, follow, with_mistakes
+
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("error::RuntimeWarning")]
+
+
+@pytest.mark.parametrize(
+    ("name", "mistakes", "words_by_line"),
+    [
+        (
+            "distroless-images/reopen-without-root",
+            {"/readyz": "/status", "port: 8080": "port: 3000"},
+            {"path: /status": "404", "port: 3000": "refused"},
+        ),
+        (
+            "project/albums",
+            {"replicas: 1": "replicas: 2", "//albums\n": "//albums:8080\n"},
+            {"replicas: 2": "own files", "value: http://albums:8080": "8080"},
+        ),
+        (
+            "project/settings",
+            {"key: title": "key: heading", "key: staff": "key: login"},
+            {"key: heading": "heading", "key: login": "login"},
+        ),
+        (
+            "storage/cheap-disks",
+            {"ebs.csi.aws.com": "aws-ebs", "st1": "hdd"},
+            {"provisioner: aws-ebs": "csidrivers", "type: hdd": "hdd"},
+        ),
+    ],
+)
+def test_each_line_comes_with_its_own_cause(
+    tmp_path: Path, name: str, mistakes: dict[str, str], words_by_line: dict[str, str]
+) -> None:
+    attempt = with_mistakes(name, tmp_path, mistakes)
+    for _ in mistakes:
+        advice = advice_for(attempt)
+        assert [line for line, word in words_by_line.items() if word in advice.cause + advice.rule] == [advice.quoted]
+        follow(attempt, advice)
+    assert attempt.check().goals[0].verdict == "passed"
+
+
+@pytest.mark.parametrize(("mistake", "applies"), [({"Prefix": "Exact"}, True), ({"name: web": "name: albums"}, False)])
+def test_the_rule_of_a_goal_is_shown_only_for_its_fields(
+    tmp_path: Path, mistake: dict[str, str], applies: bool
+) -> None:
+    attempt = with_mistakes("project/routing", tmp_path, mistake)
+    assert (advice_for(attempt).rule == attempt.instance.goals[0].feedback) == applies
+
+
+def test_a_fix_keeps_a_correct_block_that_the_solution_lacks(tmp_path: Path) -> None:
+    mistakes = {"startupProbe": "readinessProbe", "failureThreshold: 12": "initialDelaySeconds: 30"}
+    attempt = with_mistakes("concepts/restarted-too-soon", tmp_path, mistakes)
+    follow(attempt, advice_for(attempt))
+    assert "readinessProbe" in attempt.session.files.texts()["web.yaml"]
+    assert attempt.check().goals[0].verdict == "passed"
+
+
+def test_a_deletion_that_waits_names_what_it_waits_for(tmp_path: Path) -> None:
+    attempt = Attempt.open("storage/empty-gallery", tmp_path)
+    attempt.run("kubectl delete pvc pictures")
+    assert "albums-" in advice_for(attempt).cause
+
+
+def test_a_rejected_file_gets_no_line_of_another_file(tmp_path: Path) -> None:
+    mistakes = {"claimName: orders": "claimName: data", "  accessModes": "  storageClassName: default\n  accessModes"}
+    attempt = with_mistakes("storage/keep-the-orders", tmp_path, mistakes)
+    attempt.write("orders.yaml", attempt.session.files.texts()["orders.yaml"].replace("default", "standard"))
+    attempt.run("kubectl apply -f .")
+    advice = advice_for(attempt)
+    assert "immutable" in advice.cause
+    assert (advice.file, advice.quoted) == ("orders.yaml", "storageClassName: standard")
+
+
+def test_a_cause_has_no_remedy_that_the_task_rules_out(tmp_path: Path) -> None:
+    attempt = with_mistakes("storage/mount-a-configmap", tmp_path, {"nginx/html": "nginx/html/index.html"})
+    advice = advice_for(attempt)
+    assert "onto a file" in advice.cause
+    assert "subPath" not in " ".join([str(advice), *advice.evidence])
+
+
+def test_unfinished_work_in_other_words_needs_no_undo(tmp_path: Path) -> None:
+    attempt = Attempt.open("etcd/bring-the-shop-back", tmp_path)
+    attempt.run("mkdir -p /root/parked; mv /etc/kubernetes/manifests/*.yaml /root/parked/; sleep 30")
+    assert not advice_for(attempt).remedy
+
+
+def test_undo_names_the_command_that_it_takes_back(tmp_path: Path) -> None:
+    attempt = Attempt.open("taints/drain-while-open", tmp_path)
+    attempt.run("find . -type f")
+    attempt.run("kubectl delete deployment web")
+    undo = advice_for(attempt).remedy[0]
+    assert (undo.kind, undo.text, undo.count) == ("undo", attempt.undo_title, 1)
+
+
+def test_undo_names_the_files_whose_corrections_it_takes_back(tmp_path: Path) -> None:
+    attempt = with_mistakes("storage/cheap-disks", tmp_path / "one", {"st1": "gp3"})
+    assert advice_for(attempt).remedy[0].reverted == ()
+    attempt = with_mistakes("storage/cheap-disks", tmp_path / "two", {"st1": "gp3", "bulk-storage": "cheap"})
+    follow(attempt, advice_for(attempt))
+    undo = advice_for(attempt).remedy[0]
+    assert undo.kind == "undo"
+    assert undo.reverted == ("class.yaml",)
+
+
+def test_an_entry_is_blamed_on_the_command_that_wrote_it(tmp_path: Path) -> None:
+    attempt = Attempt.open("taints/last-resort-node", tmp_path)
+    attempt.run("kubectl taint node rented cost=high:NoSchedule")
+    attempt.run("kubectl taint node rented cost=high:PreferNoSchedule --overwrite")
+    advice = advice_for(attempt)
+    assert advice.quoted == "kubectl taint node rented cost=high:NoSchedule"
+    assert "spec.taints" in advice.cause
+
+
+def test_a_hyphen_is_a_mistake_apart_from_the_value_behind_it(tmp_path: Path) -> None:
+    mistakes = {"          podSelector": "        - podSelector", "kubernetes.io/metadata.name": "team"}
+    attempt = with_mistakes("network-policies/admit-the-ingress-controller", tmp_path, mistakes)
+    written = attempt.session.files.texts()["policy.yaml"]
+    assert advice_for(attempt).remedy[0].text == written.replace("- podSelector", "  podSelector")
+
+
+def test_the_rule_of_a_reason_is_shown_only_for_its_fields(tmp_path: Path) -> None:
+    attempt = with_mistakes("event-driven-scaling/scale-before-lunch", tmp_path, {"55 11": "11 55"})
+    assert advice_for(attempt).rule == attempt.instance.goals[0].feedback
+
+
+def test_a_container_that_never_starts_does_not_get_the_rule_of_the_goal(tmp_path: Path) -> None:
+    advice = advice_for(with_mistakes("project/cleanup", tmp_path, {r"\[curl,": "[bash,"}))
+    assert "bash" in advice.cause
+    assert not advice.rule
+
+
+def test_replacing_is_offered_although_a_second_mistake_remains(tmp_path: Path) -> None:
+    mistakes = {r" +restartPolicy: Always\n": "", "replace --force": "apply"}
+    attempt = with_mistakes("concepts/turn-into-a-sidecar", tmp_path, mistakes)
+    assert [step.text for step in advice_for(attempt).remedy] == ["kubectl replace --force -f export.yaml"]
+
+
+@pytest.mark.parametrize(
+    ("patch", "adds"),
+    [
+        ("service web -p 'spec: {ports: [{port: 9000}]}'", True),
+        ("service web -p 'spec: {ports: [{port: 80, targetPort: 90000}]}'", False),
+        ("deployment web -p 'spec: {template: {spec: {containers: [{name: other}]}}}'", True),
+    ],
+)
+def test_a_rejected_patch_is_told_that_it_adds_an_entry(tmp_path: Path, patch: str, adds: bool) -> None:
+    attempt = Attempt.open("concepts/ready-but-refused", tmp_path)
+    attempt.run(f"kubectl patch {patch}")
+    assert ("entry" in advice_for(attempt).cause) is adds
+
+
+def test_the_rule_for_a_field_is_not_shown_if_no_edit_has_been_found(tmp_path: Path) -> None:
+    attempt = with_mistakes("rbac/wrong-namespace", tmp_path, {})
+    attempt.run("kubectl delete clusterrole view")  # The role `edit` gets its rules for reading from this one.
+    assert advice_for(attempt).rule != attempt.instance.goals[0].feedback
+
+
+def with_misplaced_field_and_wrong_order(folder: Path) -> Attempt:
+    attempt = Attempt.open("annotations/restart-with-a-change-cause", folder)
+    values = attempt.variant.values
+    attempt.run(f"kubectl annotate deployment web kubernetes.io/change-cause={values['ticket']}")
+    attempt.run(f"kubectl annotate deployment web shop.example/owner={values['owner']}")
+    attempt.run("kubectl rollout restart deployment web")
+    return attempt
+
+
+def test_a_misplaced_field_is_not_blamed_for_the_order_of_commands(tmp_path: Path) -> None:
+    advice = advice_for(with_misplaced_field_and_wrong_order(tmp_path))
+    assert "owner" not in advice.cause + advice.quoted
+    assert "rollout restart" in advice.quoted
+    assert [(step.kind, step.count) for step in advice.remedy] == [("undo", 3)]
+
+
+@pytest.mark.parametrize("limit", [1, trials.MAX_TRIALS])
+def test_an_edit_gets_no_credit_for_its_replay(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, limit: int) -> None:
+    monkeypatch.setattr(search, "STRATEGIES", [Strategy(objects, undoes=True)])
+    monkeypatch.setattr(trials, "MAX_TRIALS", limit)
+    attempt = with_misplaced_field_and_wrong_order(tmp_path)
+    assert "kubectl annotate" not in attempt.run("course check").stdout
+
+
+def test_a_fix_changes_the_kind_and_the_name_of_a_reference_together(tmp_path: Path) -> None:
+    attempt = Attempt.open("rbac/wrong-namespace", tmp_path)
+    group, copy = (attempt.variant.values[name] for name in ("group", "copy"))
+    attempt.run(f"kubectl delete clusterrolebinding {group}")
+    attempt.run(f"kubectl create rolebinding edit -n {copy} --clusterrole=edit --group={group}")
+    attempt.run("kubectl create clusterrole nodes --verb=list --resource=nodes")
+    attempt.run(f"kubectl create clusterrolebinding nodes --clusterrole=nodes --group={group}")
+    attempt.run("kubectl create role lister --verb=list --resource=pods")
+    attempt.run(f"kubectl create rolebinding view --role=lister --group={group}")
+    follow(attempt, advice_for(attempt))
+    assert attempt.check().complete
+
+
+def test_a_harmless_field_is_not_blamed_if_two_requests_had_to_be_one(tmp_path: Path) -> None:
+    attempt = Attempt.open("annotations/restart-with-a-change-cause", tmp_path)
+    attempt.run("kubectl annotate deployment web shop.example/owner=nobody")
+    attempt.run("kubectl rollout restart deployment web")
+    attempt.run("""kubectl patch deployment web -p '{"spec": {"template": {"metadata": {"labels": {"a": "b"}}}}}'""")
+    advice = advice_for(attempt)
+    assert "nobody" not in advice.cause + advice.quoted
+
+
+@pytest.mark.parametrize("command", ['["curl -fsS -m 3 http://web"]', "[curl, -fsS, http://shop]"])
+def test_an_object_that_only_a_later_step_of_the_test_touches_is_not_blamed(tmp_path: Path, command: str) -> None:
+    mistakes = {r"\[curl, .*": command, "Finished: 300": "Finished: 5"}
+    advice = advice_for(with_mistakes("project/cleanup", tmp_path, mistakes))
+    assert advice.quoted == f"command: {command}"
+    assert "albums" not in " ".join([advice.cause, *advice.evidence])
+
+
+def test_a_value_that_solves_the_task_is_not_blamed_for_another_change(tmp_path: Path) -> None:
+    attempt = Attempt.open("garbage-collection/blocked-by-reports", tmp_path)
+    text = attempt.session.files.texts()["cronjob.yaml"]
+    attempt.write("cronjob.yaml", text.replace("Limit: 50", "Limit: 2").replace("*/20", "0"))
+    attempt.run("kubectl apply -f cronjob.yaml")
+    advice = advice_for(attempt)
+    assert advice.field == "spec.schedule"
+    follow(attempt, advice)
+    assert attempt.check().complete
+    assert "Limit: 2" in attempt.session.files.texts()["cronjob.yaml"]
+
+
+@pytest.mark.parametrize(
+    ("name", "command", "kept", "left_out"),
+    [
+        ("taints/last-resort-node", "kubectl label node rented 'cost=very high'", ["alphanumeric"], "regex"),
+        ("taints/drain-while-open", "kubectl drain n1", ["--ignore-daemonsets", "--delete-emptydir-data"], "default/"),
+    ],
+)
+def test_only_the_clause_that_matters_is_repeated_from_a_long_error(
+    tmp_path: Path, name: str, command: str, kept: list[str], left_out: str
+) -> None:
+    attempt = Attempt.open(name, tmp_path)
+    assert left_out in attempt.run(command).stdout
+    cause = advice_for(attempt).cause
+    assert all(words in cause for words in kept)
+    assert left_out not in cause

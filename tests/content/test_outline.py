@@ -1,0 +1,96 @@
+"""The outline is read from the notebooks."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from k8scourse.content.folders import content_dir
+from k8scourse.content.loader import TaskNotFoundError, find_task
+from k8scourse.content.outline import OutlineError, Page, course_outline, outline_data, read_outline
+
+CHAPTER = {"number": 1, "title": "Basics", "about": "Pods", "exercises": "basics"}
+
+
+def write(path: Path, title: str, *code: str, **metadata: Any) -> None:
+    cells = [{"cell_type": "code", "source": source} for source in code]
+    cells.append({"cell_type": "markdown", "source": [f"# {title}\n", "%task not/code"]})
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(json.dumps({"cells": cells, "metadata": {"k8scourse": metadata}}), encoding="utf-8")
+
+
+def test_a_chapter_is_a_notebook_or_a_folder_of_lessons(tmp_path: Path) -> None:
+    notebooks = tmp_path / "notebooks"
+    write(notebooks / "00-start.ipynb", "Start", "%task start/hello")
+    write(notebooks / "01-basics/00-overview.ipynb", "Basics", chapter=CHAPTER)
+    write(notebooks / "01-basics/01-pods.ipynb", "Pods", "# comment", "%task basics/a", lesson={"minutes": 12})
+    write(notebooks / "02-more.ipynb", "More", chapter={**CHAPTER, "number": 2, "exercises": "more"})
+    write(notebooks / "glossary.ipynb", "Glossary")
+    write(notebooks / ".ipynb_checkpoints/02-more-checkpoint.ipynb", "More", chapter=CHAPTER)
+    (tmp_path / "basics").mkdir()
+    (tmp_path / "basics/order.txt").write_text("c\na\nb\n", encoding="utf-8")
+    outline = read_outline(notebooks, tmp_path)
+    folder, single = outline.chapters
+    assert outline.start == Page("00-start.ipynb", "Start", ("start/hello",))
+    assert folder.pages[1] == Page("01-basics/01-pods.ipynb", "Pods", ("basics/a",), minutes=12, chapter="basics")
+    assert folder.task_ids == ("basics/a", "basics/c", "basics/b")
+    assert folder.minutes == 12
+    assert (single.file, single.task_ids) == ("02-more.ipynb", ())
+    assert [page.title for page in outline.reference] == ["Glossary"]
+
+
+@pytest.mark.parametrize(
+    ("metadata", "field"),
+    [
+        ({"chapter": {"number": 1}}, "chapter.title"),
+        ({"lesson": {"time": 1}}, "lesson.time"),
+        ({"lesson": {"minutes": "25"}}, "lesson.minutes"),
+    ],
+)
+def test_invalid_metadata_is_reported_with_file_and_field(tmp_path: Path, metadata: dict[str, Any], field: str) -> None:
+    write(tmp_path / "01-a.ipynb", "A", **metadata)
+    with pytest.raises(OutlineError, match=f"01-a.ipynb: .*{field}"):
+        read_outline(tmp_path, tmp_path)
+
+
+@pytest.mark.slow
+def test_every_entry_of_the_course_panel_has_a_notebook() -> None:
+    chapters = outline_data(course_outline())["chapters"]
+    paths = [entry["path"] for chapter in chapters for entry in (*chapter["pages"], *chapter["exercises"])]
+    assert paths
+    assert [path for path in paths if not (content_dir("notebooks").parent / path).is_file()] == []
+
+
+@pytest.mark.slow
+def test_only_the_last_lesson_of_the_essentials_offers_the_topics() -> None:
+    pages = outline_data(course_outline())["chapters"][0]["pages"]
+    [last] = [index for index, page in enumerate(pages) if page["ends_essentials"]]
+    assert pages[1]["part"] == pages[last]["part"] != pages[last + 1]["part"]
+
+
+@pytest.mark.slow
+def test_no_replaced_task_is_still_in_the_course() -> None:
+    replaced = outline_data(course_outline())["replaced"]
+    assert "project/backup" in replaced
+    for task in replaced:
+        with pytest.raises(TaskNotFoundError):
+            find_task(task)
+
+
+def test_the_menu_counts_each_chapters_incident_but_no_practice_exam() -> None:
+    outline = course_outline()
+    pages = [page for chapter in outline_data(outline)["chapters"] for page in chapter["pages"] if page["core"]]
+    counted = [task["id"] for page in pages for task in page["tasks"] if task["id"].startswith("on-call/")]
+    assert counted == [f"on-call/chapter-{number}" for number in outline.incident_chapters]
+
+
+def test_a_comment_in_code_is_no_title_and_lessons_that_differ_only_in_their_number_get_two_ids(tmp_path: Path) -> None:
+    write(tmp_path / "01-basics/00-overview.ipynb", "Basics", chapter=CHAPTER)
+    write(tmp_path / "01-basics/02-lab.ipynb", "Lab")
+    cell = {"cell_type": "markdown", "source": "```yaml\n# pod.yaml\n```\n\n# Pods"}
+    (tmp_path / "01-basics/03-lab.ipynb").write_text(json.dumps({"cells": [cell]}), encoding="utf-8")
+    lessons = read_outline(tmp_path, tmp_path).chapters[0].lessons
+    assert [(page.name, page.title) for page in lessons] == [("basics/lab", "Lab"), ("basics/03-lab", "Pods")]
