@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from k8scourse._lazy import import_without_gc, lazy_exports
 
 if TYPE_CHECKING:
-    from k8scourse.analysis.explain.explanation import Explanation
+    from k8scourse.analysis.explanation import Explanation
     from k8scourse.api import Cluster
     from k8scourse.cluster.snapshot import ClusterSnapshot
     from k8scourse.errors import K8sCourseError
@@ -53,7 +53,7 @@ _EXPORTS = {
     "ApiError": "k8scourse.kube.machinery.status",
     "Cluster": "k8scourse.api",
     "CommandError": "k8scourse.kube.kubectl.output",
-    "Explanation": "k8scourse.analysis.explain.explanation",
+    "Explanation": "k8scourse.analysis.explanation",
     "ExportError": "k8scourse.host.export_files",
     "HostWorkspace": "k8scourse.host.workspace",
     "K8sCourseError": "k8scourse.errors",

@@ -13,9 +13,9 @@ from k8scourse.kube.apiserver.request import SUPERUSER
 from k8scourse.simulation.locking import synchronized
 
 if TYPE_CHECKING:
-    from k8scourse.analysis.access.explain_forbidden import DeniedRequest
     from k8scourse.analysis.access.permissions import Permission
-    from k8scourse.analysis.explain.explanation import Explanation
+    from k8scourse.analysis.explain.forbidden import DeniedRequest
+    from k8scourse.analysis.explanation import Explanation
     from k8scourse.analysis.policies.connections import ConnectionCheck
     from k8scourse.kube.terminal.workstation import Program
     from k8scourse.views.drawing.picture import Picture

@@ -235,7 +235,7 @@ def _check(args: argparse.Namespace) -> int:
 
 
 def _assign(args: argparse.Namespace) -> int:
-    from k8scourse.grading.classroom.handouts import MOODLE_UPLOAD, PREVIEW_FOLDER, RECIPIENTS, hand_out, moodle_refusal
+    from k8scourse.grading.handouts import MOODLE_UPLOAD, PREVIEW_FOLDER, RECIPIENTS, hand_out, moodle_refusal
 
     course, assignment = _load_assignment(args)
     _validate_own_exercises(course, assignment)

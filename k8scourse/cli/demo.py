@@ -14,10 +14,10 @@ from k8scourse.course.attempts.attempt import Attempt
 from k8scourse.course.transfer.archive import hand_in, open_assignment
 from k8scourse.course.working_folder.progress import Progress
 from k8scourse.grading.classroom.course import COURSE_FILE, OVERRIDES_FILE, load_course
-from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.gradebook import history
 from k8scourse.grading.gradebook.book import Gradebook
+from k8scourse.grading.handouts import hand_out
 from k8scourse.tasks.handout import parse_handout
 from k8scourse.tasks.variants import substitute_variables
 

@@ -33,14 +33,13 @@ from k8scourse.grading.execution.grade_log import FILE, GradeLog
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.lock import GradingLockError, grading_lock
 from k8scourse.grading.execution.workers import WorkerClosedError, WorkerPool, WorkerStartError
+from k8scourse.grading.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.history import current_author
 from k8scourse.grading.gradebook.uploads import EVERYONE
 from k8scourse.grading.lms.detection import FOLDERS, SYSTEMS, UnknownLayoutError
-from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.nbgrader import check_release
-from k8scourse.grading.lms.timestamps import normalize_timestamp
 from k8scourse.grading.reports.changes import UnreportedChanges, write_changes
 from k8scourse.grading.reports.console import (
     attention_lines,
@@ -72,6 +71,7 @@ from k8scourse.grading.submissions.collection import Expected, collect, misplace
 from k8scourse.grading.submissions.discovery import Submission
 from k8scourse.grading.submissions.doubts import SHARED_ID, Doubt
 from k8scourse.grading.submissions.receipts import find_hand_ins, save_hand_ins
+from k8scourse.grading.timestamps import normalize_timestamp
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.output import OutputConflictError, OutputFolder
 from k8scourse.kube.machinery.text import pluralize

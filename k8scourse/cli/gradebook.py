@@ -20,7 +20,7 @@ from k8scourse.grading.classroom.written import InvalidRubricScoreError
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.history import GradebookChange, HistoryEntry, current_author
-from k8scourse.grading.lms.grade_entry import parse_number
+from k8scourse.grading.numbers import parse_number
 from k8scourse.grading.reports.run_inputs import forget_inputs
 from k8scourse.grading.sanitize import printable
 from k8scourse.scenario.diagnostics import suggest

@@ -3,7 +3,7 @@
 A grade depends on the record of what was asked, the submission, the present checks and the instructor's decisions.
 
 - `tasks/assignment_file.py`: The format of the file that goes out.
-- `classroom/handouts.py`, `classroom/assigned.py`: Write that file, and the record of each learner's values, texts and
+- `handouts.py`, `classroom/assigned.py`: Write that file, and the record of each learner's values, texts and
   faults.
 - `course/assignments/received.py`, `course/transfer/archive.py`: Open it in a working folder, and write the file that
   comes back.

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from k8scourse.analysis.clock import format_elapsed
 from k8scourse.analysis.display import render_html
-from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.tones import BAD, GOOD, PLAIN
 from k8scourse.cluster.origins import SourceLocation
 from k8scourse.views.drawing.markup import Child, Glyph, Html, element, muted_paragraph, status, view

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.manifests.dry_run import MAX_STEPS, diagnostic, dry_run
-from k8scourse.analysis.manifests.selectors import unmatched_selectors
+from k8scourse.analysis.unmatched_selectors import unmatched_selectors
 from k8scourse.messages.editor import Diagnostic
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.views.live.preview import Preview, preview_of

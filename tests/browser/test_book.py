@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from k8scourse.content.outline import course_outline
-from k8scourse.grading.reports.html import document
+from k8scourse.grading.html import document
 from k8scourse.grading.reports.report import style
 from k8scourse.publishing.book.contents import page_path
 from k8scourse.views.drawing.markup import element

@@ -18,12 +18,12 @@ from k8scourse.content import loader
 from k8scourse.content.loader import load_solution
 from k8scourse.content.questions import asked_beside
 from k8scourse.grading.classroom.course import load_course
-from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.execution.dask_pool import _remote_request
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import make_check_request
 from k8scourse.grading.gradebook import history
+from k8scourse.grading.handouts import hand_out
 from k8scourse.grading.notebook_check import check_notebook
 from k8scourse.tasks.exams.model import Exam
 from k8scourse.tasks.handout import variant_id

@@ -15,9 +15,9 @@ from k8scourse.course.attempts.attempt import Attempt
 from k8scourse.course.transfer.archive import hand_in, pack_work
 from k8scourse.grading import audit
 from k8scourse.grading.classroom.course import load_course
-from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.policy import Deadline, LatePenalty
 from k8scourse.grading.classroom.roster import Learner, variant_for
+from k8scourse.grading.handouts import hand_out
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
 from k8scourse.grading.scores.grades import LearnerGrades, Standing
 from k8scourse.tasks.handout import variant_id

@@ -13,7 +13,7 @@ import pytest
 from k8scourse.cli import grade
 from k8scourse.cli.main import main
 from k8scourse.grading.classroom.course import load_course
-from k8scourse.grading.classroom.handouts import hand_out
+from k8scourse.grading.handouts import hand_out
 from tests.support.grading.in_process import HereWorkers
 
 

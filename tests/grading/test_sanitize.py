@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from k8scourse.grading.reports.html import document, element
+from k8scourse.grading.html import document, element
 from k8scourse.grading.sanitize import canonical_json, digest, escape_formula, file_name, label, printable
 from k8scourse.host.characters import is_safe_line
 

@@ -16,9 +16,9 @@ import yaml
 from k8scourse.course.attempts.attempt import Attempt
 from k8scourse.course.transfer.archive import hand_in
 from k8scourse.grading.classroom.course import load_course
-from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.classroom.scaffold import PLANS, create_course
+from k8scourse.grading.handouts import hand_out
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.assignment_file import read_assignment_file
 from k8scourse.tasks.exams.model import Exam

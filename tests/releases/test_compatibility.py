@@ -17,7 +17,7 @@ from k8scourse.course.transfer.archive import hand_in, restore_work
 from k8scourse.course.working_folder.progress import Progress
 from k8scourse.grading.classroom.assigned import asks_the_same
 from k8scourse.grading.classroom.course import load_course
-from k8scourse.grading.classroom.handouts import hand_out
+from k8scourse.grading.handouts import hand_out
 from k8scourse.tasks.earlier_versions import at_version, earlier_versions
 from tests.support.grading.in_process import HereWorkers
 from tests.support.term import ASSIGNMENTS, LATER_LEARNERS, RECORDED_LEARNERS, do_assignment, open_item, run

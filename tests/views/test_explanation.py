@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explanation import Explanation, ExplanationStep
 from k8scourse.cluster.origins import SourceLocation
 from k8scourse.views.explanation import render_html
 from tests.support.views.reading import texts, values

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8scourse.analysis.explain.explanation import ExplanationStep
+from k8scourse.analysis.explanation import ExplanationStep
 from k8scourse.analysis.manifests.lineage import reference
 from k8scourse.kube.component_helpers.annotation_consumer import TEMPLATE, Consumer
 from k8scourse.kube.component_helpers.annotations import (

@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 from k8scourse.analysis.annotations.readers import annotation_notes, annotation_read_steps
 from k8scourse.analysis.explain.checks import WITH_HEALTH, examine
 from k8scourse.analysis.explain.containers import assumed_images, assumptions, pod_warnings, restart_notes
-from k8scourse.analysis.explain.explanation import HAS_ENDED, Explanation, ExplanationStep
 from k8scourse.analysis.explain.network_checks import network_assumptions, network_warnings, pods_behind, similar_labels
 from k8scourse.analysis.explain.requests import Reached
 from k8scourse.analysis.explain.warnings import object_warnings
+from k8scourse.analysis.explanation import HAS_ENDED, Explanation, ExplanationStep
 from k8scourse.analysis.manifests.lineage import lineage, owned_pods, reference, title
 from k8scourse.analysis.reasons.links import Finding, describe
 from k8scourse.analysis.reasons.words import (

@@ -5,14 +5,14 @@ from __future__ import annotations
 from http import HTTPStatus
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.access.explain_forbidden import DeniedRequest, explain_denial
 from k8scourse.analysis.explain.common import explain_generic
-from k8scourse.analysis.explain.explanation import Explanation
+from k8scourse.analysis.explain.forbidden import DeniedRequest, explain_denial
 from k8scourse.analysis.explain.history import lives, with_ending, with_history
 from k8scourse.analysis.explain.manifest import explain_manifest
 from k8scourse.analysis.explain.neighbors import with_neighbors
 from k8scourse.analysis.explain.object import explain_outage
 from k8scourse.analysis.explain.surprises import explain_with_surprises
+from k8scourse.analysis.explanation import Explanation
 from k8scourse.analysis.manifests.lineage import owned_pods
 from k8scourse.analysis.tones import BAD, PLAIN
 from k8scourse.cluster.manifests import MANIFEST_SUFFIXES, Manifest

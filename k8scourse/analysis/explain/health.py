@@ -8,8 +8,8 @@ from typing import Any
 from k8scourse.analysis.access.unmatched_terms import UnmatchedTermFinder
 from k8scourse.analysis.explain.checks import find_problems
 from k8scourse.analysis.explain.common import explain_generic
-from k8scourse.analysis.explain.explanation import Explanation
 from k8scourse.analysis.explain.object import explain_object
+from k8scourse.analysis.explanation import Explanation
 from k8scourse.analysis.reasons.links import Finding, describe
 from k8scourse.analysis.reasons.words import Severity, table
 from k8scourse.analysis.tones import BAD

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.manifests.lineage import lineage
 from k8scourse.analysis.reasons.words import has_flag, in_full, table
 from k8scourse.analysis.tones import BAD

@@ -9,9 +9,9 @@ from http import HTTPStatus
 from pathlib import PurePath
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.explain.explanation import ERROR, NOT_CHECKED, PASSED, WARNING, Explanation, ExplanationStep
 from k8scourse.analysis.explain.object import explain_outage
 from k8scourse.analysis.explain.surprises import explain_with_surprises
+from k8scourse.analysis.explanation import ERROR, NOT_CHECKED, PASSED, WARNING, Explanation, ExplanationStep
 from k8scourse.analysis.manifests.dry_run import apply_document
 from k8scourse.analysis.manifests.errors import rejection_errors
 from k8scourse.analysis.reasons.links import open_findings

@@ -9,9 +9,9 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.explain.network_checks import proxy_namespaces
 from k8scourse.analysis.explain.object import explain_object
+from k8scourse.analysis.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.manifests.lineage import lineage
 from k8scourse.analysis.reasons.links import Finding, autoscalers_of, describe, distinct, follow, open_findings
 from k8scourse.analysis.reasons.words import Severity, in_full, statement

@@ -7,15 +7,15 @@ from dataclasses import replace
 from http import HTTPStatus
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.autoscaling import explain_scaling as scaling
+from k8scourse.analysis.explain import scaling
 from k8scourse.analysis.explain.common import explain_generic
-from k8scourse.analysis.explain.explanation import Explanation
 from k8scourse.analysis.explain.pod import explain_pod
+from k8scourse.analysis.explain.policy import explain_policy
+from k8scourse.analysis.explain.volumes import explain_claim, explain_volume
+from k8scourse.analysis.explanation import Explanation
 from k8scourse.analysis.manifests.lineage import owned_pods, title
-from k8scourse.analysis.policies.explain_policy import explain_policy
 from k8scourse.analysis.reasons.links import follow
 from k8scourse.analysis.reasons.words import Severity, in_full
-from k8scourse.analysis.storage.explain import explain_claim, explain_volume
 from k8scourse.analysis.tones import BAD, GOOD, PLAIN
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.kinds.registry import ResourceInfo

@@ -7,8 +7,8 @@ from enum import Enum
 from itertools import dropwhile
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8scourse.analysis.explain.explanation import Explanation
 from k8scourse.analysis.explain.surprises import explain_with_surprises
+from k8scourse.analysis.explanation import Explanation
 from k8scourse.analysis.manifests.lineage import owned_pods
 from k8scourse.analysis.reasons.links import Finding, describe
 from k8scourse.analysis.reasons.words import Severity, table

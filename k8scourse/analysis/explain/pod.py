@@ -7,9 +7,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.common import decision_steps, deletion_cause, explain_generic
-from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explain.policy import notes_on_pod
+from k8scourse.analysis.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.manifests.lineage import lineage
-from k8scourse.analysis.policies.explain_policy import notes_on_pod
 from k8scourse.analysis.reasons.words import in_full, plain, with_causes, word
 from k8scourse.analysis.tones import BAD, GOOD
 from k8scourse.cluster.origins import Reference

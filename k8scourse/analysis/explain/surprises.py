@@ -11,13 +11,13 @@ from http import HTTPStatus
 from itertools import islice
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.access.explain_grants import ACCESS_KINDS, describe_grants, latest_refusal
 from k8scourse.analysis.explain.checks import refused_evictions
 from k8scourse.analysis.explain.closer_look import closer_look
-from k8scourse.analysis.explain.explanation import Explanation
+from k8scourse.analysis.explain.grants import ACCESS_KINDS, describe_grants, latest_refusal
 from k8scourse.analysis.explain.network_checks import selected_pods
 from k8scourse.analysis.explain.object import explain_object
 from k8scourse.analysis.explain.sent_requests import printed_denial, refused_requests
+from k8scourse.analysis.explanation import Explanation
 from k8scourse.analysis.manifests.lineage import owned_pods
 from k8scourse.analysis.reasons.links import Finding, describe, follow
 from k8scourse.analysis.reasons.words import enumeration, statement

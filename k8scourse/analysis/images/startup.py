@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.explain.explanation import ExplanationStep
+from k8scourse.analysis.explanation import ExplanationStep
 from k8scourse.analysis.manifests.lineage import pod_field_location
 from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.images.builder.builder import Build

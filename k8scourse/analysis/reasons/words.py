@@ -13,8 +13,8 @@ from typing import Any, NamedTuple
 import yaml
 
 from k8scourse.analysis.manifests.errors import rejection_text
+from k8scourse.analysis.reasons.volume_mismatches import describe_mismatch
 from k8scourse.analysis.scheduling.filter_messages import amount_text, expression_text
-from k8scourse.analysis.storage.mismatch_messages import describe_mismatch
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.networking.policies.endpoints import POD
 from k8scourse.simulation.journal import Reason, Subject

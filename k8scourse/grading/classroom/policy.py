@@ -15,7 +15,7 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.classroom.config_file import ConfigFile
 from k8scourse.grading.classroom.roster import Learner
-from k8scourse.grading.lms.timestamps import parse_time
+from k8scourse.grading.timestamps import parse_time
 from k8scourse.scenario.diagnostics import suggest
 from k8scourse.tasks.model import Task
 

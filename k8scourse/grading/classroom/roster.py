@@ -61,6 +61,10 @@ class Learner:
         return tuple(dict.fromkeys([*issued, *self.team]))
 
 
+People = Mapping[str, Learner]
+"""The learners of a class by their IDs."""
+
+
 def read_roster(path: Path) -> list[Learner]:
     """Read the learners from a CSV file, sorted by ID.
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from k8scourse.errors import K8sCourseError
-from k8scourse.grading.lms.grade_entry import parse_number
+from k8scourse.grading.numbers import parse_number
 from k8scourse.grading.sanitize import digest, printable
 from k8scourse.scenario.diagnostics import suggest
 from k8scourse.tasks.model import Task

@@ -34,13 +34,14 @@ from k8scourse.grading.sanitize import canonical_json, digest
 from k8scourse.grading.scores.grades import (
     Grade,
     LearnerGrades,
+    RejectedFile,
     Standing,
     Status,
     first_reason,
     with_waived_goals,
 )
 from k8scourse.grading.scores.repairs import decided_grade, most_points, with_discarded_results
-from k8scourse.grading.submissions.discovery import RejectedFile, Submission, fingerprint
+from k8scourse.grading.submissions.discovery import Submission, fingerprint
 from k8scourse.grading.submissions.doubts import Doubt
 from k8scourse.host.build import build_id
 from k8scourse.session.actions import is_log

@@ -20,7 +20,8 @@ from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_read_log_request, make_read_request
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.sanitize import digest
-from k8scourse.grading.submissions.discovery import MAX_NOTEBOOKS, RejectedFile, Submission, fingerprint
+from k8scourse.grading.scores.grades import RejectedFile
+from k8scourse.grading.submissions.discovery import MAX_NOTEBOOKS, Submission, fingerprint
 from k8scourse.grading.submissions.doubts import Doubt
 from k8scourse.grading.submissions.notebooks import MAX_BYTES, UnreadableNotebookError
 from k8scourse.grading.submissions.plain_files import answered_part, answered_question, read_text

@@ -12,7 +12,7 @@ from pathlib import Path
 from sqlalchemy import Connection, and_
 
 from k8scourse.grading.classroom.policy import GradingPolicy
-from k8scourse.grading.classroom.roster import Learner
+from k8scourse.grading.classroom.roster import Learner, People
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.gradebook import history, overrides, records, rows
@@ -33,7 +33,6 @@ from k8scourse.grading.gradebook.tables import (
     RELEASES,
 )
 from k8scourse.grading.gradebook.uploads import Uploads, run_times
-from k8scourse.grading.reports.exports import People
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.scores.final_grades import (
     FinalGrade,

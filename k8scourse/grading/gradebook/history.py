@@ -8,7 +8,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
-from k8scourse.grading.lms.timestamps import format_timestamp
+from k8scourse.grading.timestamps import format_timestamp
 
 ChangeKind = str
 """grade, points, comment, withdrawn, repair or release."""

@@ -15,10 +15,10 @@ from k8scourse.grading.gradebook import history, rows
 from k8scourse.grading.gradebook.senders import Content, PresentUploads
 from k8scourse.grading.gradebook.tables import ATTEMPTS, UPLOADS
 from k8scourse.grading.lms.layout import SubmissionTime
-from k8scourse.grading.lms.timestamps import format_timestamp, normalize_timestamp
 from k8scourse.grading.sanitize import digest
 from k8scourse.grading.submissions.discovery import Sender, Submission
 from k8scourse.grading.submissions.doubts import FORMER_GROUP, Doubt
+from k8scourse.grading.timestamps import format_timestamp, normalize_timestamp
 
 EVERYONE = "*"
 """The name with which `--received` replaces every time that it has given."""

@@ -13,8 +13,9 @@ from pathlib import Path
 
 from k8scourse.grading.classroom.accounts import Account, name_keys, name_words
 from k8scourse.grading.classroom.csv_tables import CsvRow, CsvTable, UnreadableTableError, format_csv
-from k8scourse.grading.lms.grade_entry import GradeEntry, format_number
+from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.layout import Owner, SubmissionTime, list_visible
+from k8scourse.grading.numbers import format_number
 from k8scourse.grading.sanitize import label
 from k8scourse.grading.scores.grades import Standing
 from k8scourse.scenario.diagnostics import suggest

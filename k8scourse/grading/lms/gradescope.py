@@ -13,8 +13,8 @@ from typing import Any
 
 import yaml
 
+from k8scourse.grading import timestamps
 from k8scourse.grading.classroom.accounts import Account
-from k8scourse.grading.lms import timestamps
 from k8scourse.grading.lms.layout import GRADESCOPE_METADATA as METADATA
 from k8scourse.grading.lms.layout import Owner, SubmissionTime
 from k8scourse.grading.sanitize import label, printable

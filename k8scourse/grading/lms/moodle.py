@@ -16,11 +16,12 @@ from datetime import UTC, tzinfo
 from pathlib import Path
 from typing import IO, Literal
 
+from k8scourse.grading import timestamps
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.csv_tables import CsvTable, UnreadableTableError, format_csv
-from k8scourse.grading.lms import timestamps
-from k8scourse.grading.lms.grade_entry import GradeEntry, format_number
+from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.layout import Owner, SubmissionTime, list_visible
+from k8scourse.grading.numbers import format_number
 from k8scourse.grading.sanitize import label
 from k8scourse.grading.scores.grades import Standing
 from k8scourse.host.atomic import atomic_write_binary

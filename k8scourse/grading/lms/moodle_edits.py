@@ -11,9 +11,10 @@ from datetime import UTC, tzinfo
 from pathlib import Path
 from typing import NamedTuple
 
-from k8scourse.grading.lms.grade_entry import GradeEntry, parse_number
+from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.moodle import COMMENTS, GRADED, LINE_BREAK, Worksheet
-from k8scourse.grading.lms.timestamps import parse_english_timestamp
+from k8scourse.grading.numbers import parse_number
+from k8scourse.grading.timestamps import parse_english_timestamp
 from k8scourse.host.atomic import atomic_write
 
 

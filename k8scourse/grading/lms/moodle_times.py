@@ -11,7 +11,7 @@ from datetime import UTC, timedelta, timezone, tzinfo
 
 from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.moodle import COMMENTS, GRADED, Worksheet
-from k8scourse.grading.lms.timestamps import normalize_timestamp, parse_english_timestamp
+from k8scourse.grading.timestamps import normalize_timestamp, parse_english_timestamp
 
 _WESTERNMOST_ZONE = timezone(timedelta(hours=-12))
 

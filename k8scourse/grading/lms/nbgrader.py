@@ -13,10 +13,10 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
+from k8scourse.grading import timestamps
 from k8scourse.grading.classroom.accounts import Account
-from k8scourse.grading.lms import timestamps
+from k8scourse.grading.html import is_document
 from k8scourse.grading.lms.layout import Owner, SubmissionTime, list_visible, read_metadata
-from k8scourse.grading.reports.html import is_document
 from k8scourse.grading.sanitize import label
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.output import check_replaceable

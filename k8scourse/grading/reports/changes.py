@@ -9,9 +9,10 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from k8scourse.grading.classroom.roster import People
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.history import GradebookChange
-from k8scourse.grading.reports.exports import JSONL_FILE, People, write_csv
+from k8scourse.grading.reports.exports import JSONL_FILE, write_csv
 from k8scourse.grading.reports.output_folder import CHANGED_GRADES, UNFINISHED_RUN
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import Grade, LearnerGrades

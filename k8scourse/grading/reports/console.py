@@ -12,11 +12,11 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, T
 from rich.table import Table
 from rich.text import Text
 
+from k8scourse.grading.classroom.roster import People
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.gradebook.history import GradebookChange
-from k8scourse.grading.lms.grade_entry import format_number
+from k8scourse.grading.numbers import format_number
 from k8scourse.grading.reports.class_scores import MEAN_NOTE, ExerciseStatistics
-from k8scourse.grading.reports.exports import People
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades

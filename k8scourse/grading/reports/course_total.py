@@ -9,7 +9,7 @@ from pathlib import Path
 from k8scourse.grading.classroom.course import Assignment, Course
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.gradebook.book import NOT_APPLIED, Gradebook
-from k8scourse.grading.lms.grade_entry import format_number
+from k8scourse.grading.numbers import format_number
 from k8scourse.grading.reports.exports import Cell, write_csv
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrades

@@ -11,18 +11,18 @@ from pathlib import Path
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.grader import GradingEntry
+from k8scourse.grading.grade_sheet import GradeSheet
 from k8scourse.grading.gradebook import history
 from k8scourse.grading.lms import canvas, moodle, nbgrader
 from k8scourse.grading.lms.grade_entry import GradeEntry
-from k8scourse.grading.lms.grade_sheet import GradeSheet
 from k8scourse.grading.lms.moodle_edits import MoodleEdits
-from k8scourse.grading.lms.timestamps import format_timestamp
 from k8scourse.grading.reports.exports import REPORTS
 from k8scourse.grading.reports.output_folder import EXPORT_RECORD, FEEDBACK, LAST_EXPORT, SHEETS
 from k8scourse.grading.reports.outputs import Outputs
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
+from k8scourse.grading.timestamps import format_timestamp
 from k8scourse.host.atomic import atomic_write
 
 _GROUP_NOTE = "the group's points; your own grade in Moodle may differ, for example by a late penalty"

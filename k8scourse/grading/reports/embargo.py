@@ -10,7 +10,7 @@ from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.policy import GradingPolicy, end_of_period
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.execution.grader import GradingEntry
-from k8scourse.grading.reports.html import document, element
+from k8scourse.grading.html import document, element
 from k8scourse.grading.reports.report import style
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrades

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from k8scourse.grading.classroom.csv_tables import format_csv
-from k8scourse.grading.classroom.roster import Learner
-from k8scourse.grading.lms.grade_entry import format_number
+from k8scourse.grading.classroom.roster import Learner, People
+from k8scourse.grading.numbers import format_number
 from k8scourse.grading.sanitize import canonical_json, escape_formula, printable
 from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
@@ -22,7 +22,6 @@ ANSWER_COLUMNS = (
     *("reason", "remark", "notebook"),
 )
 
-People = Mapping[str, Learner]
 Cell = str | int | None
 
 

@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 
-from k8scourse.grading.reports.exports import People
+from k8scourse.grading.classroom.roster import People
 from k8scourse.grading.sanitize import digest
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.tasks.model import Task

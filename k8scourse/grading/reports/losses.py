@@ -21,9 +21,10 @@ from k8scourse.grading.audit import (
 from k8scourse.grading.classroom.assigned import received, statement
 from k8scourse.grading.classroom.course import Assignment
 from k8scourse.grading.classroom.policy import GradingPolicy
+from k8scourse.grading.classroom.roster import People
 from k8scourse.grading.gradebook.history import GradebookChange
-from k8scourse.grading.lms.grade_entry import format_number
-from k8scourse.grading.reports.exports import People, write_csv
+from k8scourse.grading.numbers import format_number
+from k8scourse.grading.reports.exports import write_csv
 from k8scourse.grading.reports.output_folder import LOSSES
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrades

@@ -9,7 +9,7 @@ from functools import cached_property
 from pathlib import Path
 
 from k8scourse.grading.classroom.policy import GradingPolicy
-from k8scourse.grading.classroom.roster import Learner
+from k8scourse.grading.classroom.roster import Learner, People
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import GradingEntry
@@ -23,7 +23,6 @@ from k8scourse.grading.reports.exports import (
     FINAL_GRADES_FILE,
     JSONL_FILE,
     REPORTS,
-    People,
     write_answers,
     write_final_grades,
     write_jsonl,

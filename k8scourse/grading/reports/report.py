@@ -11,11 +11,10 @@ from k8scourse.analysis.reasons.words import as_sentence
 from k8scourse.checking.feedback import format_location
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
-from k8scourse.grading.reports.html import Html, document, element, prose, table
+from k8scourse.grading.html import Html, document, element, prose, table
 from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, task_text
 from k8scourse.grading.scores.final_grades import FinalGrades, points_text
-from k8scourse.grading.scores.grades import Grade, LearnerGrades
-from k8scourse.grading.submissions.discovery import RejectedFile
+from k8scourse.grading.scores.grades import Grade, LearnerGrades, RejectedFile
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.tasks.handout import variant_id
 from k8scourse.tasks.model import Task

@@ -9,7 +9,7 @@ from markdown_it import MarkdownIt
 
 from k8scourse.grading.classroom.assigned import received, statement
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
-from k8scourse.grading.reports.html import Html, element
+from k8scourse.grading.html import Html, element
 from k8scourse.grading.sanitize import printable
 from k8scourse.session.actions import HEADER
 from k8scourse.tasks.exams.model import Exam

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any
 
 from k8scourse.grading.classroom.written import WrittenQuestion
-from k8scourse.grading.reports.html import Html, element, prose
+from k8scourse.grading.html import Html, element, prose
 from k8scourse.grading.reports.report import result_details
 from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, listing, task_text
 from k8scourse.grading.review.assignment import Answer, AssignmentReview, Place

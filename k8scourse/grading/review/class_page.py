@@ -9,13 +9,13 @@ from collections.abc import Container, Iterable, Sequence
 from k8scourse.checking.wording.listings import Line, Listing
 from k8scourse.content.questions import Prediction, Question
 from k8scourse.grading.gradebook.comments_file import GroupComment, GroupComments
-from k8scourse.grading.lecture.survey import Group, Story
+from k8scourse.grading.html import Html, element, prose
 from k8scourse.grading.reports.class_scores import MEAN_NOTE, ExerciseStatistics
-from k8scourse.grading.reports.html import Html, element, prose
 from k8scourse.grading.review.assignment import AssignmentReview, Place
 from k8scourse.grading.review.class_study import ClassResults
 from k8scourse.grading.review.layout import Site, display_name
 from k8scourse.grading.review.overview import grade_button
+from k8scourse.grading.review.survey import Group, Story
 from k8scourse.grading.scores.grades import Grade
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import Child, fragment

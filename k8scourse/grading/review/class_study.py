@@ -19,8 +19,8 @@ from k8scourse.grading.execution.workers import WorkerPool
 from k8scourse.grading.gradebook import history
 from k8scourse.grading.lecture.example import Example
 from k8scourse.grading.lecture.names import NameFilter, given_text, name_words, names_in
-from k8scourse.grading.lecture.survey import Findings, GradedWork, Group, Survey
 from k8scourse.grading.review.assignment import AssignmentReview, ReviewSettings, UnknownAnswerError
+from k8scourse.grading.review.survey import Findings, GradedWork, Group, Survey
 from k8scourse.grading.scores.grades import Grade
 from k8scourse.grading.submissions.discovery import Submission, read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError

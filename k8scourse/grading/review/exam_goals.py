@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from k8scourse.grading.reports.html import Html, element, prose
+from k8scourse.grading.html import Html, element, prose
 from k8scourse.grading.review.assignment import Answer, AssignmentReview
 from k8scourse.grading.scores.repairs import GoalData
 from k8scourse.kube.machinery.text import pluralize

@@ -7,8 +7,8 @@ from collections.abc import Mapping
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.classroom.written import WrittenQuestion
-from k8scourse.grading.lms.grade_entry import format_number, parse_number
-from k8scourse.grading.reports.html import Html, element, prose
+from k8scourse.grading.html import Html, element, prose
+from k8scourse.grading.numbers import format_number, parse_number
 from k8scourse.grading.review.assignment import Answer
 from k8scourse.grading.scores.final_grades import GradeOverride
 

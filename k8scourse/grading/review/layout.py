@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from urllib.parse import urlencode
 
 from k8scourse.grading.classroom.roster import Learner
-from k8scourse.grading.reports.html import Html, element
+from k8scourse.grading.html import Html, element
 from k8scourse.grading.review.assignment import Place
 from k8scourse.views.drawing.markup import Child
 

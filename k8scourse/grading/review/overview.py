@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
-from k8scourse.grading.lms.grade_entry import format_number
+from k8scourse.grading.html import Html, element, prose
+from k8scourse.grading.numbers import format_number
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
-from k8scourse.grading.reports.html import Html, element, prose
 from k8scourse.grading.reports.output_folder import FEEDBACK, SHEETS
 from k8scourse.grading.review.answer_page import saved_notice
 from k8scourse.grading.review.assignment import AssignmentReview, Place

@@ -6,12 +6,12 @@ import json
 from collections.abc import Sequence
 
 from k8scourse.checking.wording.listings import Listing
+from k8scourse.grading.html import Html, element, prose
 from k8scourse.grading.lecture.example import Example
-from k8scourse.grading.lecture.survey import Group
-from k8scourse.grading.reports.html import Html, element, prose
 from k8scourse.grading.review.class_page import diff
 from k8scourse.grading.review.class_study import ClassResults
 from k8scourse.grading.review.layout import Site
+from k8scourse.grading.review.survey import Group
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.messages.picture import StoryStep
 from k8scourse.views.drawing.markup import Child

@@ -27,8 +27,7 @@ from k8scourse.grading.execution.worker_requests import Reply, make_replay_reque
 from k8scourse.grading.execution.workers import Worker, WorkerDiedError, WorkerTimeoutError
 from k8scourse.grading.gradebook.comments_file import GroupComment, with_group_comments
 from k8scourse.grading.gradebook.history import Author
-from k8scourse.grading.lecture.survey import Group
-from k8scourse.grading.reports.html import element, prose
+from k8scourse.grading.html import element, prose
 from k8scourse.grading.reports.report import report, style
 from k8scourse.grading.review.answer_page import answer_page, neighbors, replay_step
 from k8scourse.grading.review.assignment import AssignmentReview, Place, UnknownAnswerError
@@ -38,6 +37,7 @@ from k8scourse.grading.review.grade_form import parse_deduction, parse_form, par
 from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.overview import GRADE_FILES, overview_page
 from k8scourse.grading.review.projector_page import projector_page
+from k8scourse.grading.review.survey import Group
 from k8scourse.grading.sanitize import printable
 from k8scourse.tasks.model import Task
 from k8scourse.widgets.bundle import picture_styles, read_chunk

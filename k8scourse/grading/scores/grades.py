@@ -8,7 +8,6 @@ from typing import Any, Literal, NamedTuple
 
 from k8scourse.checking.feedback import format_location
 from k8scourse.checking.result import penalty_on
-from k8scourse.grading.submissions.discovery import RejectedFile
 
 Status = Literal[
     "graded",
@@ -47,6 +46,14 @@ _CODES_BY_EARLIER_REASON = {
 
 FORMAT = 3
 """The version of the format that `to_dict` returns."""
+
+
+@dataclass(frozen=True, slots=True)
+class RejectedFile:
+    """A rejected file and the reason, both sanitized for display."""
+
+    file: str
+    reason: str
 
 
 class Standing(NamedTuple):

@@ -17,8 +17,8 @@ from typing import NamedTuple
 
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.lms.layout import Layout, PlainLayout, SubmissionTime, list_visible, read_metadata
-from k8scourse.grading.lms.timestamps import normalize_timestamp
 from k8scourse.grading.sanitize import label, printable
+from k8scourse.grading.scores.grades import RejectedFile
 from k8scourse.grading.submissions.archives import (
     METADATA_FILES,
     ExtractionResult,
@@ -29,6 +29,7 @@ from k8scourse.grading.submissions.doubts import Cause
 from k8scourse.grading.submissions.file_types import NOTEBOOK_SUFFIX, file_type
 from k8scourse.grading.submissions.notebooks import MAX_BYTES, UnreadableNotebookError, size_limit_message
 from k8scourse.grading.submissions.typed_ids import id_in_archive
+from k8scourse.grading.timestamps import normalize_timestamp
 from k8scourse.tasks.assignment_file import normalized_id
 
 MAX_NOTEBOOKS = 400
@@ -47,14 +48,6 @@ _SYSTEM_FILES = frozenset({"Thumbs.db", "desktop.ini", "__MACOSX"})
 
 TIMESTAMP = "timestamp.txt"
 """The file in which nbgrader or the instructor records the submission time."""
-
-
-@dataclass(frozen=True, slots=True)
-class RejectedFile:
-    """A rejected file and the reason, both sanitized for display."""
-
-    file: str
-    reason: str
 
 
 class Sender(NamedTuple):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from k8scourse.analysis.storage.mismatch_messages import SHORT_LABELS, describe_mismatch
+from k8scourse.analysis.reasons.volume_mismatches import SHORT_LABELS, describe_mismatch
 from k8scourse.kube.machinery.objects import Object, key_of
 from k8scourse.kube.storage.matching import BindingRule
 from k8scourse.kube.storage.matching import match_table as rules_table

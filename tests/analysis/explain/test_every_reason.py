@@ -10,7 +10,7 @@ import yaml
 
 from k8scourse import Cluster
 from k8scourse.analysis.access.denials import denial_reason
-from k8scourse.analysis.explain.explanation import Explanation
+from k8scourse.analysis.explanation import Explanation
 from k8scourse.analysis.reasons.words import plain, with_causes, word
 from k8scourse.course.sandbox.sandbox_cluster import SANDBOX_CLUSTER
 from k8scourse.kube.machinery.reasons import Code

@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from k8scourse.analysis.manifests.dry_run import dry_run
-from k8scourse.analysis.manifests.selectors import unmatched_selectors
+from k8scourse.analysis.unmatched_selectors import unmatched_selectors
 from k8scourse.api import Cluster
 from k8scourse.widgets import LivePicture
 

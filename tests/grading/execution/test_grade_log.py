@@ -5,8 +5,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.grading.execution.grade_log import GradeLog
-from k8scourse.grading.scores.grades import Grade, LearnerGrades
-from k8scourse.grading.submissions.discovery import RejectedFile
+from k8scourse.grading.scores.grades import Grade, LearnerGrades, RejectedFile
 
 
 def grades(learner: str, earned: int | None = 1, *, final: bool = True) -> LearnerGrades:

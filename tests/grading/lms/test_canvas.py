@@ -7,9 +7,9 @@ import pytest
 
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.csv_tables import read_table
+from k8scourse.grading.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.canvas import CanvasGradebook
 from k8scourse.grading.lms.grade_entry import GradeEntry
-from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.submissions.collection import collect
 from tests.support.grading.classes import archive, notebook, place, solved, write

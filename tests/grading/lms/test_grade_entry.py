@@ -2,7 +2,8 @@
 
 import pytest
 
-from k8scourse.grading.lms.grade_entry import GradeEntry, format_number
+from k8scourse.grading.lms.grade_entry import GradeEntry
+from k8scourse.grading.numbers import format_number
 
 
 @pytest.mark.parametrize(("maximum", "expected"), [("100,00", 80), ("", 8), ("0.00", 8)])

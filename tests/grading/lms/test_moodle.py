@@ -11,8 +11,8 @@ import pytest
 
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.csv_tables import read_table
+from k8scourse.grading.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.grade_entry import GradeEntry
-from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.moodle import Worksheet, write_feedback
 from k8scourse.grading.submissions.collection import collect
 from k8scourse.tasks.assignment_file import read_assignment_file

@@ -6,8 +6,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from k8scourse.grading.grade_sheet import GradeSheet
 from k8scourse.grading.lms.grade_entry import GradeEntry
-from k8scourse.grading.lms.grade_sheet import GradeSheet
 
 HEADER = "Identifier,Grade,Maximum grade,Last modified (grade),Feedback comments"
 BEFORE, AFTER = "1 March 2030 9:00 AM", "3 March 2030 9:00 AM"

@@ -9,8 +9,7 @@ from k8scourse.grading.reports.class_scores import class_statistics
 from k8scourse.grading.reports.console import MAX_LISTED, MAX_ROWS, print_attention, print_class
 from k8scourse.grading.reports.sanity_checks import grading_warnings
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
-from k8scourse.grading.scores.grades import Grade, LearnerGrades
-from k8scourse.grading.submissions.discovery import RejectedFile
+from k8scourse.grading.scores.grades import Grade, LearnerGrades, RejectedFile
 from tests.support.grading.classes import PLACE_ID, with_final_grades
 
 

@@ -9,7 +9,7 @@ from k8scourse.content.loader import find_task
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import make_check_request
-from k8scourse.grading.reports.html import prose
+from k8scourse.grading.html import prose
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import Grade, LearnerGrades, first_reason

@@ -9,8 +9,7 @@ import pytest
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.reports.sanity_checks import grading_warnings
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
-from k8scourse.grading.scores.grades import LearnerGrades
-from k8scourse.grading.submissions.discovery import RejectedFile
+from k8scourse.grading.scores.grades import LearnerGrades, RejectedFile
 from k8scourse.tasks.answer_cells import answer_cell
 from tests.support.grading.classes import PLACE_ID, PREDICT_ID, answer, code, made_for, notebook, place, solved, write
 from tests.support.grading.raw_scores import (

@@ -21,9 +21,8 @@ from k8scourse.course.transfer.archive import hand_in, open_assignment
 from k8scourse.course.working_folder.progress import Progress
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.gradebook.comments_file import GroupComment, read_comments, write_comments
-from k8scourse.grading.lecture import survey
 from k8scourse.grading.lecture.mistakes import Mistake
-from k8scourse.grading.review import class_study
+from k8scourse.grading.review import class_study, survey
 from k8scourse.tasks.variants import SELF_STUDY
 from tests.support.grading.downloads import Course
 from tests.support.grading.in_process import HereWorkers, InProcess

@@ -20,8 +20,8 @@ from k8scourse.course.assignments.received import find_assignment
 from k8scourse.course.attempts.attempt import Attempt
 from k8scourse.course.transfer.archive import open_assignment
 from k8scourse.grading.classroom.course import load_course
-from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.grading.handouts import hand_out
 from k8scourse.tasks.handout import parse_handout
 from tests.support.grading.classes import PLACE_ID, answer, archive, make_exercises, notebook, place, pod, write
 

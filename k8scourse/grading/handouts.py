@@ -18,8 +18,8 @@ from k8scourse.grading.classroom.course import Assignment, Course
 from k8scourse.grading.classroom.csv_tables import format_csv
 from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, variant_for
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
+from k8scourse.grading.grade_sheet import GradeSheet
 from k8scourse.grading.lms import moodle
-from k8scourse.grading.lms.grade_sheet import GradeSheet
 from k8scourse.grading.sanitize import escape_formula, file_name
 from k8scourse.host.encoding import encode_for_spreadsheets
 from k8scourse.host.filenames import is_portable

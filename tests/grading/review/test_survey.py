@@ -9,7 +9,7 @@ import pytest
 from k8scourse.content.loader import load_task
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.lecture.mistakes import Mistake
-from k8scourse.grading.lecture.survey import GradedWork, Group, Occurrence, State, Story, Survey, _without_consequences
+from k8scourse.grading.review.survey import GradedWork, Group, Occurrence, State, Story, Survey, _without_consequences
 from k8scourse.tasks.variants import SELF_STUDY
 from tests.support.grading.in_process import HereWorkers
 

@@ -13,11 +13,13 @@ from k8scourse.grading.classroom.accounts import Account, are_different_names, n
 from k8scourse.grading.classroom.csv_tables import UnreadableTableError, read_table
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.lms import canvas, moodle, moodle_times
-from k8scourse.grading.lms.grade_entry import GradeEntry, parse_number
+from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.lms.moodle_edits import MoodleEdits
+from k8scourse.grading.numbers import parse_number
 from k8scourse.grading.sanitize import label
-from k8scourse.grading.submissions.discovery import RejectedFile, Submission
+from k8scourse.grading.scores.grades import RejectedFile
+from k8scourse.grading.submissions.discovery import Submission
 from k8scourse.grading.submissions.doubts import NOT_IN_WORKSHEET, similar_groups_cause
 
 _NOT_DOWNLOADED = RejectedFile("the work that the worksheet lists as submitted", "is not in the download")

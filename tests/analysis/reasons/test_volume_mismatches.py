@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from k8scourse.analysis.storage.mismatch_messages import describe_mismatch
+from k8scourse.analysis.reasons.volume_mismatches import describe_mismatch
 from k8scourse.kube.machinery.fieldpath import set_path
 from k8scourse.kube.storage.matching import BindingRule
 

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.common import explain_generic
-from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.manifests.lineage import reference, title
 from k8scourse.analysis.policies.descriptions import describe_policy, summarize_policy
 from k8scourse.analysis.policies.linter import PolicyLinter

@@ -8,11 +8,11 @@ from itertools import islice
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.common import explain_generic
-from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.manifests.lineage import location_in, reference
 from k8scourse.analysis.reasons.links import Finding, describe
+from k8scourse.analysis.reasons.volume_mismatches import describe_mismatch
 from k8scourse.analysis.reasons.words import Severity, in_full, statement, table
-from k8scourse.analysis.storage.mismatch_messages import describe_mismatch
 from k8scourse.analysis.tones import BAD, GOOD, PLAIN
 from k8scourse.cluster.origins import Reference, SourceLocation
 from k8scourse.kube.component_helpers.node_affinity import required_node_affinity

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explanation import Explanation, ExplanationStep
 
 CRASH = "kubectl run web --image=busybox -- sh -c 'echo no license; exit 1'; sleep 900"
 AUTOSCALED = """kubectl create deployment web --image=nginx --replicas=20

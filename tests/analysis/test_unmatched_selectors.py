@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.analysis.manifests.selectors import unmatched_selectors
+from k8scourse.analysis.unmatched_selectors import unmatched_selectors
 
 
 @pytest.mark.parametrize(

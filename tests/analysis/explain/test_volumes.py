@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8scourse.analysis.storage.explain import running_drivers
+from k8scourse.analysis.explain.volumes import running_drivers
 from tests.support.analysis.storage import CLAIM, CLASS, POD, cluster_with
 
 

@@ -9,8 +9,8 @@ import pytest
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.batch import entries_of
+from k8scourse.grading.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.grade_entry import GradeEntry
-from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.scores.grades import Standing
 from k8scourse.grading.submissions.discovery import Submission

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from k8scourse.analysis.access.permissions import BindingCheck
 from k8scourse.analysis.access.queries import why_denied
-from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.manifests.lineage import title
 from k8scourse.analysis.reasons.links import Finding
 from k8scourse.analysis.reasons.words import Severity, with_causes

@@ -4,7 +4,7 @@ from datetime import UTC, timedelta, timezone
 
 import pytest
 
-from k8scourse.grading.lms.timestamps import format_timestamp, normalize_timestamp, parse_english_timestamp, parse_time
+from k8scourse.grading.timestamps import format_timestamp, normalize_timestamp, parse_english_timestamp, parse_time
 
 COURSE_ZONE = timezone(timedelta(hours=1))
 

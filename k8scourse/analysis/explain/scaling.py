@@ -16,7 +16,7 @@ from k8scourse.analysis.autoscaling.references import (
 from k8scourse.analysis.autoscaling.what_if import what_if
 from k8scourse.analysis.clock import format_elapsed
 from k8scourse.analysis.explain.common import explain_generic, remedies_of
-from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.manifests.lineage import lineage, pod_templates, reference, title
 from k8scourse.analysis.reasons.links import Finding, describe, open_findings
 from k8scourse.analysis.reasons.words import Severity, in_full
