@@ -16,7 +16,7 @@ from playwright.sync_api import Page
 
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, report_parts
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from tools.browser.experiment import ExperimentPage
 from tools.browser.hub import DEDICATED, SHARED, install_hub, running_hub
 from tools.browser.lab import TOKEN, resident_bytes, running_browser, running_course

@@ -19,7 +19,7 @@ from playwright.sync_api import Page
 
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, report_parts, side_by_side
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from tools.browser.course_menu import choose_route
 from tools.browser.lab import TOKEN, notebook_of, running_browser, running_course
 from tools.browser.static_site import served_site

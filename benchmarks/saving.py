@@ -18,7 +18,7 @@ from playwright.sync_api import Page
 
 from benchmarks.editor import WATCH_TERMINAL
 from benchmarks.measure import Measurement, report
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from k8scourse.course import Attempt
 from k8scourse.course.working_folder.progress import Progress
 from tools.browser.lab import TOKEN, Lab, running_browser, running_course

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from k8scourse.cli.grade import UsageError
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.edits import keeping_edits
 from k8scourse.host.output import OutputFolder, check_replaceable

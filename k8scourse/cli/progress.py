@@ -9,9 +9,10 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.cli.subparsers import SubParsers
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import using_course
 from k8scourse.content.loader import find_task
-from k8scourse.content.outline import INCIDENT_TITLE, Chapter, course_outline
+from k8scourse.content.outline import INCIDENT_TITLE, Chapter
 from k8scourse.course.working_folder.course_source import course_of
 from k8scourse.course.working_folder.progress import Progress, working_folder
 from k8scourse.course.working_folder.stray_work import merge_stray_attempts

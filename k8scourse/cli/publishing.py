@@ -8,9 +8,10 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from k8scourse.cli.grade import UsageError
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_dir, using_course
 from k8scourse.content.loader import task_ids
-from k8scourse.content.outline import Chapter, course_outline
+from k8scourse.content.outline import Chapter
 from k8scourse.content.syllabus import course_syllabus
 from k8scourse.grading.classroom.course import EXERCISES_FOLDER, Course, load_course
 from k8scourse.host.installation import install_hint

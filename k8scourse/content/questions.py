@@ -14,8 +14,9 @@ from itertools import count
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import OwnCourse, content_file, own_course
-from k8scourse.content.outline import Chapter, Outline, Page, course_outline
+from k8scourse.content.outline import Chapter, Outline, Page
 from k8scourse.content.predictions import plain_text, predictions_in_markdown
 from k8scourse.content.routes import Route
 

@@ -17,9 +17,10 @@ from typing import Any, NamedTuple
 from urllib.parse import quote
 
 from k8scourse.checking.starting_state import BrokenTaskError
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_file
 from k8scourse.content.loader import find_experiment
-from k8scourse.content.outline import Chapter, Page, course_outline
+from k8scourse.content.outline import Chapter, Page
 from k8scourse.course.experiments.experiment import Experiment
 from k8scourse.host.atomic import atomic_write
 from k8scourse.kube.machinery.version import RELEASE

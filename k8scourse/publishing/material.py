@@ -26,7 +26,8 @@ from k8scourse.content.loader import (
     find_lesson_start,
     find_task,
 )
-from k8scourse.content.outline import Outline, OutlineError, Page, stray_notebooks
+from k8scourse.content.notebook_files import stray_notebooks
+from k8scourse.content.outline import Outline, OutlineError, Page
 from k8scourse.content.stray_notebooks import suggests_answers
 from k8scourse.content.syllabus import Syllabus
 from k8scourse.course.help.task_card import TaskCard

@@ -21,8 +21,9 @@ from pygments import highlight
 from pygments.formatters.html import HtmlFormatter
 from pygments.lexers import get_lexer_by_name
 
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_file
-from k8scourse.content.outline import Chapter, Page, course_outline
+from k8scourse.content.outline import Chapter, Page
 from k8scourse.content.predictions import RenderedPrediction, predictions_in_markdown
 from k8scourse.publishing.experiment_page import Recording, course_experiments, experiments_file
 from k8scourse.views.drawing.markup import Child, Html, element, join_html

@@ -7,7 +7,7 @@ from copy import copy
 from typing import TYPE_CHECKING, Unpack
 
 from k8scourse.analysis.reasons.words import word
-from k8scourse.content.outline import lesson_notes
+from k8scourse.content.current_outline import lesson_notes
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.duration import SECOND, human_duration
 from k8scourse.kube.machinery.reasons import Code

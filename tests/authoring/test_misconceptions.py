@@ -9,8 +9,8 @@ import pytest
 
 from k8scourse.authoring.misconceptions import known_result, misconceptions_of
 from k8scourse.checking.checker import check_answer
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.loader import find_task, load_solution, load_task
-from k8scourse.content.outline import course_outline
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.variants import Variant

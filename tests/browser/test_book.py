@@ -6,7 +6,7 @@ from typing import Literal
 import pytest
 from playwright.sync_api import Page, expect
 
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from k8scourse.grading.html import document
 from k8scourse.grading.reports.report import style
 from k8scourse.publishing.book.contents import page_path

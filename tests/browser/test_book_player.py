@@ -6,7 +6,7 @@ from typing import Literal
 import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from k8scourse.publishing.book import writer
 from k8scourse.publishing.book.stills import record_stills
 from tools.browser.lab import axe_findings

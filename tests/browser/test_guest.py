@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_dir
-from k8scourse.content.outline import course_outline
 from k8scourse.course.launcher.lab import sync_work_folder
 from tests.support.browser import visit
 from tools.browser.experiment import ExperimentPage

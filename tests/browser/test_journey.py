@@ -18,9 +18,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from k8scourse import __version__
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import find_task, load_solution
-from k8scourse.content.outline import course_outline
 from k8scourse.course.launcher import lab as lab_module
 from k8scourse.course.problem_report.file_format import parse_report
 from k8scourse.course.problem_report.replay import replay

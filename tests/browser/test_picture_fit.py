@@ -13,8 +13,8 @@ from IPython.core.interactiveshell import InteractiveShell
 from playwright.sync_api import BrowserContext, FloatRect, Page, expect
 
 import k8scourse
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_dir
-from k8scourse.content.outline import course_outline
 from k8scourse.widgets import LivePicture
 from k8scourse.widgets.bundle import bundle
 from k8scourse.widgets.panels import LivePanel, find_panels

@@ -7,7 +7,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.questions import INTERVIEW_PAGE, course_questions, returning_questions
 from tools.browser.course_menu import choose_route
 from tools.browser.lab import TOKEN, Lab, axe_findings

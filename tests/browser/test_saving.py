@@ -16,7 +16,7 @@ import psutil
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from tests.support.browser import visit
 from tests.support.browser.learner import Learner
 from tools.browser.experiment import ExperimentPage

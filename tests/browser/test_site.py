@@ -19,7 +19,7 @@ import pytest
 from playwright.sync_api import BrowserContext, Page, Route, expect
 
 from k8scourse.content.loader import exercise_ids, find_task, load_solution
-from k8scourse.content.outline import course_notebooks
+from k8scourse.content.notebook_files import course_notebooks
 from k8scourse.course.sandbox.saved_sandbox import open_sandbox
 from k8scourse.course.transfer.archive import pack_work
 from k8scourse.course.working_folder.course_files import VERSION_KEY

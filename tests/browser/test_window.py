@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_dir
-from k8scourse.content.outline import course_outline
 from k8scourse.course import Attempt
 from k8scourse.course.working_folder.progress import Progress
 from k8scourse.tasks.incidents.incident import Incident

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli.main import main
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.loader import find_task
-from k8scourse.content.outline import course_outline
 from k8scourse.course.working_folder.progress import Progress
 
 

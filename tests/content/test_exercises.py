@@ -21,9 +21,9 @@ from k8scourse.authoring.help_validation import fault_variants
 from k8scourse.authoring.validation import validate_task, variants_of
 from k8scourse.checking.checker import check_answer
 from k8scourse.checking.diagnosis.search import UNKNOWN
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import exercise_ids, find_task, load_solution, load_task, task_ids
-from k8scourse.content.outline import course_outline
 from k8scourse.course import Attempt
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.model import Task

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.questions import course_questions
 from k8scourse.course.lessons.lesson_start import lesson_cluster, lesson_start
 from k8scourse.kube.machinery.yaml import read_documents

@@ -6,8 +6,9 @@ from types import SimpleNamespace
 import pytest
 
 from k8scourse.content import questions
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_dir, using_course
-from k8scourse.content.outline import course_outline, notebook_files
+from k8scourse.content.notebook_files import notebook_files
 from k8scourse.content.questions import (
     course_predictions,
     course_questions,

@@ -10,8 +10,10 @@ from pathlib import Path
 import pytest
 import yaml
 
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_dir, using_course
-from k8scourse.content.outline import Outline, course_outline, outline_data
+from k8scourse.content.menu_data import outline_data
+from k8scourse.content.outline import Outline
 from k8scourse.content.routes import Route, duration_text
 from k8scourse.course.transfer.archive import pack_work, restore_work
 from k8scourse.course.working_folder.progress import Progress

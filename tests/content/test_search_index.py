@@ -2,7 +2,8 @@
 
 from pathlib import Path
 
-from k8scourse.content.outline import Outline, Page, course_outline
+from k8scourse.content.current_outline import course_outline
+from k8scourse.content.outline import Outline, Page
 from k8scourse.content.search_index import GLOSSARY_PAGE, search_index, search_words
 from tests.support.own_course import add_cell
 

@@ -13,8 +13,10 @@ from urllib.parse import unquote
 
 import pytest
 
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.loader import exercise_ids, find_lesson_start, task_ids
-from k8scourse.content.outline import Chapter, course_notebooks, course_outline
+from k8scourse.content.notebook_files import course_notebooks
+from k8scourse.content.outline import Chapter
 from k8scourse.content.questions import course_predictions
 from k8scourse.course.magics.namespace import preloaded_names
 from tools.lessons.course_index import outdated_files

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.content.outline import course_notebooks
+from k8scourse.content.notebook_files import course_notebooks
 from k8scourse.course.attempts.course_command import USAGE
 from k8scourse.course.sandbox.saved_sandbox import open_sandbox, sandbox_session
 from tests.support.offered_commands import ROOT, cells, inline_commands, offered_commands, shell_blocks

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 import start
-from k8scourse.content.outline import course_notebooks
+from k8scourse.content.notebook_files import course_notebooks
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.tasks.exams.model import Exam

@@ -8,8 +8,8 @@ import pytest
 
 from k8scourse.cli.main import main
 from k8scourse.cli.publishing import material_of
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import using_course
-from k8scourse.content.outline import course_outline
 from k8scourse.course.on_call.next_incident import finished_chapters
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.publishing.checks import prerequisite_warnings

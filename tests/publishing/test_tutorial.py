@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli.main import main
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import using_course
-from k8scourse.content.outline import course_outline
 from k8scourse.grading.classroom.scaffold import create_course
 from k8scourse.publishing.checks import prerequisite_warnings
 from tests.support.documents import ROOT, fences

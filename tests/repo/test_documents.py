@@ -13,7 +13,7 @@ import yaml
 
 from k8scourse import Cluster, Output
 from k8scourse.cli.main import main
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from k8scourse.course import Attempt
 from k8scourse.course.sandbox.sandbox_cluster import sandbox_terminal
 from k8scourse.grading.classroom.course import load_course

@@ -8,9 +8,9 @@ from pathlib import Path
 import nbformat
 import pytest
 
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import find_task, load_solution
-from k8scourse.content.outline import course_outline
 from k8scourse.course import Attempt
 from k8scourse.course.project.project_files import project_of
 

@@ -16,7 +16,7 @@ from hypothesis import strategies as st
 from IPython.core.interactiveshell import InteractiveShell
 
 from k8scourse import load_ipython_extension
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from k8scourse.course import Attempt
 from k8scourse.course.extension.ordered_requests import OrderedRequests
 from k8scourse.widgets.base import open_widgets

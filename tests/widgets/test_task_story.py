@@ -14,8 +14,8 @@ import pytest
 
 from k8scourse.checking.answer_log import TypedManifest, actions_for, parse_answer
 from k8scourse.checking.answers import AnswerParseError
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.loader import exercise_ids, find_task, load_solution, task_ids
-from k8scourse.content.outline import course_outline
 from k8scourse.course.project.finale_report import reference_files
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.project import is_added_goal

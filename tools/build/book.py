@@ -10,7 +10,7 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from k8scourse.host.output import OutputConflictError, OutputFolder
 from k8scourse.publishing.book.writer import write_book
 from k8scourse.publishing.experiment_page import course_experiments, record_all

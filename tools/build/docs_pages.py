@@ -6,7 +6,8 @@ import os
 import re
 from typing import TYPE_CHECKING
 
-from k8scourse.content.outline import START_PAGE, course_outline
+from k8scourse.content.current_outline import course_outline
+from k8scourse.content.outline import START_PAGE
 from k8scourse.publishing.book.contents import COVER, Contents
 from tools import ROOT
 

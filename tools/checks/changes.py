@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.content.loader import EXPERIMENTS_FOLDER, exercise_ids, task_ids
-from k8scourse.content.outline import course_notebooks
+from k8scourse.content.notebook_files import course_notebooks
 from k8scourse.errors import K8sCourseError
 
 

@@ -11,7 +11,8 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.content.loader import TaskNotFoundError, find_lesson_start, find_task
-from k8scourse.content.outline import START_PAGE, Chapter, Outline, Page, read_outline
+from k8scourse.content.outline import START_PAGE, Chapter, Outline, Page
+from k8scourse.content.outline_reader import read_outline
 from k8scourse.publishing import pages
 from k8scourse.publishing.data_files import CONTENT_LIST, content_names
 from tools.lessons import gallery

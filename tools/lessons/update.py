@@ -13,7 +13,7 @@ from io import StringIO
 import pytest
 
 from k8scourse.cli.main import main as run_command
-from k8scourse.content.outline import course_notebooks
+from k8scourse.content.notebook_files import course_notebooks
 from k8scourse.errors import K8sCourseError
 from tools import ROOT
 from tools.checks.changes import Changes

@@ -29,7 +29,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from k8scourse import Cluster
-from k8scourse.content.outline import course_notebooks
+from k8scourse.content.notebook_files import course_notebooks
 from k8scourse.host.workspace.disk import DiskWorkspace
 from k8scourse.kube.shell.machine import ProgramResult
 from tools import ROOT

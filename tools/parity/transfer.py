@@ -28,7 +28,7 @@ from typing import Any
 import yaml
 
 from k8scourse import Cluster
-from k8scourse.content.outline import course_notebooks
+from k8scourse.content.notebook_files import course_notebooks
 from k8scourse.course.lessons.lesson_start import lesson_cluster, lesson_start
 from k8scourse.course.magics.namespace import preloaded_names
 from k8scourse.host.workspace.disk import DiskWorkspace

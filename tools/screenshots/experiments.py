@@ -7,7 +7,7 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from tools import ROOT
 from tools.browser.experiment import ExperimentPage
 from tools.browser.lab import TIMEOUT_MS, TOKEN, running_browser, running_course

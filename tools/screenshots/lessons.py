@@ -17,7 +17,7 @@ from pathlib import Path
 
 from playwright.sync_api import Page
 
-from k8scourse.content.outline import course_notebooks
+from k8scourse.content.notebook_files import course_notebooks
 from k8scourse.publishing.book.stills import live_view_after
 from k8scourse.widgets.bundle import bundle
 from tools import ROOT

@@ -16,7 +16,7 @@ from typing import NamedTuple
 from PIL import Image, ImageDraw
 from playwright.sync_api import Locator, Page, expect
 
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from tools import ROOT
 from tools.browser.experiment import ExperimentPage
 from tools.browser.lab import TOKEN, running_browser, running_course

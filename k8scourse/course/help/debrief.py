@@ -12,7 +12,7 @@ from k8scourse.api import Cluster
 from k8scourse.checking.goal_runner import Effort, GoalRunner, works_of
 from k8scourse.checking.phases import PHASES
 from k8scourse.checking.task_session import TaskSession
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.simulation.journal import Reason
 from k8scourse.tasks.incidents.incident import Incident

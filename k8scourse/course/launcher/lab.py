@@ -15,7 +15,10 @@ from urllib.parse import quote
 
 from k8scourse import __version__
 from k8scourse.content.folders import content_dir, content_file, own_course, own_dir, using_course
-from k8scourse.content.outline import START_PAGE, notebook_files, outline_data, read_outline
+from k8scourse.content.menu_data import outline_data
+from k8scourse.content.notebook_files import notebook_files
+from k8scourse.content.outline import START_PAGE
+from k8scourse.content.outline_reader import read_outline
 from k8scourse.content.questions import questions_data
 from k8scourse.content.search_index import search_index
 from k8scourse.content.syllabus import course_syllabus

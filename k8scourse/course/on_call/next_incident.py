@@ -13,8 +13,8 @@ from typing import Any, NamedTuple
 from k8scourse.checking.fault_verifier import fault_errors
 from k8scourse.checking.phases import PHASES
 from k8scourse.checking.starting_state import BrokenTaskError, starting_state
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.loader import find_task, reference_shop
-from k8scourse.content.outline import course_outline
 from k8scourse.course.on_call.review_schedule import fault_key, is_due, topic_key
 from k8scourse.course.project.project_files import project_files, solved_files, valid_files
 from k8scourse.course.working_folder.progress import Entry, Progress

@@ -10,8 +10,8 @@ from datetime import date
 from itertools import count, zip_longest
 from string import ascii_uppercase
 
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.loader import find_task
-from k8scourse.content.outline import course_outline
 from k8scourse.content.questions import Prediction, course_predictions
 from k8scourse.course.help.task_card import TaskCard, task_button
 from k8scourse.course.on_call.next_incident import finished_chapters

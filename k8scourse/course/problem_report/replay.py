@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from k8scourse import __version__
 from k8scourse.checking.checker import EarlierChecks, check_session, finish
 from k8scourse.checking.task_session import TaskSession
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.loader import find_experiment, find_task
-from k8scourse.content.outline import course_outline
 from k8scourse.course.assignments.received import MALFORMED
 from k8scourse.course.attempts.answer_text import all_answers, file_answers
 from k8scourse.course.attempts.course_command import describe_check

@@ -75,7 +75,7 @@ def _options(words: list[str], namespace: str) -> tuple[list[str], str, bool]:
 
 def explain_command(cluster: Cluster, words: list[str]) -> str:
     """Return the output of `course explain` with the arguments *words*, or "" if they name no object."""
-    from k8scourse.content.outline import lesson_notes
+    from k8scourse.content.current_outline import lesson_notes
 
     words, namespace, is_verbose = _options(words, cluster.control.kube_config().namespace)
     target = "/".join(words)

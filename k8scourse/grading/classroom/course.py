@@ -10,6 +10,7 @@ from importlib import resources
 from pathlib import Path
 from typing import Any
 
+from k8scourse.content.current_outline import course_outline, readable_outline
 from k8scourse.content.folders import COURSE_FILE, using_course
 from k8scourse.content.loader import (
     NAME,
@@ -22,7 +23,7 @@ from k8scourse.content.loader import (
     task_ids,
     task_path,
 )
-from k8scourse.content.outline import Chapter, Page, course_outline, readable_outline
+from k8scourse.content.outline import Chapter, Page
 from k8scourse.grading.classroom.assigned import has_record, read_deadlines, read_task_lists, with_record
 from k8scourse.grading.classroom.config_file import ConfigFile, read_config_file
 from k8scourse.grading.classroom.lesson_tasks import PROJECT, in_course, select_tasks

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
+from k8scourse.content.current_outline import readable_outline
 from k8scourse.content.loader import TaskNotFoundError, milestone_ids
-from k8scourse.content.outline import Page, readable_outline
+from k8scourse.content.outline import Page
 from k8scourse.content.syllabus import course_syllabus
 from k8scourse.scenario.diagnostics import suggest
 

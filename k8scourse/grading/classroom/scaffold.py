@@ -16,7 +16,7 @@ from tzlocal import get_localzone_name
 
 from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import EXERCISE_FILE
-from k8scourse.content.outline import read_outline
+from k8scourse.content.outline_reader import read_outline
 from k8scourse.content.task_schema import task_schema
 from k8scourse.grading.classroom.course import COURSE_FILE, course_schema
 from k8scourse.host.output import OutputConflictError, check_replaceable

@@ -15,9 +15,11 @@ import jinja2
 
 from k8scourse import __version__
 from k8scourse.authoring.notebook_runner import run_notebook
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import ContentNotFoundError, content_dir, content_file
 from k8scourse.content.loader import find_task
-from k8scourse.content.outline import START_PAGE, Outline, course_outline, notebook_files
+from k8scourse.content.notebook_files import notebook_files
+from k8scourse.content.outline import START_PAGE, Outline
 from k8scourse.content.questions import INTERVIEW_PAGE, course_questions, questions_on_path
 from k8scourse.content.search_index import search_index
 from k8scourse.content.syllabus import course_syllabus

@@ -15,9 +15,9 @@ import k8scourse
 from k8scourse import Cluster
 from k8scourse.analysis.reasons.links import commands
 from k8scourse.analysis.reasons.words import table
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import exercise_ids, find_task, task_ids
-from k8scourse.content.outline import course_outline
 from k8scourse.course import Attempt
 from k8scourse.course.lessons.lesson_start import lesson_cluster, lesson_start
 from k8scourse.kube.controllers import garbage_collector

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 
 import pytest
 
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.loader import experiment_ids, find_experiment, task_ids
-from k8scourse.content.outline import course_outline
 from k8scourse.course.experiments.experiment import Experiment
 from k8scourse.course.experiments.question import Outcome
 from k8scourse.views.live.shop import count_orders

@@ -10,9 +10,9 @@ import pytest
 
 from k8scourse.authoring.validation import variants_of
 from k8scourse.checking.wording.listings import command_listing
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import find_task, load_solution, task_ids
-from k8scourse.content.outline import course_outline
 from k8scourse.course import Attempt
 from k8scourse.course.help.walkthrough import PHASES, Walkthrough, WalkthroughStep
 from k8scourse.tasks.answer_cells import as_answers

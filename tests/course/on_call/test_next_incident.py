@@ -15,8 +15,8 @@ from statistics import mean
 import pytest
 
 from k8scourse.checking.starting_state import correct_options
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.loader import find_task
-from k8scourse.content.outline import course_outline
 from k8scourse.course import Attempt
 from k8scourse.course.on_call import next_incident
 from k8scourse.course.on_call.review_schedule import record_incident, topic_key

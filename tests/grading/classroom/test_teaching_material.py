@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.content.outline import course_outline
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.questions import course_predictions
 from k8scourse.course.sandbox.sandbox_cluster import SANDBOX_CLUSTER
 from k8scourse.grading.classroom.course import load_course

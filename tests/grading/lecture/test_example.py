@@ -6,8 +6,8 @@ import re
 import pytest
 
 from k8scourse.checking.checker import log_of
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.loader import find_task, load_solution
-from k8scourse.content.outline import course_outline
 from k8scourse.grading.lecture.example import Example, authors_example, build_example
 from k8scourse.grading.lecture.mistakes import Mistake, WorkState, replayed
 from k8scourse.tasks.answer_cells import as_answers

@@ -4,8 +4,9 @@ from io import BytesIO
 from pathlib import Path
 from zipfile import ZipFile
 
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import using_course
-from k8scourse.content.outline import Page, course_outline
+from k8scourse.content.outline import Page
 from k8scourse.publishing.book.downloads import archive, lesson_files
 from tests.support.own_course import LESSON, add_cell
 

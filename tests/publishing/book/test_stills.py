@@ -7,8 +7,8 @@ import pytest
 from bs4 import BeautifulSoup
 
 from k8scourse.cli.publishing import material_of
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import PUBLISHED_FOLDER, using_course
-from k8scourse.content.outline import course_outline
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.publishing.book.contents import Contents
 from k8scourse.publishing.book.listings import parse

@@ -11,9 +11,9 @@ from bs4 import BeautifulSoup
 
 from k8scourse import __version__
 from k8scourse.cli.publishing import material_of
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import PUBLISHED_FOLDER, using_course
 from k8scourse.content.loader import find_task
-from k8scourse.content.outline import course_outline
 from k8scourse.content.questions import course_questions, questions_on_path
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.publishing.book.contents import Contents, page_path

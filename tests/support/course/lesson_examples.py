@@ -7,8 +7,9 @@ from collections.abc import Iterator, Sequence
 
 from k8scourse.checking.diagnosis.command_lines import command_name, only_reads
 from k8scourse.checking.objects import manifest_objects
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_dir
-from k8scourse.content.outline import Page, course_outline
+from k8scourse.content.outline import Page
 from k8scourse.course import Attempt
 from k8scourse.session.actions import Action
 from k8scourse.tasks.model import Task

@@ -13,8 +13,8 @@ from k8scourse.checking.checker import check_answer
 from k8scourse.checking.fault_verifier import fault_errors
 from k8scourse.checking.phases import PHASES
 from k8scourse.checking.starting_state import prepare
+from k8scourse.content.current_outline import course_outline
 from k8scourse.content.loader import find_task, load_solution, reference_shop
-from k8scourse.content.outline import course_outline
 from k8scourse.course.help.debrief import debriefs_of, recorded_chains
 from k8scourse.course.help.walkthrough import Walkthrough
 from k8scourse.tasks.incidents.incident import LASTING, Incident, create_incident
