@@ -24,7 +24,7 @@ class DeletionStep(NamedTuple):
     time: int
     """Nanoseconds after the request."""
     what: str
-    """DELETED, TERMINATING, ORPHANED, ADOPTED, or CREATED."""
+    """DELETED, WAITS, ORPHANED, ADOPTED, or CREATED."""
     object: Reference
     by: str
     """The actor: YOU, or a component such as garbage-collector-controller or kubelet."""

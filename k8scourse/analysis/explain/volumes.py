@@ -161,7 +161,7 @@ def first_failed_rule(cluster: BaseCluster, volume: Object, claim: Object) -> Bi
 
 
 def _check_node_affinity(cluster: BaseCluster, volume: Object, claim: Object) -> BindingRule | None:
-    """Return Rule.NODE if a pod that uses the claim selects no node that can access the volume."""
+    """Return BindingRule.NODE if a pod that uses the claim selects no node that can access the volume."""
     reaching = [node for node in cluster.view.informers.list("nodes") if can_access_volume(node, volume)]
     for pod in cluster.view.informers.pods_with_claim(claim["metadata"]["namespace"], claim["metadata"]["name"]):
         if not any(map(required_node_affinity(pod).matches, reaching)):
