@@ -9,9 +9,10 @@ from k8scourse.checking.answer_log import parse_answer
 from k8scourse.checking.effects.comparison import differences
 from k8scourse.checking.effects.design import Design
 from k8scourse.checking.effects.model import Aspect, Difference
-from k8scourse.checking.goal_runner import Effort, GoalRunner, works_of
+from k8scourse.checking.goal_runner import GoalRunner
 from k8scourse.checking.objects import WORKLOADS, is_ready, object_title, stored_objects
 from k8scourse.checking.replay import Replay
+from k8scourse.checking.work import Effort, works_of
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.tasks.model import Task

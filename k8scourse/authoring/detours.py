@@ -13,10 +13,10 @@ from k8scourse.api import Cluster
 from k8scourse.checking.answer_log import actions_for, parse_answer
 from k8scourse.checking.answers import AnswerParseError
 from k8scourse.checking.checker import CheckedWork, EarlierChecks, best_work, check_session, finish
-from k8scourse.checking.goal_runner import Work
 from k8scourse.checking.objects import WORKLOADS, as_manifest, is_gone, object_id, stored_objects
 from k8scourse.checking.result import TaskResult
 from k8scourse.checking.task_session import TaskSession
+from k8scourse.checking.work import Work
 from k8scourse.course.attempts.answer_text import all_answers, file_answers
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object, controller_of

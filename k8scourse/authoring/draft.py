@@ -23,11 +23,11 @@ from k8scourse.checking.answer_log import TypedCommand, parse_answer
 from k8scourse.checking.answers import AnswerParseError, is_meant_to_fail
 from k8scourse.checking.checker import Replay, check_answer
 from k8scourse.checking.effects.jobs import is_completed
-from k8scourse.checking.goal_runner import Effort
 from k8scourse.checking.objects import RBAC_KINDS, as_manifest, manifest_objects, object_id, stored_objects
 from k8scourse.checking.result import AnswerProblem, TaskResult
 from k8scourse.checking.starting_state import BrokenTaskError, run_steps
 from k8scourse.checking.task_session import TaskSession
+from k8scourse.checking.work import Effort
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.encoding import decode_text
 from k8scourse.kube.addons.addon import names as addon_names

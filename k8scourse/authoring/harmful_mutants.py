@@ -9,11 +9,11 @@ from k8scourse.authoring.mutants import Mutant
 from k8scourse.authoring.rewrites import manifest_text
 from k8scourse.checking.answer_log import parse_answer
 from k8scourse.checking.answers import parse_commands
-from k8scourse.checking.goal_runner import Effort
 from k8scourse.checking.objects import WORKLOADS, manifest_objects, object_id, pod_spec_path
 from k8scourse.checking.replay import Replay
 from k8scourse.checking.rules.scope import references
 from k8scourse.checking.starting_state import prepare
+from k8scourse.checking.work import Effort
 from k8scourse.kube.machinery.fieldpath import Path, format_path, get_path, set_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.tasks.answer_cells import as_answers

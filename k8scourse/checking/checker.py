@@ -25,16 +25,10 @@ from k8scourse.checking.diagnosis.snapshot import Case, Snapshot
 from k8scourse.checking.diagnosis.symptoms import explained
 from k8scourse.checking.evaluation_cache import cached_evaluation
 from k8scourse.checking.exam_goals.runner import ExamRunner
-from k8scourse.checking.goal_runner import (
-    Effort,
-    GoalRunner,
-    PassedTests,
-    Steps,
-    UncheckableError,
-    Work,
-    works_of,
-)
+from k8scourse.checking.goal_forks import UncheckableError
+from k8scourse.checking.goal_runner import GoalRunner, Steps
 from k8scourse.checking.locations import located_result, violation_note
+from k8scourse.checking.passed_tests import PassedTests
 from k8scourse.checking.phases import PHASES, PollingPhase
 from k8scourse.checking.replay import Replay, Submitted
 from k8scourse.checking.result import (
@@ -51,6 +45,7 @@ from k8scourse.checking.rules.exemptions import outcome_violations, without_excu
 from k8scourse.checking.rules.practice import weighed
 from k8scourse.checking.task_session import Checkpoint, TaskSession
 from k8scourse.checking.undecided import undecided_problem
+from k8scourse.checking.work import Effort, Work, works_of
 from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.keywords import NotSimulatedError
@@ -324,7 +319,7 @@ def _check_goals(runner: GoalRunner) -> Steps[Evaluation]:
     try:
         if not runner.task.has_only_questions:
             # This also reports a Dockerfile that does not build if all goals are hidden.
-            runner.unsimulated += _unsimulated_static_pods(
+            runner.forks.unsimulated += _unsimulated_static_pods(
                 runner.work.checkpoint.evidence.before, runner.final_state.cluster
             )
         for goal in runner.instance.goals:
@@ -348,7 +343,7 @@ def _check_goals(runner: GoalRunner) -> Steps[Evaluation]:
         limit = runner.effort.max_steps * runner.task.max_steps_factor
         problem = AnswerProblem("too long", f"the answer exceeds the limit of {limit} simulation steps")
         return _unchecked(runner.instance, problem)
-    notes = tuple(AnswerProblem("not simulated", text) for text in runner.unsimulated)
+    notes = tuple(AnswerProblem("not simulated", text) for text in runner.forks.unsimulated)
     return Evaluation(tuple(results), notes, next(map(undecided_problem, runner.undecided.values()), None))
 
 

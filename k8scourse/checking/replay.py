@@ -6,10 +6,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from k8scourse.checking.answer_log import Entry, ParsedAnswer, actions_for
-from k8scourse.checking.goal_runner import Effort
 from k8scourse.checking.locations import failed_command
 from k8scourse.checking.result import AnswerProblem
 from k8scourse.checking.task_session import TaskSession
+from k8scourse.checking.work import Effort
 from k8scourse.session.actions import Action, ActionError
 from k8scourse.session.session import MAX_ACTION_STEPS
 from k8scourse.simulation.engine import StepLimitError

@@ -9,6 +9,7 @@ from collections import Counter
 
 from k8scourse.analysis.reasons.words import as_sentence
 from k8scourse.checking.diagnosis.observation import discreet_caption
+from k8scourse.checking.recording import record_test
 from k8scourse.cluster.base import BaseCluster
 from k8scourse.course.attempts.attempt import Attempt
 from k8scourse.course.help.present_goals import (
@@ -197,7 +198,7 @@ class TaskStory:
 
     def _record(self, goal: Goal) -> PlayedTest | None:
         runner = self._attempt.runner
-        recorded = runner and runner.record(goal)
+        recorded = runner and record_test(runner, goal)
         if not recorded:
             return None
         failure = as_sentence(recorded.failure.found) if recorded.failure else ""

@@ -1,8 +1,8 @@
 """A replay reports the typed commands that failed with an error."""
 
 from k8scourse.checking.answer_log import parse_answer
-from k8scourse.checking.goal_runner import Effort
 from k8scourse.checking.replay import Replay
+from k8scourse.checking.work import Effort
 from tests.support.small_tasks import create, small_task
 
 

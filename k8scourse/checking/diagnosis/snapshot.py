@@ -18,13 +18,14 @@ from k8scourse.checking.answer_log import parse_answer
 from k8scourse.checking.answers import AnswerParseError
 from k8scourse.checking.diagnosis.changes import MAX_ENTRIES, Change, Target, compare, field_names, scalars
 from k8scourse.checking.diagnosis.command_lines import arguments, command_name, only_reads, overwritten_file
-from k8scourse.checking.goal_runner import Effort, GoalRunner
+from k8scourse.checking.goal_runner import GoalRunner
 from k8scourse.checking.objects import documents_of, is_object, object_id, stored_objects
 from k8scourse.checking.replay import Replay, Submitted
 from k8scourse.checking.result import GoalResult
 from k8scourse.checking.rules.diff import overlaps
 from k8scourse.checking.rules.writes import OPENING, ObjectWrites
 from k8scourse.checking.task_session import CommandRecord, TaskSession
+from k8scourse.checking.work import Effort
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import subject_of

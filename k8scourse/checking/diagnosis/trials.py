@@ -33,11 +33,12 @@ from k8scourse.checking.diagnosis.object_commands import (
 )
 from k8scourse.checking.diagnosis.snapshot import Case
 from k8scourse.checking.diagnosis.yaml_text import with_documents
-from k8scourse.checking.goal_runner import GoalRunner, Steps, Work, works_of
+from k8scourse.checking.goal_runner import GoalRunner, Steps
 from k8scourse.checking.objects import as_manifest, documents_of, is_gone, object_id, stored_objects
 from k8scourse.checking.result import GoalResult, RemedyStep
 from k8scourse.checking.rules.exemptions import outcome_violations
 from k8scourse.checking.task_session import CommandRecord, TaskSession
+from k8scourse.checking.work import Work, works_of
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.fieldpath import MISSING
 from k8scourse.kube.machinery.objects import Object

@@ -147,7 +147,7 @@ class ExamRunner(GoalRunner):
         for index, wait in enumerate(_WAITS):
             if index == len(states):
                 state = states[-1].fork() if states else self._replace_pods(start)
-                self._run_task_actions(state, with_paths([{"run": wait}], ("wait",)))
+                self.forks.run_task_actions(state, with_paths([{"run": wait}], ("wait",)))
                 states.append(state)
             if (failure := self._test(states[index], goal)) is None:
                 break

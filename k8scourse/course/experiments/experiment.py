@@ -11,10 +11,12 @@ from typing import NamedTuple
 
 from k8scourse.analysis.reasons.words import as_sentence, capitalized
 from k8scourse.api import Cluster
-from k8scourse.checking.goal_runner import Effort, GoalRunner, UncheckableError, works_of
+from k8scourse.checking.goal_forks import UncheckableError
+from k8scourse.checking.goal_runner import GoalRunner
 from k8scourse.checking.phases import PHASES
 from k8scourse.checking.starting_state import starting_state
 from k8scourse.checking.task_session import TaskSession
+from k8scourse.checking.work import Effort, works_of
 from k8scourse.course.experiments.controlled_file import ControlledFile, ManualEdit
 from k8scourse.course.experiments.controls import Control
 from k8scourse.course.experiments.question import ExperimentQuestion, Outcome

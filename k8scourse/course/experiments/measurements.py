@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
 from k8scourse.checking.answer_cluster import Moment
-from k8scourse.checking.goal_runner import RecordedTest
+from k8scourse.checking.recording import RecordedTest
 from k8scourse.kube.images.builder.report import size_text
 from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.shop.photo_shop.worker import PRINT_SECONDS

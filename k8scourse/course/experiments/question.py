@@ -14,8 +14,9 @@ from k8scourse.analysis.reasons.words import Severity, as_sentence, word
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import AnswerBackend, Moment
 from k8scourse.checking.diagnosis.snapshot import expectation_of
-from k8scourse.checking.goal_runner import GoalRunner, RecordedTest
+from k8scourse.checking.goal_runner import GoalRunner
 from k8scourse.checking.keywords.access_bounds import Counterexample
+from k8scourse.checking.recording import RecordedTest, record_test
 from k8scourse.checking.starting_state import BrokenTaskError, run_steps
 from k8scourse.checking.undecided import undecided_problem
 from k8scourse.checking.wording.expectations import describe_observation
@@ -74,7 +75,7 @@ class ExperimentQuestion:
             return Outcome(None, f"{as_sentence(problem.text)} {as_sentence(problem.remedy)}", before)
         if obstacle := self._unmet_need(runner, start, is_after=False, is_edited=is_edited):
             return Outcome(None, obstacle, before)
-        test = runner.record(self.goal)
+        test = record_test(runner, self.goal)
         if test is None:
             return Outcome(None, "The simulator cannot play this event with your file.", before)
         if test.failure and test.failed_step and test.failed_step.kind != "missed":

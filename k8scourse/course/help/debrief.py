@@ -9,9 +9,10 @@ from typing import NamedTuple
 from k8scourse.analysis.reasons.links import Finding, follow, open_findings
 from k8scourse.analysis.reasons.words import with_causes, word
 from k8scourse.api import Cluster
-from k8scourse.checking.goal_runner import Effort, GoalRunner, works_of
+from k8scourse.checking.goal_runner import GoalRunner
 from k8scourse.checking.phases import PHASES
 from k8scourse.checking.task_session import TaskSession
+from k8scourse.checking.work import Effort, works_of
 from k8scourse.content.current_outline import course_outline
 from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.simulation.journal import Reason

@@ -41,12 +41,13 @@ from k8scourse.checking.diagnosis.symptoms import (
     without_variant,
 )
 from k8scourse.checking.diagnosis.trials import Trials
-from k8scourse.checking.goal_runner import Effort, GoalRunner, works_of
+from k8scourse.checking.goal_runner import GoalRunner
 from k8scourse.checking.keywords.access_bounds import Counterexample
 from k8scourse.checking.keywords.effect_steps import differing_effect
 from k8scourse.checking.replay import Replay, Submitted
 from k8scourse.checking.result import AnswerProblem, GoalResult
 from k8scourse.checking.task_session import TaskSession
+from k8scourse.checking.work import Effort, works_of
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.lecture.object_changes import changed_objects
 from k8scourse.grading.sanitize import digest

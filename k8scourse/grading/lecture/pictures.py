@@ -10,6 +10,7 @@ from k8scourse.api import Cluster
 from k8scourse.checking.diagnosis.snapshot import Case
 from k8scourse.checking.diagnosis.symptoms import without_variant
 from k8scourse.checking.keywords.access_bounds import Counterexample
+from k8scourse.checking.recording import record_test
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.grading.lecture.mistakes import WorkState, counterexample_of
 from k8scourse.messages.picture import StoryStep
@@ -68,7 +69,7 @@ def _is_answered(cluster: Cluster, url: str) -> bool:
 
 
 def _moments(state: WorkState, goal: Goal) -> _Moments:
-    recorded = None if goal.question else state.runner.record(goal)
+    recorded = None if goal.question else record_test(state.runner, goal)
     if recorded:
         return [(moment.caption, moment.cluster) for moment in recorded.moments]
     return [("", state.session.cluster)] if state.session.task.has_terminal else []

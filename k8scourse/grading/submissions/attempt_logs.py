@@ -12,9 +12,9 @@ from contextlib import suppress
 from typing import Any
 
 from k8scourse.checking.checker import log_of
-from k8scourse.checking.goal_runner import Effort
 from k8scourse.checking.replay import Replay
 from k8scourse.checking.task_session import TaskSession
+from k8scourse.checking.work import Effort
 from k8scourse.course.attempts.answer_text import all_answers, file_answers
 from k8scourse.course.help.unapplied import applying, files_to_try
 from k8scourse.course.project.project_files import project_files, valid_files

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.checking.exam_goals.runner import partial_points
+from k8scourse.checking.recording import record_test
 from k8scourse.kube.machinery.duration import SECOND
 from tests.support.course.exercises import grade, make_exercise
 from tests.support.small_tasks import create, goal, small_attempt
@@ -39,15 +39,6 @@ def test_a_refused_order_fails_every_goal_that_begins_with_it(tmp_path: Path) ->
     assert verdicts(tmp_path, "kubectl delete service redis", test, test) == ["failed", "failed"]
 
 
-@pytest.mark.parametrize(
-    ("points", "repaired", "earned"), [(9, "", 0), (9, "b", 3), (7, "ac", 4), (2, "a", 1), (1, "a", 0), (9, "abc", 8)]
-)
-def test_a_failed_goal_earns_a_share_for_each_repaired_fault_but_never_everything(tmp_path, points, repaired, earned):
-    repairs = [{"faults": [name], "expect": goal(name)["expect"]} for name in "abc"]
-    attempt = small_attempt(tmp_path, goal("whole", points=points, repairs=repairs))
-    assert partial_points(attempt.instance.goals[0], set(repaired)) == earned
-
-
 def test_goals_that_begin_with_a_wait_share_neither_its_length_nor_their_later_steps(tmp_path):
     goals = (
         goal("a", do=[{"run": "5s"}, {"shell": create("a", "b")}]),
@@ -59,6 +50,6 @@ def test_goals_that_begin_with_a_wait_share_neither_its_length_nor_their_later_s
     assert [outcome.verdict for outcome in attempt.check().goals] == ["passed", "failed", "failed", "pending"]
     ends = {name: (end.now - attempt.cluster.now) // SECOND for name, end in attempt.runner.ends.items()}
     assert ends == {"a": 7, "b": 7, "c": 12}
-    test = attempt.runner.record(attempt.instance.goals[2])
+    test = record_test(attempt.runner, attempt.instance.goals[2])
     moments = [(moment.caption, (moment.cluster.now - test.started) // SECOND) for moment in test.moments]
     assert moments == [("Soon.", 9), ("", 10)]

@@ -1,0 +1,40 @@
+"""The input of a check: the learner's work, and how much effort checking it may take."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from k8scourse.checking.phases import PHASES, PollingPhase
+from k8scourse.checking.task_session import Checkpoint, TaskSession
+from k8scourse.tasks.model import DEFAULT_MAX_STEPS
+
+
+class Work(NamedTuple):
+    """Everything of a learner's that the goals look at."""
+
+    checkpoint: Checkpoint
+    dockerfile: str
+    choices: tuple[tuple[str, str], ...]
+
+
+def works_of(session: TaskSession) -> list[Work]:
+    """Return the work at each checkpoint of a session."""
+    dockerfile = ""
+    for part in session.task.parts:
+        if part.kind == "dockerfile":
+            dockerfile = session.files.texts().get(part.file_name, "")
+    return [Work(checkpoint, dockerfile, tuple(session.choices.items())) for checkpoint in session.checkpoints()]
+
+
+class Effort(NamedTuple):
+    """How much work checking an answer may take."""
+
+    max_steps: int = DEFAULT_MAX_STEPS
+    phases: tuple[PollingPhase, ...] = PHASES
+    stops_at_failure: bool = False
+    """Whether to skip the goals after a failed one, for callers that only ask whether the task is solved."""
+    diagnoses: bool = False
+    records_requests: bool = True
+    """Whether a recorded test counts the requests of visitors whom it has not started itself."""
+    explains: bool = False
+    """Whether each failed goal gets what can be said without the search that `diagnoses` makes."""
