@@ -44,7 +44,7 @@ def pytest_collectstart(collector: pytest.Collector) -> None:
     """Keep a lesson in a clone from reading or changing the work of the learner who tests it."""
     if not (isinstance(collector, IPyNbFile) and _mentions_us(collector.path)):
         return
-    from k8scourse.course.working_folder.progress import SCRATCH_VARIABLE, is_scratch
+    from k8scourse.course.working_folder.location import SCRATCH_VARIABLE, is_scratch
 
     if not is_scratch():
         folder = TemporaryDirectory()

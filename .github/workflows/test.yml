@@ -42,7 +42,7 @@ jobs:
       - run: python start.py --install test
       - run: ${{ matrix.python }} -m pytest tests/test_public_api.py tests/conformance tests/grading/execution/test_grader.py
       - name: Test saving and the grader's workers, where the systems differ
-        run: ${{ matrix.python }} -m pytest -m "not long" tests/host tests/course/transfer/test_archive.py tests/grading/execution/test_workers.py
+        run: ${{ matrix.python }} -m pytest -m "not long" tests/host tests/course/transfer/test_archive.py tests/course/transfer/test_download.py tests/course/transfer/test_restore.py tests/grading/execution/test_workers.py
       - run: ${{ matrix.python }} -m pytest --nbval --nbval-current-env notebooks/00-start.ipynb
 
   workflows:

@@ -11,7 +11,8 @@ from typing import Any, NamedTuple
 
 from k8scourse.content.questions import asked_beside
 from k8scourse.course.attempts.attempt import Attempt
-from k8scourse.course.transfer.archive import hand_in, open_assignment
+from k8scourse.course.transfer.hand_in import hand_in
+from k8scourse.course.transfer.open_assignment import open_assignment
 from k8scourse.course.working_folder.progress import Progress
 from k8scourse.grading.classroom.course import COURSE_FILE, OVERRIDES_FILE, load_course
 from k8scourse.grading.classroom.roster import variant_for

@@ -8,7 +8,7 @@ from pathlib import Path
 from k8scourse.cli.subparsers import SubParsers
 from k8scourse.course.launcher.lab import FIRST_PAGE, open_in_hub, open_lab, sync_work_folder
 from k8scourse.course.working_folder.course_source import published_course, record_course
-from k8scourse.course.working_folder.progress import WORK_FOLDER
+from k8scourse.course.working_folder.location import WORK_FOLDER
 
 
 def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:

@@ -14,7 +14,8 @@ from k8scourse.content.folders import using_course
 from k8scourse.content.loader import find_task
 from k8scourse.content.outline import INCIDENT_TITLE, Chapter
 from k8scourse.course.working_folder.course_source import course_of
-from k8scourse.course.working_folder.progress import Progress, working_folder
+from k8scourse.course.working_folder.location import working_folder
+from k8scourse.course.working_folder.progress import Progress
 from k8scourse.course.working_folder.stray_work import merge_stray_attempts
 from k8scourse.tasks.model import Task
 

@@ -12,17 +12,14 @@ from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.content.folders import using_course
 from k8scourse.course.launcher.lab import sync_work_folder
 from k8scourse.course.problem_report.file_format import MAX_REPORT_BYTES
-from k8scourse.course.transfer.archive import (
-    HISTORY_NOTE,
-    ArchiveError,
-    hand_in,
-    open_assignment,
-    pack_work,
-    restore_work,
-)
+from k8scourse.course.transfer.download import pack_work
+from k8scourse.course.transfer.hand_in import HISTORY_NOTE, hand_in
+from k8scourse.course.transfer.open_assignment import open_assignment
+from k8scourse.course.transfer.restore import restore_work
 from k8scourse.course.working_folder.course_files import OUTLINE_FILE
 from k8scourse.course.working_folder.course_source import course_of
-from k8scourse.course.working_folder.progress import WORK_FOLDER, source_around, working_folder
+from k8scourse.course.working_folder.file_merge import ArchiveError
+from k8scourse.course.working_folder.location import WORK_FOLDER, source_around, working_folder
 from k8scourse.course.working_folder.stray_work import merge_stray_attempts, merge_stray_lesson_files
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.sanitize import printable

@@ -5,7 +5,7 @@ A grade depends on the record of what was asked, the submission, the present che
 - `tasks/assignment_file.py`: The format of the file that goes out.
 - `handouts.py`, `classroom/assigned.py`: Write that file, and the record of each learner's values, texts and
   faults.
-- `course/assignments/received.py`, `course/transfer/archive.py`: Open it in a working folder, and write the file that
+- `course/assignments/received.py`, `course/transfer/`: Open it in a working folder, and write the file that
   comes back.
 - `tasks/receipt.py`: What a hand-in says that the learner received, and what their Check showed.
 - `gradebook/uploads.py`: Owns the time of each upload, which is identified by its content.

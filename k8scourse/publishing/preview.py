@@ -9,7 +9,7 @@ from urllib.parse import quote
 
 from k8scourse.content.folders import PUBLISHED_FOLDER
 from k8scourse.course.launcher.lab import FIRST_PAGE, open_lab, sync_work_folder
-from k8scourse.course.working_folder.progress import WORK_FOLDER
+from k8scourse.course.working_folder.location import WORK_FOLDER
 from k8scourse.host.output import OutputFolder
 from k8scourse.publishing.material import Material
 

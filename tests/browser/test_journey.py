@@ -24,7 +24,7 @@ from k8scourse.content.loader import find_task, load_solution
 from k8scourse.course.launcher import lab as lab_module
 from k8scourse.course.problem_report.file_format import parse_report
 from k8scourse.course.problem_report.replay import replay
-from k8scourse.course.transfer.archive import restore_work
+from k8scourse.course.transfer.restore import restore_work
 from k8scourse.course.working_folder.course_files import cell_sources
 from k8scourse.host.build import build_id
 from k8scourse.tasks.answer_cells import as_answers

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from k8scourse.content.questions import course_predictions
-from k8scourse.course.transfer.archive import pack_work
+from k8scourse.course.transfer.download import pack_work
 from k8scourse.course.working_folder.progress import Progress
 from tests.support.browser import visit
 from tools.browser.lab import TOKEN, Lab

@@ -21,7 +21,7 @@ from playwright.sync_api import BrowserContext, Page, Route, expect
 from k8scourse.content.loader import exercise_ids, find_task, load_solution
 from k8scourse.content.notebook_files import course_notebooks
 from k8scourse.course.sandbox.saved_sandbox import open_sandbox
-from k8scourse.course.transfer.archive import pack_work
+from k8scourse.course.transfer.download import pack_work
 from k8scourse.course.working_folder.course_files import VERSION_KEY
 from k8scourse.host.build import build_id
 from k8scourse.tasks.answer_cells import as_answers

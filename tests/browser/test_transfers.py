@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from k8scourse.course.sandbox.saved_sandbox import open_sandbox
-from k8scourse.course.transfer.archive import pack_work
+from k8scourse.course.transfer.download import pack_work
 from k8scourse.course.transfer.own_files import OWN_FOLDER
 from tools.browser.course_menu import menu_command
 from tools.browser.lab import TOKEN

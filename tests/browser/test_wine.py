@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from k8scourse.course.launcher.lab import FIRST_PAGE
-from k8scourse.course.transfer.archive import restore_work
+from k8scourse.course.transfer.restore import restore_work
 from k8scourse.course.working_folder.progress import Progress
 from tests.support.browser import visit
 from tools.browser.lab import free_port

@@ -12,7 +12,7 @@ import pytest
 import k8scourse.cli.main
 from k8scourse.cli.autograder import BrokenAutograderError, write_autograder
 from k8scourse.cli.main import main
-from k8scourse.course.transfer.archive import hand_in
+from k8scourse.course.transfer.hand_in import hand_in
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.scaffold import PLANS
 from tests.support.grading.classes import PLACE_ID, PREDICT_ID, write

@@ -13,7 +13,7 @@ import yaml
 
 from k8scourse.cli import grade, review
 from k8scourse.cli.main import main
-from k8scourse.course.transfer.archive import hand_in
+from k8scourse.course.transfer.hand_in import hand_in
 from k8scourse.grading.gradebook import history
 from tests.support.documents import ROOT, fences
 from tests.support.grading.downloads import Course, open_attempt, opened

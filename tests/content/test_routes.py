@@ -15,7 +15,8 @@ from k8scourse.content.folders import content_dir, using_course
 from k8scourse.content.menu_data import outline_data
 from k8scourse.content.outline import Outline
 from k8scourse.content.routes import Route, duration_text
-from k8scourse.course.transfer.archive import pack_work, restore_work
+from k8scourse.course.transfer.download import pack_work
+from k8scourse.course.transfer.restore import restore_work
 from k8scourse.course.working_folder.progress import Progress
 from k8scourse.publishing.checks import prerequisite_warnings
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course.attempts.attempt import Attempt
-from k8scourse.course.transfer.archive import hand_in
+from k8scourse.course.transfer.hand_in import hand_in
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.workers import WorkerDiedError

@@ -12,7 +12,8 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course.attempts.attempt import Attempt
-from k8scourse.course.transfer.archive import hand_in, pack_work
+from k8scourse.course.transfer.download import pack_work
+from k8scourse.course.transfer.hand_in import hand_in
 from k8scourse.grading import audit
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.policy import Deadline, LatePenalty

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.content.loader import load_task
-from k8scourse.course.transfer.archive import hand_in
+from k8scourse.course.transfer.hand_in import hand_in
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.review.assignment import Place
 from k8scourse.tasks.variants import substitute_variables

@@ -12,7 +12,9 @@ import pytest
 from hypothesis import HealthCheck, Phase, example, given, settings
 from hypothesis import strategies as st
 
-from k8scourse.course.transfer.archive import hand_in, pack_work, restore_work
+from k8scourse.course.transfer.download import pack_work
+from k8scourse.course.transfer.hand_in import hand_in
+from k8scourse.course.transfer.restore import restore_work
 from tests.support.effort import examples
 from tests.support.grading.classes import PLACE, PLACE_ID, hide_a_goal
 from tests.support.grading.downloads import MOODLE_HEADER, Course, download, open_attempt, opened

@@ -10,8 +10,9 @@ from k8scourse.checking.starting_state import correct_options
 from k8scourse.content.loader import find_task, load_solution, load_task
 from k8scourse.course.attempts.attempt import Attempt
 from k8scourse.course.launcher.lab import sync_work_folder
-from k8scourse.course.transfer import archive
-from k8scourse.course.transfer.archive import pack_work, restore_work
+from k8scourse.course.transfer import hand_in as handing_in
+from k8scourse.course.transfer.download import pack_work
+from k8scourse.course.transfer.restore import restore_work
 from k8scourse.grading.classroom.assigned import asks_the_same, with_record, write_record
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import Learner, variant_for
@@ -218,7 +219,7 @@ def test_the_late_flag_of_canvas_spares_an_answer_that_was_on_time(course: Cours
 
 def test_work_under_a_classmates_id_is_flagged_and_never_a_final_zero(term: Course) -> None:
     workbench("ada").run(solution("ada"))
-    term.submit({"bob/upload.zip": archive.hand_in(Path("work/ada"), "homework").archive})
+    term.submit({"bob/upload.zip": handing_in.hand_in(Path("work/ada"), "homework").archive})
     assert term.grade()["bob"] == ""
     assert "bob used ada" in term.attention
     term.run("gradebook", "settle", "bob", "homework", "50", "--reason", "mistyped ID")
@@ -242,7 +243,7 @@ def test_incidents_are_graded_and_a_dropped_fault_earns_its_points(term: Course)
         for question, (option,) in correct_options(incident, variants[learner]).items():
             attempt.choose(question, option)
         attempt.check()
-        uploads[f"{learner}/upload.zip"] = archive.hand_in(Path("work", learner), "homework").archive
+        uploads[f"{learner}/upload.zip"] = handing_in.hand_in(Path("work", learner), "homework").archive
     term.submit(uploads)
     term.assignment["drop"] = [EXERCISE]
     term.grade()
@@ -266,9 +267,9 @@ def test_the_question_of_an_incident_needs_an_answer_and_a_wrong_one_costs_its_p
     opened("ada", "work")
     attempt = open_attempt(Path("work"), name)
     attempt.run(incident.faults(variant)[0].fix)
-    assert archive.hand_in(Path("work"), "homework").items[0].state == "started"
+    assert handing_in.hand_in(Path("work"), "homework").items[0].state == "started"
     attempt.choose(question.id, next(option.name for option in question.options if option.is_false))
-    submission = archive.hand_in(Path("work"), "homework")
+    submission = handing_in.hand_in(Path("work"), "homework")
     assert submission.items[0].state == "done"
     course.submit({submission.file_name: submission.archive})
     assert course.grade()["ada"] == "8"
@@ -281,7 +282,7 @@ def test_a_workshop_needs_no_roster(course: Course) -> None:
     opened("Zoë Müller", "work")
     attempt = open_attempt(Path("work"), course.exercise.id)
     attempt.adopt({"": right_pod(course.exercise, "self-study")})
-    submission = archive.hand_in(Path("work"), "homework")
+    submission = handing_in.hand_in(Path("work"), "homework")
     course.submit({submission.file_name: submission.archive})
     assert course.grade() == {"Zoë Müller": "3"} and not course.attention
     course.run("course", "total")
@@ -293,7 +294,7 @@ def test_two_people_who_typed_one_id_are_pending_like_those_without_a_submission
     for folder, suffix in ((Path("one"), ""), (Path("one"), "-2"), (Path("other"), " (1)")):
         opened("ada", folder)
         open_attempt(folder, EXERCISE).run(solution("ada"))
-        submission = archive.hand_in(folder, "homework")
+        submission = handing_in.hand_in(folder, "homework")
         files[submission.file_name.replace(".zip", f"{suffix}.zip")] = submission.archive
         term.submit(files)
         totals = term.grade()
@@ -317,7 +318,7 @@ def test_of_two_files_that_differ_only_in_time_it_does_not_matter_which_is_which
     files = {}
     for suffix in suffixes:
         attempt.do(Action("wait", seconds=30))
-        files[f"homework_ada.handin{suffix}.zip"] = archive.hand_in(Path("work/ada"), "homework").archive
+        files[f"homework_ada.handin{suffix}.zip"] = handing_in.hand_in(Path("work/ada"), "homework").archive
     term.submit(files)
     assert term.grade()["ada"] == "5"
     assert not term.attention

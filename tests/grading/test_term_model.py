@@ -23,7 +23,9 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition,
 from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import find_task
 from k8scourse.course.attempts.attempt import Attempt
-from k8scourse.course.transfer import archive
+from k8scourse.course.transfer.download import pack_work
+from k8scourse.course.transfer.hand_in import hand_in
+from k8scourse.course.transfer.restore import restore_work
 from k8scourse.grading.audit import GradeAudit
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import variant_for
@@ -84,7 +86,7 @@ def solved_milestone() -> bytes:
         attempt = Attempt.open(MILESTONE, folder)
         attempt.apply_solution()
         assert attempt.check().complete
-        return archive.pack_work(Path(folder))[0]
+        return pack_work(Path(folder))[0]
 
 
 class Term(RuleBasedStateMachine):
@@ -129,7 +131,7 @@ class Term(RuleBasedStateMachine):
         learner = self.learners[name]
         for step in steps:
             if step == "milestone":
-                archive.restore_work(solved_milestone(), learner.folder)
+                restore_work(solved_milestone(), learner.folder)
                 learner.work[MILESTONE] = (step,)
             elif step == "write":
                 learner.work[WRITTEN] += (step,)
@@ -146,19 +148,19 @@ class Term(RuleBasedStateMachine):
     @rule(name=LEARNERS, opens_first=st.booleans())
     def move_to_another_computer(self, name: str, opens_first: bool) -> None:
         learner = self.learners[name]
-        download = archive.pack_work(learner.folder)[0]
+        download = pack_work(learner.folder)[0]
         shutil.rmtree(learner.folder)
         if opens_first:
             opened(name, learner.folder)
             open_attempt(learner.folder, EXERCISE)
-        archive.restore_work(download, learner.folder)
+        restore_work(download, learner.folder)
 
     @rule(name=LEARNERS, steps=WORK | st.just([]), is_next_day=st.booleans(), is_graded=st.booleans())
     def hand_in(self, name: str, steps: list[str], is_next_day: bool, is_graded: bool) -> None:
         self.work(name, steps)
         self.days_late = min(self.days_late + is_next_day, 5)
         learner = self.learners[name]
-        upload = archive.hand_in(learner.folder, "homework").archive
+        upload = hand_in(learner.folder, "homework").archive
         with zipfile.ZipFile(io.BytesIO(upload)) as packed:
             files = set(map(packed.read, packed.namelist()))
         if files != learner.files:  # A new time for the same files would be a correction.
@@ -201,7 +203,7 @@ class Term(RuleBasedStateMachine):
         self.patch.setattr(
             request_handlers, "check_answer", lambda *args, **more: replace(check(*args, **more), penalty_share=0.2)
         )
-        for module in ("course.tasks.model", "grading.execution.grader"):
+        for module in ("tasks.model", "grading.execution.grader"):
             self.patch.setattr(f"k8scourse.{module}.build_id", lambda: "updated")
         # A real update restarts the process, and so forgets the digest of a task that is already loaded.
         forget = partial(vars(find_task(MILESTONE)).pop, "grading_digest", None)
@@ -292,13 +294,13 @@ def without_unsaved_text(name: str, content: bytes) -> bytes:
 FAULTS = {
     "a handout's log stays beside its notebook": ("course.working_folder.progress.working_folder", Path.cwd),
     "grading draws the variants again": ("grading.classroom.course.with_record", lambda task, _: task),
-    "a written answer is packed unsaved": ("course.transfer.archive._validated", without_unsaved_text),
+    "a written answer is packed unsaved": ("course.transfer.collection.validated", without_unsaved_text),
     "only the last milestone counts": (
         "grading.classroom.course.select_tasks",
         lambda *_, issued=(): [f"project/{MILESTONES[-1]}"],
     ),
     "the cache ignores the solutions": (
-        "course.tasks.model.Task.grading_digest",
+        "tasks.model.Task.grading_digest",
         property(lambda task: f"{model.build_id()} {task.version}"),
     ),
 }

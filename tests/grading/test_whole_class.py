@@ -14,7 +14,7 @@ import pytest
 import yaml
 
 from k8scourse.course.attempts.attempt import Attempt
-from k8scourse.course.transfer.archive import hand_in
+from k8scourse.course.transfer.hand_in import hand_in
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.classroom.scaffold import PLANS, create_course

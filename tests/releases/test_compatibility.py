@@ -13,7 +13,8 @@ from k8scourse.cli import grade as grade_command
 from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import find_task
 from k8scourse.course.assignments.received import find_assignment
-from k8scourse.course.transfer.archive import hand_in, restore_work
+from k8scourse.course.transfer.hand_in import hand_in
+from k8scourse.course.transfer.restore import restore_work
 from k8scourse.course.working_folder.progress import Progress
 from k8scourse.grading.classroom.assigned import asks_the_same
 from k8scourse.grading.classroom.course import load_course

@@ -22,7 +22,8 @@ from k8scourse.course.problem_report.file_format import Report, format_report
 from k8scourse.course.sandbox.added_files import Upload
 from k8scourse.course.sandbox.sandbox_copy import SavedCopy
 from k8scourse.course.sandbox.saved_sandbox import add_files, open_sandbox
-from k8scourse.course.transfer.archive import hand_in, pack_work
+from k8scourse.course.transfer.download import pack_work
+from k8scourse.course.transfer.hand_in import hand_in
 from k8scourse.session.actions import Action
 from tests.support.grading.classes import PLACE_ID
 from tests.support.grading.downloads import Course, open_attempt, opened

@@ -23,7 +23,9 @@ from k8scourse.cli.main import main
 from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import exercise_ids, find_task, task_ids
 from k8scourse.course.attempts.attempt import Attempt
-from k8scourse.course.transfer.archive import hand_in, open_assignment, pack_work
+from k8scourse.course.transfer.download import pack_work
+from k8scourse.course.transfer.hand_in import hand_in
+from k8scourse.course.transfer.open_assignment import open_assignment
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.tasks.answer_cells import as_answers

@@ -10,7 +10,7 @@ import yaml
 
 from k8scourse.course.sandbox.sandbox_copy import FOLDER, SavedCopy
 from k8scourse.course.sandbox.saved_sandbox import open_sandbox
-from k8scourse.course.transfer.archive import pack_work
+from k8scourse.course.transfer.download import pack_work
 from k8scourse.widgets.panels import PANELS
 from k8scourse.widgets.sandbox_workbench import SandboxWorkbench
 from tests.support.exports import KINDS, as_file, exported, pick

@@ -19,7 +19,7 @@ from k8scourse.course.attempts.answer_text import answers_digest
 from k8scourse.course.attempts.attempt import Attempt, attempt_path, check_of, work_digest
 from k8scourse.course.help.unapplied import files_to_try
 from k8scourse.course.working_folder.course_files import cell_sources, plain_notebook, serialize_notebook
-from k8scourse.course.working_folder.progress import FOLDER as ATTEMPTS_FOLDER
+from k8scourse.course.working_folder.location import FOLDER as ATTEMPTS_FOLDER
 from k8scourse.course.working_folder.progress import Entry, progress_key
 from k8scourse.course.working_folder.restored_notebooks import with_inert_notes
 from k8scourse.kube.machinery.text import pluralize

@@ -13,22 +13,16 @@ from tempfile import TemporaryDirectory
 
 from k8scourse.content.folders import content_dir, own_dir
 from k8scourse.course.launcher.lab import COPY_PATTERNS, original_notebooks, sync_work_folder
-from k8scourse.course.transfer.archive import (
-    HISTORY_NOTE,
-    PROGRESS_PATH,
-    UNSAVED_FOLDER,
-    ArchiveError,
-    hand_in,
-    holds_work,
-    open_assignment,
-    pack_rest,
-    pack_work,
-    restore_work,
-)
+from k8scourse.course.transfer.archive import PROGRESS_PATH, UNSAVED_FOLDER
+from k8scourse.course.transfer.download import holds_work, pack_rest, pack_work
+from k8scourse.course.transfer.hand_in import HISTORY_NOTE, hand_in
+from k8scourse.course.transfer.open_assignment import open_assignment
 from k8scourse.course.transfer.outgoing import outgoing_text
+from k8scourse.course.transfer.restore import restore_work
 from k8scourse.course.working_folder.course_files import content_without_outputs, copy_course, keep_edited_copy
+from k8scourse.course.working_folder.file_merge import ArchiveError
 from k8scourse.course.working_folder.folder_search import choose_working_folder
-from k8scourse.course.working_folder.progress import working_folder
+from k8scourse.course.working_folder.location import working_folder
 from k8scourse.course.working_folder.temporary_server import folder_id, temporary_course
 from k8scourse.messages.common import ErrorStatus
 from k8scourse.messages.transfer import (

@@ -27,7 +27,7 @@ from k8scourse.course.launcher.kernel_transport import transport_options
 from k8scourse.course.launcher.real_clusters import remove_cluster_access, terminal_option
 from k8scourse.course.working_folder.course_files import OUTLINE_FILE, SEARCH_FILE, copy_course, fingerprint
 from k8scourse.course.working_folder.course_source import course_of
-from k8scourse.course.working_folder.progress import WORK_FOLDER
+from k8scourse.course.working_folder.location import WORK_FOLDER
 from k8scourse.course.working_folder.stray_work import merge_stray_attempts, merge_stray_lesson_files
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id

@@ -8,7 +8,8 @@ from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
 from k8scourse.content.questions import Option, Prediction, Question
-from k8scourse.course.working_folder.progress import FILE, FOLDER, Entry, valid_entries
+from k8scourse.course.working_folder.location import FOLDER
+from k8scourse.course.working_folder.progress import FILE, Entry, valid_entries
 
 MAX_EXPLANATION_LENGTH = 2000
 

@@ -10,7 +10,7 @@ import k8scourse
 from k8scourse.api import Cluster
 from k8scourse.content.folders import FILES_FOLDER
 from k8scourse.course.working_folder.lesson_folder import LessonFolder
-from k8scourse.course.working_folder.progress import source_around, working_folder
+from k8scourse.course.working_folder.location import source_around, working_folder
 from k8scourse.course.working_folder.stray_work import merge_stray_lesson_files
 from k8scourse.host.workspace import Workspace
 

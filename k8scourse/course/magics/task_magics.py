@@ -14,7 +14,8 @@ from k8scourse.content.folders import own_course, use_course
 from k8scourse.course.launcher.real_clusters import hide_real_clusters
 from k8scourse.course.magics.cluster_magics import register_cluster_magics
 from k8scourse.course.working_folder.course_source import course_around
-from k8scourse.course.working_folder.progress import Progress, progress_key, source_around, working_folder
+from k8scourse.course.working_folder.location import source_around, working_folder
+from k8scourse.course.working_folder.progress import Progress, progress_key
 from k8scourse.course.working_folder.stray_work import merge_stray_attempts
 from k8scourse.errors import K8sCourseError
 from k8scourse.scenario.diagnostics import one_of

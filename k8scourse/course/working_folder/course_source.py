@@ -7,7 +7,7 @@ from pathlib import Path
 
 from k8scourse.content.folders import COURSE_FILE, PUBLISHED_FOLDER
 from k8scourse.course.working_folder.course_files import OUTLINE_FILE
-from k8scourse.course.working_folder.progress import source_around, working_folder
+from k8scourse.course.working_folder.location import source_around, working_folder
 from k8scourse.host.atomic import atomic_write
 
 _SOURCE_FILE = ".k8scourse-source"

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from k8scourse.course.working_folder.course_files import HASH_RECORD_FILE
 from k8scourse.course.working_folder.course_source import published_course
-from k8scourse.course.working_folder.progress import GUEST_FOLDER, WORK_FOLDER, is_clone, working_folder
+from k8scourse.course.working_folder.location import GUEST_FOLDER, WORK_FOLDER, is_clone, working_folder
 
 MAX_SEARCH_DEPTH = 3
 

@@ -12,7 +12,8 @@ from contextlib import suppress
 from pathlib import Path
 
 from k8scourse.content.folders import FILES_FOLDER
-from k8scourse.course.working_folder.progress import FILE, FOLDER, Progress, is_scratch, source_around, working_folder
+from k8scourse.course.working_folder.location import FOLDER, is_scratch, source_around, working_folder
+from k8scourse.course.working_folder.progress import FILE, Progress
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.locks import exclusive_lock
 

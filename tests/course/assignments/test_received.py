@@ -19,8 +19,12 @@ from markdown_it import MarkdownIt
 from k8scourse.cli.main import main
 from k8scourse.course.assignments.received import item_status
 from k8scourse.course.attempts.attempt import Attempt
-from k8scourse.course.transfer.archive import ArchiveError, hand_in, open_assignment, pack_work, restore_work
+from k8scourse.course.transfer.download import pack_work
+from k8scourse.course.transfer.hand_in import hand_in
+from k8scourse.course.transfer.open_assignment import open_assignment
+from k8scourse.course.transfer.restore import restore_work
 from k8scourse.course.working_folder.course_files import cell_sources
+from k8scourse.course.working_folder.file_merge import ArchiveError
 from k8scourse.tasks.assignment_file import (
     MAX_BYTES,
     AssignmentError,

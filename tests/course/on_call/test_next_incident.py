@@ -20,7 +20,8 @@ from k8scourse.content.loader import find_task
 from k8scourse.course import Attempt
 from k8scourse.course.on_call import next_incident
 from k8scourse.course.on_call.review_schedule import record_incident, topic_key
-from k8scourse.course.transfer.archive import pack_work, restore_work
+from k8scourse.course.transfer.download import pack_work
+from k8scourse.course.transfer.restore import restore_work
 from k8scourse.course.working_folder.progress import Progress
 from k8scourse.session.action_log import ActionLog, setting
 from k8scourse.tasks.incidents.incident import Incident

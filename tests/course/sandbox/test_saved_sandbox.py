@@ -9,7 +9,8 @@ import pytest
 from k8scourse.analysis.explain.overview import Assessment, entries
 from k8scourse.course.sandbox.added_files import AddFilesError, Upload
 from k8scourse.course.sandbox.saved_sandbox import add_files, open_sandbox
-from k8scourse.course.transfer.archive import pack_work, restore_work
+from k8scourse.course.transfer.download import pack_work
+from k8scourse.course.transfer.restore import restore_work
 from k8scourse.session.actions import Action
 
 PROJECT = {

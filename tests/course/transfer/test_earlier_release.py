@@ -25,7 +25,8 @@ from k8scourse.course.on_call.review import todays_review
 from k8scourse.course.on_call.review_schedule import due_items
 from k8scourse.course.project.project_files import project_of
 from k8scourse.course.sandbox.saved_sandbox import open_sandbox
-from k8scourse.course.transfer.archive import hand_in, restore_work
+from k8scourse.course.transfer.hand_in import hand_in
+from k8scourse.course.transfer.restore import restore_work
 from k8scourse.course.working_folder.progress import Progress
 from tests.support.earlier_work import download_of
 from tests.support.grading.downloads import open_attempt

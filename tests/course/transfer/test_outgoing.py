@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.course.transfer.archive import pack_work
+from k8scourse.course.transfer.download import pack_work
 from k8scourse.course.transfer.outgoing import is_confidential
 from k8scourse.course.working_folder.lesson_folder import LessonFolder
 from tests.support.valuables import PROJECT

@@ -7,8 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.transfer.archive import ArchiveError, pack_work, restore_work
+from k8scourse.course.transfer.download import pack_work
 from k8scourse.course.transfer.own_files import MAX_OWN_FILES, OWN_FOLDER
+from k8scourse.course.transfer.restore import restore_work
+from k8scourse.course.working_folder.file_merge import ArchiveError
 from k8scourse.grading.submissions.discovery import find_submissions
 from k8scourse.grading.submissions.work_folders import WorkFolders
 

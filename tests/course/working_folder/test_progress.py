@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.checking.result import GoalResult, TaskResult
-from k8scourse.course.working_folder.progress import Progress, working_folder
+from k8scourse.course.working_folder.progress import Progress
 
 RESULT = TaskResult(
     "taints/x", "v1", "self-study", "0.1.0", (GoalResult("a", "passed", 3, "s"), GoalResult("b", "failed", 2, "s"))
@@ -53,21 +53,6 @@ def test_a_damaged_file_is_replaced(tmp_path: Path) -> None:
         progress.record(RESULT)
         assert progress.read()["taints/x"]["best"] == 3
     assert list(progress.folder.iterdir()) == [progress.path]
-
-
-def test_the_working_folder_holds_the_copies_of_chapters_and_exercises(tmp_path: Path) -> None:
-    inner = tmp_path / "exercises" / "taints" / "x"
-    inner.mkdir(parents=True)
-    assert working_folder(inner) == inner.resolve()
-    (tmp_path / "exercises" / ".k8scourse.json").write_text("{}")
-    assert working_folder(inner) == tmp_path.resolve()
-
-
-def test_the_working_folder_is_found_from_the_folder_where_lab_ran(tmp_path: Path) -> None:
-    (tmp_path / "work" / "exercises").mkdir(parents=True)
-    assert working_folder(tmp_path) == tmp_path.resolve()
-    (tmp_path / "work" / "exercises" / ".k8scourse.json").write_text("{}")
-    assert working_folder(tmp_path) == tmp_path.resolve() / "work"
 
 
 @pytest.mark.parametrize(

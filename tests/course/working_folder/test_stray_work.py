@@ -14,7 +14,8 @@ from k8scourse.course import Attempt, new_cluster
 from k8scourse.course.launcher.lab import sync_work_folder
 from k8scourse.course.working_folder.course_source import course_around
 from k8scourse.course.working_folder.folder_search import choose_working_folder
-from k8scourse.course.working_folder.progress import Progress, working_folder
+from k8scourse.course.working_folder.location import working_folder
+from k8scourse.course.working_folder.progress import Progress
 from k8scourse.course.working_folder.stray_work import merge_stray_attempts
 from k8scourse.host.locks import exclusive_lock
 

@@ -4,7 +4,8 @@ import shutil
 
 import pytest
 
-from k8scourse.course.transfer.archive import pack_work, restore_work
+from k8scourse.course.transfer.download import pack_work
+from k8scourse.course.transfer.restore import restore_work
 from tests.support.small_tasks import create, small_attempt
 
 

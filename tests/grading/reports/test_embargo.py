@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course.assignments.received import find_assignment
-from k8scourse.course.transfer.archive import hand_in
+from k8scourse.course.transfer.hand_in import hand_in
 from k8scourse.grading.gradebook import history
 from tests.support.grading.classes import PLACE_ID, hide_a_goal
 from tests.support.grading.downloads import MOODLE_HEADER, NAMES, NUMBERS, Course, download, open_attempt, opened

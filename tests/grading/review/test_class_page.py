@@ -17,7 +17,8 @@ import pytest
 from k8scourse.content.loader import find_task
 from k8scourse.content.questions import asked_beside
 from k8scourse.course.attempts.attempt import Attempt
-from k8scourse.course.transfer.archive import hand_in, open_assignment
+from k8scourse.course.transfer.hand_in import hand_in
+from k8scourse.course.transfer.open_assignment import open_assignment
 from k8scourse.course.working_folder.progress import Progress
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.gradebook.comments_file import GroupComment, read_comments, write_comments

@@ -8,7 +8,7 @@ import pytest
 
 from k8scourse.content.loader import find_task, load_solution
 from k8scourse.course.attempts.attempt import Attempt
-from k8scourse.course.transfer.archive import pack_work
+from k8scourse.course.transfer.download import pack_work
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.submissions.attempt_logs import read_attempt
 from k8scourse.session.actions import Action

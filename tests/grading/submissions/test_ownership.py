@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.transfer.archive import hand_in
+from k8scourse.course.transfer.hand_in import hand_in
 from tests.support.grading.classes import PLACE_ID
 from tests.support.grading.downloads import MOODLE_HEADER, NAMES, NUMBERS, Course, download, open_attempt, opened
 from tests.support.grading.reviewing import reviewing

@@ -18,7 +18,7 @@ import yaml
 from k8scourse.cli.main import main
 from k8scourse.course.assignments.received import find_assignment
 from k8scourse.course.attempts.attempt import Attempt
-from k8scourse.course.transfer.archive import open_assignment
+from k8scourse.course.transfer.open_assignment import open_assignment
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.handouts import hand_out

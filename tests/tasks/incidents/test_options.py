@@ -11,7 +11,7 @@ import pytest
 from k8scourse.content.loader import find_task, reference_shop
 from k8scourse.course import Attempt
 from k8scourse.course.on_call import next_incident
-from k8scourse.course.transfer.archive import restore_work
+from k8scourse.course.transfer.restore import restore_work
 from k8scourse.grading.classroom.assigned import with_record, write_record
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.tasks.digests import requirements_digest
