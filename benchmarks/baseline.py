@@ -6,6 +6,7 @@ import compileall
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -18,13 +19,27 @@ BASELINE = os.environ.get("BASELINE", PREVIOUS_RELEASE)
 
 
 @contextmanager
-def baseline_checkout(commit: str = BASELINE) -> Iterator[Path]:
-    """Extract the baseline, or another *commit*, into a temporary folder."""
+def baseline_checkout() -> Iterator[Path]:
+    """Extract the baseline into a temporary folder."""
     with tempfile.TemporaryDirectory() as folder:
         archive = Path(folder, "baseline.zip")
-        subprocess.run(["git", "archive", "--output", archive, commit], cwd=ROOT, check=True)
+        subprocess.run(["git", "archive", "--output", archive, BASELINE], cwd=ROOT, check=True)
         shutil.unpack_archive(archive, folder)
         # Otherwise the baseline compiles in its first run, starts late, and then has the core to itself.
         for checkout in (Path(folder), ROOT):
             compileall.compile_dir(checkout / "k8scourse", quiet=1)
         yield Path(folder)
+
+
+def own_program(benchmark: str, name: str) -> list[str]:
+    """Return a command that runs the program *name* of a benchmark, as written in the checkout in which it starts.
+
+    A program that imports undocumented names needs this, because those differ between versions. It runs in a new
+    interpreter, so that the benchmark's own imports do not save it any work.
+    """
+    launcher = f"""
+import os, sys
+from benchmarks.{benchmark} import {name}
+os.execv(sys.executable, [sys.executable, "-c", {name}, *sys.argv[1:]])
+"""
+    return [sys.executable, "-c", launcher]

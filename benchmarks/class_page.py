@@ -74,7 +74,7 @@ with tempfile.TemporaryDirectory() as name:
     cpu_of_grading(sys.argv[2:], folder)
     print(cpu_of_page(folder))
 """
-"""Runs in both checkouts, each with a copy of the same class."""
+"""Runs in both checkouts, each with the same class in a folder of its own."""
 
 
 def write_work(folder: Path, tasks: Sequence[Task], learners: Iterable[int]) -> None:

@@ -13,7 +13,7 @@ import time
 from pathlib import Path
 from statistics import mean, median
 
-from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout, own_program
 from benchmarks.lessons import built_site
 from benchmarks.measure import Measurement, report_parts
 from benchmarks.opening import installed_baseline
@@ -45,7 +45,7 @@ def tries() -> list[Measurement]:
     with baseline_checkout() as baseline:
         for name in experiment_ids():
             pair = [
-                float(subprocess.check_output([sys.executable, "-c", _TRY, name], cwd=root))
+                float(subprocess.check_output([*own_program("experiments", "_TRY"), name], cwd=root))
                 for root in (ROOT, baseline)
             ]
             print(f"     {name}: {pair[0]:.2f} s, {pair[0] / pair[1]:.2f} x")

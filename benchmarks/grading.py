@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from benchmarks.answers import SECRET, answers_of, learner_id, with_unique_comment
-from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout, own_program
 from benchmarks.measure import Measurement, child_cpu_seconds, report, side_by_side
 from k8scourse.content.loader import exercise_ids
 from k8scourse.grading.classroom.roster import variant_for
@@ -91,7 +91,7 @@ def main() -> int:
     """Run the benchmarks and return 1 if a limit is exceeded."""
     with baseline_checkout() as baseline, tempfile.TemporaryDirectory() as results:
         names = [name for name in exercise_ids() if (baseline / "exercises" / name).is_dir()][:EXERCISES]
-        _, before = side_by_side([sys.executable, "-c", _PROGRAM, results, *names], (ROOT, baseline))
+        _, before = side_by_side([*own_program("grading", "_PROGRAM"), results, *names], (ROOT, baseline))
         first, second, memory = json.loads(Path(results, ROOT.name).read_text("utf-8"))
     title = f"{CLASS_SIZE} learners x {EXERCISES} exercises"
     missed = report(

@@ -17,7 +17,7 @@ from statistics import median
 import psutil
 from playwright.sync_api import Page
 
-from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout, own_program
 from benchmarks.measure import Measurement, report_parts, side_by_side
 from k8scourse.content.current_outline import course_outline
 from tools.browser.course_menu import choose_route
@@ -33,7 +33,6 @@ VISITED_LESSONS = 20
 REPEATS = 9
 """The time to open a lesson varies by half, so a median of three is not reliable."""
 READING_SECONDS = 20
-RELEASE_0_5 = "3471f041"
 
 _SAVE = """async ([path, content]) => {
     const { contents, kernelspecs } = jupyterapp.serviceManager;
@@ -102,13 +101,11 @@ print(seconds)
 def measure_cells() -> list[Measurement]:
     """Run all cells of the slowest lessons with the picture open, in a Python that is already loaded."""
     measurements = []
-    for name in SLOWEST_LESSONS:
-        # Up to 0.5.0, the first lesson replayed every iteration of its load generator.
-        commit, goal, limit = (RELEASE_0_5, 0.5, 0.5) if name == SLOWEST_LESSONS[0] else (BASELINE, 1, 1.2)
-        command = [sys.executable, "-c", _LESSON_PROGRAM, f"notebooks/{name}.ipynb"]
-        with baseline_checkout(commit) as baseline:
+    with baseline_checkout() as baseline:
+        for name in SLOWEST_LESSONS:
+            command = [*own_program("lessons", "_LESSON_PROGRAM"), f"notebooks/{name}.ipynb"]
             seconds, before = side_by_side(command, [ROOT, baseline])
-        measurements.append(Measurement(name, seconds, goal, commit, before, limit=limit))
+            measurements.append(Measurement(name, seconds, 1, BASELINE, before, limit=1.2))
     return measurements
 
 

@@ -1,7 +1,7 @@
 """The way to a usable terminal, in seconds, in CPU time and in bytes: python -m benchmarks.opening
 
 The argument `lab`, `site` or `download` selects one part. K8SCOURSE_SITE names a site that is already built, and
-K8SCOURSE_BASELINE a copy of the baseline in which an earlier run has installed the course.
+K8SCOURSE_BASELINE a checkout of the baseline in which an earlier run has installed the course.
 """
 
 from __future__ import annotations
@@ -139,20 +139,19 @@ def open_start_page(browser: BrowserContext, url: str) -> Page:
     """Open the first task in a new page, which fills the caches, and close its notebook."""
     page = browser.new_page()
     page.goto(url)
-    start_first_task(page)
+    wait_for_first_task(page)
     page.evaluate(CLOSE_NOTEBOOKS)
     return page
 
 
-def start_first_task(page: Page) -> None:
-    # Earlier versions wait for Start, which is hidden once the task has opened by itself.
-    page.locator("button[data-k8s-task]").first.dispatch_event("click")
+def wait_for_first_task(page: Page) -> None:
+    """Wait for the terminal of the start page's task, which opens by itself."""
     page.locator(".k8s-dock .xterm-rows", has_text="$").wait_for()
 
 
 @contextmanager
 def installed_baseline(extras: str = "grading,lite") -> Iterator[Path]:
-    """Provide a copy of the baseline with its own environment."""
+    """Provide a checkout of the baseline with its own environment."""
     with ExitStack() as stack:
         root = Path(os.environ.get("K8SCOURSE_BASELINE") or stack.enter_context(baseline_checkout()))
         # Without -S, the baseline could import the tools of this checkout.
@@ -189,7 +188,7 @@ def measure_site(browser: BrowserContext, folder: Path) -> list[Measurement]:
     bare_times = []
     with served_site(built_site(folder)) as site, browser.new_page() as page:
         page.goto(f"{site.url}lab/index.html?path=notebooks/00-start.ipynb")
-        start_first_task(page)
+        wait_for_first_task(page)
         page.evaluate(CLOSE_NOTEBOOKS)
         save_reference(page)
         for chapter in CHAPTERS[:3]:
@@ -205,7 +204,7 @@ def downloaded_kilobytes(browser: BrowserContext, folder: Path) -> float:
     with served_site(folder) as site, browser.new_page() as page:
         page.goto(site.url)
         page.get_by_role("link", name="Start the first task").click()
-        start_first_task(page)
+        wait_for_first_task(page)
     return compressed_kilobytes(site)
 
 

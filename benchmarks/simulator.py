@@ -1,4 +1,4 @@
-"""Speed and memory of the simulator. Run: make bench (or python -m benchmarks.simulator)."""
+"""Speed and memory of the simulator: python -m benchmarks.simulator [first_command] [clusters]"""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import sys
 from statistics import median
 
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
-from benchmarks.measure import Measurement, alternately, best_of, report, side_by_side, time_program
+from benchmarks.measure import Measurement, alternately, best_of, report_parts, side_by_side, time_program
 from k8scourse.api import Cluster
 from k8scourse.kube.machinery.objects import Object
 
@@ -62,8 +62,8 @@ def copy_pods(count: int) -> float:
     return best_of(3, lambda: [copy.deepcopy(pod) for _ in range(count)])
 
 
-def main() -> int:
-    """Run the benchmarks and return 1 if a target is missed."""
+def large_clusters() -> list[Measurement]:
+    """Measure creating, forking and filling clusters."""
     pods = copy_pods(1000)
     warm = best_of(20, lambda: Cluster(nodes=3))
     thousand = roll_out(1000, 100, 3)
@@ -75,24 +75,21 @@ def main() -> int:
     fork = best_of(5, forked.fork)
     ten_thousand = roll_out(10_000, 1000, 1)
     memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
-    code = report(
-        [
-            *first_command(),
-            Measurement("Cluster(nodes=3), warm", warm, None, "deep copy of 1,000 pods", pods, limit=0.12),
-            Measurement(
-                "fork of a cluster with 50 pods on 10 nodes", fork, None, "deep copy of 1,000 pods", pods, limit=0.03
-            ),
-            Measurement(
-                "1,000 pods on 100 nodes, created to Running", thousand, None, "deep copy of 1,000 pods", pods, limit=45
-            ),
-            Measurement("10,000 pods on 1,000 nodes", ten_thousand, None, "1,000 pods", thousand, limit=16),
-            Measurement('idle run("7d")', idle, None, 'run("1s")', short, limit=5),
-        ]
-    )
-    status = "FAIL" if memory > MEMORY_LIMIT else "ok  "
-    print(f"{status} memory with 10,000 pods and their history: {memory} MB, limit {MEMORY_LIMIT}")
-    return code or int(status == "FAIL")
+    return [
+        Measurement("Cluster(nodes=3), warm", warm, None, "deep copy of 1,000 pods", pods, limit=0.12),
+        Measurement(
+            "fork of a cluster with 50 pods on 10 nodes", fork, None, "deep copy of 1,000 pods", pods, limit=0.03
+        ),
+        Measurement(
+            "1,000 pods on 100 nodes, created to Running", thousand, None, "deep copy of 1,000 pods", pods, limit=45
+        ),
+        Measurement("10,000 pods on 1,000 nodes", ten_thousand, None, "1,000 pods", thousand, limit=16),
+        Measurement('idle run("7d")', idle, None, 'run("1s")', short, limit=5),
+        Measurement(
+            "memory with 10,000 pods and their history", memory, None, "the limit", MEMORY_LIMIT, limit=1, unit="MB"
+        ),
+    ]
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(report_parts(first_command=first_command, clusters=large_clusters))

@@ -16,7 +16,7 @@ from pathlib import Path
 from subprocess import PIPE, Popen
 from tempfile import TemporaryDirectory
 
-from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout, own_program
 from benchmarks.measure import Measurement, best_of, report_parts, side_by_side
 from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import exercise_ids, find_task, task_ids
@@ -215,7 +215,7 @@ def measure_explain() -> list[Measurement]:
     measurements = []
     with baseline_checkout() as baseline:
         for name, script in _QUESTIONS.items():
-            command = [sys.executable, "-c", _EXPLAIN_PROGRAM, _APPLICATIONS, script]
+            command = [*own_program("tasks", "_EXPLAIN_PROGRAM"), _APPLICATIONS, script]
             seconds, before = side_by_side(command, [ROOT, baseline])
             measurements.append(Measurement(name, seconds, 1, BASELINE, before, limit=1.1))
     return measurements
@@ -238,7 +238,7 @@ def measure_incidents() -> list[Measurement]:
     with baseline_checkout() as baseline:
         for step in ("opening", "checking"):
             for chapter, fault in _FAULTS.items():
-                command = [sys.executable, "-c", _INCIDENT_PROGRAM, step, str(chapter), fault]
+                command = [*own_program("tasks", "_INCIDENT_PROGRAM"), step, str(chapter), fault]
                 seconds, reference = side_by_side(command, [ROOT, baseline])
                 name = f"{step} an incident after chapter {chapter}"
                 measurements.append(Measurement(name, seconds, 1.25, BASELINE, reference))
@@ -249,7 +249,8 @@ def measure_exams() -> list[Measurement]:
     measurements = []
     with baseline_checkout() as baseline:
         for goals in ("3", "1"):
-            seconds, reference = side_by_side([sys.executable, "-c", _EXAM_PROGRAM, goals], [ROOT, baseline])
+            command = [*own_program("tasks", "_EXAM_PROGRAM"), goals]
+            seconds, reference = side_by_side(command, [ROOT, baseline])
             measurements.append(Measurement(f"8 exams, {goals} of 3 goals repaired", seconds, 1.5, BASELINE, reference))
     return measurements
 

@@ -78,13 +78,6 @@ class Lab:
 
 
 NO_NEWS = {"@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": False}}
-_OPEN_LAB = """
-import os, pathlib, sys
-from k8scourse.course.launcher import lab
-lab.sync_work_folder(pathlib.Path.cwd())
-command = [sys.executable, "-m", "jupyterlab", *lab.lab_options(pathlib.Path.cwd(), sys.argv[1:])]
-os.execve(sys.executable, command, os.environ | lab.lab_environment())
-"""
 _METADATA = {"kernelspec": {"name": "python3", "display_name": "Python 3", "language": "python"}}
 RESET_KERNEL = "import ipywidgets; ipywidgets.Widget.close_all(); get_ipython().reset()"
 _REPLACE = f"""(notebook) => {{
@@ -151,11 +144,10 @@ def running_as_installed(folder: Path) -> Iterator[Lab]:
 
 @contextmanager
 def running_checkout(folder: Path, python: Path) -> Iterator[Lab]:
-    """Do the same as `running_course` with the course that is installed for *python*, which may be another version."""
-    (folder / "work").mkdir(parents=True)
+    """Do the same as `running_launcher` with the course that is installed for *python*, which may be another one."""
     environment = _environment(folder)
     del environment["PYTHONPATH"], environment["JUPYTER_PATH"]
-    with serving(folder, [str(python), "-c", _OPEN_LAB], environment) as lab:
+    with serving(folder, [str(python), "-m", "k8scourse", "lab"], environment, cwd=folder) as lab:
         yield lab
 
 
