@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from posixpath import basename
 from typing import NamedTuple
 
-from k8scourse.analysis.manifests.errors import syntax_remedy
+from k8scourse.analysis.manifests.syntax_errors import syntax_remedy
 from k8scourse.checking.result import AnswerProblem, ProblemKind
 from k8scourse.cluster.manifests import items_of
 from k8scourse.errors import K8sCourseError

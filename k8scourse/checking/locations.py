@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any, TypeVar
 
 from k8scourse import __version__
-from k8scourse.analysis.manifests.errors import field_error
+from k8scourse.analysis.manifests.schema_errors import field_error
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_log import ParsedAnswer, TypedManifest
 from k8scourse.checking.objects import is_object, object_id

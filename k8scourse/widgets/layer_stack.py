@@ -6,7 +6,7 @@ from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.messages.picture import Traffic
 from k8scourse.views.live.layers import LayerSceneBuilder
-from k8scourse.views.live.scene import Objects
+from k8scourse.views.live.object_keys import Objects
 from k8scourse.widgets.live_picture import LivePicture
 
 

@@ -33,10 +33,12 @@ from k8scourse.views.live.details import details
 from k8scourse.views.live.disclosure import AUTHORED, Disclosure, SymptomsOnly
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
 from k8scourse.views.live.metadata import MetadataSceneBuilder
+from k8scourse.views.live.object_keys import Objects
 from k8scourse.views.live.owners import OwnerSceneBuilder
 from k8scourse.views.live.preview import Preview, connection_lists, preview_caption
 from k8scourse.views.live.roles import RoleSceneBuilder
-from k8scourse.views.live.scene import Caption, Objects, Scene, SceneBuilder
+from k8scourse.views.live.scene import Caption, Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.story import Step, Write, before_last_command, objects_at, steps_since, writes_since
 from k8scourse.views.live.traffic import Audience, shows_result
 from k8scourse.widgets.arguments import WidgetOptions, checked

@@ -25,7 +25,7 @@ from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.session.actions import Action
 from k8scourse.tasks.model import Goal
 from k8scourse.tasks.project import EARLIER, is_added_goal
-from k8scourse.views.live.scene import pod_state
+from k8scourse.views.live.cards import pod_state
 from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
 from k8scourse.widgets.panels import PanelTabs
 

@@ -34,7 +34,7 @@ from k8scourse.session.session import FileUse, note
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.tasks.model import TaskInstance
 from k8scourse.views.live.disclosure import AUTHORED
-from k8scourse.views.live.scene import key_of
+from k8scourse.views.live.object_keys import key_of
 from k8scourse.widgets.answer_mirror import AnswerMirror
 from k8scourse.widgets.arguments import WidgetOptions, checked
 from k8scourse.widgets.check_scheduler import CheckScheduler, Purpose

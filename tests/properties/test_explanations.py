@@ -11,7 +11,7 @@ from k8scourse.api import Cluster
 from k8scourse.scenario.cluster_backend import ClusterBackend
 from k8scourse.scenario.loader import load_file
 from k8scourse.scenario.runner import run_scenarios
-from k8scourse.views.live.scene import SceneBuilder
+from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.story import MAX_STEPS, steps_since
 from tests.support.effort import examples
 

@@ -8,15 +8,10 @@ from dataclasses import replace
 from itertools import islice
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
-from k8scourse.analysis.manifests.errors import (
-    FieldError,
-    hidden_mistake,
-    immutable_error,
-    is_about_immutable_field,
-    rejection_errors,
-    syntax_remedy,
-)
+from k8scourse.analysis.manifests.errors import immutable_error, is_about_immutable_field, rejection_errors
 from k8scourse.analysis.manifests.lineage import reference
+from k8scourse.analysis.manifests.schema_errors import FieldError
+from k8scourse.analysis.manifests.syntax_errors import hidden_mistake, syntax_remedy
 from k8scourse.cluster.manifests import objects_in
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.kubectl.output import Output

@@ -12,14 +12,9 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from k8scourse.analysis.manifests.dry_run import refusal_of
-from k8scourse.analysis.manifests.errors import (
-    field_error,
-    first_sentence,
-    hidden_mistake,
-    is_about_immutable_field,
-    syntax_remedy,
-    validation_errors,
-)
+from k8scourse.analysis.manifests.errors import first_sentence, is_about_immutable_field, validation_errors
+from k8scourse.analysis.manifests.schema_errors import field_error
+from k8scourse.analysis.manifests.syntax_errors import hidden_mistake, syntax_remedy
 from k8scourse.analysis.reasons.links import describe, open_findings
 from k8scourse.checking.diagnosis.changes import MAX_ENTRIES, is_misspelling
 from k8scourse.checking.diagnosis.command_lines import (

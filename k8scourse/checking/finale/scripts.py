@@ -31,7 +31,8 @@ from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.shop.photo_shop.albums import sample_pictures
 from k8scourse.views.live.damage import ORDER_REQUEST
-from k8scourse.views.live.scene import Flow, key_of
+from k8scourse.views.live.object_keys import key_of
+from k8scourse.views.live.scene import Flow
 from k8scourse.views.live.shop import INTRUDER, NAMESPACE, count_orders
 
 _SERVERS = ("web", "albums")

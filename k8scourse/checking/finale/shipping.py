@@ -26,7 +26,7 @@ from k8scourse.kube.shell.tree import File, walk
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.shop.packages import MANIFEST_FOLDER, SECRET, SECRET_KEY, SOURCE_FOLDER
 from k8scourse.simulation.journal import Reason
-from k8scourse.views.live.scene import key_of
+from k8scourse.views.live.object_keys import key_of
 
 _PATIENCE = 600
 """The seconds for which a drill waits for Pods. The scheduler may take five minutes to try one again."""

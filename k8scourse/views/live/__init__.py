@@ -2,9 +2,9 @@
 
 The history records who wrote each revision, and why. `events.py` says what the writes that are worth a caption did, and
 `wording.py` adds their reasons. A new open reason and a refusal get a caption of their own. `story.py` groups them into
-steps, `scene.py` turns each state into plain data, and `drawing.py` renders that as HTML and text. `js/src/picture/`
-moves the objects from one scene to the next by their UID. `cluster/visitors.py` counts requests whenever virtual time
-advances, so the counts are the same with the picture closed and after a replay.
+steps, `scene_builder.py` turns each state into the plain data of `scene.py`, and `drawing.py` renders that as HTML and
+text. `js/src/picture/` moves the objects from one scene to the next by their UID. `cluster/visitors.py` counts requests
+whenever virtual time advances, so the counts are the same with the picture closed and after a replay.
 
 Each chapter's picture has a subclass of `SceneBuilder`. What the history does not hold, such as a build or Raft's
 messages, enters through `SceneBuilder.observe`, which yields one caption for each step. A picture of a mechanism

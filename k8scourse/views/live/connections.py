@@ -23,8 +23,10 @@ from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.verdict import NO_RULE, RULE, DirectionVerdict, RuleMatch
 from k8scourse.kube.shell.machine import TIMED_OUT
 from k8scourse.views.live.diagram import Box, Row
+from k8scourse.views.live.object_keys import Objects, key_of
 from k8scourse.views.live.placed import Part, placed_scene
-from k8scourse.views.live.scene import UNKNOWN_EFFECT, Caption, Knows, Note, Objects, Scene, SceneBuilder, key_of
+from k8scourse.views.live.scene import UNKNOWN_EFFECT, Caption, Knows, Note, Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.story import writes_since
 from k8scourse.views.live.walls import CENTER, Aim, Lane, Side
 from k8scourse.views.policies.connection_graph import INTERNET_ID, Arrow, ConnectionGraph, Peer, connection_graph

@@ -11,19 +11,11 @@ from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.control_plane_state import ControlPlaneState, NodeInventory
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.views.live.cards import pod_state
 from k8scourse.views.live.diagram import Arrow, Box, Line, Members, Row, diagram_scene
-from k8scourse.views.live.scene import (
-    Caption,
-    Note,
-    Objects,
-    Scene,
-    SceneBuilder,
-    actor_key,
-    key_of,
-    label_of,
-    pod_state,
-    short_name,
-)
+from k8scourse.views.live.object_keys import Objects, actor_key, key_of, label_of, short_name
+from k8scourse.views.live.scene import Caption, Note, Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

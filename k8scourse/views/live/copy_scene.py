@@ -16,8 +16,11 @@ from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import Html, element, prose
+from k8scourse.views.live.cards import pod_state, waiting_room
 from k8scourse.views.live.diagram import Box, Row
-from k8scourse.views.live.scene import Card, Objects, Scene, SceneBuilder, pod_state, waiting_room
+from k8scourse.views.live.object_keys import Objects
+from k8scourse.views.live.scene import Card, Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

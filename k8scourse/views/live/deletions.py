@@ -6,7 +6,9 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Self
 
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.views.live.scene import Objects, Scene, SceneBuilder
+from k8scourse.views.live.object_keys import Objects
+from k8scourse.views.live.scene import Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.story import Write, writes_since
 
 if TYPE_CHECKING:

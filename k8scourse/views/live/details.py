@@ -15,7 +15,8 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.drawing.markup import Html, element, fragment, paragraphs, prose
 from k8scourse.views.live.disclosure import EVERYTHING, Disclosure, Explanation
-from k8scourse.views.live.scene import Scene, SceneBuilder
+from k8scourse.views.live.scene import Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

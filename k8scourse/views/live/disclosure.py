@@ -14,8 +14,9 @@ from typing import Any, TypeVar
 from k8scourse.kube.shell.process_record import LOG, WHOLE_OBJECT, ShownField
 from k8scourse.messages.picture import Traffic
 from k8scourse.views.live.diagram import Arrow, Box, Dots, Line, Members, Row, Tags
+from k8scourse.views.live.object_keys import BUDGET, actor_key
 from k8scourse.views.live.placed import Part, Wire
-from k8scourse.views.live.scene import ASSUMED, BUDGET, Caption, Card, Scene, actor_key
+from k8scourse.views.live.scene import ASSUMED, Caption, Card, Scene
 from k8scourse.views.live.wording import Event
 
 Told = TypeVar("Told", Caption, Event)

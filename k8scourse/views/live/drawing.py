@@ -13,7 +13,9 @@ from k8scourse.kube.machinery.status import not_found
 from k8scourse.views.drawing.markup import Child, Html, element, prose, view
 from k8scourse.views.drawing.picture import Picture
 from k8scourse.views.drawing.style_sheets import style_sheet
-from k8scourse.views.live.scene import MAX_CARDS, Card, Scene, SceneBuilder, waiting_room
+from k8scourse.views.live.cards import waiting_room
+from k8scourse.views.live.scene import MAX_CARDS, Card, Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

@@ -14,9 +14,20 @@ from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.storage.well_known import SELECTED_NODE
-from k8scourse.views.live import scene
+from k8scourse.views.live.cards import acceptance, pod_state
 from k8scourse.views.live.changes import change_text
-from k8scourse.views.live.scene import Objects, controller_key, key_of, label_of, pod_state
+from k8scourse.views.live.object_keys import (
+    DATA,
+    OWNERS,
+    SCALERS,
+    Objects,
+    controller_key,
+    endpoints_of,
+    key_beside,
+    key_of,
+    label_of,
+    service_name,
+)
 from k8scourse.views.live.wording import MAIN_RANK, Event, about, listing
 
 _ACTORS = {
@@ -43,7 +54,7 @@ _ACTORS = {
     "keda-operator": "**KEDA**",
     "keda-operator-jobs": "**KEDA**",
 }
-_FOLLOWED_KINDS = (*scene.OWNERS, *scene.SCALERS, *scene.DATA, "Service", "PersistentVolume", "Namespace")
+_FOLLOWED_KINDS = (*OWNERS, *SCALERS, *DATA, "Service", "PersistentVolume", "Namespace")
 """A controller's work on other kinds is bookkeeping."""
 _BACK_OFFS = {
     "ImagePullBackOff": "waits before it tries to pull the image of {} again.",
@@ -96,7 +107,7 @@ def _event_by_kind(author: str, actor: str, old: Object | None, new: Object | No
     if kind == "ReplicaSet" and author == "deployment-controller" and new:
         return _rollout_event(actor, old, new, objects)
     if kind == "HTTPRoute" and author and old and new:
-        is_accepted = scene.acceptance(new).get("status") == "True" != scene.acceptance(old).get("status")
+        is_accepted = acceptance(new).get("status") == "True" != acceptance(old).get("status")
         return about(new, "The **Gateway** accepted {}.") if is_accepted else None
     if not author or kind in _FOLLOWED_KINDS:
         return _object_event(actor, old, new, obj)
@@ -143,7 +154,7 @@ def _object_event(actor: str, old: Object | None, new: Object | None, obj: Objec
         return about(obj, f"{actor} removed the owner reference from {{}}.")
     before = get_path(old, "spec.replicas")
     after = get_path(new, "spec.replicas")
-    if obj["kind"] in scene.OWNERS and before != after:
+    if obj["kind"] in OWNERS and before != after:
         if old["spec"]["template"] != new["spec"]["template"]:
             scaled = {**old, "spec": {**old["spec"], "replicas": after}}
             return about(obj, f"{actor} {change_text(scaled, new)}{{}}, and scaled it from {before} to {after}.")
@@ -211,7 +222,7 @@ def _pod_event(author: str, actor: str, old: Object | None, new: Object | None, 
     if new is None:
         return about(pod, f"{actor} {'stopped' if author == 'kubelet' else 'removed'} {{}}.", 0)
     if (node := new["spec"].get("nodeName")) != old["spec"].get("nodeName"):
-        claims = [objects.get(scene.key_beside(pod, "PersistentVolumeClaim", name)) for name in claim_names(pod)]
+        claims = [objects.get(key_beside(pod, "PersistentVolumeClaim", name)) for name in claim_names(pod)]
         if any(get_path(claim, ("metadata", "annotations", SELECTED_NODE)) == node for claim in claims):
             return about(pod, f"{actor} placed {{}} on **{node}**, where the volume is available.", 1)
         return Event(f"{actor} chose {{}}.", f"**{node}** for **{label_of(pod)}**", key_of(pod), 1)
@@ -273,9 +284,9 @@ def _node_event(author: str, actor: str, old: Object, new: Object) -> Event | No
 
 
 def _endpoints_event(old: Object | None, new: Object, objects: Objects) -> Event | None:
-    before = scene.endpoints_of(old) if old else {}
-    after = scene.endpoints_of(new)
-    name = scene.service_name(new)
+    before = endpoints_of(old) if old else {}
+    after = endpoints_of(new)
+    name = service_name(new)
     key = f"Service/{new['metadata']['namespace']}/{name}"
     if not any(after.values()):
         subject = f"the Service **{name}**"

@@ -20,10 +20,12 @@ from k8scourse.kube.shell.machine import Machine
 from k8scourse.kube.shell.paths import is_within
 from k8scourse.kube.shell.tree import Directory, File, find, walk
 from k8scourse.views.images.surface import PACKAGE_MANAGERS
+from k8scourse.views.live.cards import pod_state, pod_status_text
 from k8scourse.views.live.diagram import Box, Meter, Rect, Row
+from k8scourse.views.live.object_keys import Objects, short_name
 from k8scourse.views.live.placed import LINE, Label, Part, Wire, placed_scene
 from k8scourse.views.live.pod_inside import PodSceneBuilder
-from k8scourse.views.live.scene import Note, Objects, Scene, pod_state, pod_status_text, short_name
+from k8scourse.views.live.scene import Note, Scene
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

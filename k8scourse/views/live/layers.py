@@ -16,7 +16,9 @@ from k8scourse.kube.images.builder.stages import BuildStage
 from k8scourse.kube.shell.tree import File, walk
 from k8scourse.views.images.layers import hidden_bytes, hidden_paths
 from k8scourse.views.images.surface import attack_tools
-from k8scourse.views.live.scene import Caption, Card, Objects, Scene, SceneBuilder
+from k8scourse.views.live.object_keys import Objects
+from k8scourse.views.live.scene import Caption, Card, Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.story import MAX_STEPS
 
 if TYPE_CHECKING:

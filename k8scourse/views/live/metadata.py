@@ -13,17 +13,11 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.well_known import REVISION_ANNOTATION
 from k8scourse.views.live import settings
+from k8scourse.views.live.cards import pod_state
 from k8scourse.views.live.diagram import Box, Entry, Row, Tags, diagram_scene
-from k8scourse.views.live.scene import (
-    OWNERS,
-    Objects,
-    Scene,
-    SceneBuilder,
-    controller_key,
-    key_of,
-    label_of,
-    pod_state,
-)
+from k8scourse.views.live.object_keys import OWNERS, Objects, controller_key, key_of, label_of
+from k8scourse.views.live.scene import Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 
 _KINDS = ("Ingress", "Service", "ConfigMap", *OWNERS, "Pod")
 _BOOKKEEPING = ("/last-applied-configuration", REVISION_ANNOTATION)

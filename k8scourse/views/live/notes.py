@@ -16,8 +16,10 @@ from k8scourse.kube.networking.ingress_entry import controller_of
 from k8scourse.kube.networking.nginx_settings import CONTROLLER
 from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.views.live.diagram import Box, Rect, Row
+from k8scourse.views.live.object_keys import Objects, key_beside, key_of, label_of
 from k8scourse.views.live.placed import FOLD, WIDTH, Part, Wire, folded, placed_scene
-from k8scourse.views.live.scene import Note, Objects, Scene, SceneBuilder, key_beside, key_of, label_of
+from k8scourse.views.live.scene import Note, Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.traffic import error_text
 
 if TYPE_CHECKING:

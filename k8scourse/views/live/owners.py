@@ -18,20 +18,12 @@ from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.kube.machinery.well_known import JOB_TRACKING_FINALIZER
+from k8scourse.views.live.cards import pod_state, pod_status_text
 from k8scourse.views.live.deletions import DeletionSceneBuilder, uid_of
 from k8scourse.views.live.diagram import Box, Line, Meter, Rect, Row
+from k8scourse.views.live.object_keys import OWNERS, Objects, key_of, label_of
 from k8scourse.views.live.placed import FOLD, HEIGHT, LINE, WIDTH, Label, Part, Wire, folded, placed_scene
-from k8scourse.views.live.scene import (
-    ASSUMED,
-    OWNERS,
-    Objects,
-    Scene,
-    State,
-    key_of,
-    label_of,
-    pod_state,
-    pod_status_text,
-)
+from k8scourse.views.live.scene import ASSUMED, Scene, State
 from k8scourse.views.live.story import Write
 
 if TYPE_CHECKING:

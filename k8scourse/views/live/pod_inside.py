@@ -18,21 +18,11 @@ from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.kube.shell.machine import Machine
+from k8scourse.views.live.cards import pod_state
 from k8scourse.views.live.diagram import Arrow, Box, Row, diagram_scene
-from k8scourse.views.live.scene import (
-    DATA_REFERENCES,
-    Caption,
-    Note,
-    Objects,
-    Scene,
-    SceneBuilder,
-    State,
-    key_beside,
-    key_of,
-    label_of,
-    pod_state,
-    short_name,
-)
+from k8scourse.views.live.object_keys import DATA_REFERENCES, Objects, key_beside, key_of, label_of, short_name
+from k8scourse.views.live.scene import Caption, Note, Scene, State
+from k8scourse.views.live.scene_builder import SceneBuilder
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

@@ -12,8 +12,9 @@ from k8scourse.kube.storage.disks import Disks, disk_of
 from k8scourse.shop.holdings import holdings_of, pictures_in
 from k8scourse.views.live.deletions import uid_of
 from k8scourse.views.live.diagram import Box, Contents, Rect, Row
+from k8scourse.views.live.object_keys import key_beside
 from k8scourse.views.live.placed import LINE
-from k8scourse.views.live.scene import Note, key_beside
+from k8scourse.views.live.scene import Note
 
 _MAX_PLACES = 3
 _MAX_WIDTH = 200

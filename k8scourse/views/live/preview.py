@@ -17,7 +17,9 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.views.drawing.markup import Html, element, fragment
-from k8scourse.views.live.scene import UNKNOWN_EFFECT, Scene, key_of, pod_state, pod_status_text
+from k8scourse.views.live.cards import pod_state, pod_status_text
+from k8scourse.views.live.object_keys import key_of
+from k8scourse.views.live.scene import UNKNOWN_EFFECT, Scene
 from k8scourse.views.live.story import Write, writes_since
 
 if TYPE_CHECKING:

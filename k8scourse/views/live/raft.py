@@ -9,7 +9,9 @@ from typing import TYPE_CHECKING
 from k8scourse.views.consensus import drawing
 from k8scourse.views.consensus.narration import Recorder, narrate
 from k8scourse.views.consensus.ring import ETCD, PLAIN, RAFT, Data
-from k8scourse.views.live.scene import Caption, Figure, Objects, Scene, SceneBuilder
+from k8scourse.views.live.object_keys import Objects
+from k8scourse.views.live.scene import Caption, Figure, Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.story import MAX_STEPS
 
 if TYPE_CHECKING:

@@ -10,18 +10,11 @@ from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.images.behavior import REGISTRY, is_in_registry
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.simulation.state_log import Moment, StateLog
+from k8scourse.views.live.cards import pod_state, pod_status_text
 from k8scourse.views.live.diagram import Arrow, Box, Row, diagram_scene
-from k8scourse.views.live.scene import (
-    Caption,
-    Note,
-    Objects,
-    Scene,
-    SceneBuilder,
-    key_of,
-    label_of,
-    pod_state,
-    pod_status_text,
-)
+from k8scourse.views.live.object_keys import Objects, key_of, label_of
+from k8scourse.views.live.scene import Caption, Note, Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

@@ -33,6 +33,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.live.diagram import Box, Line, Match, Rect, Row
+from k8scourse.views.live.object_keys import Objects, key_beside, key_of, label_of
 from k8scourse.views.live.placed import (
     FOLD,
     HEIGHT,
@@ -46,7 +47,8 @@ from k8scourse.views.live.placed import (
     placed_scene,
     stacked,
 )
-from k8scourse.views.live.scene import Caption, Knows, Objects, Scene, SceneBuilder, State, key_beside, key_of, label_of
+from k8scourse.views.live.scene import Caption, Knows, Scene, State
+from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.wording import cause_of, event_for
 
 if TYPE_CHECKING:

@@ -24,19 +24,11 @@ from k8scourse.kube.machinery.reasons import Code, subject_of
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.simulation.journal import Decision, Occasion
+from k8scourse.views.live.cards import pod_state, pod_status_text
 from k8scourse.views.live.diagram import Arrow, Box, Dots, Meter, Row, diagram_scene
-from k8scourse.views.live.scene import (
-    Caption,
-    Note,
-    Objects,
-    Scene,
-    SceneBuilder,
-    key_of,
-    pod_state,
-    pod_status_text,
-    target_key,
-    top_owner,
-)
+from k8scourse.views.live.object_keys import Objects, key_of, target_key, top_owner
+from k8scourse.views.live.scene import Caption, Note, Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.shop import Orders, orders_at
 
 if TYPE_CHECKING:

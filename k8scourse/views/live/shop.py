@@ -10,16 +10,10 @@ from k8scourse.kube.component_helpers.project_images import running_pods
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.shop.photo_shop.orders import PRINTED, WAITING
-from k8scourse.views.live.scene import (
-    Badge,
-    Caption,
-    Card,
-    Objects,
-    Scene,
-    SceneBuilder,
-    large_request,
-    waiting_room,
-)
+from k8scourse.views.live.cards import large_request, waiting_room
+from k8scourse.views.live.object_keys import Objects
+from k8scourse.views.live.scene import Badge, Caption, Card, Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

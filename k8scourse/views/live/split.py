@@ -12,7 +12,9 @@ from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.analysis.traffic import REQUESTS, destination, route_probes, send
 from k8scourse.kube.networking.objects import HTTP_ROUTES
 from k8scourse.kube.networking.request_trace import RequestTrace
-from k8scourse.views.live.scene import Badge, Caption, Card, Flow, Objects, Scene, SceneBuilder
+from k8scourse.views.live.object_keys import Objects
+from k8scourse.views.live.scene import Badge, Caption, Card, Flow, Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

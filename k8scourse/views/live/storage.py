@@ -17,23 +17,13 @@ from k8scourse.kube.machinery.well_known import ZONE_LABEL
 from k8scourse.kube.storage.disks import Disks, disk_of
 from k8scourse.kube.storage.well_known import CLAIMS, VOLUMES
 from k8scourse.shop.holdings import Holdings, holdings_of, pictures_in
+from k8scourse.views.live.cards import pod_state, pod_status_text
 from k8scourse.views.live.deletions import DeletionSceneBuilder, uid_of
 from k8scourse.views.live.diagram import Box, Contents, Line, Rect, Row
+from k8scourse.views.live.object_keys import Objects, key_beside, key_of, label_of
 from k8scourse.views.live.placed import FOLD, HEIGHT, LINE, WIDTH, Label, Part, Wire, folded, placed_scene, stacked
 from k8scourse.views.live.pod_storage import as_deleted, frame_height, framed, has_contents, host_folder, places_in
-from k8scourse.views.live.scene import (
-    ASSUMED,
-    Caption,
-    Knows,
-    Objects,
-    Scene,
-    State,
-    key_beside,
-    key_of,
-    label_of,
-    pod_state,
-    pod_status_text,
-)
+from k8scourse.views.live.scene import ASSUMED, Caption, Knows, Scene, State
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

@@ -16,7 +16,9 @@ from k8scourse.simulation.journal import Decision, Occasion, Reason
 from k8scourse.simulation.state_log import Moment
 from k8scourse.views.live.disclosure import EVERYTHING, Disclosure
 from k8scourse.views.live.events import event_of
-from k8scourse.views.live.scene import Caption, Objects, SceneBuilder, actor_key, key_of
+from k8scourse.views.live.object_keys import Objects, actor_key, key_of
+from k8scourse.views.live.scene import Caption
+from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.wording import MAIN_RANK, Event, cause_of, event_for
 
 if TYPE_CHECKING:

@@ -21,20 +21,12 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.scheduler.messages import UNTOLERATED_TAINT
 from k8scourse.simulation.journal import Occasion, Reason, Subject
 from k8scourse.views.live import settings
+from k8scourse.views.live.cards import large_request, pod_state, pod_status_text
 from k8scourse.views.live.deletions import DeletionSceneBuilder, uid_of
 from k8scourse.views.live.diagram import Box, Rect, Row
+from k8scourse.views.live.object_keys import Objects, key_of, label_of
 from k8scourse.views.live.placed import FOLD, HEIGHT, LINE, WIDTH, Flight, Label, Part, folded, placed_scene
-from k8scourse.views.live.scene import (
-    ASSUMED,
-    Note,
-    Objects,
-    Scene,
-    key_of,
-    label_of,
-    large_request,
-    pod_state,
-    pod_status_text,
-)
+from k8scourse.views.live.scene import ASSUMED, Note, Scene
 from k8scourse.views.live.shop import Orders, orders_at
 
 if TYPE_CHECKING:

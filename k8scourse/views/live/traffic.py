@@ -15,8 +15,9 @@ from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.networking import request_trace
 from k8scourse.messages.picture import Traffic
+from k8scourse.views.live.cards import pod_state
 from k8scourse.views.live.damage import orders_fail
-from k8scourse.views.live.scene import ROUTES, Objects, pod_state, short_name
+from k8scourse.views.live.object_keys import ROUTES, Objects, short_name
 from k8scourse.views.live.wording import event_for
 
 if TYPE_CHECKING:

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from k8scourse.analysis.reasons.words import Severity, enumeration, has_flag, subject_phrase, table, with_causes, word
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.simulation.journal import Reason, Subject
-from k8scourse.views.live.scene import Objects, controller_key, key_of, label_of
+from k8scourse.views.live.object_keys import Objects, controller_key, key_of, label_of
 
 MAIN_RANK = 3
 """The rank of an event that no story leaves out."""

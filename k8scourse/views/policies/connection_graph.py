@@ -18,7 +18,7 @@ from k8scourse.kube.networking.policies.endpoints import Endpoint
 from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS
 from k8scourse.kube.networking.policies.verdict import DirectionVerdict
-from k8scourse.views.live.scene import label_of
+from k8scourse.views.live.object_keys import label_of
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

@@ -24,7 +24,7 @@ from k8scourse.kube.controllers import garbage_collector
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.variants import SELF_STUDY
-from k8scourse.views.live.scene import SceneBuilder
+from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.story import steps_since
 from k8scourse.widgets import LivePicture, RoleGraph
 from tests.support.effort import sampled

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.views.live.scene import SceneBuilder
+from k8scourse.views.live.scene_builder import SceneBuilder
 
 BUILD = """
 echo 'serve()' > app.py

@@ -14,7 +14,9 @@ from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
 from k8scourse.session.actions import Action
 from k8scourse.session.session import Session
 from k8scourse.views.live.details import details
-from k8scourse.views.live.scene import Scene, SceneBuilder, key_of
+from k8scourse.views.live.object_keys import key_of
+from k8scourse.views.live.scene import Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.transcript import Transcript
 
 RUN_UNKNOWN = "kubectl create deployment app --image=myuser/myapp:v1 --replicas=2"

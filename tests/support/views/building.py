@@ -5,8 +5,10 @@ from typing import Any
 from k8scourse import Cluster, MemoryWorkspace
 from k8scourse.views.live.diagram import Arrow, Box
 from k8scourse.views.live.drawing import to_text
+from k8scourse.views.live.object_keys import key_of
 from k8scourse.views.live.placed import Label, Wire
-from k8scourse.views.live.scene import Scene, SceneBuilder, key_of
+from k8scourse.views.live.scene import Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 
 START = "2025-01-01T00:00:00Z"
 READY = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}

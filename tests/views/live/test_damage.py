@@ -3,7 +3,7 @@
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.views.live.damage import broken_routes, orders_fail, refusal_since
-from k8scourse.views.live.scene import SceneBuilder
+from k8scourse.views.live.scene_builder import SceneBuilder
 from tests.support.views.building import (
     cluster_after,
     lines_of,

@@ -7,7 +7,8 @@ import pytest
 from k8scourse import Cluster
 from k8scourse.views.live.details import details
 from k8scourse.views.live.disclosure import SymptomsOnly
-from k8scourse.views.live.scene import Card, Scene, SceneBuilder
+from k8scourse.views.live.scene import Card, Scene
+from k8scourse.views.live.scene_builder import SceneBuilder
 from tests.support.views.reading import texts, values
 
 

@@ -19,8 +19,9 @@ from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.shell.process_record import ShownField
 from k8scourse.views.live.diagram import Arrow, Box, Dots, Entry, Meter, Rect, Row, Tags, diagram_scene
 from k8scourse.views.live.disclosure import SymptomsOnly
+from k8scourse.views.live.object_keys import key_of
 from k8scourse.views.live.placed import Wire, placed_scene
-from k8scourse.views.live.scene import Badge, Caption, Card, Note, Scene, key_of
+from k8scourse.views.live.scene import Badge, Caption, Card, Note, Scene
 from k8scourse.views.live.wording import Event
 from k8scourse.widgets.live_picture import FIELDS
 from k8scourse.widgets.panels import PANELS, LivePanel, find_panels

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from k8scourse import Cluster
 from k8scourse.views.live.drawing import to_text
-from k8scourse.views.live.scene import SceneBuilder
+from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.story import MAX_STEPS, Step, before_last_command, objects_at, steps_since
 from k8scourse.widgets.panels import find_panels
 from tests.support.views.building import (

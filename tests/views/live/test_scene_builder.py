@@ -4,19 +4,11 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.kube.machinery.well_known import CONTROL_PLANE_LABEL
+from k8scourse.views.live.cards import pod_state
 from k8scourse.views.live.disclosure import SymptomsOnly
 from k8scourse.views.live.drawing import still_html, to_text
-from k8scourse.views.live.scene import (
-    MAX_PODS,
-    Badge,
-    Card,
-    SceneBuilder,
-    actor_key,
-    endpoints_of,
-    label_of,
-    pod_state,
-    tolerated,
-)
+from k8scourse.views.live.scene import Badge, Card
+from k8scourse.views.live.scene_builder import MAX_PODS, SceneBuilder
 from tests.support.views.building import (
     DELETED,
     READY,
@@ -125,32 +117,6 @@ def test_a_terminating_pod_is_no_replica():
     assert (len(card.links), len(card.badges)) == (2, 1)
 
 
-@pytest.mark.parametrize(
-    ("ports", "labels", "conditions", "gets_requests"),
-    [
-        ([{"port": 80}], {}, {"ready": True}, True),
-        ([{"port": 80}], {}, {"ready": False}, False),
-        ([{"port": 80}], {}, {}, True),
-        ([], {}, {"ready": True}, False),
-        ([], {"service.kubernetes.io/headless": ""}, {"ready": True}, True),
-    ],
-)
-def test_an_endpoint_gets_requests_unless_it_is_unready_or_lacks_a_port(ports, labels, conditions, gets_requests):
-    endpoint = {"targetRef": {"name": "web"}, "conditions": conditions}
-    endpoint_slice = {"metadata": {"namespace": "shop", "labels": labels}, "ports": ports, "endpoints": [endpoint]}
-    assert endpoints_of(endpoint_slice) == {"Pod/shop/web": gets_requests}
-
-
-@pytest.mark.parametrize(
-    ("toleration", "fact"),
-    [({"key": "gpu"}, "gpu"), ({"key": "spot", "tolerationSeconds": 0}, "spot 0s"), ({}, "2")],
-)
-def test_a_pod_names_the_taint_that_it_tolerates_or_counts_several(toleration, fact):
-    taints = [{"key": key, "effect": "NoExecute"} for key in ("gpu", "spot")]
-    [note] = tolerated({"spec": {"tolerations": [{"operator": "Exists", **toleration}]}}, taints)
-    assert fact in note
-
-
 def test_a_failed_request_is_told_once_and_a_successful_one_never():
     cluster = Cluster(nodes=1)
     builder = SceneBuilder()
@@ -168,43 +134,6 @@ def drawn(*objects: dict, fields: str = ""):
 
 def requesting(cpu: str) -> dict:
     return {"containers": [container(resources={"requests": {"cpu": cpu, "memory": "1Gi"}})]}
-
-
-@pytest.mark.parametrize(
-    ("obj", "label"),
-    [
-        (pod("web-5d8f-abcde", labels={"pod-template-hash": "5d8f"}), "web-…abcde"),
-        (pod("backup-29000000-abcde", generateName="backup-29000000-"), "backup…abcde"),
-        (pod("print-orders-abcde", generateName="print-orders-"), "print-orders-abcde"),
-        (pod("a-long-name-chosen-by-hand"), "a-long-name-chosen-by-hand"),
-        (stored("PersistentVolume", "pvc-00000000-0000-0000-0000-0000000abcde"), "pvc-…abcde"),
-        (stored("PersistentVolume", "pvc-pictures"), "pvc-pictures"),
-    ],
-)
-def test_only_generated_names_are_shortened(obj, label):
-    assert label_of(obj) == label
-
-
-@pytest.mark.parametrize(
-    ("author", "program"),
-    [
-        ("", "kubectl"),
-        ("kubelet", "kubelet of n2"),
-        ("kube-scheduler", "kube-scheduler"),
-        ("job-controller", "kube-controller-manager"),
-    ],
-)
-def test_a_write_belongs_to_the_program_of_its_author(author, program):
-    assert actor_key(author, "n2") == f"Program//{program}"
-
-
-@pytest.mark.parametrize(
-    ("state", "drawn_as"),
-    [({"running": {}}, "starting"), ({"terminated": {"exitCode": 1, "reason": "Error"}}, "failing")],
-)
-def test_a_pod_is_starting_until_its_init_container_fails(state, drawn_as):
-    status = {"phase": "Pending", "initContainerStatuses": [container(name="init", state=state)]}
-    assert pod_state(pod(spec={"initContainers": [container(name="init")]}, status=status)) == drawn_as
 
 
 @pytest.mark.parametrize(
