@@ -31,7 +31,6 @@ from k8scourse.grading.execution.cache import FILE as RESULTS
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.grade_log import FILE, GradeLog
 from k8scourse.grading.execution.grader import Grader, GradingEntry
-from k8scourse.grading.execution.lock import GradingLockError, grading_lock
 from k8scourse.grading.execution.workers import WorkerClosedError, WorkerPool, WorkerStartError
 from k8scourse.grading.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.gradebook.book import Gradebook
@@ -59,6 +58,7 @@ from k8scourse.grading.reports.output_folder import (
     LOSSES,
     STATE,
     UNPACKED_PREFIX,
+    grading_lock,
     open_output,
     remove_leftovers,
 )
@@ -73,6 +73,7 @@ from k8scourse.grading.submissions.doubts import SHARED_ID, Doubt
 from k8scourse.grading.submissions.receipts import find_hand_ins, save_hand_ins
 from k8scourse.grading.timestamps import normalize_timestamp
 from k8scourse.host.atomic import atomic_write
+from k8scourse.host.locks import LockError
 from k8scourse.host.output import OutputConflictError, OutputFolder
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, suggest
@@ -95,7 +96,7 @@ FATAL_ERRORS = (
         InvalidSheetError,
         GradebookError,
     ),
-    *(UnknownLayoutError, UnreadableArchiveError, OutputConflictError, WorkerStartError, GradingLockError),
+    *(UnknownLayoutError, UnreadableArchiveError, OutputConflictError, WorkerStartError, LockError),
 )
 """Errors that abort grading and are reported without a traceback."""
 

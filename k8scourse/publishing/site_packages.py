@@ -42,6 +42,7 @@ ROOTS = (
     "purejq",
     "PyYAML",
     "tzdata",
+    "webencodings",
 )
 """The third-party packages that chapters import."""
 EXCLUDED_PACKAGES = {

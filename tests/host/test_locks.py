@@ -1,11 +1,14 @@
 import errno
 import itertools
+import subprocess
+import sys
 import time
 from pathlib import Path
 
 import pytest
 
 from k8scourse.course.working_folder.progress import Progress
+from k8scourse.host.locks import LockError, exclusive_lock
 
 SOLVED = {"solved": True}
 
@@ -49,3 +52,23 @@ def test_a_file_that_stays_locked_is_named_and_kept(progress: Progress, method: 
     assert raised.value.filename == str(progress.path)
     assert progress.read() == {"first": SOLVED}
     assert list(progress.folder.iterdir()) == [progress.path]
+
+
+HOLD = """
+import pathlib, sys
+from k8scourse.host.locks import exclusive_lock
+with exclusive_lock(pathlib.Path(sys.argv[1])):
+    print(flush=True)
+    input()
+"""
+
+
+def test_a_lock_excludes_another_process_until_its_holder_is_killed(tmp_path: Path) -> None:
+    path = tmp_path / "new" / "lock"
+    with subprocess.Popen([sys.executable, "-c", HOLD, path], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
+        holder.stdout.readline()
+        with pytest.raises(LockError, match="new: another process"), exclusive_lock(path, timeout=0):
+            pass
+        holder.kill()
+    with exclusive_lock(path, timeout=5):
+        assert list(path.parent.iterdir()) == [path]

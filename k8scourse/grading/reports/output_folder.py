@@ -6,13 +6,16 @@ The gradebook is not among them: it is opened and updated, never replaced.
 from __future__ import annotations
 
 import shutil
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from k8scourse.grading.execution import cache, grade_log
 from k8scourse.grading.lms import canvas, moodle
 from k8scourse.grading.reports.exports import ANSWERS_FILE, FINAL_GRADES_FILE, JSONL_FILE, REPORTS
 from k8scourse.host.atomic import remove_unfinished_writes
-from k8scourse.host.output import OutputFolder
+from k8scourse.host.locks import exclusive_lock
+from k8scourse.host.output import OutputConflictError, OutputFolder
 
 UNFINISHED_RUN = ".unfinished-run"
 RUN_INPUTS = ".inputs.json"
@@ -28,6 +31,7 @@ SHEETS = {system: f"{system}-grades.csv" for system in (canvas.SYSTEM, moodle.SY
 LAST_EXPORT = ".moodle-export.csv"
 EXPORT_RECORD = ".moodle-exports.json"
 FEEDBACK = "moodle-feedback.zip"
+_LOCK_FILE = ".grading.lock"
 
 
 def open_output(path: Path) -> OutputFolder:
@@ -43,6 +47,20 @@ def open_output(path: Path) -> OutputFolder:
         OutputConflictError: If the folder cannot be used for grades.
     """
     return OutputFolder(path, "k8scourse course grade", home=path.parent.parent)
+
+
+@contextmanager
+def grading_lock(folder: Path) -> Iterator[None]:
+    """Keep other grading runs out of an output folder, which is created if necessary. Raises LockError."""
+    lock = folder / _LOCK_FILE
+    is_new = not lock.exists()
+    try:
+        with exclusive_lock(lock, timeout=0, holder="another run is grading into this folder"):
+            yield
+    except OutputConflictError:
+        if is_new:  # The folder is not ours, so leave it as it was.
+            lock.unlink()
+        raise
 
 
 def remove_leftovers(path: Path) -> None:

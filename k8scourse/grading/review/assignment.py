@@ -19,7 +19,6 @@ from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.execution.grade_log import FILE as GRADE_LOG
 from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import GradingEntry
-from k8scourse.grading.execution.lock import grading_lock
 from k8scourse.grading.gradebook.book import Gradebook, shared_deductions
 from k8scourse.grading.gradebook.comments_file import (
     COMMENTS_FILE,
@@ -34,7 +33,7 @@ from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE
 from k8scourse.grading.reports.class_scores import ExerciseStatistics, class_statistics
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.losses import loss_warnings
-from k8scourse.grading.reports.output_folder import HAND_INS, RUN_ATTENTION
+from k8scourse.grading.reports.output_folder import HAND_INS, RUN_ATTENTION, grading_lock
 from k8scourse.grading.reports.run_inputs import current_inputs, why_outdated
 from k8scourse.grading.reports.sanity_checks import SIMILAR, Attention, grading_warnings
 from k8scourse.grading.reports.similarity import IdenticalLogs
