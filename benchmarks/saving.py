@@ -1,7 +1,7 @@
-"""What the browser's copy of the work costs a learner on Binder: python -m benchmarks.saving
+"""What the browser's backup of the work costs a learner on Binder: python -m benchmarks.saving
 
 The same commands are typed in turn on a temporary server and on an ordinary one, each with 60 solved tasks. The pauses
-between them vary, so that some commands meet a copy that is being made, and the mean includes those.
+between them vary, so that some commands meet a backup that is being made, and the mean includes those.
 """
 
 from __future__ import annotations
@@ -73,10 +73,10 @@ def main() -> int:
         for seed in range(ROUNDS):
             for page in pages:
                 type_commands(page, seed)
-        pages[0].wait_for_selector(".k8s-bar-saved[title*='has a copy']")
-        with_copy, without = (mean(page.evaluate("times")) / 1000 for page in pages)
+        pages[0].wait_for_selector(".k8s-bar-saved[title*='has a backup']")
+        with_backup, without = (mean(page.evaluate("times")) / 1000 for page in pages)
     return report(
-        [Measurement("Enter to output, with the browser's copy", with_copy, 1.1, "without", without, limit=1.3)]
+        [Measurement("Enter to output, with the browser's backup", with_backup, 1.1, "without", without, limit=1.3)]
     )
 
 

@@ -3,7 +3,7 @@
 /** @import {ErrorStatus, FileEdit} from "./messages.js" */
 
 const KEY_PREFIX = "k8scourse:edit:";
-/** How many texts that were sent without an acknowledgment are remembered. A forgotten one only causes a needless copy. */
+/** How many texts that were sent without an acknowledgment are remembered. A forgotten one is only kept needlessly. */
 const MAX_UNCONFIRMED = 4;
 /** A page that is still open has normally saved its edit by then. */
 const ABANDONED_MS = 10000;
@@ -18,19 +18,19 @@ const ABANDONED_MS = 10000;
 /** @param {Pick<Edit, "writer" | "owner" | "path">} edit */
 const keyOf = ({ writer, owner, path }) => KEY_PREFIX + JSON.stringify([writer, owner, path]);
 
-/** The edits that are not acknowledged yet. It outlives views and kernels, and the browser's storage keeps a copy. */
+/** The edits that are not acknowledged yet. It outlives views and kernels, and the browser's storage keeps a backup. */
 export class EditQueue extends EventTarget {
   /** @type {Map<string, Edit>} */
   #edits = new Map();
   /** Why each file's last write failed. @type {Map<string, string>} */
   #errors = new Map();
-  /** The edits of which the storage has no copy. @type {Set<string>} */
+  /** The edits of which the storage has no backup. @type {Set<string>} */
   #unstored = new Set();
   #writer = Math.random().toString(36).slice(2);
   #lastNumber = 0;
   #getStorage;
 
-  /** @param {() => Storage | null} getStorage It throws if the browser denies its storage. Null keeps no copy. */
+  /** @param {() => Storage | null} getStorage It throws if the browser denies its storage. Null keeps no backup. */
   constructor(getStorage) {
     super();
     this.#getStorage = getStorage;

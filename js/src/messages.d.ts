@@ -143,7 +143,7 @@ export interface Messages {
   WarmUpRequest: WarmUpRequest;
   WarmUpTaskRequest: WarmUpTaskRequest;
   WidgetRequests: WidgetRequests;
-  WorkCopy: WorkCopy;
+  WorkBackup: WorkBackup;
   WorkbenchFile: WorkbenchFile;
   WorkbenchRequests: WorkbenchRequests;
   WorkbenchState: WorkbenchState;
@@ -1364,7 +1364,7 @@ export interface PreviewFrame {
   heading?: string;
 }
 /**
- * What a Check, a test or a success plays on a copy of the cluster.
+ * What a Check, a test or a success plays on a fork of the cluster.
  */
 export interface RecordedTest {
   number: number;
@@ -1516,7 +1516,7 @@ export interface ChartEvent {
 export interface TransferRequests {
   copy: [CopyRequest, CopiedCourse];
   download: [DownloadRequest, DownloadedWork];
-  keep: [DownloadRequest, WorkCopy];
+  keep: [DownloadRequest, WorkBackup];
   restore: [RestoreRequest, RestoredWork | ErrorStatus];
   open: [AssignmentRequest, OpenedAssignment | ErrorStatus];
   hand_in: [NameRequest, PackedSubmission];
@@ -1526,7 +1526,7 @@ export interface TransferRequests {
 /**
  * The archive that a browser keeps for a temporary server.
  */
-export interface WorkCopy {
+export interface WorkBackup {
   archive: string;
   notes: string[];
   /**

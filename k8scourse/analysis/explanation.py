@@ -142,7 +142,7 @@ class Explanation(Displayable):
         """Leave out the history, the background and whatever is said twice.
 
         Returns:
-            A copy with only the steps that decided, and with all warnings before the first other notes.
+            A new explanation with only the steps that decided, and with all warnings before the first other notes.
         """
         notes = [note for note in self.notes if note not in (*self.background, *self.caveats)]
         notes.sort(key=lambda note: note not in self.warnings)
@@ -159,7 +159,7 @@ class Explanation(Displayable):
         """Keep each sentence once: in the headline, in a step that decided, in a note, or else in its earliest step.
 
         Returns:
-            A copy without the steps and notes that say nothing new.
+            A new explanation without the steps and notes that say nothing new.
         """
         said = _SaidSentences()
         headline = said.new_part(self.headline)

@@ -95,7 +95,7 @@ class AnswerBackend(ClusterBackend):
         return ActionResponse(ok=error is None, code=line, stderr=str(error or ""), exit_code=0, warnings=assumed)
 
     def fork(self, phase: PollingPhase | None = None) -> Self:
-        """Return an independent copy with the same limits, which applies any *phase* when load first arrives."""
+        """Return an independent fork with the same limits, which applies any *phase* when load first arrives."""
         clone = super().fork()
         clone.start = self.start
         clone.deployed = self.deployed

@@ -240,7 +240,7 @@ class TaskSession(Session):
             self._backend.stop_counting_visitors()
 
     def fork_backend(self) -> AnswerBackend:
-        """Return a copy of the present cluster, on which a goal's steps can run."""
+        """Return a fork of the present cluster, on which a goal's steps can run."""
         backend = self._backend.fork()
         backend.learners_keys = frozenset(edit.key for edit in self.edits() if edit.is_created)
         return backend

@@ -95,7 +95,7 @@ class Lead(TypedDict):
 
 
 class RecordedTest(TypedDict):
-    """What a Check, a test or a success plays on a copy of the cluster."""
+    """What a Check, a test or a success plays on a fork of the cluster."""
 
     number: int
     steps: Sequence[StoryStep]

@@ -26,7 +26,7 @@ class DownloadedWork(PackedWork):
     rest: str
 
 
-class WorkCopy(PackedWork):
+class WorkBackup(PackedWork):
     """The archive that a browser keeps for a temporary server."""
 
     folder_id: str
@@ -123,7 +123,7 @@ class TransferRequests(TypedDict):
 
     copy: Callable[[CopyRequest], CopiedCourse]
     download: Callable[[DownloadRequest], DownloadedWork]
-    keep: Callable[[DownloadRequest], WorkCopy]
+    keep: Callable[[DownloadRequest], WorkBackup]
     restore: Callable[[RestoreRequest], RestoredWork | ErrorStatus]
     open: Callable[[AssignmentRequest], OpenedAssignment | ErrorStatus]
     hand_in: Callable[[NameRequest], PackedSubmission]

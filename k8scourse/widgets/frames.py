@@ -35,14 +35,14 @@ class Marks(NamedTuple):
 
 
 class PlayedTest(NamedTuple):
-    """A test on a copy of the cluster.
+    """A test on a fork of the cluster.
 
     Attributes:
-        goal: Its goal. If that names no test, the copy only shows a state.
+        goal: Its goal. If that names no test, the fork only shows a state.
         moments: The caption and the state of each step.
         started: The virtual time in nanoseconds at which it began.
         failure: What was found in place of the expected result, or "" if it passed.
-        settled: The goals that need no test. The copy has had the time for them, so it shows those that have passed.
+        settled: The goals that need no test. The fork has had the time for them, so it shows those that have passed.
         is_premature: Whether it passed before the goals that it builds on, and so proves nothing.
     """
 

@@ -9,7 +9,7 @@ from k8scourse.messages.task import CardDebrief, CardGoal, GoalsCard
 from k8scourse.tasks.incidents.incident import Incident
 from k8scourse.views.drawing.markup import Html, element, fragment, prose
 
-_OWN_SHOP = "This is a copy of your shop. Nothing here changes the files of your milestones."
+_OWN_SHOP = "This is your shop on a test cluster. Nothing here changes the files of your milestones."
 _REFERENCE_SHOP = "This is the reference shop."
 
 

@@ -235,17 +235,17 @@ class LivePicture(CourseWidget):
             self.present = {**self.present, "met": marks.beside(self.present["traffic"])}
 
     def play(self, tests: Sequence[PlayedTest], marks: Marks, *, stays: bool, is_on_new_cluster: bool) -> None:
-        """Play tests that have run on copies of the cluster. A success follows the story, and the rest interrupts it.
+        """Play tests that have run on forks of the cluster. A success follows the story, and the rest interrupts it.
 
         Args:
             tests: The tests. Without any, the picture shows the present.
             marks: The marks of the present afterward. If the task is newly solved in them, this is a success.
             stays: Whether to stay on the last frame. Otherwise the picture returns to the present.
-            is_on_new_cluster: Whether the copies were made from the learner's files, and not from their cluster.
+            is_on_new_cluster: Whether the forks were made from the learner's files, and not from their cluster.
         """
         is_success = SOLVED in marks.met - self._marks.met
-        place = "a new cluster with your files" if is_on_new_cluster else "a copy of your cluster"
-        # A test may break its copy on purpose, which takes no tick from the learner's cluster.
+        place = "a new cluster with your files" if is_on_new_cluster else "a test cluster"
+        # A test may break its fork on purpose, which takes no tick from the learner's cluster.
         ticked = frozenset(self.present["met"] or ())
         self._tested.clear()
         steps: list[StoryStep] = []
@@ -261,12 +261,12 @@ class LivePicture(CourseWidget):
             self.show_marks(marks)
 
     def frames_of(self, moments: Sequence[tuple[str, Cluster]]) -> list[StoryStep]:
-        """Return a step for each caption and copy of the cluster, with its scene as `text`. Nothing is played."""
+        """Return a step for each caption and fork of the cluster, with its scene as `text`. Nothing is played."""
         builder = self._builder.fork()
         steps: list[StoryStep] = []
         for caption, cluster in moments:
             list(builder.observe(cluster))
-            scene, frame = self._frame_of_copy(builder, cluster, Marks())
+            scene, frame = self._frame_of_fork(builder, cluster, Marks())
             steps.append({**self._numbered(frame, Caption(caption)), "text": to_text(scene)})
         return steps
 
@@ -411,8 +411,8 @@ class LivePicture(CourseWidget):
             is_last = index + 1 == len(test.moments)
             changes = list(self._told(builder.observe(cluster)))
             met = ticked | {test.goal.id} if is_last and test.verdict == "passed" else ticked
-            scene, frame = self._frame_of_copy(builder, cluster, Marks(met))
-            # The first moment differs from the present only because the copy has had time to settle.
+            scene, frame = self._frame_of_fork(builder, cluster, Marks(met))
+            # The first moment differs from the present only because the fork has had time to settle.
             observed = " ".join(change.text for change in changes) if index else ""
             ending = _PREMATURE if test.is_premature else test.failure
             text = f"{caption} {ending if is_last else ''}".strip() or test.goal.text
@@ -426,8 +426,8 @@ class LivePicture(CourseWidget):
             steps.append({**step, "banner": banner, "is_main": True})
         return steps
 
-    def _frame_of_copy(self, builder: SceneBuilder, cluster: Cluster, marks: Marks) -> tuple[Scene, Frame]:
-        """Return the scene and the frame of a copy of the cluster, which *builder* has observed."""
+    def _frame_of_fork(self, builder: SceneBuilder, cluster: Cluster, marks: Marks) -> tuple[Scene, Frame]:
+        """Return the scene and the frame of a fork of the cluster, which *builder* has observed."""
         objects = builder.objects_of(cluster)
         scene = self._disclosure.scene(builder.scene_at(cluster, objects, cluster.now))
         frame = self._frame(scene, self._traffic_on(cluster, objects), cluster.now, marks)

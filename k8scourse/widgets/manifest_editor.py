@@ -29,7 +29,7 @@ _YAML = re.compile(r"\n|:(\s|$)|^\s*([{#]|---|$)")
 
 
 class _SavedText(traitlets.Unicode):
-    """A trait whose value is kept by the editor's session, so that no copy of it can be out of date."""
+    """A trait whose value is kept by the editor's session, so that no second value can be out of date."""
 
     def get(self, obj: Any, cls: Any = None) -> str:
         return obj._manifest.text
@@ -56,7 +56,7 @@ class ManifestEditor(ClusterWorkbench, ValueWidget):
         value: The text, under the name that other widgets use. It is taken exactly, with its indentation.
         panels: The titles of the pictures, such as `["Storage", "Cluster"]`. By default, they fit the file's kinds.
         controls: What to show above the text. Each is a widget with its field, as in `(IntSlider(), "spec.replicas")`,
-            or the short form `Control("Copies", "spec.replicas", [1, 2, 3])`.
+            or the short form `Control("Replicas", "spec.replicas", [1, 2, 3])`.
         description: A heading.
         disabled: Whether only Python can edit and apply the manifest.
         **options: `layout`, `tooltip` and `tabbable`, as for any ipywidget.

@@ -82,7 +82,7 @@ class TaskStory:
     def resume_solved(self) -> None:
         """Show a task that was solved earlier as solved, without playing anything."""
         self.look()
-        self._only_on_copy(self._unseen())
+        self._only_on_fork(self._unseen())
         self._played = {SOLVED, *(goal.id for goal in self._unseen())}
         self.look()
 
@@ -129,15 +129,15 @@ class TaskStory:
         self._launch_program()
         self.look()
         unseen = self._unseen()
-        on_copy = self._only_on_copy(unseen)
+        on_fork = self._only_on_fork(unseen)
         main = None if self.has_ended else max(self._tests, key=_caption_count, default=None)
         goals = [goal for goal in self._attempt.instance.goals if goal in unseen or goal is main]
-        goals.sort(key=lambda goal: (goal in on_copy, goal is main))
+        goals.sort(key=lambda goal: (goal in on_fork, goal is main))
         tests = []
         for goal in goals:
             if test := self._record(goal):
                 tests.append(test if goal is main else test._replace(moments=test.moments[-1:]))
-        stays = bool(on_copy) or (main is not None and self._can_end_on(main))
+        stays = bool(on_fork) or (main is not None and self._can_end_on(main))
         self._play(panels, tests, stays=stays, adds={SOLVED, *(goal.id for goal in unseen)})
 
     def _can_end_on(self, tested: Goal) -> bool:
@@ -147,15 +147,15 @@ class TaskStory:
         shown = [page.value for page in tested.page_expectations]
         return all(page.value in shown for goal in self._observable for page in goal.page_expectations)
 
-    def _only_on_copy(self, goals: list[Goal]) -> list[Goal]:
+    def _only_on_fork(self, goals: list[Goal]) -> list[Goal]:
         """Return the goals whose promise the learner's cluster does not show. Its visitors no longer decide them."""
         shows_page = any(goal.id in self._holding for goal in self._observable if goal.page_expectations)
-        on_copy = []
+        on_fork = []
         for goal in goals:
             if not (goal.test and (shows_page or shows_expected_page(self._attempt.session, goal))):
-                on_copy.append(goal)
-        self._need_page -= {goal.id for goal in on_copy}
-        return on_copy
+                on_fork.append(goal)
+        self._need_page -= {goal.id for goal in on_fork}
+        return on_fork
 
     def _unseen(self) -> list[Goal]:
         return [goal for goal in self._attempt.instance.goals if goal.id not in self.marks.met]

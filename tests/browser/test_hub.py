@@ -110,10 +110,10 @@ def test_nbgitpuller_delivers_a_teachers_own_course(hub: Hub, page: Page, tmp_pa
     visit.solve_first_task(page)
 
 
-def test_a_pulled_clone_of_the_project_leads_to_the_learners_copy(hub: Hub, page: Page, tmp_path: Path) -> None:
+def test_a_pulled_clone_of_the_project_leads_to_the_learners_version(hub: Hub, page: Page, tmp_path: Path) -> None:
     git(ROOT, "checkout-index", "--all", f"--prefix={tmp_path}/k8scourse/")
     hub.sign_in(page, "eve", published(tmp_path / "k8scourse"))
-    page.get_by_role("button", name="Open my copy").click()
+    page.get_by_role("button", name="Open my version").click()
     page.wait_for_url("**/k8scourse/work/notebooks/00-start.ipynb")
     visit.solve_first_task(page)
 

@@ -129,7 +129,7 @@ def test_the_launchers_kernels_have_no_ports_unless_the_path_is_too_long(page: P
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("place", "seed"), [("launcher", 1), ("copy", 16), ("clone", 24)])
+@pytest.mark.parametrize(("place", "seed"), [("launcher", 1), ("working_folder", 16), ("clone", 24)])
 def test_a_restless_learner_meets_no_dead_terminal_and_loses_nothing(
     browser: BrowserContext, tmp_path: Path, place: str, seed: int
 ) -> None:

@@ -90,7 +90,7 @@ def solve_two_tasks(learner: Learner) -> None:
     visit.run_command(page, "kubectl delete deployment trial", "deleted")
     expect(learner.bar).to_contain_text("2 of ")
     visit.run_command(page, "kubectl create configmap last", "configmap/last created")
-    expect(status(page)).to_have_attribute("title", re.compile(r"has a copy of your work from [^.]+\.$"))
+    expect(status(page)).to_have_attribute("title", re.compile(r"has a backup of your work from [^.]+\.$"))
 
 
 def continue_with_two_tasks(learner: Learner) -> None:
@@ -111,7 +111,7 @@ def test_work_survives_the_end_of_a_binder_session(page: Page, tmp_path: Path) -
         learner = Learner(page, lab, START)
         solve_two_tasks(learner)
         end_session(lab)
-        expect(notice(page)).to_contain_text("This browser has a copy of your work from")
+        expect(notice(page)).to_contain_text("This browser has a backup of your work from")
         expect(notice(page)).not_to_contain_text("saved")
         learner.look("binder-2-ended")
         assert axe_findings(page, notice(page)) == []
@@ -146,10 +146,10 @@ def test_with_a_full_storage_the_page_says_so_and_the_open_tab_still_has_the_wor
     with running_course(tmp_path, is_temporary=True) as lab:
         learner = Learner(page, lab, START)
         visit.solve_first_task(page)
-        expect(status(page)).to_have_text("Temporary: no copy")
+        expect(status(page)).to_have_text("Temporary: no backup")
         expect(toast(page, "full or blocked")).to_be_visible()
         end_session(lab)
-        expect(notice(page)).to_contain_text("Only this tab has a copy")
+        expect(notice(page)).to_contain_text("Only this tab has a backup")
         learner.look("binder-4-no-storage")
         with page.expect_download():
             learner.bar.get_by_role("button", name="Download my work").click()

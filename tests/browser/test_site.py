@@ -210,25 +210,25 @@ def test_the_page_for_a_wrong_address_leads_to_the_course(site: Site, page: Page
 
 
 @pytest.mark.usefixtures("release_python")
-def test_a_returning_learner_keeps_an_earlier_copy_and_is_told_what_became_of_its_tasks(site: Site, page: Page) -> None:
+def test_a_returning_learner_keeps_their_version_and_is_told_what_became_of_its_tasks(site: Site, page: Page) -> None:
     address = f"{site.first_visit('copy')}lab/index.html?path="
     page.goto(f"{address}notebooks/00-start.ipynb")
     expect(page.get_by_role("heading", name="Kubernetes without a cluster")).to_be_visible()
     replaced, *_ = page.request.get(f"{site.url}files/course.json").json()["replaced"]
     progress = json.dumps({replaced: {"solved": True}, "project/gpu-node": {"solved": True}})
-    copy = notebook_of(["%reload_ext k8scourse", "my_own_note = 1", "%task project/gpu-node"])
-    copy["metadata"] = {**nbformat.read(NOTEBOOKS[0], as_version=4).metadata, VERSION_KEY: "earlier"}
+    earlier = notebook_of(["%reload_ext k8scourse", "my_own_note = 1", "%task project/gpu-node"])
+    earlier["metadata"] = {**nbformat.read(NOTEBOOKS[0], as_version=4).metadata, VERSION_KEY: "earlier"}
     path = "notebooks/01-core-concepts/99-pods.ipynb"
     page.evaluate(SAVE, ["my-work", {"type": "directory"}])
     page.evaluate(SAVE, ["my-work/progress.json", {"type": "file", "format": "text", "content": progress}])
-    page.evaluate(SAVE, [path, {"type": "notebook", "format": "json", "content": copy}])
+    page.evaluate(SAVE, [path, {"type": "notebook", "format": "json", "content": earlier}])
     page.goto(address + path)
     expect(page.get_by_text("my_own_note")).to_be_visible()
     news = page.get_by_role("alert").get_by_text("An update has replaced 1 of your tasks")
     way_on = page.get_by_role("alert").get_by_role("button", name="Open:")
     expect(news).to_be_visible()
     expect(way_on).to_be_visible()
-    page.evaluate(EXPIRE_NOTIFICATIONS)  # The learner looks through the copy first.
+    page.evaluate(EXPIRE_NOTIFICATIONS)  # The learner looks through their version first.
     expect(news).to_be_hidden()
     way_on.click()
     expect(page).to_have_url(f"{address}notebooks/03-taints-and-tolerations/04-project.ipynb")

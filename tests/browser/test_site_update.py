@@ -19,11 +19,11 @@ SAVE_AN_EDIT = """async () => {
     model.sharedModel.addCell({ cell_type: "markdown", source: "My own note" });
     await context.save();
 }"""
-KEPT_COPY = """async () => {
+KEPT_VERSION = """async () => {
     const { contents } = jupyterapp.serviceManager;
     const folder = await contents.get("notebooks", { content: true });
-    const copy = folder.content.find(({ name }) => name.includes("yours"));
-    const { context, content } = await jupyterapp.commands.execute("docmanager:open", { path: copy.path });
+    const kept = folder.content.find(({ name }) => name.includes("yours"));
+    const { context, content } = await jupyterapp.commands.execute("docmanager:open", { path: kept.path });
     await context.ready;
     return content.widgets.map(({ model }) => model.sharedModel.source);
 }"""
@@ -51,4 +51,4 @@ def test_a_second_build_corrects_a_lesson_and_keeps_the_work(page: Page, tmp_pat
         page.goto(f"{site.url}lab/index.html?path={START}")
         expect(page.get_by_role("heading", name="Kubernetes without a cluster")).to_be_visible(timeout=120_000)
         expect(page.locator(".k8s-task-solved")).to_be_visible()
-        assert "My own note" in page.evaluate(KEPT_COPY)
+        assert "My own note" in page.evaluate(KEPT_VERSION)

@@ -7,7 +7,7 @@ from k8scourse.tasks.variants import SELF_STUDY
 from tests.support.small_tasks import create, goal, question, small_task
 
 
-def test_each_option_is_tried_on_its_own_copy_of_its_own_variant():
+def test_each_option_is_tried_on_its_own_fork_of_its_own_variant():
     options = {name: {"text": name, "expect": goal(name)["expect"]} for name in "abcde"}
     options["c"]["do"] = [{"shell": create("c", "d")}]
     options["e"] |= {"expect": [], "is_false": True}

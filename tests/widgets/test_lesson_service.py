@@ -136,7 +136,7 @@ def test_only_a_server_with_binders_variables_is_temporary(service: LessonServic
 
 
 @pytest.mark.slow
-def test_the_browsers_copy_is_the_download_and_belongs_to_one_working_folder(service, tmp_path, monkeypatch) -> None:
+def test_the_browsers_backup_is_the_download_and_belongs_to_one_working_folder(service, tmp_path, monkeypatch) -> None:
     def transfer(action: str) -> Any:
         return service.perform("transfer", {"action": action, "arguments": {}})
 

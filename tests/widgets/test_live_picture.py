@@ -233,9 +233,7 @@ def test_ticks_add_up_from_test_to_test_and_a_frame_that_stays_has_all(picture, 
     assert (picture.test["stays"], picture.present["met"]) == (stays, ["d"])
 
 
-@pytest.mark.parametrize(
-    ("is_new", "place"), [(False, "a copy of your cluster"), (True, "a new cluster with your files")]
-)
+@pytest.mark.parametrize(("is_new", "place"), [(False, "a test cluster"), (True, "a new cluster with your files")])
 def test_the_banner_names_the_test_and_where_it_runs(picture, is_new, place):
     [step] = play(picture, [played(picture.cluster, "a", [""])], is_on_new_cluster=is_new)
     assert step["banner"] == f"<b>Cut the power</b> · on {place}"
@@ -274,7 +272,7 @@ def test_a_success_with_little_time_keeps_the_end_then_the_turns_then_the_main_s
     assert len(numbers) * lead["duration"] + sum(values(steps, "duration")) <= 7500
 
 
-def test_a_frame_of_a_test_and_its_details_show_the_copy(picture):
+def test_a_frame_of_a_test_and_its_details_show_the_fork(picture):
     copy = picture.cluster.fork()
     copy.shell("kubectl taint node n1 gpu:NoSchedule; kubectl run web --image=nginx; sleep 3")
     [step] = play(picture, [played(copy, "a", ["Done."])])

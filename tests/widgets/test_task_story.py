@@ -88,7 +88,7 @@ def assert_page_agrees(view: View, frame: Frame) -> None:
             continue
         is_own_result = frame.get("verdict") == "passed" and goal.test and goal.test in frame["banner"]
         if "banner" in frame and not (is_own_result or SOLVED in frame["met"]):
-            continue  # A test may break its copy, and this tick is that of the learner's cluster.
+            continue  # A test may break its fork, and this tick is that of the learner's cluster.
         for expectation in (item.value for item in goal.expect):
             page = expectation.get("page", {})
             is_about_page = "gallery" in expectation or (page and "status" not in page)
@@ -108,7 +108,7 @@ def assert_one_story(view: View) -> None:
     times = [frame["seconds"] for frame in (*picture.story, picture.present)]
     assert times == sorted(times)
     assert times[-1] <= view.state["seconds"]
-    # Only a copy has a banner and a verdict.
+    # Only a fork has a banner and a verdict.
     assert not any("banner" in frame or "verdict" in frame for frame in (*picture.story, picture.present))
     assert all(frame["banner"] for frame in (picture.test or {}).get("steps", ()))
 
@@ -206,7 +206,7 @@ def test_a_goal_is_ticked_in_the_frame_in_which_the_page_returns_and_undo_passes
 
 
 @pytest.mark.slow
-def test_a_failure_that_comes_only_after_waiting_is_shown_on_a_copy(tmp_path: Path) -> None:
+def test_a_failure_that_comes_only_after_waiting_is_shown_on_a_fork(tmp_path: Path) -> None:
     view = open_task("concepts/pod-from-nothing", tmp_path)
     view.run("kubectl run night --image=photo-shop:2.0 --labels=app=web")
     view.check()
@@ -473,7 +473,7 @@ def test_a_success_ends_with_its_longest_test_and_is_not_played_again(tmp_path: 
     view.wait_until_current()
     assert played(view, "caption") == ["a1", "c1", "b0", "b1", "b2"]
     assert [SOLVED in met for met in played(view, "met")] == [False, False, False, False, True]
-    assert "a copy of your cluster" in resting_frame(view)["banner"]
+    assert "a test cluster" in resting_frame(view)["banner"]
     view.check()
     assert played(view, "caption") == []
     reopened = open_small(tmp_path, *goals)

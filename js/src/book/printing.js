@@ -40,16 +40,16 @@ function kindOf(question) {
 }
 
 /**
- * Returns a copy of what is folded below a question, a goal or a task.
+ * Returns a clone of what is folded below a question, a goal or a task.
  * @param {HTMLElement} question
  */
 function answerTo(question) {
   /** @param {Node} node */
-  const copy = (node) => node.cloneNode(true);
-  if (question.matches(".task")) return findAll(question, ".ending").map(copy);
-  if (!question.matches(".prediction")) return findAll(question, "details > :not(summary, details)").map(copy);
+  const clone = (node) => node.cloneNode(true);
+  if (question.matches(".task")) return findAll(question, ".ending").map(clone);
+  if (!question.matches(".prediction")) return findAll(question, "details > :not(summary, details)").map(clone);
   return findAll(question, "details blockquote > p").map((verdict) => {
     const letter = verdict.closest("details")?.querySelector("summary > b")?.textContent;
-    return element("p", {}, letter ? `${letter}: ` : "", ...[...verdict.childNodes].map(copy));
+    return element("p", {}, letter ? `${letter}: ` : "", ...[...verdict.childNodes].map(clone));
   });
 }

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
 
-/** JupyterLab's singletons. A second copy of CodeMirror's core would not work in its editors. */
+/** JupyterLab's singletons. A second instance of CodeMirror's core would not work in its editors. */
 const SHARED = [
   "@codemirror/language",
   "@codemirror/state",

@@ -7,8 +7,8 @@ import { Widget } from "@lumino/widgets";
 import { element, targetOf } from "../dom.js";
 import { editAnswer } from "./assignments/assignment-dialogs.js";
 import { HAND_IN, OPEN_ITEM } from "./assignments/assignment-views.js";
-import { CopyOffers } from "./backup/backup-offers.js";
-import { BrowserCopy } from "./backup/browser-backup.js";
+import { BackupOffers } from "./backup/backup-offers.js";
+import { BrowserBackup } from "./backup/browser-backup.js";
 import { DownloadReminder } from "./backup/download-reminder.js";
 import { cellExecutor } from "./cells/executor.js";
 import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./cells/protection.js";
@@ -34,7 +34,7 @@ import { Entrance } from "./navigation/entrance.js";
 import { Navigator, TOPICS_FRAGMENT } from "./navigation/navigator.js";
 import { reportProblem } from "./problem-report/report.js";
 import styles from "./styles/index.css";
-import { LessonCopies } from "./transfer/lesson-updates.js";
+import { LessonUpdates } from "./transfer/lesson-updates.js";
 import { Transfer } from "./transfer/transfer.js";
 import { WorkFolder } from "./transfer/work-folder.js";
 import { InterruptionNotice } from "./ui/notice.js";
@@ -91,8 +91,8 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
     const panel = notebooks.find(({ content }) => content.widgets.includes(cell));
     return panel && navigator.adopt(panel);
   };
-  const copy = new BrowserCopy(app.serviceManager, course, navigator);
-  document.body.append(new InterruptionNotice(course, navigator, copy, app.commands).node);
+  const backup = new BrowserBackup(app.serviceManager, course, navigator);
+  document.body.append(new InterruptionNotice(course, navigator, backup, app.commands).node);
   listen(course, navigator);
   redirectTyping(navigator);
   cyclePanes(navigator);
@@ -107,15 +107,15 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
   if (!course.outline) restoreLayout(shell);
   whenLoaded(course, () => {
     const workFolder = new WorkFolder(app.serviceManager, course, navigator);
-    const transfer = new Transfer(app, course, navigator, workFolder, copy);
-    addCommands(app, course, navigator, transfer, new LessonCopies(course, navigator, workFolder));
-    const offers = new CopyOffers(copy, transfer, downloadAction(app.commands));
-    app.commands.addCommand(COMMANDS.deleteCopy, {
-      label: "Delete the browser's copy",
+    const transfer = new Transfer(app, course, navigator, workFolder, backup);
+    addCommands(app, course, navigator, transfer, new LessonUpdates(course, navigator, workFolder));
+    const offers = new BackupOffers(backup, transfer, downloadAction(app.commands));
+    app.commands.addCommand(COMMANDS.deleteBackup, {
+      label: "Delete the browser's backup",
       isVisible: () => Boolean(course.temporaryCourse),
       execute: () => offers.deleteAll(),
     });
-    addCourseBar(app, shell, course, navigator, layout, copy);
+    addCourseBar(app, shell, course, navigator, layout, backup);
     const panel = new CoursePanel(course, navigator, app.commands);
     Widget.attach(panel, document.body);
     app.commands.addCommand(COMMANDS.assignment, {
@@ -167,8 +167,8 @@ async function arriveOnServer(app, course, navigator) {
   navigator.start();
   followHistory(course, navigator);
   if (page !== null) await entrance.followLink(page);
-  else if (isOnHub()) await entrance.offerCopyOf(path);
-  else entrance.offerCopyAtStartPage();
+  else if (isOnHub()) await entrance.offerOwnVersionOf(path);
+  else entrance.offerOwnVersionAtStartPage();
 }
 
 /**
@@ -177,9 +177,9 @@ async function arriveOnServer(app, course, navigator) {
  * @param {Course} course
  * @param {Navigator} navigator
  * @param {DockLayout} layout
- * @param {BrowserCopy} copy
+ * @param {BrowserBackup} backup
  */
-function addCourseBar({ commands, docRegistry }, shell, course, navigator, layout, copy) {
+function addCourseBar({ commands, docRegistry }, shell, course, navigator, layout, backup) {
   // The launcher appears for a moment while the first notebook loads.
   /** @param {Widget & {context?: {path: string}}} widget */
   const belongsToCourse = (widget) =>
@@ -208,7 +208,7 @@ function addCourseBar({ commands, docRegistry }, shell, course, navigator, layou
       await (lesson ? navigator.open(lesson.path) : navigator.resume());
     },
   });
-  const bar = new CourseBar(course, navigator, commands, copy);
+  const bar = new CourseBar(course, navigator, commands, backup);
   view.changed.connect(() => bar.update());
   shell.add(bar, "header");
   const showBar = () => {
@@ -226,9 +226,9 @@ function addCourseBar({ commands, docRegistry }, shell, course, navigator, layou
  * @param {Course} course
  * @param {Navigator} navigator
  * @param {Transfer} transfer
- * @param {LessonCopies} copies
+ * @param {LessonUpdates} updates
  */
-function addCommands(app, course, navigator, transfer, copies) {
+function addCommands(app, course, navigator, transfer, updates) {
   const { commands } = app;
   commands.addCommand(COMMANDS.resume, { label: "Continue the course", execute: () => navigator.resume() });
   commands.addCommand(COMMANDS.download, { label: "Download my work", execute: () => transfer.download() });
@@ -242,13 +242,13 @@ function addCommands(app, course, navigator, transfer, copies) {
   commands.addCommand(COMMANDS.reset, {
     label: "Reset this lesson",
     isEnabled: () => navigator.currentLesson?.canReset ?? false,
-    execute: () => navigator.currentLesson && copies.reset(navigator.currentLesson),
+    execute: () => navigator.currentLesson && updates.reset(navigator.currentLesson),
   });
   document.addEventListener("k8scourse:start-over", (event) => {
     const lesson = navigator.currentLesson;
     if (!lesson?.canReset || !lesson.docks.cluster?.node.contains(/** @type {Node} */ (event.target))) return;
     event.preventDefault();
-    void copies.reset(lesson);
+    void updates.reset(lesson);
   });
   commands.addCommand(COMMANDS.report, {
     label: "Report a problem",

@@ -8,7 +8,7 @@ const MAX_STEP_MS = 1300;
 const NO_TEST = { number: 0, steps: [], stays: false, lead: null };
 
 /**
- * Owns which moment is on the screen: a step of the story, a step of a test on a copy, or the present.
+ * Owns which moment is on the screen: a step of the story, a step of a test on a fork, or the present.
  *
  * The story is what has happened in the cluster. A test is `{number, steps, stays, lead}`. One that has a `lead` is a
  * success: the story first hurries through the steps with its `numbers`, each for its `duration`.

@@ -260,8 +260,8 @@ describe("the navigator", () => {
 
 async function startWithBar(options) {
   const lab = await startLab(options);
-  document.body.append(new CourseBar(lab.course, lab.navigator, lab.app.commands, lab.copy).node);
-  document.body.append(new InterruptionNotice(lab.course, lab.navigator, lab.copy, lab.app.commands).node);
+  document.body.append(new CourseBar(lab.course, lab.navigator, lab.app.commands, lab.backup).node);
+  document.body.append(new InterruptionNotice(lab.course, lab.navigator, lab.backup, lab.app.commands).node);
   return lab;
 }
 
@@ -511,7 +511,7 @@ describe("the address", () => {
     ["the next step without a path", "", pathOf("start")],
     ["a linked page", pathOf("glossary"), pathOf("glossary")],
     ["a lesson under its new number", pathOf("09-labels"), pathOf("03-labels")],
-    ["the learner's copy under an old number", pathOf("08-labels"), pathOf("08-labels")],
+    ["the learner's lesson under an old number", pathOf("08-labels"), pathOf("08-labels")],
   ]) {
     test(`the static site opens ${what}`, async () => {
       const { navigator } = await visitSite(`/?path=${path}`);

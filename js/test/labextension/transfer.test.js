@@ -5,8 +5,8 @@ import { describe, mock, test } from "node:test";
 import { element } from "../../src/dom.js";
 import { EditQueue, pageEdits } from "../../src/edits.js";
 import { editAnswer } from "../../src/labextension/assignments/assignment-dialogs.js";
-import { CopyOffers } from "../../src/labextension/backup/backup-offers.js";
-import { copyStore } from "../../src/labextension/backup/backup-store.js";
+import { BackupOffers } from "../../src/labextension/backup/backup-offers.js";
+import { backupStore } from "../../src/labextension/backup/backup-store.js";
 import { MAX_DELAY_MS, QUIET_MS, UNSEEN_CHANGES_MS } from "../../src/labextension/backup/browser-backup.js";
 import {
   CONSENT_MS,
@@ -19,7 +19,7 @@ import { CourseBar } from "../../src/labextension/menu/bar.js";
 import { reportProblem } from "../../src/labextension/problem-report/report.js";
 import { ownerOf, RESEND_MS } from "../../src/labextension/saving/save-status.js";
 import { BrowserFiles, toBase64 } from "../../src/labextension/transfer/browser-files.js";
-import { LessonCopies } from "../../src/labextension/transfer/lesson-updates.js";
+import { LessonUpdates } from "../../src/labextension/transfer/lesson-updates.js";
 import { Transfer } from "../../src/labextension/transfer/transfer.js";
 import { BACKGROUND_PATIENCE_MS, PATIENCE_MS, WorkFolder } from "../../src/labextension/transfer/work-folder.js";
 import { POLL_MS } from "../../src/labextension/waiting.js";
@@ -38,10 +38,10 @@ async function startTransfer(reply = {}, options = {}) {
   };
   const { app, course, navigator } = lab;
   const folder = new WorkFolder(app.serviceManager, course, navigator);
-  const transfer = new Transfer(app, course, navigator, folder, lab.copy);
+  const transfer = new Transfer(app, course, navigator, folder, lab.backup);
   const startNew = mock.method(app.serviceManager.sessions, "startNew");
   const extraKernels = () => startNew.mock.calls.filter((call) => call.arguments[0].type === "console").length;
-  return { ...lab, requests, folder, transfer, extraKernels, copies: new LessonCopies(course, navigator, folder) };
+  return { ...lab, requests, folder, transfer, extraKernels, updates: new LessonUpdates(course, navigator, folder) };
 }
 
 /** Calls `action`, and gives its file chooser a file. */
@@ -367,18 +367,18 @@ describe("the static site's files", () => {
   });
 });
 
-describe("the browser's copy", () => {
+describe("the browser's backup", () => {
   const EARLIER = { folderId: "old", course: "repository", time: 1, solved: 2, archive: btoa("old"), notes: [] };
 
   /** Opens a lesson on a temporary server. `stored` stands in for the browser's database. */
   async function startOnBinder(earlier = [], reply = {}) {
-    const stored = new Map(earlier.map((copy) => [copy.folderId, copy]));
-    mock.method(copyStore, "list", async () => [...stored.values()]);
-    mock.method(copyStore, "put", async (copy) => stored.set(copy.folderId, copy));
-    mock.method(copyStore, "delete", async (copy) => stored.delete(copy.folderId));
+    const stored = new Map(earlier.map((backup) => [backup.folderId, backup]));
+    mock.method(backupStore, "list", async () => [...stored.values()]);
+    mock.method(backupStore, "put", async (backup) => stored.set(backup.folderId, backup));
+    mock.method(backupStore, "delete", async (backup) => stored.delete(backup.folderId));
     const lab = await startTransfer({ folder_id: "new", has_work: true, ...reply });
     lab.responses.open = () => ({ temporary_course: "repository" });
-    const offers = new CopyOffers(lab.copy, lab.transfer, {});
+    const offers = new BackupOffers(lab.backup, lab.transfer, {});
     const lesson = await lab.open("01-run");
     await elapse(QUIET_MS);
     const choose = (label) => shown.notifications[0].actions.find((action) => action.label === label).callback();
@@ -414,7 +414,7 @@ describe("the browser's copy", () => {
     assert.deepEqual([Math.max(...counts), requests.length], [1, 2]);
   });
 
-  test("without the server, the download is the copy, with each unsaved edit beside it", async () => {
+  test("without the server, the download is the backup, with each unsaved edit beside it", async () => {
     const { contents, lesson, transfer } = await startOnBinder();
     contents.error = { response: { status: 424 } };
     await setKernelStatus(lesson, "dead");
@@ -426,7 +426,7 @@ describe("the browser's copy", () => {
     ]);
   });
 
-  test("an earlier copy of this course is restored only on request, and stays until the new one has its work", async () => {
+  test("an earlier backup of this course is restored only on request, and stays until the new one has its work", async () => {
     const { stored, choose, actions } = await startOnBinder([EARLIER, { ...EARLIER, folderId: "x", course: "other" }]);
     assert.deepEqual([notifications().length, actions()], [1, ["keep"]]);
     choose("Restore it");
@@ -436,7 +436,7 @@ describe("the browser's copy", () => {
     assert.deepEqual([...stored.keys()], ["x", "new"]);
   });
 
-  test("a copy that the kernel rejects is kept, until the learner confirms its deletion", async () => {
+  test("a backup that the kernel rejects is kept, until the learner confirms its deletion", async () => {
     const { stored, choose, responses } = await startOnBinder([EARLIER]);
     responses.transfer = () => ({ error: "The file is damaged." });
     for (const label of ["Restore it", "Delete it"]) {
@@ -461,26 +461,26 @@ describe("the browser's copy", () => {
   });
 
   for (const [isRefused, label, holder] of [
-    [false, "Temporary: old copy", "This browser"],
-    [true, "Temporary: no copy", "Only this tab"],
+    [false, "Temporary: old backup", "This browser"],
+    [true, "Temporary: no backup", "Only this tab"],
   ]) {
-    test(`after a failed refresh, the bar says "${label}" if "${holder}" has the last copy`, async () => {
-      const { app, course, navigator, copy, contents, responses } = await startOnBinder();
-      document.body.append(new CourseBar(course, navigator, app.commands, copy).node);
-      if (isRefused) copyStore.put.mock.mockImplementation(() => Promise.reject(new Error("full")));
+    test(`after a failed refresh, the bar says "${label}" if "${holder}" has the last backup`, async () => {
+      const { app, course, navigator, backup, contents, responses } = await startOnBinder();
+      document.body.append(new CourseBar(course, navigator, app.commands, backup).node);
+      if (isRefused) backupStore.put.mock.mockImplementation(() => Promise.reject(new Error("full")));
       contents.fileChanged.emit();
       await elapse(QUIET_MS);
       responses.transfer = () => ({ error: "The folder is gone." });
       contents.fileChanged.emit();
       await elapse(QUIET_MS);
       assert.deepEqual(texts(".k8s-bar-saved"), [label]);
-      assert.ok(copy.description.startsWith(holder), copy.description);
+      assert.ok(backup.description.startsWith(holder), backup.description);
     });
   }
 
   test("a full storage is reported until it has room again", async () => {
     const { contents } = await startOnBinder();
-    copyStore.put.mock.mockImplementationOnce(() => Promise.reject(new Error("full")));
+    backupStore.put.mock.mockImplementationOnce(() => Promise.reject(new Error("full")));
     for (const warnings of [1, 0]) {
       contents.fileChanged.emit();
       await elapse(QUIET_MS);
@@ -539,24 +539,24 @@ describe("resetting and updating a page", () => {
   const cells = [markdown("Corrected")];
 
   test("Reset needs a confirmation, and then replaces the cells and the kernel", async () => {
-    const { copies, open, requests } = await startTransfer({ cells });
+    const { updates, open, requests } = await startTransfer({ cells });
     const lesson = await open("01-run", { task: "pods/create" });
     const kernel = kernelOf(lesson);
-    await copies.reset(lesson);
+    await updates.reset(lesson);
     assert.deepEqual(requests, []);
     shown.choice = "Reset";
-    await copies.reset(lesson);
+    await updates.reset(lesson);
     assert.deepEqual(requests, [["original", { name }]]);
     assert.deepEqual([sourcesIn(lesson.panel), lesson.docks.all.length], [["Corrected"], 0]);
     assert.notEqual(kernelOf(lesson), kernel);
   });
 
   test("Reset says that it did nothing if its lesson is closed first", async () => {
-    const { copies, open } = await startTransfer({ cells });
+    const { updates, open } = await startTransfer({ cells });
     const lesson = await open("01-run");
     stall(lesson, "transfer");
     shown.choice = "Reset";
-    void copies.reset(lesson);
+    void updates.reset(lesson);
     await elapse();
     await open("03-labels");
     await elapse(POLL_MS);
@@ -565,19 +565,21 @@ describe("resetting and updating a page", () => {
 
   test("only a page of another version is updated", async () => {
     const metadata = { [pathOf("01-run")]: { k8scourse_version: "1" }, [pathOf("start")]: { k8scourse_version: "1" } };
-    const { course, open, requests } = await startTransfer({ cells, kept: "copy.ipynb" }, { metadata });
+    const { course, open, requests } = await startTransfer({ cells, kept: "yours.ipynb" }, { metadata });
     course.outline.versions = { [name]: "2", "notebooks/start.ipynb": "1" };
     await open("start");
     const { panel } = await open("01-run");
     await elapse(POLL_MS);
     assert.deepEqual(requests, [["update", { name }]]);
     assert.deepEqual([sourcesIn(panel), panel.context.model.getMetadata("k8scourse_version")], [["Corrected"], "2"]);
-    assert.deepEqual(notifications(), ["This page was updated. Your earlier copy is copy.ipynb. Your tasks are kept."]);
+    assert.deepEqual(notifications(), [
+      "This page was updated. Your earlier version is yours.ipynb. Your tasks are kept.",
+    ]);
   });
 
   for (const change of ["an update", "Reset"]) {
     test(`a download during ${change} waits for the new kernel`, async () => {
-      const { transfer, copies, course, open, responses } = await startTransfer();
+      const { transfer, updates, course, open, responses } = await startTransfer();
       responses.transfer = async () => {
         await new Promise((resolve) => setTimeout(resolve, 100));
         return { cells, archive: btoa("zip"), notes: [] };
@@ -585,7 +587,7 @@ describe("resetting and updating a page", () => {
       if (change === "an update") course.outline.versions = { [name]: "2" };
       const lesson = await open("01-run");
       shown.choice = "Reset";
-      if (change === "Reset") void copies.reset(lesson);
+      if (change === "Reset") void updates.reset(lesson);
       await elapse();
       void transfer.download();
       for (const time of [0, POLL_MS, 100, POLL_MS, 100]) await elapse(time);
@@ -602,7 +604,7 @@ describe("resetting and updating a page", () => {
     await setKernelStatus(lesson, "restarting");
     course.outline.versions = { [name]: "2" };
     mock.method(responses, "transfer", neverRespond, { times: 1 });
-    new LessonCopies(course, navigator, folder); // Unlike the first, it has yet to check the page.
+    new LessonUpdates(course, navigator, folder); // Unlike the first, it has yet to check the page.
     void transfer.download();
     await setKernelStatus(lesson, "idle");
     await elapse(POLL_MS);
@@ -623,18 +625,18 @@ describe("resetting and updating a page", () => {
     assert.equal(responses.transfer.mock.callCount(), 2);
   });
 
-  for (const [goal, copy, progress, title] of [
+  for (const [goal, earlier, progress, title] of [
     ["its started task", "09-labels", { "pods/create": {}, "net/expose": {} }, "02-expose"],
     ["its new number", "09-labels", {}, "03-labels"],
     ["the next step", "09-removed", {}, "start"],
   ]) {
-    test(`a copy of an earlier lesson leads to ${goal}`, async () => {
-      const metadata = { [pathOf(copy)]: { k8scourse: {}, k8scourse_version: "1" } };
+    test(`a lesson of an earlier course leads to ${goal}`, async () => {
+      const metadata = { [pathOf(earlier)]: { k8scourse: {}, k8scourse_version: "1" } };
       const { open, navigator } = await startTransfer(
         {},
-        { progress, metadata, cells: { [pathOf(copy)]: ["%task net/expose"] } },
+        { progress, metadata, cells: { [pathOf(earlier)]: ["%task net/expose"] } },
       );
-      await open(copy);
+      await open(earlier);
       assert.equal(notifications().length, 1);
       await shown.notifications[0].actions[0].callback();
       assert.deepEqual([navigator.currentPath, notifications()], [pathOf(title), []]);

@@ -154,7 +154,7 @@ class ExamRunner(GoalRunner):
         return failure
 
     def _replace_pods(self, start: AnswerBackend) -> AnswerBackend:
-        """Return a copy in which the application's Pods were just deleted. Its bare Pods are created again."""
+        """Return a fork in which the application's Pods were just deleted. Its bare Pods are created again."""
         backend = start.fork()
         backend.cluster.limit_steps(self.effort.max_steps * self.task.max_steps_factor)
         given = [*(located.value for located in self.instance.given), *self.exam.healthy_objects(self._variant)]

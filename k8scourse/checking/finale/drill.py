@@ -1,4 +1,4 @@
-"""One drill in a copy of the shop: what its customers do, what is measured, and the moments to show."""
+"""One drill in a fork of the shop: what its customers do, what is measured, and the moments to show."""
 
 from __future__ import annotations
 

@@ -184,7 +184,7 @@ def _password(launch: Launch) -> None:
     encoded = get_path(secret, ("data", SECRET_KEY)) or ""
     password = b64decode(encoded).decode(errors="replace")
     launch.run(5)
-    launch.show("A stranger gets a copy of your files and your image, and looks for the **password**.")
+    launch.show("A stranger gets your files and your image, and looks for the **password**.")
     own_files = {**_files(launch, MANIFEST_FOLDER), **_files(launch, SOURCE_FOLDER)}
     for path, text in own_files.items():
         for number, line in enumerate(text.splitlines(), 1):

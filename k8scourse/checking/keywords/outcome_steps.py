@@ -104,7 +104,7 @@ def _state_shortfalls(cluster: Cluster, obj: Object, argument: Argument, name: s
 
 
 def latest_run(cluster: Cluster, obj: Object) -> tuple[Cluster, Object]:
-    """Return the arguments, or else a copy of the cluster with a new run of a CronJob, or of a Job without Pods."""
+    """Return the arguments, or else a fork of the cluster with a new run of a CronJob, or of a Job without Pods."""
     is_cleaned_up = obj["kind"] == "Job" and is_completed(obj) and not pods_of(cluster, obj)
     if obj["kind"] != "CronJob" and not is_cleaned_up:
         return cluster, obj

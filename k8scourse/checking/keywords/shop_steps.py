@@ -65,7 +65,7 @@ def promise(context: ScenarioContext, argument: Argument) -> UnmetExpectation | 
 
 @expectation("succeeds", "", TEXT, is_symptom=True)
 def succeeds(context: ScenarioContext, script: str) -> UnmetExpectation | None:
-    """In a `promise`: each command of this script succeeds on a copy of the cluster."""
+    """In a `promise`: each command of this script succeeds on a test cluster."""
     response = answer_backend(context).fork().shell(f"set -e\n{script}")
     return None if response.ok else UnmetExpectation(failure_reason("promise_broken", text=response.stderr))
 
@@ -162,7 +162,7 @@ def worker_minutes(context: ScenarioContext, limit: int) -> UnmetExpectation | N
     """In the next hour, all Pods with the label `app=worker` together run for at most ten minutes."""
     backend = answer_backend(context)
     cluster = backend.cluster
-    if backend.moments is None:  # A recorded test has a copy of its own, on which the picture shows the hour.
+    if backend.moments is None:  # A recorded test has a fork of its own, on which the picture shows the hour.
         cluster = cluster.fork()
         cluster.control.set_visitors(None)  # Looking at the gallery gives the workers nothing to do.
     meter = PodMeter(cluster, "", "worker")

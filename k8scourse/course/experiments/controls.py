@@ -57,7 +57,7 @@ class Control:
         ValueError: If there are fewer than two options, or not exactly one of a valid *field* and *lines*.
 
     Example:
-        >>> Control("Copies", "spec.replicas", [1, 2, 3]).select("spec:\\n  replicas: 1\\n", 2)
+        >>> Control("Replicas", "spec.replicas", [1, 2, 3]).select("spec:\\n  replicas: 1\\n", 2)
         'spec:\\n  replicas: 3\\n'
     """
 

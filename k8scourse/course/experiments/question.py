@@ -67,7 +67,7 @@ class ExperimentQuestion:
         return self.goal.test or "Try it"
 
     def ask(self, runner: GoalRunner, *, is_edited: bool) -> Outcome:
-        """Play the event on a copy of the runner's cluster. Only an edited file can bring in an unknown image."""
+        """Play the event on a fork of the runner's cluster. Only an edited file can bring in an unknown image."""
         start = runner.final_state
         before = [Moment(f"**{self.event}**", start.cluster)]
         if is_edited and (part := runner.assumption_behind(self.goal, start.cluster, None)):

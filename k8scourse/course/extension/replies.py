@@ -35,7 +35,7 @@ from k8scourse.messages.transfer import (
     RestoredWork,
     TransferRequests,
     UpdatedCells,
-    WorkCopy,
+    WorkBackup,
 )
 from k8scourse.tasks.assignment_file import AssignmentError
 
@@ -60,7 +60,7 @@ def _packed_work(stored: Mapping[str, str] | None, unsaved: Sequence[Sequence[st
     return {"archive": base64.b64encode(buffer.getvalue()).decode(), "notes": notes}
 
 
-def keep_reply(unsaved: Sequence[Sequence[str]] = ()) -> WorkCopy:
+def keep_reply(unsaved: Sequence[Sequence[str]] = ()) -> WorkBackup:
     """Return the download, with what a browser needs to keep it."""
     packed = _packed_work(None, unsaved)
     has_work = holds_work(base64.b64decode(packed["archive"]))

@@ -25,7 +25,7 @@ failure, as in Roles and Connections, the scene offers a second one, `from_outsi
 that the learner knows.
 
 A frame is one cluster at one time: its scene, its visitors' page, its clock and the goals that hold in it. The checker
-runs ahead on copies, so the card ticks a goal only if the checker has passed it and the frame on the screen has its
+runs ahead on forks, so the card ticks a goal only if the checker has passed it and the frame on the screen has its
 mark. A test and a step back keep the marks of the present.
 
 - `course/help/present_goals.py`: Whether a goal holds in the learner's own cluster, and how long that will take.

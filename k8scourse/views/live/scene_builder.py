@@ -212,7 +212,7 @@ class SceneBuilder:
         """Put something else in the middle, given the `focus` of the box that the learner has selected."""
 
     def fork(self) -> Self:
-        """Return a copy, whose Pods take no places or colors from this scene builder."""
+        """Return a fork, whose Pods take no places or colors from this scene builder."""
         clone = copy(self)
         clone._room = dict(self._room)
         clone._colors = dict(self._colors)

@@ -83,7 +83,7 @@ def test_the_worst_page_that_any_pod_serves_decides(url, keyword, argument, code
         ({"succeeds": "false\ntrue"}, "promise_broken"),
     ],
 )
-def test_a_promise_needs_every_part_and_runs_each_script_on_a_copy(last, code) -> None:
+def test_a_promise_needs_every_part_and_runs_each_script_on_a_fork(last, code) -> None:
     delete = {"succeeds": "kubectl delete service web"}
     assert code_of(shop_steps.promise(context_after(WEB), {"that": [delete, delete, last], "otherwise": "No."})) == code
 

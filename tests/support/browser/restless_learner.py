@@ -32,7 +32,7 @@ PAGES = {
     "notebooks/01-core-concepts/03-pods-and-manifests.ipynb": "concepts/rejected-manifest",
 }
 """The pages between which the learner moves, with the task in which they leave work."""
-PLACES = ("launcher", "copy", "clone")
+PLACES = ("launcher", "working_folder", "clone")
 """`k8scourse lab`, and a plain `jupyter lab` above a working folder or in a clone of the repository."""
 MOVES = ("link", "address", "reload", "back", "close_and_open", "second_tab", "glance_at_second_tab", "next_day")
 HASTY_MOVES = ("link", "link", "address", "reload", "close_and_open")
@@ -84,7 +84,7 @@ def running_place(folder: Path, place: str) -> Iterator[tuple[Lab, str]]:
             yield lab, ""
         return
     with running_lab(folder) as lab:
-        if place == "copy":
+        if place == "working_folder":
             sync_work_folder(lab.work / "kubernetes-course")
             yield lab, "kubernetes-course/"
         else:

@@ -1,4 +1,4 @@
-"""The fields with which experiments draw their events, on copies of a cluster."""
+"""The fields with which experiments draw their events, on forks of a cluster."""
 
 import json
 

@@ -62,7 +62,7 @@ def test_the_last_request_is_asked_again_when_the_roles_change(picture):
     assert wires(picture.present, "allowed") == ["subject", "role", "target"]
 
 
-def test_a_copy_of_the_cluster_shows_the_request_that_a_test_has_sent(picture):
+def test_a_fork_of_the_cluster_shows_the_request_that_a_test_has_sent(picture):
     play(picture, f"{ROLE}; {BINDING}; {CORE_GROUP}; {REQUEST}")
     assert "lack apps" in RoleGraph(picture.cluster.fork()).describe()
 

@@ -1,10 +1,11 @@
-// The browser's database of copies. localStorage is too small for them, and the queue of edits needs its room.
+// The browser's database of backups. localStorage is too small for them, and the queue of edits needs its room.
 
 const DATABASE = "k8scourse";
+/** Browsers have stored their backups under this name, so it must not change. */
 const STORE = "copies";
 
 /**
- * @typedef {object} Copy The archive of Download my work, as it was at one time.
+ * @typedef {object} Backup The archive of Download my work, as it was at one time.
  * @property {string} folderId
  * @property {string} course
  * @property {number} time
@@ -42,10 +43,10 @@ async function transact(mode, makeRequest) {
 
 /**
  * All repositories on one Binder share the browser's storage, so any of them may have written a record.
- * @param {Partial<Copy>} record
- * @returns {record is Copy}
+ * @param {Partial<Backup>} record
+ * @returns {record is Backup}
  */
-function isCopy(record) {
+function isBackup(record) {
   const { folderId, course, time, solved, archive, notes } = record;
   const hasTexts =
     Array.isArray(notes) && [folderId, course, archive, ...notes].every((one) => typeof one === "string");
@@ -54,18 +55,18 @@ function isCopy(record) {
   );
 }
 
-export const copyStore = {
-  /** Resolves to the copies, newest first, or to none if the storage is blocked. */
+export const backupStore = {
+  /** Resolves to the backups, newest first, or to none if the storage is blocked. */
   async list() {
-    /** @type {Partial<Copy>[]} */
+    /** @type {Partial<Backup>[]} */
     const records = await transact("readonly", (store) => store.getAll()).catch(() => []);
-    return records.filter(isCopy).sort((first, second) => second.time - first.time);
+    return records.filter(isBackup).sort((first, second) => second.time - first.time);
   },
-  /** @param {Copy} copy */
-  async put(copy) {
-    await transact("readwrite", (store) => store.put(copy));
+  /** @param {Backup} backup */
+  async put(backup) {
+    await transact("readwrite", (store) => store.put(backup));
   },
-  /** @param {Copy} copy */
+  /** @param {Backup} backup */
   async delete({ folderId }) {
     await transact("readwrite", (store) => store.delete(folderId));
   },

@@ -2,32 +2,32 @@ import { Signal } from "@lumino/signaling";
 import { messageOf } from "../../errors.js";
 import { withNewKernel } from "../kernels/kernel.js";
 import { unsavedTexts } from "../saving/save-status.js";
-import { copyStore } from "./backup-store.js";
+import { backupStore } from "./backup-store.js";
 
 /** @import {ServiceManager} from "@jupyterlab/services" */
 /** @import {Protocol} from "../kernels/protocol.js" */
 
-/** @typedef {import("./backup-store.js").Copy} Copy */
+/** @typedef {import("./backup-store.js").Backup} Backup */
 
-/** The copy is made after this time without a change or a key, so that no command waits behind it. */
+/** The backup is made after this time without a change or a key, so that no command waits behind it. */
 export const QUIET_MS = 600;
-/** A learner who never pauses gets a copy after this time. */
+/** A learner who never pauses gets a backup after this time. */
 export const MAX_DELAY_MS = 5000;
 /** How long after any input the folder is read again, for changes that the page does not see, as from a terminal. */
 export const UNSEEN_CHANGES_MS = 15000;
-/** A copy that was slow to make is followed by a pause of this many times its duration, up to `UNSEEN_CHANGES_MS`. */
+/** A backup that was slow to make is followed by a pause of this many times its duration, up to `UNSEEN_CHANGES_MS`. */
 const PAUSE_FACTOR = 5;
 
-const NO_STORAGE = "This browser cannot keep a copy of your work, because its storage is full or blocked.";
+const NO_STORAGE = "This browser cannot keep a backup of your work, because its storage is full or blocked.";
 
-/** @param {Copy} copy */
+/** @param {Backup} backup */
 export const timeOf = ({ time }) => new Date(time).toLocaleString("en-US", { dateStyle: "medium", timeStyle: "short" });
 
 /** Keeps the archive of Download my work in the browser, if the server deletes its files when it stops. */
-export class BrowserCopy {
-  /** Emitted after each try to make the copy. */
+export class BrowserBackup {
+  /** Emitted after each try to make the backup. */
   changed = new Signal(this);
-  /** The last copy of this server's work, even if the storage has refused it. @type {Copy | undefined} */
+  /** The last backup of this server's work, even if the storage has refused it. @type {Backup | undefined} */
   latest;
   /** Why the storage lacks the present work, or "". */
   problem = "";
@@ -36,7 +36,7 @@ export class BrowserCopy {
   #services;
   #course;
   #navigator;
-  /** When the first change was made that the copy lacks. @type {number | undefined} */
+  /** When the first change was made that the backup lacks. @type {number | undefined} */
   #behindSince;
   #notBefore = 0;
   #isRefreshing = false;
@@ -64,38 +64,40 @@ export class BrowserCopy {
     for (const type of ["keydown", "pointerup"]) addEventListener(type, () => this.#noteInput(), { capture: true });
   }
 
-  /** What the learner should know about the copy, or "" on a server that needs none. */
+  /** What the learner should know about the backup, or "" on a server that needs none. */
   get description() {
     if (!this.#course.temporaryCourse) return "";
-    if (!this.latest) return this.problem || "This browser has no copy of your work.";
+    if (!this.latest) return this.problem || "This browser has no backup of your work.";
     const holder = this.isStored ? "This browser" : "Only this tab";
     const isBehind = this.#behindSince !== undefined || this.#navigator.saving.status.state !== "saved";
     const warning = isBehind ? " Your latest changes may be missing from it." : "";
-    return `${holder} has a copy of your work from ${timeOf(this.latest)}.${warning}`;
+    return `${holder} has a backup of your work from ${timeOf(this.latest)}.${warning}`;
   }
 
-  /** Resolves to `latest`, after looking for a newer copy from another tab. */
+  /** Resolves to `latest`, after looking for a newer backup from another tab. */
   async findLatest() {
     if (!this.latest) return undefined;
-    const stored = (await copyStore.list()).find(({ folderId }) => folderId === this.latest?.folderId);
+    const stored = (await backupStore.list()).find(({ folderId }) => folderId === this.latest?.folderId);
     if (stored && stored.time > this.latest.time) this.latest = stored;
     return this.latest;
   }
 
-  /** Resolves to the copies that other servers of this course have left, newest first. */
+  /** Resolves to the backups that other servers of this course have left, newest first. */
   async findEarlier() {
-    const copies = await copyStore.list();
-    return copies.filter(({ course, folderId }) => course === this.latest?.course && folderId !== this.latest.folderId);
+    const backups = await backupStore.list();
+    return backups.filter(
+      ({ course, folderId }) => course === this.latest?.course && folderId !== this.latest.folderId,
+    );
   }
 
-  /** Deletes this course's copies from the storage, and keeps none there until the page is reloaded. */
+  /** Deletes this course's backups from the storage, and keeps none there until the page is reloaded. */
   async switchOff() {
     this.#isSwitchedOff = true;
-    const copies = (await copyStore.list()).filter(({ course }) => course === this.#course.temporaryCourse);
-    await Promise.all(copies.map(copyStore.delete));
+    const backups = (await backupStore.list()).filter(({ course }) => course === this.#course.temporaryCourse);
+    await Promise.all(backups.map(backupStore.delete));
     this.latest = undefined;
     this.isStored = false;
-    this.problem = "You have deleted the browser's copy of your work. Reload this page to keep one again.";
+    this.problem = "You have deleted the browser's backup of your work. Reload this page to keep one again.";
     this.changed.emit(undefined);
   }
 
@@ -152,8 +154,8 @@ export class BrowserCopy {
     } catch (error) {
       this.#isRefreshing = false;
       this.#behindSince ??= start;
-      // A lost kernel has a notice of its own, and its successor makes the copy.
-      if (!protocol?.isClosed) this.problem = `The browser's copy of your work was not made. ${messageOf(error)}`;
+      // A lost kernel has a notice of its own, and its successor makes the backup.
+      if (!protocol?.isClosed) this.problem = `The browser's backup of your work was not made. ${messageOf(error)}`;
       else this.#schedule();
     }
     this.changed.emit(undefined);
@@ -174,7 +176,7 @@ export class BrowserCopy {
     this.latest = { folderId: folder_id, course: temporaryCourse ?? "", time, solved, archive, notes };
     try {
       // A visit without work is not worth an offer in the next session.
-      if (has_work) await copyStore.put(this.latest);
+      if (has_work) await backupStore.put(this.latest);
       this.isStored = true;
       this.problem = "";
     } catch {

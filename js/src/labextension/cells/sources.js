@@ -9,7 +9,7 @@ const LESSON_MAGIC = /^%(lesson|task|review|exercise|handout)\b/m;
 const SETUP = /^%lesson |^from k8scourse\.course import .*\bnew_cluster\b/m;
 const STILL = /^!\[(?<caption>.*)\]\((?<path>(\.\.\/)?figures\/stills\/[\w-]+\.png)\)/;
 
-/** The notebook metadata that identifies the cells with which a learner's copy of a page began. */
+/** The notebook metadata that identifies the cells with which a learner's version of a page began. */
 export const VERSION_KEY = "k8scourse_version";
 export const SANDBOX_LINE = "%workbench sandbox";
 

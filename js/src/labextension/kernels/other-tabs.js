@@ -15,7 +15,7 @@ export async function isOpenInAnyTab(path) {
 }
 
 /**
- * Notices when a lesson is opened somewhere else. Two copies would replace each other's workbenches, and overwrite
+ * Notices when a lesson is opened somewhere else. Two tabs would replace each other's workbenches, and overwrite
  * each other's notebook.
  */
 export class OtherTabs {

@@ -182,8 +182,8 @@ export class Lesson {
 
   /** An exercise's notebook holds the answer, and the Sandbox keeps its cluster until Start over. */
   get canReset() {
-    const isCourseCopy = Boolean(this.#course.pageAt(this.path)) && !this.#course.assignmentAt(this.path);
-    return isCourseCopy && !this.#page.exercise && !this.#page.isSandbox;
+    const isFromCourse = Boolean(this.#course.pageAt(this.path)) && !this.#course.assignmentAt(this.path);
+    return isFromCourse && !this.#page.exercise && !this.#page.isSandbox;
   }
 
   /** @param {{id: string}} task */
@@ -246,7 +246,7 @@ export class Lesson {
     return this.#interruption ?? this.docks.selected?.interruption;
   }
 
-  /** Only the learner's copies are protected, so that authors can edit the sources as usual. */
+  /** Only the learner's lessons are protected, so that authors can edit the sources as usual. */
   #protect() {
     if (this.#page.cellWithMagic("handout") || this.#course.pageAt(this.path)) protectByDefault(this.panel);
   }

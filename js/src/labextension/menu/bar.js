@@ -13,7 +13,7 @@ export class CourseBar extends Widget {
   #course;
   #navigator;
   #commands;
-  #copy;
+  #backup;
   #place = element("div", { className: "k8s-bar-place" });
   #tabs = element("div", { className: "k8s-bar-tabs", role: "group", "aria-label": "Show" });
   #saved = element("span", { className: "k8s-bar-saved", role: "status" });
@@ -23,14 +23,14 @@ export class CourseBar extends Widget {
    * @param {import("../course.js").Course} course
    * @param {import("../navigation/navigator.js").Navigator} navigator
    * @param {import("@lumino/commands").CommandRegistry} commands
-   * @param {import("../backup/browser-backup.js").BrowserCopy} copy
+   * @param {import("../backup/browser-backup.js").BrowserBackup} backup
    */
-  constructor(course, navigator, commands, copy) {
+  constructor(course, navigator, commands, backup) {
     super({ node: element("section", { id: "k8scourse-bar", className: "k8s-bar", "aria-label": "Course bar" }) });
     this.#course = course;
     this.#navigator = navigator;
     this.#commands = commands;
-    this.#copy = copy;
+    this.#backup = backup;
     this.#viewButton = commandButton(commands, COMMANDS.view);
     this.node.append(
       element("button", { type: "button", className: "k8s-bar-menu", popovertarget: PANEL_ID }, "Course"),
@@ -44,16 +44,16 @@ export class CourseBar extends Widget {
     course.changed.connect(() => this.update());
     navigator.rearranged.connect(() => this.update());
     navigator.saving.changed.connect(() => this.#drawSaved());
-    copy.changed.connect(() => this.#drawSaved());
+    backup.changed.connect(() => this.#drawSaved());
   }
 
   #drawSaved() {
     const { state, label, note } = this.#navigator.saving.status;
-    const lacksCopy = state === "saved" && Boolean(this.#copy.problem);
-    const text = lacksCopy ? `${label}: ${this.#copy.isStored ? "old copy" : "no copy"}` : label;
+    const lacksBackup = state === "saved" && Boolean(this.#backup.problem);
+    const text = lacksBackup ? `${label}: ${this.#backup.isStored ? "old backup" : "no backup"}` : label;
     if (this.#saved.textContent !== text) this.#saved.textContent = text;
-    this.#saved.title = `${note} ${this.#copy.description}`.trim();
-    this.#saved.toggleAttribute("data-failed", state === "failed" || lacksCopy);
+    this.#saved.title = `${note} ${this.#backup.description}`.trim();
+    this.#saved.toggleAttribute("data-failed", state === "failed" || lacksBackup);
     this.#saved.toggleAttribute("data-temporary", Boolean(this.#course.temporaryCourse));
   }
 

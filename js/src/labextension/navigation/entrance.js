@@ -13,7 +13,7 @@ const OPEN_COURSE = "k8scourse:open-course";
 /** What a link names instead of a page. A hub's redirects would drop a parameter without a value. */
 const CONTINUE = "continue";
 const START_PAGE = "notebooks/00-start.ipynb";
-const LAST_COPY = "last copy of the course";
+const LAST_FOLDER = "last copy of the course";
 /** For this long, a link trusts that the working folder is up to date, which saves the start of a kernel. */
 const FRESH_MS = 60 * 60 * 1000;
 
@@ -62,34 +62,34 @@ export class Entrance {
 
   /** @param {string} page A path in the working folder, or `CONTINUE` for the learner's next step. */
   async followLink(page) {
-    const last = recall(LAST_COPY);
+    const last = recall(LAST_FOLDER);
     const isFresh = last && Date.now() - last.time < FRESH_MS && (await this.#course.load(last.root));
     await (isFresh ? this.#show(page) : this.#open("", page));
   }
 
   /**
-   * Leads from a page in a clone of the repository, as nbgitpuller makes one, to the learner's own copy.
+   * Leads from a page in a clone of the repository, as nbgitpuller makes one, to the learner's own version.
    * @param {string} path
    */
-  async offerCopyOf(path) {
+  async offerOwnVersionOf(path) {
     const [, clone = "", page] = /^(.*\/)?((?:notebooks|exercises)\/.*\.ipynb)$/.exec(path) ?? [];
     if (!page || this.#course.pageAt(path) || !(await this.#course.hasFile(`${clone}k8scourse/__init__.py`))) return;
     Notification.info(
-      "This is the source of a lesson. Your own copy adds the Course menu, with routes and your progress.",
+      "This is the source of a lesson. Your own version adds the Course menu, with routes and your progress.",
       {
-        actions: [{ label: "Open my copy", callback: () => void this.#openCopy(path, page) }],
+        actions: [{ label: "Open my version", callback: () => void this.#openOwnVersion(path, page) }],
         autoClose: false,
       },
     );
   }
 
   /** Makes that offer once, to someone who opens a clone's start page. An author, who opens lessons, is left alone. */
-  offerCopyAtStartPage() {
+  offerOwnVersionAtStartPage() {
     const check = () => {
       const path = this.#navigator.currentLesson?.path;
       if (!path?.endsWith(START_PAGE)) return;
       this.#course.changed.disconnect(check);
-      void this.offerCopyOf(path);
+      void this.offerOwnVersionOf(path);
     };
     this.#course.changed.connect(check);
     check();
@@ -100,7 +100,7 @@ export class Entrance {
    * @param {string} path
    * @param {string} page
    */
-  async #openCopy(path, page) {
+  async #openOwnVersion(path, page) {
     await this.#navigator.open(path); // On a slow hub, the offer appears before the source has loaded.
     const stored = await this.#app.serviceManager.contents.get(path).catch(() => null);
     const panel = this.#navigator.lessons.find((lesson) => lesson.path === path)?.panel;
@@ -125,12 +125,12 @@ export class Entrance {
   /** @param {string} shown */
   async #copyCourse(shown) {
     await this.#navigator.leaveCourse(); // An open page would overwrite its update.
-    const lastUsed = this.#course.outline ? this.#course.root : recall(LAST_COPY)?.root;
+    const lastUsed = this.#course.outline ? this.#course.root : recall(LAST_FOLDER)?.root;
     const { folder: root, notes } = await withNewKernel(this.#app.serviceManager, null, (protocol) =>
       protocol.transfer("copy", { shown, last_used: lastUsed ?? null }),
     );
     if (!(await this.#course.load(root))) throw new Error(`It was copied to ${root}, which this server does not show.`);
-    remember(LAST_COPY, { root, time: Date.now() });
+    remember(LAST_FOLDER, { root, time: Date.now() });
     for (const note of notes) Notification.info(note, { autoClose: 30000 });
   }
 

@@ -11,7 +11,7 @@ import { PANEL_ID } from "../menu/panel.js";
 import { SaveWatcher } from "../saving/save-watcher.js";
 import { suppressStartDialogs } from "../ui/notice.js";
 import { isCourseView } from "./course-view.js";
-import { closeLateConnections, hasLoaded, isCourseCopy } from "./notebook-panels.js";
+import { closeLateConnections, hasLoaded, isFromCourse } from "./notebook-panels.js";
 import { WayBack } from "./way-back.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
@@ -59,7 +59,7 @@ export class Navigator {
     // A restored notebook starts its kernel before it is adopted.
     notebooks.widgetAdded.connect((_, panel) => {
       suppressStartDialogs(panel.sessionContext, () => this.#isOurs(panel));
-      closeLateConnections(panel.sessionContext, () => isCourseCopy(panel) || this.#isOurs(panel));
+      closeLateConnections(panel.sessionContext, () => isFromCourse(panel) || this.#isOurs(panel));
     });
     void notebooks.restored.then(() =>
       notebooks.widgetAdded.connect((_, { context }) => this.#requested.add(context.path)),
@@ -161,7 +161,7 @@ export class Navigator {
    */
   async #enterFolderOf(panel) {
     const course = this.#course;
-    if (!isCourseCopy(panel) && !this.#isOurs(panel)) return;
+    if (!isFromCourse(panel) && !this.#isOurs(panel)) return;
     const root = await course.rootOf(panel.context.path);
     if (root === undefined || (course.outline && root === course.root)) return;
     await this.leaveCourse();
@@ -280,7 +280,7 @@ export class Navigator {
     for (const panel of this.#notebooks.filter(({ context }) => context.path !== linked)) {
       const { context, sessionContext } = panel;
       if (!(await hasLoaded(panel)) || this.#requested.has(context.path)) continue;
-      if (!this.#course.pageAt(context.path) && !isCourseCopy(panel)) continue;
+      if (!this.#course.pageAt(context.path) && !isFromCourse(panel)) continue;
       // On a server, another browser may be using the kernel. If none is, it is stopped with the other unused ones.
       if (!isStaticSite())
         sessionContext.kernelPreference = { ...sessionContext.kernelPreference, shutdownOnDispose: false };

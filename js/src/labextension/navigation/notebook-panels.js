@@ -16,7 +16,7 @@ export async function hasLoaded(panel) {
 }
 
 /** @param {NotebookPanel} panel */
-export const isCourseCopy = ({ context }) => Boolean(context.model.getMetadata(VERSION_KEY));
+export const isFromCourse = ({ context }) => Boolean(context.model.getMetadata(VERSION_KEY));
 
 /**
  * Keeps a connection from outliving a notebook that is closed while it gets its kernel. JupyterLab would connect all the

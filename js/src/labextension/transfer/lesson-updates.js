@@ -8,8 +8,8 @@ import { announce } from "../ui/announce.js";
 /** @import {Navigator} from "../navigation/navigator.js" */
 /** @import {WorkFolder} from "./work-folder.js" */
 
-/** Brings a learner's copy of a lesson back to the installed one, when they ask or when it is out of date. */
-export class LessonCopies {
+/** Brings a learner's version of a lesson back to the installed one, when they ask or when it is out of date. */
+export class LessonUpdates {
   #course;
   #navigator;
   #folder;
@@ -59,7 +59,7 @@ export class LessonCopies {
   }
 
   /**
-   * Replaces a lesson or exercise that has been corrected since it was copied. A copy with edits is kept beside it.
+   * Replaces a lesson or exercise that has been corrected since it was copied. A version with edits is kept beside it.
    * @param {Lesson} lesson
    * @returns {Promise<void>}
    */
@@ -80,11 +80,11 @@ export class LessonCopies {
     const before = text();
     const reply = await announce("Updating the page…", "The page was not updated", request);
     if (!reply || panel.isDisposed) return;
-    if (text() !== before) return this.#update(lesson); // The kept copy lacks what was typed in the meantime.
+    if (text() !== before) return this.#update(lesson); // The kept version lacks what was typed in the meantime.
     panel.context.model.setMetadata(VERSION_KEY, version);
     const notes = [
       "This page was updated.",
-      reply.kept && `Your earlier copy is ${reply.kept}.`,
+      reply.kept && `Your earlier version is ${reply.kept}.`,
       !this.#course.replacedTasks.length && "Your tasks are kept.",
     ];
     Notification.info(notes.filter(Boolean).join(" "), { autoClose: 15000 });
@@ -92,7 +92,7 @@ export class LessonCopies {
   }
 
   /**
-   * Offers the way from a copy of a lesson that the course no longer has under this name, to where its work now is.
+   * Offers the way from a lesson that the course no longer has under this name, to where its work now is.
    * @param {Lesson} lesson
    */
   #leadOn(lesson) {
@@ -102,7 +102,7 @@ export class LessonCopies {
     );
     const step = withWork ?? course.renumbered(lesson.path) ?? course.nextStep(lesson.path);
     const actions = step ? [{ label: `Open: ${step.title}`, callback: () => this.#navigator.moveOn(step.path) }] : [];
-    const message = `${PathExt.basename(lesson.path)} is a copy that is not part of the present course.`;
+    const message = `${PathExt.basename(lesson.path)} is not part of the present course.`;
     const notification = Notification.info(message, { actions, autoClose: false });
     lesson.panel.disposed.connect(() => Notification.dismiss(notification));
   }

@@ -17,14 +17,14 @@ import { BrowserFiles, toBase64 } from "./browser-files.js";
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
 /** @import {DownloadRequest, RestoreRequest, TransferRequests} from "../messages.js" */
 /** @import {Assignment} from "../assignments/assignment.js" */
-/** @import {BrowserCopy, Copy} from "../backup/browser-backup.js" */
+/** @import {BrowserBackup, Backup} from "../backup/browser-backup.js" */
 /** @import {Course} from "../course.js" */
 /** @import {Navigator} from "../navigation/navigator.js" */
 /** @import {Try, WorkFolder} from "./work-folder.js" */
 
 /** The file is sent to the kernel as base64, and Jupyter Server limits a message to 10 MiB. */
 const MAX_UPLOAD_BYTES = 7 * 1024 * 1024;
-/** How long a download waits for a temporary server, before it takes the browser's copy. */
+/** How long a download waits for a temporary server, before it takes the browser's backup. */
 export const SERVER_PATIENCE_MS = 5000;
 
 /** Moves assignments and work between the working folder and one file. The kernel does the packing and merging. */
@@ -35,7 +35,7 @@ export class Transfer {
   #course;
   #navigator;
   #folder;
-  #copy;
+  #backup;
   #browserFiles;
 
   /**
@@ -43,20 +43,20 @@ export class Transfer {
    * @param {Course} course
    * @param {Navigator} navigator
    * @param {WorkFolder} folder
-   * @param {BrowserCopy} copy
+   * @param {BrowserBackup} backup
    */
-  constructor(app, course, navigator, folder, copy) {
+  constructor(app, course, navigator, folder, backup) {
     this.#app = app;
     this.#course = course;
     this.#navigator = navigator;
     this.#folder = folder;
-    this.#copy = copy;
+    this.#backup = backup;
     if (isStaticSite()) this.#browserFiles = new BrowserFiles(app.serviceManager.contents);
   }
 
   async download() {
-    const copy = this.#copy.latest && (await this.#copy.findLatest());
-    if (copy && !(await this.#respondsSoon())) return this.#downloadCopy(copy);
+    const backup = this.#backup.latest && (await this.#backup.findLatest());
+    if (backup && !(await this.#respondsSoon())) return this.#downloadBackup(backup);
     let busyNote = "";
     const request = () =>
       this.#folder.ask("download", async ({ busyLessons }) => {
@@ -65,9 +65,9 @@ export class Transfer {
         return /** @satisfies {DownloadRequest} */ ({ stored, unsaved: unsavedTexts() });
       });
     /** @param {unknown} error */
-    const useCopy = (error) => (copy ? this.#downloadCopy(copy) : Promise.reject(error));
+    const useBackup = (error) => (backup ? this.#downloadBackup(backup) : Promise.reject(error));
     const reply = await this.#run("Collecting your work…", "Your work was not downloaded", () =>
-      request().catch(useCopy),
+      request().catch(useBackup),
     );
     if (!reply) return;
     this.#saveArchive(reply.archive);
@@ -101,11 +101,14 @@ export class Transfer {
 
   /**
    * Without a kernel, nothing can be added to the archive, so each unsaved edit becomes a file of its own.
-   * @param {Copy} copy
+   * @param {Backup} backup
    */
-  #downloadCopy(copy) {
-    this.#saveArchive(copy.archive);
-    const notes = [`The server does not respond, so this is the browser's copy from ${timeOf(copy)}.`, ...copy.notes];
+  #downloadBackup(backup) {
+    this.#saveArchive(backup.archive);
+    const notes = [
+      `The server does not respond, so this is the browser's backup from ${timeOf(backup)}.`,
+      ...backup.notes,
+    ];
     for (const [path, text] of unsavedTexts()) {
       saveBlob(PathExt.basename(path), new Blob([text]));
       notes.push(`Your latest edit of ${path} was downloaded as a separate file.`);

@@ -78,7 +78,7 @@ export class InterruptionNotice {
   node = element("div", { className: "k8s-interruption", role: "alert" });
   #course;
   #navigator;
-  #copy;
+  #backup;
   #commands;
   #isOffline = false;
   #hadTrouble = false;
@@ -89,15 +89,15 @@ export class InterruptionNotice {
   /**
    * @param {import("../course.js").Course} course
    * @param {import("../navigation/navigator.js").Navigator} navigator
-   * @param {import("../backup/browser-backup.js").BrowserCopy} copy
+   * @param {import("../backup/browser-backup.js").BrowserBackup} backup
    * @param {import("@lumino/commands").CommandRegistry} commands
    */
-  constructor(course, navigator, copy, commands) {
+  constructor(course, navigator, backup, commands) {
     this.#course = course;
     this.#navigator = navigator;
-    this.#copy = copy;
+    this.#backup = backup;
     this.#commands = commands;
-    copy.changed.connect(() => this.#draw());
+    backup.changed.connect(() => this.#draw());
     course.changed.connect(() => this.#followLesson());
     navigator.rearranged.connect(() => this.#followLesson());
     navigator.saving.changed.connect(() => this.#followLesson());
@@ -120,7 +120,7 @@ export class InterruptionNotice {
   async #checkServer() {
     const wasOffline = this.#isOffline;
     this.#isOffline = !(await this.#course.isServerReachable());
-    if (this.#isOffline && !wasOffline) await this.#copy.findLatest();
+    if (this.#isOffline && !wasOffline) await this.#backup.findLatest();
     clearTimeout(this.#timer);
     if (this.#isOffline) this.#timer = setTimeout(() => this.#checkServer(), RETRY_MS);
     else if (wasOffline) for (const lesson of this.#navigator.lessons) void lesson.save();
@@ -167,7 +167,7 @@ export class InterruptionNotice {
    * @returns {Notice}
    */
   #endOfSession(reconnect) {
-    const { latest, description } = this.#copy;
+    const { latest, description } = this.#backup;
     if (!latest) return { sentences: [SESSION_ENDED, description], buttons: { Reconnect: reconnect } };
     const download = () => this.#commands.execute(COMMANDS.download);
     return {

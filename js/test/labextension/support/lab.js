@@ -3,7 +3,7 @@ import { mock } from "node:test";
 import { CommandRegistry } from "@lumino/commands";
 import { Signal } from "@lumino/signaling";
 import { DockPanel, Widget } from "@lumino/widgets";
-import { BrowserCopy } from "../../../src/labextension/backup/browser-backup.js";
+import { BrowserBackup } from "../../../src/labextension/backup/browser-backup.js";
 import { DockLayout } from "../../../src/labextension/docks/layout.js";
 import { Navigator } from "../../../src/labextension/navigation/navigator.js";
 import { elapse, emit } from "./browser.js";
@@ -239,7 +239,7 @@ export async function startLab({ cells = {}, metadata = {}, ...options } = {}) {
     serviceManager: { contents, sessions: newSessions(responses), kernels, kernelspecs: {} },
   };
   const navigator = new Navigator(app, notebooks, course, new DockLayout(shell));
-  const copy = new BrowserCopy(app.serviceManager, course, navigator);
+  const backup = new BrowserBackup(app.serviceManager, course, navigator);
   navigator.start();
   /** Opens a page by its title or path, and returns its lesson. */
   const open = async (name, place) => {
@@ -247,5 +247,5 @@ export async function startLab({ cells = {}, metadata = {}, ...options } = {}) {
     await elapse();
     return navigator.currentLesson;
   };
-  return { app, area, notebooks, course, contents, setProgress, navigator, copy, responses, open };
+  return { app, area, notebooks, course, contents, setProgress, navigator, backup, responses, open };
 }
