@@ -12,7 +12,7 @@ from k8scourse.cluster import base
 from k8scourse.cluster.control_plane import ControlPlane
 from k8scourse.content.loader import load_task
 from k8scourse.tasks.model import Task
-from tests.support.course.exercises import write_exercise
+from tests.support.checking.exercises import write_exercise
 from tests.support.grading.classes import make_exercises
 from tests.support.started_clusters import fork_of_started, needs_a_real_start
 

@@ -7,7 +7,7 @@ import yaml
 
 from k8scourse.authoring.draft import DraftError
 from k8scourse.content.loader import exercise_ids, find_task, task_ids
-from tests.support.course.course_drafts import can_be_drafted, drafted, graded_answers
+from tests.support.authoring.course_drafts import can_be_drafted, drafted, graded_answers
 
 pytestmark = pytest.mark.long
 

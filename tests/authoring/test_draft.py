@@ -15,7 +15,7 @@ from k8scourse.cli.main import main
 from k8scourse.content.loader import load_solution, load_task
 from k8scourse.grading.classroom.assigned import with_record
 from k8scourse.tasks.handout import parse_handout, serialize_handout
-from tests.support.course.exercises import grade
+from tests.support.checking.exercises import grade
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from k8scourse.checking.objects import as_manifest
 from k8scourse.cli.main import main
 from k8scourse.content.loader import load_task
 from k8scourse.host.export_files import ExportError
-from tests.support.course.exercises import grade
+from tests.support.checking.exercises import grade
 from tests.support.exports import KINDS, Object, as_file, exported, pick
 
 EXPORT = Path("cluster.json")

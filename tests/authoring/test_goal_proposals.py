@@ -12,7 +12,7 @@ from k8scourse.authoring.draft import draft_task
 from k8scourse.authoring.validation import blocking_errors
 from k8scourse.checking.objects import manifest_objects
 from k8scourse.content.loader import load_solution, load_task
-from tests.support.course.exercises import grade
+from tests.support.checking.exercises import grade
 
 pytestmark = pytest.mark.slow
 

@@ -11,7 +11,7 @@ from k8scourse.authoring.mutants import mutants_of
 from k8scourse.checking.checker import check_answer
 from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.tasks.model import AnswerPart, Task
-from tests.support.course.exercises import make_exercise
+from tests.support.checking.exercises import make_exercise
 
 
 def mutants(task: Task, part: AnswerPart, text: str) -> dict[str, str]:

@@ -13,7 +13,7 @@ from k8scourse.content.loader import load_solution, load_task
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.solution import Solution
-from tests.support.course.exercises import EXERCISE, GOOD, SOLUTION, make_exercise, write_exercise
+from tests.support.checking.exercises import EXERCISE, GOOD, SOLUTION, make_exercise, write_exercise
 
 
 def proof(folder: Path, text: str = EXERCISE, solution: str = GOOD) -> ValidationReport:

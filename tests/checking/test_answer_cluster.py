@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse.checking.answer_cluster import answer_backend
 from k8scourse.kube.apiserver.storage import object_key
-from tests.support.course.contexts import context_after
+from tests.support.checking.contexts import context_after
 
 
 @pytest.mark.parametrize(

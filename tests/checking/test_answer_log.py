@@ -10,7 +10,7 @@ from k8scourse.checking.checker import check_answer
 from k8scourse.content.loader import find_task
 from k8scourse.course import Attempt
 from k8scourse.tasks.answer_cells import as_answers
-from tests.support.course.exercises import grade, make_exercise
+from tests.support.checking.exercises import grade, make_exercise
 
 RESTART = "annotations/restart-with-a-change-cause"
 COMMANDS = """\

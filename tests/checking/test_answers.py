@@ -14,7 +14,7 @@ from k8scourse.checking.answers import (
 )
 from k8scourse.checking.result import AnswerProblem
 from k8scourse.tasks.model import AnswerPart, Goal, Option, Task
-from tests.support.course.exercises import grade
+from tests.support.checking.exercises import grade
 
 MANIFEST = AnswerPart("", "manifest", kinds=("Pod", "Deployment"))
 SHELL = AnswerPart("", "shell")

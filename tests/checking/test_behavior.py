@@ -14,7 +14,7 @@ from k8scourse.kube.machinery.cron import parse_schedule
 from k8scourse.kube.machinery.duration import parse_duration
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.variants import SELF_STUDY
-from tests.support.course.exercises import grade
+from tests.support.checking.exercises import grade
 
 WEB = """\
 kubectl apply -f - <<'EOF'

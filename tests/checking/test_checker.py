@@ -16,7 +16,7 @@ from k8scourse.content.loader import find_task, load_solution, load_task
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.variants import SELF_STUDY
-from tests.support.course.exercises import EXERCISE, POD, write_exercise
+from tests.support.checking.exercises import EXERCISE, POD, write_exercise
 
 QUESTION = """\
 title: A question

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from k8scourse.tasks.model import Task
-from tests.support.course.exercises import grade, make_exercise
+from tests.support.checking.exercises import grade, make_exercise
 
 SETTINGS = """
 task: Protect `db`.

@@ -13,7 +13,7 @@ from k8scourse.checking.result import AnswerProblem, GoalResult, TaskResult
 from k8scourse.content.loader import find_task, load_solution
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.model import Task
-from tests.support.course.exercises import POD, grade, make_exercise
+from tests.support.checking.exercises import POD, grade, make_exercise
 from tests.support.course.goals import result_of
 
 

@@ -7,7 +7,7 @@ import pytest
 
 from k8scourse.checking.recording import record_test
 from k8scourse.kube.machinery.duration import SECOND
-from tests.support.course.exercises import grade, make_exercise
+from tests.support.checking.exercises import grade, make_exercise
 from tests.support.small_tasks import create, goal, small_attempt
 
 VISITORS = {"start_visitors": "http://web"}

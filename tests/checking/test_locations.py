@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.course.exercises import grade, make_exercise
+from tests.support.checking.exercises import grade, make_exercise
 
 SCALED_OBJECT = """\
 apiVersion: keda.sh/v1alpha1

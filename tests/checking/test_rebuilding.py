@@ -6,7 +6,7 @@ import pytest
 
 from k8scourse.course import Attempt
 from k8scourse.course.help.goals import problems_of
-from tests.support.course.following import advice_for, follow, with_mistakes
+from tests.support.checking.following import advice_for, follow, with_mistakes
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("error::RuntimeWarning")]
 

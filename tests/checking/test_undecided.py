@@ -10,7 +10,7 @@ import pytest
 from k8scourse.authoring.detours import Rehearsal
 from k8scourse.session.actions import Action, format_log
 from k8scourse.tasks.model import Task
-from tests.support.course.exercises import grade, make_exercise
+from tests.support.checking.exercises import grade, make_exercise
 
 CREATE = "kubectl create deployment web --image="
 

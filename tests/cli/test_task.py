@@ -11,7 +11,7 @@ import pytest
 from k8scourse.cli.main import main as run_command_line
 from k8scourse.cli.task import add_parser, main
 from k8scourse.grading.classroom.scaffold import create_course
-from tests.support.course.exercises import EXERCISE, GOOD, SOLUTION, write_exercise
+from tests.support.checking.exercises import EXERCISE, GOOD, SOLUTION, write_exercise
 from tests.support.folders import kept_texts
 
 

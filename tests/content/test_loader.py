@@ -17,7 +17,7 @@ from k8scourse.content.loader import (
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from k8scourse.tasks.handout import serialize_handout
 from k8scourse.tasks.model import Task
-from tests.support.course.exercises import EXERCISE, POD, SOLUTION, grade, write_exercise
+from tests.support.checking.exercises import EXERCISE, POD, SOLUTION, grade, write_exercise
 
 
 def faults(folder: Path, text: str) -> str:

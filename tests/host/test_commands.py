@@ -12,7 +12,7 @@ from k8scourse.course.working_folder.course_files import copy_course
 from k8scourse.host.filenames import is_portable
 from k8scourse.host.output import OutputConflictError
 from k8scourse.kube.http_server.kubeconfig import KubeconfigFile, kubeconfig
-from tests.support.course.exercises import write_exercise
+from tests.support.checking.exercises import write_exercise
 from tests.support.folders import snapshot, user_file
 from tools.build import static_site
 from tools.lessons import exercise_notebooks

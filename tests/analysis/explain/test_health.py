@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.analysis.explain.health import describe_pod, object_problems
-from tests.support.course.answers import started
+from tests.support.checking.answers import started
 
 SETUP = "kubectl run web --image=nginx; kubectl run web --image=nginx:1.277 -n kube-public"
 

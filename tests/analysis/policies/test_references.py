@@ -5,7 +5,7 @@ import pytest
 from k8scourse.analysis.policies.bounds import excess_connection
 from k8scourse.analysis.policies.references import client_policies, egress_policies, reference_policies
 from k8scourse.kube.networking.policies.rules import EGRESS, INGRESS
-from tests.support.course.answers import create, run, started
+from tests.support.checking.answers import create, run, started
 
 SETUP = """
 kubectl run db --image=nginx -l app=db,role=store

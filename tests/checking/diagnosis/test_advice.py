@@ -15,8 +15,8 @@ from k8scourse.course import Attempt
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.variants import SELF_STUDY
-from tests.support.course.following import follow, gives_advice
-from tests.support.course.lesson_examples import CORE_PAGES, Work, perform, steps_of, with_each_snippet
+from tests.support.checking.following import follow, gives_advice
+from tests.support.checking.lesson_examples import CORE_PAGES, Work, perform, steps_of, with_each_snippet
 
 pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")
 

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course import Attempt
-from tests.support.course.following import advice_for
+from tests.support.checking.following import advice_for
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("error::RuntimeWarning")]
 

@@ -9,7 +9,7 @@ import pytest
 from k8scourse.content.loader import load_task
 from k8scourse.course import Attempt
 from k8scourse.tasks.variants import SELF_STUDY
-from tests.support.course.following import advice_for, follow
+from tests.support.checking.following import advice_for, follow
 
 pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")
 

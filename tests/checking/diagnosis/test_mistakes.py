@@ -7,7 +7,7 @@ import pytest
 from k8scourse.checking.diagnosis import search, trials
 from k8scourse.checking.diagnosis.strategies import Strategy, objects
 from k8scourse.course import Attempt
-from tests.support.course.following import advice_for, follow, with_mistakes
+from tests.support.checking.following import advice_for, follow, with_mistakes
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("error::RuntimeWarning")]
 

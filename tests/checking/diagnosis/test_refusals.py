@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course import Attempt
-from tests.support.course.following import advice_for, follow
+from tests.support.checking.following import advice_for, follow
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("error::RuntimeWarning")]
 

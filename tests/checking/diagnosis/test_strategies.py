@@ -11,7 +11,7 @@ from k8scourse.checking.diagnosis.strategies import STRATEGIES, Strategy
 from k8scourse.content.loader import load_task
 from k8scourse.course import Attempt
 from k8scourse.tasks.variants import SELF_STUDY
-from tests.support.course.following import advice_for, follow
+from tests.support.checking.following import advice_for, follow
 
 pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")
 

@@ -17,8 +17,8 @@ from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import exercise_ids, find_task, load_solution, task_ids
 from k8scourse.course import Attempt
 from k8scourse.tasks.answer_cells import as_answers
-from tests.support.course.following import advice_for, follow, gives_advice, with_mistakes
-from tests.support.course.lesson_examples import CORE_PAGES, perform, steps_of, with_each_snippet
+from tests.support.checking.following import advice_for, follow, gives_advice, with_mistakes
+from tests.support.checking.lesson_examples import CORE_PAGES, perform, steps_of, with_each_snippet
 from tests.support.effort import sampled
 
 pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")

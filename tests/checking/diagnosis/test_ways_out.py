@@ -12,7 +12,7 @@ from k8scourse.content.loader import load_solution, load_task
 from k8scourse.course import Attempt
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.tasks.variants import SELF_STUDY
-from tests.support.course.following import advice_for, follow
+from tests.support.checking.following import advice_for, follow
 from tests.support.exams import seed_of_second_fault
 
 pytestmark = pytest.mark.slow

@@ -7,8 +7,8 @@ from k8scourse import Cluster
 from k8scourse.checking.effects.comparison import differences, effects_of
 from k8scourse.checking.effects.design import Design
 from k8scourse.checking.effects.model import Aspect, Difference, Source, Subject, field_effects
-from tests.support.course.answers import create, run, started
-from tests.support.course.manifests import manifest, workload
+from tests.support.checking.answers import create, run, started
+from tests.support.checking.manifests import manifest, workload
 
 MANIFEST = """
 - {apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: tulip, copy: tulip}}

@@ -8,8 +8,8 @@ from k8scourse.checking.effects.design import Design
 from k8scourse.checking.effects.facts import Fact, facts_of, meets_fact
 from k8scourse.checking.effects.jobs import is_completed, self_deleting_jobs
 from k8scourse.kube.machinery.objects import Object
-from tests.support.course.answers import create, run, started
-from tests.support.course.manifests import CONTAINER, manifest, workload
+from tests.support.checking.answers import create, run, started
+from tests.support.checking.manifests import CONTAINER, manifest, workload
 
 SETUP = (
     "kubectl create configmap site --from-literal=page=Hello; kubectl create secret generic login --from-literal=pin=1"

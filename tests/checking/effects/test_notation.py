@@ -11,7 +11,7 @@ from k8scourse.checking.effects.facts import facts_of, is_respelled, meets_fact
 from k8scourse.checking.effects.model import Aspect, Subject
 from k8scourse.checking.effects.notation import constraints, is_same, normalized, permissions_in, selector_text
 from k8scourse.checking.rules.diff import diff
-from tests.support.course.manifests import manifest, workload
+from tests.support.checking.manifests import manifest, workload
 
 MANIFEST = """
 - {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {MODE: live, file: '{"a": 1}'}}

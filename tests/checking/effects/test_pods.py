@@ -7,8 +7,8 @@ from k8scourse.checking.effects.commands import Unrunnable
 from k8scourse.checking.effects.design import Design
 from k8scourse.checking.effects.model import Aspect, Subject
 from k8scourse.checking.effects.pods import pod_effects
-from tests.support.course.answers import run
-from tests.support.course.manifests import manifest, workload
+from tests.support.checking.answers import run
+from tests.support.checking.manifests import manifest, workload
 
 
 @pytest.fixture(scope="module")

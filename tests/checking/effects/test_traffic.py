@@ -5,8 +5,8 @@ import pytest
 from k8scourse.checking.effects.comparison import effects_of
 from k8scourse.checking.effects.design import Design
 from k8scourse.checking.effects.model import Aspect, Subject
-from tests.support.course.answers import started
-from tests.support.course.manifests import manifest
+from tests.support.checking.answers import started
+from tests.support.checking.manifests import manifest
 
 SETUP = """kubectl create deployment web --image=nginx --port=80
 kubectl run leaving --image=busybox -l app=web -- sleep infinity; kubectl delete pod leaving --wait=false"""

@@ -6,9 +6,9 @@ import pytest
 
 from k8scourse.checking.keywords.access_bounds import connections
 from k8scourse.tasks.model import Task
-from tests.support.course.answers import create
-from tests.support.course.contexts import context_after
-from tests.support.course.exercises import grade, make_exercise
+from tests.support.checking.answers import create
+from tests.support.checking.contexts import context_after
+from tests.support.checking.exercises import grade, make_exercise
 
 NETWORK = """
 setup:

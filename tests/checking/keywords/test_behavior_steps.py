@@ -14,8 +14,8 @@ from k8scourse.checking.keywords.behavior_steps import (
 )
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.findings import ObjectMissing
-from tests.support.course.answers import create, patch_container, patch_pod, run
-from tests.support.course.contexts import WEB, code_of, context_after
+from tests.support.checking.answers import create, patch_container, patch_pod, run
+from tests.support.checking.contexts import WEB, code_of, context_after
 
 TARGET = {"kind": "Deployment", "name": "web"}
 PROBED = f"{WEB}\n" + patch_container("readinessProbe: {httpGet: {port: 80}}")

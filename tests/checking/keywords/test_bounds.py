@@ -10,9 +10,9 @@ from hypothesis import strategies as st
 
 from k8scourse.checking.keywords.bounds import admits, intruder, tolerates_only
 from k8scourse.tasks.model import Task
-from tests.support.course.answers import patch_container, patch_pod
-from tests.support.course.contexts import WEB, code_of, context_after
-from tests.support.course.exercises import grade, make_exercise
+from tests.support.checking.answers import patch_container, patch_pod
+from tests.support.checking.contexts import WEB, code_of, context_after
+from tests.support.checking.exercises import grade, make_exercise
 
 DOOR = """
 addons: [ingress-nginx]

@@ -4,8 +4,8 @@ import pytest
 
 from k8scourse.checking.keywords.effect_steps import changed, differing_effect, effects
 from k8scourse.scenario.findings import ObjectMissing
-from tests.support.course.answers import patch_pod
-from tests.support.course.contexts import WEB, code_of, context_after
+from tests.support.checking.answers import patch_pod
+from tests.support.checking.contexts import WEB, code_of, context_after
 
 TARGET = {"kind": "Deployment", "name": "web"}
 SPEC = """

@@ -4,8 +4,8 @@ import pytest
 
 from k8scourse.checking.keywords.load_steps import deliver, generate, load_report
 from k8scourse.checking.phases import PHASES
-from tests.support.course.answers import create
-from tests.support.course.contexts import WEB, code_of, context_after
+from tests.support.checking.answers import create
+from tests.support.checking.contexts import WEB, code_of, context_after
 
 
 @pytest.mark.parametrize(("limit", "figure"), [("pod_minutes_at_most", 2), ("queue_at_most", 120)])

@@ -10,9 +10,9 @@ from k8scourse.checking.keywords.outcome_steps import latest_run, responds, work
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import FailureReason
 from k8scourse.scenario.keywords import NotSimulatedError
-from tests.support.course.answers import create, patch_container, patch_pod, run
-from tests.support.course.contexts import UNKNOWN_SERVER, WEB, code_of, context_after
-from tests.support.course.rules import policy
+from tests.support.checking.answers import create, patch_container, patch_pod, run
+from tests.support.checking.contexts import UNKNOWN_SERVER, WEB, code_of, context_after
+from tests.support.checking.rules import policy
 
 DEPLOYMENT = {"kind": "Deployment", "name": "web"}
 POD = {"kind": "Pod", "name": "tool"}

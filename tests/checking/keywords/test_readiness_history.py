@@ -1,7 +1,7 @@
 """The bounds of `ready_pods` hold at every moment."""
 
 from k8scourse.checking.keywords.readiness_history import ready_pods
-from tests.support.course.contexts import code_of, context_after
+from tests.support.checking.contexts import code_of, context_after
 from tests.support.small_tasks import goal, small_attempt
 
 

@@ -14,8 +14,8 @@ from k8scourse.checking.phases import PHASES
 from k8scourse.course import Attempt
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import NotSimulatedError
-from tests.support.course.answers import create, run, started
-from tests.support.course.contexts import UNKNOWN_SERVER, WEB, code_of, context_after, context_of_stage
+from tests.support.checking.answers import create, run, started
+from tests.support.checking.contexts import UNKNOWN_SERVER, WEB, code_of, context_after, context_of_stage
 
 CLASS = """\
 apiVersion: storage.k8s.io/v1

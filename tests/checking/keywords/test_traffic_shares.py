@@ -5,8 +5,8 @@ import pytest
 from k8scourse.checking.answer_cluster import AnswerBackend
 from k8scourse.checking.keywords.traffic_shares import traffic
 from k8scourse.scenario.context import ScenarioContext
-from tests.support.course.answers import create, started
-from tests.support.course.contexts import WEB, code_of, context_after
+from tests.support.checking.answers import create, started
+from tests.support.checking.contexts import WEB, code_of, context_after
 
 API = "gateway.networking.k8s.io/v1"
 ROUTE = """

@@ -8,8 +8,8 @@ from k8scourse.checking.starting_state import prepare
 from k8scourse.content.loader import find_task
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import NotSimulatedError
-from tests.support.course.answers import run
-from tests.support.course.contexts import UNKNOWN_SERVER, WEB, code_of, context_after, context_of_stage
+from tests.support.checking.answers import run
+from tests.support.checking.contexts import UNKNOWN_SERVER, WEB, code_of, context_after, context_of_stage
 
 OUTAGE = "for count in 0 1; do kubectl scale deployment web --replicas=$count; sleep 10; done"
 

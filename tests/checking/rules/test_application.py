@@ -9,8 +9,8 @@ from k8scourse.checking.rules import application
 from k8scourse.checking.rules.application import changed_command, changed_image, changed_settings, weakened_pod
 from k8scourse.checking.rules.evidence import Comparison
 from k8scourse.kube.machinery.fieldpath import set_path
-from tests.support.course.answers import create, evidence_of, patch_container, patch_pod, reported, started
-from tests.support.course.rules import MAIN, POD, with_field
+from tests.support.checking.answers import create, evidence_of, patch_container, patch_pod, reported, started
+from tests.support.checking.rules import MAIN, POD, with_field
 
 
 @pytest.mark.parametrize(

@@ -8,8 +8,8 @@ from k8scourse.checking.rules.diff import diff
 from k8scourse.checking.rules.evidence import Comparison, Evidence, Violation
 from k8scourse.checking.rules.writes import OPENING, WriteTracker
 from k8scourse.kube.machinery.fieldpath import set_path
-from tests.support.course.answers import create, evidence_of, patch_container, run, started
-from tests.support.course.rules import with_field
+from tests.support.checking.answers import create, evidence_of, patch_container, run, started
+from tests.support.checking.rules import with_field
 
 SETUP = """
 kubectl create deployment web --image=nginx -- sh -c 'sleep 100'

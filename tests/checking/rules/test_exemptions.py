@@ -27,8 +27,8 @@ from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.handout import parse_handout
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.restrictions import Restrictions
-from tests.support.course.answers import create, evidence_of, patch_container, patch_pod, started
-from tests.support.course.exercises import grade, make_exercise
+from tests.support.checking.answers import create, evidence_of, patch_container, patch_pod, started
+from tests.support.checking.exercises import grade, make_exercise
 
 POD = "spec.template.spec"
 CONTAINER = f"{POD}.containers[0]"

@@ -6,7 +6,7 @@ import pytest
 
 from k8scourse.checking.rules.files import add_application_data, lost_files
 from k8scourse.kube.kubelet.kubelet import Kubelet
-from tests.support.course.answers import create, evidence_of, reported, run, started
+from tests.support.checking.answers import create, evidence_of, reported, run, started
 
 POD = """
 containers:

@@ -9,8 +9,8 @@ import yaml
 from k8scourse import Cluster
 from k8scourse.checking.rules import health
 from k8scourse.kube.machinery.fieldpath import set_path
-from tests.support.course.answers import create, evidence_of, patch_container, patch_pod, reported, run, started
-from tests.support.course.rules import MAIN
+from tests.support.checking.answers import create, evidence_of, patch_container, patch_pod, reported, run, started
+from tests.support.checking.rules import MAIN
 
 SETUP = """
 kubectl create deployment web --image=nginx

@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse.checking.rules.evidence import Harm
 from k8scourse.checking.rules.images import weak_image
-from tests.support.course.answers import evidence_of, started
+from tests.support.checking.answers import evidence_of, started
 
 BASE = "FROM gcr.io/distroless/static-debian12:nonroot\nCOPY app /app\n"
 FILES = {

@@ -7,9 +7,9 @@ import pytest
 from k8scourse import Cluster
 from k8scourse.checking.rules import losses
 from k8scourse.checking.rules.evidence import Harm
-from tests.support.course.answers import create, evidence_of, reported, started
-from tests.support.course.exercises import grade, make_exercise
-from tests.support.course.rules import GOAL, SCALE, policy
+from tests.support.checking.answers import create, evidence_of, reported, started
+from tests.support.checking.exercises import grade, make_exercise
+from tests.support.checking.rules import GOAL, SCALE, policy
 
 SCENARIO = """
 setup:

@@ -12,9 +12,9 @@ from k8scourse.checking.rules.scope import changed_objects
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.restrictions import ETCD_KEY, Restrictions
-from tests.support.course.answers import evidence_of, started
-from tests.support.course.exercises import grade, make_exercise
-from tests.support.course.rules import GOAL, SCALE, policy
+from tests.support.checking.answers import evidence_of, started
+from tests.support.checking.exercises import grade, make_exercise
+from tests.support.checking.rules import GOAL, SCALE, policy
 
 SETTINGS = """
 task: Add a replica to `web`. The quota is not yours to change, and `db` needs all its memory. Keep every image.

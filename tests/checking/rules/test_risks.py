@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse.checking.rules import risks
 from k8scourse.checking.rules.evidence import Comparison
-from tests.support.course.rules import MAIN, POD, with_field
+from tests.support.checking.rules import MAIN, POD, with_field
 
 SCALE_DOWN = "spec.advanced.horizontalPodAutoscalerConfig.behavior.scaleDown"
 

@@ -12,8 +12,8 @@ from k8scourse.checking.rules import scope
 from k8scourse.checking.rules.writes import OPENING, WriteTracker
 from k8scourse.course import Attempt
 from k8scourse.tasks.model import Task
-from tests.support.course.answers import create, evidence_of, patch_container, reported, run, started
-from tests.support.course.exercises import POD, grade, make_exercise
+from tests.support.checking.answers import create, evidence_of, patch_container, reported, run, started
+from tests.support.checking.exercises import POD, grade, make_exercise
 from tests.support.exams import seed_of_second_fault
 from tests.support.small_tasks import small_task
 

@@ -13,7 +13,7 @@ from k8scourse.checking.rules.evidence import Comparison
 from k8scourse.kube.machinery.fieldpath import set_path
 from k8scourse.scenario.comparisons import is_same_value
 from k8scourse.tasks.model import Task
-from tests.support.course.exercises import grade, make_exercise
+from tests.support.checking.exercises import grade, make_exercise
 
 SCENARIO = """
 cluster: {nodes: 2}

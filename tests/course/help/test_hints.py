@@ -12,7 +12,7 @@ from k8scourse.course import Attempt
 from k8scourse.course.help.hints import current_hints
 from k8scourse.tasks.handout import serialize_handout
 from k8scourse.tasks.model import Task
-from tests.support.course.following import with_mistakes
+from tests.support.checking.following import with_mistakes
 from tests.support.course.goals import instance_of
 from tests.support.small_tasks import goal, question
 

@@ -4,7 +4,7 @@ from k8scourse.checking.finale.drill import Drill
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.course.project.finale_report import figures
 from k8scourse.scenario.failure_reasons import failure_reason
-from tests.support.course.answers import started
+from tests.support.checking.answers import started
 
 
 def test_a_missing_shop_loses_every_request_and_order():

@@ -24,7 +24,7 @@ from k8scourse.tasks.policy import INCIDENT
 from k8scourse.tasks.solution import as_text
 from k8scourse.tasks.variants import SELF_STUDY
 from k8scourse.views.live.shop import count_orders
-from tests.support.course.designs import DESIGNS, design, mounted_settings
+from tests.support.tasks.designs import DESIGNS, design, mounted_settings
 
 FAULTS = all_faults()
 each_fault = pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.id)

@@ -9,8 +9,8 @@ from k8scourse.checking.starting_state import prepare
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UnmetExpectation
 from k8scourse.tasks.model import Task
-from tests.support.course.answers import run, started
-from tests.support.course.exercises import make_exercise
+from tests.support.checking.answers import run, started
+from tests.support.checking.exercises import make_exercise
 
 WEB = "kubectl create deployment web --image=nginx\nkubectl expose deployment web --port=80"
 UNKNOWN_SERVER = """kubectl create deployment web --image=university/api --port=80
