@@ -88,7 +88,7 @@ format: dev
 	@$(RUN) -m tools.checks.lint_js --write
 
 figures: dev
-	@node js/figures.mjs notebooks/figures/*.dot docs/images/*.dot
+	@node js/figures.mjs notebooks/figures/*.dot
 
 pictures: dev
 	@$(RUN) -m tools.screenshots.readme

@@ -29,50 +29,26 @@ validation:
 nav:
 - Home: index.md
 - Learners:
-  - Read:
-    - Taking the course: for-learners.md
-  - Look up:
-    - Installing: installing.md
-    - Learner's reference: learner-reference.md
-    - The shell: shell.md
-    - The photo shop: photo-shop.md
-- Engineers:
-  - Read:
-    - Bring your own cluster: your-own-cluster.md
-    - Python cookbook: cookbook.md
-  - Look up:
-    - What is simulated: fidelity.md
-    - Widget gallery: widgets.md
-    - Real Kubernetes clients: your-own-kubectl.md
-    - Python API: api.md
+  - Taking the course: for-learners.md
 - Instructors:
-  - Read:
-    - Teaching a class: for-instructors.md
-    - Hosting: hosting.md
-    - Prepare a lecture: lecture.md
-    - Your own course: your-own-course.md
-  - Look up:
-    - Teaching notes: teaching-notes.md
-    - Grading reference: grading-reference.md
-    - LMS integration: learning-systems.md
-    - Hosting reference: hosting-reference.md
-    - Commands: commands.md
-    - Compatibility: compatibility.md
-    - Upgrading: upgrading.md
+  - Teaching a class: for-instructors.md
+  - Hosting: hosting.md
+  - Teaching notes: teaching-notes.md
+  - Grading reference: grading-reference.md
+  - LMS integration: learning-systems.md
 - Authors:
-  - Read:
-    - Your first exercise: first-exercise.md
-  - Look up:
-    - Task reference: tasks.md
-    - Keywords of goals: keywords.md
-    - Scenario reference: scenarios.md
-    - Private exams: private-exams.md
-    - Experiments: experiments.md
-    - Writing lessons: lessons.md
-- Maintainers:
-  - Read:
-    - Publishing: publishing.md
-    - Architecture: architecture.md
-  - Look up:
-    - Performance: performance.md
-    - Security: security.md
+  - Your first exercise: first-exercise.md
+  - Your own course: your-own-course.md
+  - Exercise reference: tasks.md
+  - Exams: private-exams.md
+- Engineers:
+  - Bring your own cluster: your-own-cluster.md
+  - Python and real clients: cookbook.md
+- Reference:
+  - What is simulated: fidelity.md
+  - Commands: commands.md
+  - Keywords of goals: keywords.md
+  - Python API: api.md
+  - Widget gallery: widgets.md
+  - Security: security.md
+  - Architecture: architecture.md

@@ -1,5 +1,5 @@
 # A version tag runs the tests, and then publishes the wheel, the site and the experiments' file.
-# docs/publishing.md has the owner's checklist.
+# docs/hosting.md has the owner's checklist.
 name: Release
 
 on:

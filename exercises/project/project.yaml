@@ -1,4 +1,4 @@
-# What the milestones of the photo shop have in common. See "The project" in docs/lessons.md.
+# What the milestones of the photo shop have in common. See "Lessons and tasks" in CONTRIBUTING.md.
 #
 # `milestones` lists them in order, each with what changes from then on:
 #

@@ -1,4 +1,4 @@
-# The running shops with which lessons and tasks open. See "Stages of the shop" in docs/lessons.md.
+# The running shops with which lessons and tasks open. See "Stages of the shop" in docs/your-own-course.md.
 # A stage with the file app/Dockerfile also has the shop's source in app/, and builds my-shop:1.0 from it first.
 # `from` names the milestone whose solution has each file. `platform` has what a cluster's administrator provides.
 address:

@@ -84,17 +84,17 @@ class BaseCluster:
 
         Args:
             nodes: The number of nodes (3 by default), or a list of node names and node descriptions as in
-                docs/scenarios.md.
+                docs/tasks.md.
             addons: The addons to install, such as "minikube" or "keda".
             seed: The seed for generated names.
             clock: The start time in RFC 3339 format. The default is 2026-01-01T00:00:00Z.
             max_steps: The maximum number of simulation steps in the cluster's lifetime.
-            etcd: The number of etcd members, or the `etcd` section of docs/scenarios.md. With the "kubeadm" addon,
+            etcd: The number of etcd members, or the `etcd` section of docs/tasks.md. With the "kubeadm" addon,
                 each member has its own control plane node.
             bandwidth: The image download rate in bytes per second, such as "10M". By default, pulls take no time.
             workspace: The files and URLs that commands can access: by default, your own files and the network. Use
                 `from_config` to run commands that you do not trust.
-            **config: The other keys of the cluster configuration in docs/scenarios.md, such as `images`.
+            **config: The other keys of the cluster configuration in docs/tasks.md, such as `images`.
 
         Raises:
             ValueError: If the configuration is invalid or an addon is unknown.
@@ -127,7 +127,7 @@ class BaseCluster:
         """Create a cluster for untrusted input. By default, it has no access to the host's files or the network.
 
         Args:
-            config: The cluster configuration, as under `cluster` in docs/scenarios.md.
+            config: The cluster configuration, as under `cluster` in docs/tasks.md.
             seed: The seed for generated names.
             max_steps: The maximum number of simulation steps in the cluster's lifetime.
             workspace: The files and URLs that commands can access. The default is an empty `MemoryWorkspace`.
@@ -319,7 +319,7 @@ class BaseCluster:
         """Set a metric that autoscalers read.
 
         Args:
-            **entry: The keys of the `metric` action in docs/scenarios.md: `kind`, `name` and `resource` for the usage
+            **entry: The keys of the `metric` action in docs/keywords.md: `kind`, `name` and `resource` for the usage
                 of each Pod, `kind="ScaledObject"` and `name` for a trigger, or `external` for an external metric.
                 `value` is a quantity; `fails=True` makes reads fail instead.
 
@@ -846,7 +846,7 @@ class BaseCluster:
         groups: tuple[str, ...] | None = None,
         check: bool = False,
     ) -> Output:
-        """Run a script in the cluster's simulated shell; see docs/shell.md. No host process is started.
+        """Run a script in the cluster's simulated shell; see docs/fidelity.md. No host process is started.
 
         Variables, aliases, functions and the working directory persist between calls. The shell starts in the
         workspace's current directory. `HostWorkspace` says how your own files are protected there.
@@ -889,7 +889,7 @@ class BaseCluster:
                 That includes etcdctl in containers. It does not apply to other sessions, or to `programs`.
             programs: Extra programs to install in the shell, by name.
             place: Where the user is, so that a refusal can say what to do there.
-            max_script_steps: Sets the shell's step limit for a script or a command line; see docs/shell.md.
+            max_script_steps: Sets the shell's step limit for a script or a command line; see docs/fidelity.md.
             separate: Start a new shell, which records no source locations for `explain`. By default, the session uses
                 the same shell as `shell`, with its variables, programs and settings.
             workspace: Start a new shell that has these files in place of the cluster's.

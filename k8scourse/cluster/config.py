@@ -1,4 +1,4 @@
-"""Parses the cluster configuration: the `cluster` section described in docs/scenarios.md."""
+"""Parses the cluster configuration: the `cluster` section described in docs/tasks.md."""
 
 from __future__ import annotations
 

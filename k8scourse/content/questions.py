@@ -1,6 +1,6 @@
 """Reads what lessons ask: predictions, and questions to explain. Both are Markdown, so that they need no kernel.
 
-docs/lessons.md describes their form. `learner/lesson_answers.py` reads what a learner has answered.
+docs/your-own-course.md describes their form. `learner/lesson_answers.py` reads what a learner has answered.
 """
 
 from __future__ import annotations

@@ -51,7 +51,7 @@ def _step_schema(*, is_action: bool) -> dict[str, Any]:
     offered = {}
     for word, record in KEYWORDS.items():
         if record.is_action == is_action:
-            offered[word] = {**record.schema, "description": record.meaning or "See docs/scenarios.md."}
+            offered[word] = {**record.schema, "description": record.meaning or "See docs/keywords.md."}
     of_scenarios = grammar.schema()["$defs"]["action" if is_action else "expectation"]["properties"]
     others = [word for word in of_scenarios if word not in offered and word != "check"]
     patterns = {f"^{re.escape(word)}$": scenario_schema(word, is_action=is_action) for word in others}

@@ -1,4 +1,4 @@
-"""Expectations about the response to the last write, command, or request (see docs/scenarios.md)."""
+"""Expectations about the response to the last write, command, or request (see docs/keywords.md)."""
 
 from __future__ import annotations
 

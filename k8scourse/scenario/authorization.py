@@ -1,4 +1,4 @@
-"""Authorization expectations (see docs/scenarios.md)."""
+"""Authorization expectations (see docs/keywords.md)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Scenario actions and expectations for image builds (see docs/scenarios.md)."""
+"""Scenario actions and expectations for image builds (see docs/keywords.md)."""
 
 from __future__ import annotations
 

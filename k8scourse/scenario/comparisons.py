@@ -1,4 +1,4 @@
-"""Comparison operators for field expectations (see docs/scenarios.md)."""
+"""Comparison operators for field expectations (see docs/keywords.md)."""
 
 from __future__ import annotations
 

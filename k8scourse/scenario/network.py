@@ -1,4 +1,4 @@
-"""Expectations about connections, Ingress routes and DNS (see docs/scenarios.md)."""
+"""Expectations about connections, Ingress routes and DNS (see docs/keywords.md)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Expectations about objects and their fields, conditions and events (see docs/scenarios.md)."""
+"""Expectations about objects and their fields, conditions and events (see docs/keywords.md)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Expectations about pod placement and container status (see docs/scenarios.md)."""
+"""Expectations about pod placement and container status (see docs/keywords.md)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Actions that modify objects, run kubectl, send requests or advance time (see docs/scenarios.md)."""
+"""Actions that modify objects, run kubectl, send requests or advance time (see docs/keywords.md)."""
 
 from __future__ import annotations
 

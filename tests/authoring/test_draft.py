@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 import shlex
+import subprocess
+import sys
 import zipfile
 from pathlib import Path
 
@@ -16,11 +18,15 @@ from k8scourse.content.loader import load_solution, load_task
 from k8scourse.grading.classroom.assigned import with_record
 from k8scourse.tasks.handout import parse_handout, serialize_handout
 from tests.support.checking.exercises import grade
+from tests.support.grading.downloads import open_attempt
 
 pytestmark = pytest.mark.slow
 
 TUTORIAL = (Path(__file__).parents[2] / "docs" / "first-exercise.md").read_text("utf-8")
-START, SCRIPT, DRAFT, GOALS, TASK, WRONG, ALTERNATIVE, CHECK = re.findall(r"```\w+\n(.*?)```", TUTORIAL, re.DOTALL)
+BLOCKS = re.findall(r"```\w+\n(.*?)```", TUTORIAL, re.DOTALL)
+START, SCRIPT, DRAFT, GOALS, TASK, WRONG, ALTERNATIVE = BLOCKS[1:8]
+VARIABLES, HIDDEN_GOAL, VALIDATE, CREATE_TRIAL, TRIAL_SETTINGS, OPEN_TRIAL, GRADE_TRIAL = BLOCKS[8:]
+CHECK, NBVAL = VALIDATE.splitlines()
 FOLDER = Path("exercises/apps/publish-web")
 
 MANIFEST = """\
@@ -68,6 +74,42 @@ def test_the_tutorial_leads_to_a_valid_exercise(capsys: pytest.CaptureFixture[st
     edit(r"\Z", WRONG + ALTERNATIVE)
     assert run(CHECK) == 0
     assert run(DRAFT) == 2
+
+
+def test_the_tutorial_varies_the_exercise_hides_a_goal_and_grades_a_trial(monkeypatch, capsys) -> None:
+    assert main(["course", "init", "my-course"]) == 0
+    monkeypatch.chdir("my-course")
+    Path("start.yaml").write_text(START)
+    Path("solution.sh").write_text(SCRIPT)
+    assert run(DRAFT) == 0
+    edit("task: .*\n", TASK)
+    edit(r"\Z", WRONG + ALTERNATIVE)
+    edit("8080", "$(port)")
+    edit("128Mi", "$(memory)")
+    edit(r"\Z", VARIABLES)
+    edit("- id: deployment-web-resources\n", r"\g<0>  hidden: true\n")
+    assert HIDDEN_GOAL in (FOLDER / "exercise.yaml").read_text()
+    assert run(CHECK) == 0
+    nbval = subprocess.run([sys.executable, "-m", *NBVAL.split()], capture_output=True, text=True, check=False)
+    assert " 1 passed" in nbval.stdout
+
+    create, copy, enter = CREATE_TRIAL.splitlines()
+    assert run(create) == 0
+    subprocess.run(copy.split(), check=True)
+    monkeypatch.chdir(enter.removeprefix("cd "))
+    Path("course.yaml").write_text(TRIAL_SETTINGS)
+    assign, open_assignment, _ = OPEN_TRIAL.splitlines()
+    assert run(assign) == run(open_assignment) == 0
+    [notebook] = Path("work/assignments").rglob("*.ipynb")
+    handout = notebook.read_text("utf-8")
+    assert "limits.memory" not in handout
+    [port] = set(re.findall(r"on port (\d+)", handout))
+    [memory] = set(re.findall(r"the memory limit is `(\w+)`", handout))
+    open_attempt(Path("work").resolve(), "apps/publish-web").run(SCRIPT.replace("8080", port).replace("128Mi", memory))
+    hand_in, grade_homework = GRADE_TRIAL.splitlines()
+    assert run(hand_in) == run(grade_homework) == 0
+    assert "4 of 4" in capsys.readouterr().out
+    assert Path("grades/homework/reports/ada.html").is_file()
 
 
 @pytest.mark.fast

@@ -17,7 +17,7 @@ TUTORIAL = (ROOT / "docs/your-own-course.md").read_text("utf-8")
 def test_the_commands_print_what_is_shown(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys) -> None:
     create_course(tmp_path)
     monkeypatch.chdir(tmp_path)
-    course, _, single_class = fences(TUTORIAL, "yaml")
+    course, _, single_class, _ = fences(TUTORIAL, "yaml")
     Path("course.yaml").write_text(course)
     for block in fences(TUTORIAL, "console"):
         command, _, output = block.partition("\n")
@@ -29,7 +29,7 @@ def test_the_commands_print_what_is_shown(tmp_path: Path, monkeypatch: pytest.Mo
 
 
 def test_the_routes_of_the_example_have_all_that_they_need(tmp_path: Path) -> None:
-    _, routes, _ = fences(TUTORIAL, "yaml")
+    _, routes, _, _ = fences(TUTORIAL, "yaml")
     (tmp_path / "course.yaml").write_text(f"title: Ours\n{routes}")
     with using_course(tmp_path):
         outline = course_outline()

@@ -1,4 +1,4 @@
-"""The promise in docs/compatibility.md holds for the term that each release has recorded with `term.py`."""
+"""The promise in docs/index.md holds for the term that each release has recorded with `term.py`."""
 
 from __future__ import annotations
 

@@ -13,7 +13,6 @@ import yaml
 
 from k8scourse import Cluster, Output
 from k8scourse.cli.main import main
-from k8scourse.content.current_outline import course_outline
 from k8scourse.course import Attempt
 from k8scourse.course.sandbox.sandbox_cluster import sandbox_terminal
 from k8scourse.grading.classroom.course import load_course
@@ -25,7 +24,7 @@ GUIDES = (
     "your-own-course",
     "private-exams",
     "learning-systems",
-    "learner-reference",
+    "for-learners",
     "first-exercise",
     "architecture",
 )
@@ -99,18 +98,9 @@ def empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.usefixtures("empty_folder")
 def test_the_example_scenario_passes() -> None:
-    Path("mine.yaml").write_text(fences(guide("scenarios"), "yaml")[0], encoding="utf-8")
+    scenario = fences((ROOT / "tests/conformance/README.md").read_text(encoding="utf-8"), "yaml")[0]
+    Path("mine.yaml").write_text(scenario, encoding="utf-8")
     assert main(["scenario", "run", "mine.yaml"]) == 0
-
-
-@pytest.mark.usefixtures("empty_folder")
-def test_the_pilot_collects_every_task_of_the_evening() -> None:
-    [settings] = fences(re.sub(r"(?m)^    ", "", guide("publishing")), "yaml")
-    Path("course.yaml").write_text(settings, encoding="utf-8")
-    assert main(["course", "assign", "evening"]) == 0
-    outline = course_outline()
-    evening = [task for page in outline.pages_on(outline.routes[0]) for task in page.tasks]
-    assert [task.id for task in load_course(Path()).assignments["evening"].exercises] == evening
 
 
 @pytest.mark.usefixtures("empty_folder")
@@ -156,15 +146,22 @@ def test_commands_in_documents_exist_with_their_options(document: str, line: str
 
 
 def example_tasks() -> list[dict]:
-    """Return the task reference's examples. One without a title replaces keys of the last complete one."""
+    """Return the exercise reference's examples. One without a title replaces keys of the last complete one."""
     tasks = []
     complete: dict = {}
     for block in fences(guide("tasks"), "yaml"):
         keys = yaml.safe_load(block)
+        if "nodes" in keys:  # The cluster configuration has a test of its own.
+            continue
         if "title" in keys:
             complete = keys
         tasks.append(complete | keys)
     return tasks
+
+
+def test_the_example_cluster_configuration_is_valid() -> None:
+    [configuration] = [block for block in fences(guide("tasks"), "yaml") if block.startswith("nodes:")]
+    assert Cluster.from_config(yaml.safe_load(configuration)).get("node", "gpu-1")["spec"]["taints"]
 
 
 @pytest.mark.slow

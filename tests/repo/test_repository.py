@@ -12,7 +12,8 @@ import yaml
 from k8scourse.cli import lab
 
 ROOT = Path(__file__).parent.parent.parent
-READMES = [ROOT / folder / "README.md" for folder in ("benchmarks", "js", "tests/conformance", "tools")]
+README_FOLDERS = ("benchmarks", "exercises", "js", "k8scourse", "tests/conformance", "tools")
+READMES = [ROOT / folder / "README.md" for folder in README_FOLDERS]
 DOCUMENTS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").glob("*.md"), *READMES])
 
 
@@ -50,6 +51,28 @@ def test_links_between_documents_lead_somewhere(document: Path) -> None:
     for target in re.findall(r"\]\(([^)#\s]+)[^)]*\)", text) + re.findall(r'src="([^"]+)"', text):
         if "://" not in target:
             assert (document.parent / target).exists(), target
+
+
+def anchors(document: Path) -> set[str]:
+    """Return the anchors that GitHub gives to a document's headings."""
+    headings = re.findall(r"^#+ (.*)", document.read_text(encoding="utf-8"), re.MULTILINE)
+    return {re.sub(r"[^\w -]", "", heading).lower().replace(" ", "-") for heading in headings}
+
+
+@pytest.mark.parametrize("document", DOCUMENTS, ids=lambda path: path.relative_to(ROOT).as_posix())
+def test_links_to_sections_lead_to_headings(document: Path) -> None:
+    for page, anchor in re.findall(r"\]\(([\w./-]+\.md)?#([\w-]+)\)", document.read_text(encoding="utf-8")):
+        assert anchor in anchors(document.parent / page if page else document), f"{page}#{anchor}"
+
+
+def test_the_pages_that_messages_and_comments_name_exist() -> None:
+    sources = [ROOT / "start.py", *ROOT.glob("k8scourse/**/*.py"), *ROOT.glob("tools/**/*.py")]
+    sources += [*ROOT.glob("notebooks/**/*.ipynb"), *ROOT.glob("exercises/**/*.yaml")]
+    mention = re.compile(r"(?<![\w/])docs/[\w-]+\.md")
+    named = {page for source in sources for page in mention.findall(source.read_text(encoding="utf-8"))}
+    upstream_sources = {"docs/language-definition.md", "docs/parameters.md"}
+    assert "docs/hosting.md" in named
+    assert [page for page in named - upstream_sources if not (ROOT / page).is_file()] == []
 
 
 @pytest.mark.parametrize("document", DOCUMENTS, ids=lambda path: path.relative_to(ROOT).as_posix())

@@ -14,7 +14,7 @@ ROOT = Path(__file__).resolve().parents[2]
 _PROGRAM = r"(?:kubectl|helm|course) "
 _FENCE = re.compile(r"^ *```(\w*)\n(.*?)^ *```", re.MULTILINE | re.DOTALL)
 _INLINE = re.compile(rf"`({_PROGRAM}[^`]*)`")
-_GUIDES = ("for-learners", "learner-reference", "shell", "fidelity")
+_GUIDES = ("for-learners", "fidelity")
 
 
 def shell_blocks(markdown: str) -> list[str]:

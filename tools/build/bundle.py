@@ -129,7 +129,7 @@ def _run(command: list[str], cwd: Path, env: dict[str, str], name: str) -> None:
     if done.returncode:
         raise BundleError(
             f"{done.stdout}{done.stderr}\ncannot build the widget bundle: {name} failed with the error above. "
-            "The wheel of a release needs no build: see docs/installing.md."
+            "The wheel of a release needs no build: see docs/index.md."
         )
 
 

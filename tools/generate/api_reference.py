@@ -15,8 +15,8 @@ _OPENING = """\
 <!-- Written by `python -m tools.generate.api_reference`. Edit the docstrings. -->
 # Python API
 
-This page lists what you can import from k8scourse. For examples, begin with the [cookbook](cookbook.md) or the
-[widget gallery](widgets.md). If a release removes one of these names, its notes say what replaces it.
+This page lists what you can import from k8scourse. For examples, begin with [these recipes](cookbook.md) or the
+[widget gallery](widgets.md).
 
 The site that `make docs` builds shows the arguments, results and errors of each name below its table.
 If you are reading the Markdown file, ask Python for them, as in `help(Cluster)`."""

@@ -84,8 +84,8 @@ def page() -> str:
         _section("", "Differences", kubelet.DIFFERENCES),
         _section("etcd", "Not simulated", etcd.NOT_SIMULATED),
         _section("", "Differences", etcd.DIFFERENCES),
-        "We once ran 123 etcdctl and etcdutl commands against both the kubeadm addon and a real etcd 3.5.30, and 14 "
-        "results differed. In ten cases, the simulator follows the newer etcd 3.6.8. The other four are listed above.",
+        "Of 123 etcdctl and etcdutl commands, 14 gave different results with the kubeadm addon and with a real etcd "
+        "3.5.30. In ten cases, the simulator follows the newer etcd 3.6.8. The other four are listed above.",
         f'## Addons\n\nInstall an addon by its name, as in `Cluster(addons=["keda"])`.\n\n{_addons()}',
         f"## kubectl\n\nCommands: {_format_names(_first_words(command_table.COMMANDS))}.\n\n"
         f"`kubectl create` supports `-f` and these subcommands: {_format_names(sorted(creatable))}.\n\n"
@@ -104,8 +104,8 @@ def _parity_section() -> str:
             "## Compared with a real control plane",
             "",
             "`make parity` sends the same manifests and commands to the simulator and to a real control plane, and "
-            f"compares the responses. These results are from {result['date']}. The simulator now validates "
-            "fewer fields of RuntimeClasses, webhook configurations and flow control.",
+            f"compares the responses. These results are from {result['date']}. They may not hold for RuntimeClasses, "
+            "webhook configurations and flow control, of which the simulator validates only some fields.",
             "",
             "| | cases | different responses |",
             "|---|---|---|",
@@ -122,7 +122,7 @@ def _parity_section() -> str:
 def _scenario_parity_lines() -> Iterator[str]:
     """Yield the conformance results from a real control plane (tools/parity/scenarios.py)."""
     result = json.loads(SCENARIOS.read_text(encoding="utf-8"))
-    yield f"On {result['date']}, we also ran the simulator's own test [scenarios](scenarios.md) there."
+    yield f"The next table has the simulator's own test scenarios, as run there on {result['date']}."
     yield "That control plane had no real nodes, so we skipped the scenarios that need containers or a network."
     yield "We also skipped those that need addons, drivers, custom kinds, watches, etcd itself or more than 70 seconds."
     yield from ("", "| area | passed | failed | skipped |", "|---|---|---|---|")

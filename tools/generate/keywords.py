@@ -8,18 +8,20 @@ from k8scourse.checking import keywords  # noqa: F401 (Importing it declares the
 from k8scourse.tasks.keywords import KEYWORDS
 
 PAGE = Path(__file__).parents[2] / "docs" / "keywords.md"
+_EXAMPLES = Path(__file__).with_name("scenario_keywords.md")
+"""Examples of the keywords that goals borrow from scenarios, whose records have none."""
 _OPENING = """\
 <!-- Written by `python -m tools.generate.keywords`. Edit the records in k8scourse/checking/keywords. -->
 # Keywords of goals
 
-A [goal](tasks.md#goals) performs the **actions** in its `do`. It is met if its **expectations** then hold."""
+A [goal](tasks.md#goals) performs the **actions** in its `do`. It is met if its **expectations** then hold.
+The keywords that begin with `etcd.` and `raft.` are explained in `tests/conformance/README.md`."""
 
 
 def page() -> str:
     """Return the text of the page."""
-    return (
-        "\n\n".join([_OPENING, _section("Expectations", is_action=False), _section("Actions", is_action=True)]) + "\n"
-    )
+    tables = [_section("Expectations", is_action=False), _section("Actions", is_action=True)]
+    return "\n\n".join([_OPENING, *tables, _EXAMPLES.read_text(encoding="utf-8")])
 
 
 def _section(title: str, *, is_action: bool) -> str:
@@ -32,8 +34,8 @@ def _section(title: str, *, is_action: bool) -> str:
             rows.append(f"| `{word}: {record.example}` | {' '.join(record.meaning.split())} |")
         elif "$ref" in record.schema:
             borrowed.append(f"`{word}`")
-    link = f"[scenario reference](scenarios.md#{title.lower()})"
-    others = f"The {link} explains these further {title.lower()}: {', '.join(borrowed)}."
+    plural = title.lower()
+    others = f"There are [examples](#examples-of-the-other-{plural}) of these other {plural}: {', '.join(borrowed)}."
     return "\n\n".join([f"## {title}", "\n".join(rows), others])
 
 

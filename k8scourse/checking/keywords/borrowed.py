@@ -1,4 +1,4 @@
-"""The words of scenarios that goals may use too (see docs/scenarios.md)."""
+"""The words of scenarios that goals may use too (see docs/keywords.md)."""
 
 from k8scourse.checking.objects import RBAC_KINDS
 from k8scourse.checking.wording import etcd, images, network, objects, permissions, responses

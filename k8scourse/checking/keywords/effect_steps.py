@@ -76,7 +76,7 @@ def effects(context: ScenarioContext, argument: Argument) -> UnmetExpectation | 
     reasons={"not_begun": "nothing that the other goals ask for has been changed yet"},
 )
 def changed(context: ScenarioContext, entries: Sequence[Argument]) -> UnmetExpectation | None:
-    """At least one of these `effects` of the starting state is different now, so the learner has begun."""
+    """Passes once the learner has changed one of the listed `effects`, which describe the starting state."""
     is_changed = any(_first_unmet(context, entry, is_same_fact) for entry in entries)
     return None if is_changed else UnmetExpectation(failure_reason("not_begun"))
 

@@ -56,7 +56,7 @@ class Outcome(NamedTuple):
 
 @dataclass(frozen=True)
 class ExperimentQuestion:
-    """A goal, and its `content` in the file, which has the keys that only experiments use (see docs/experiments.md)."""
+    """A goal, and its `content` in the file, with the keys that only experiments use (see docs/your-own-course.md)."""
 
     goal: Goal
     content: Mapping[str, Any]

@@ -64,7 +64,7 @@ def usage_key(kind: str, namespace: str, name: str, resource: str) -> MetricKey:
 
 
 def read_metric(entry: Mapping[str, Any], namespace: str = "default") -> tuple[MetricKey, MetricReading]:
-    """Parse a `metrics` entry of a cluster configuration or a `metric` action (see docs/scenarios.md).
+    """Parse a `metrics` entry of a cluster configuration or a `metric` action (see docs/keywords.md).
 
     Raises ValueError if the metric or its value is not specified, and QuantityError if the value is invalid.
     """

@@ -1,6 +1,6 @@
 """Determines how long a container runs, how it exits, and whether it becomes ready.
 
-A cluster configuration can define images (see docs/scenarios.md), and the catalog covers well-known ones. Another tag
+A cluster configuration can define images (see docs/tasks.md), and the catalog covers well-known ones. Another tag
 of an image that is built here cannot be pulled, and neither can a misspelling of a known image. Any other image is
 assumed to exist: it keeps running, is ready immediately, and stops immediately on SIGTERM.
 """

@@ -1,6 +1,6 @@
 """Gives the recurring forms of a lesson's text their markup: headings, predictions, questions, figures and tables.
 
-docs/lessons.md describes the forms.
+docs/your-own-course.md describes the forms.
 """
 
 from __future__ import annotations

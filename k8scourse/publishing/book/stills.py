@@ -72,8 +72,8 @@ def record_stills(pages: Iterable[Page]) -> dict[str, dict[int, Still]]:
 def stills_of(cells: Sequence[Cell]) -> dict[int, Still]:
     """Run a notebook until a cell fails, and return its stills by the position of the cell that follows the commands.
 
-    An author marks such a cell with a screenshot or a comment (see docs/lessons.md). If a notebook has no marks, it
-    gets a still wherever its commands make the view play.
+    An author marks such a cell with a screenshot or a comment (see docs/your-own-course.md). If a notebook has no
+    marks, it gets a still wherever its commands make the view play.
     """
     marks = _marks_in(cells)
     if not (marks or any(_source(cell).startswith("%%shell") for cell in cells)):

@@ -65,7 +65,7 @@ class Auditor:
                 yield f"a visit with the outcome {visit.outcome} {visit.code} has the reason {visit.why}"
         has_scheduler = "kube-scheduler" in cluster.view.config.components
         for subject, obj in objects.items():
-            # A known gap (docs/shell.md): only the scheduler records why a Pod has no node.
+            # A known gap (docs/fidelity.md): only the scheduler records why a Pod has no node.
             is_unseen = not has_scheduler and subject[0] == "Pod" and not dig(obj, "spec.nodeName")
             if _has_failed(obj) and not is_unseen and not open_findings(cluster, subject):
                 yield f"{'/'.join(subject)} has no reason"

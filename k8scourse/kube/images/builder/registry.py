@@ -16,7 +16,7 @@ from k8scourse.kube.shell.tree import EMPTY, Directory, parts_of, put, tree_of
 
 
 class ConfiguredRegistry:
-    """A registry of the *built* images, the configured *images* (see docs/scenarios.md) and the catalog, in that
+    """A registry of the *built* images, the configured *images* (see docs/tasks.md) and the catalog, in that
     order.
     """
 
