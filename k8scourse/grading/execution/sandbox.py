@@ -23,8 +23,8 @@ from typing import Any, TypeVar
 T = TypeVar("T")
 
 _PACKAGE = Path(__file__).resolve().parents[2]
-_READABLE_FOLDERS = ("analysis", "cluster", "kube", "scenario", "shop", "views")
-"""The subpackages whose data the simulator reads. Others have solutions and the faults of exams."""
+_READABLE_FOLDERS = ("analysis", "cluster", "kube", "scenario", "shop", "views", "widgets")
+"""The subpackages with the data of the simulator and its pictures. Others have solutions and the faults of exams."""
 
 _HOST_EVENTS = (
     "open",
