@@ -81,4 +81,4 @@ def _prompted(command: str) -> str:
 
 
 def _printed(output: Output) -> str:
-    return escape_controls(f"\n{output}".rstrip("\n"))
+    return escape_controls(f"\n{output}").rstrip("\n")

@@ -37,3 +37,8 @@ def test_tables_scroll_and_other_text_and_events_wrap(text, scrolls, messages):
     assert block.attrib["style"].endswith("pre" if scrolls else "pre-wrap")
     assert ("tabindex" in block.attrib) == scrolls
     assert (text_of(block), texts(html, "pre/span")) == (f"$ show\n{text}", messages)
+
+
+def test_the_line_end_of_an_http_header_is_not_shown_as_a_control_code():
+    transcript = Transcript([("curl", cluster_after("").shell(r"printf 'HTTP/1.1 200 OK\r\n'"))])
+    assert "\\r" not in transcript._repr_html_()

@@ -90,8 +90,9 @@ class Output:
 
     def _repr_pretty_(self, printer: PrettyPrinter, cycle: bool) -> None:
         """Display the output in IPython as a terminal would."""
-        lines = (self.terminal.removesuffix("\n"), *map(format_note, self.notes))
-        printer.text(escape_controls("\n".join(filter(None, lines))))
+        texts = (self.terminal, *map(format_note, self.notes))
+        lines = [escape_controls(text).removesuffix("\n") for text in texts]
+        printer.text("\n".join(filter(None, lines)))
 
     @property
     def ok(self) -> bool:
