@@ -44,6 +44,8 @@ def test_the_public_names() -> None:
         "Output",
         "RevisionCompactedError",
         "StepLimitError",
+        "Unknown",
+        "UnknownResultError",
         "Watch",
         "Workspace",
         "__version__",

@@ -4,6 +4,14 @@ import pytest
 
 from k8scourse import ApiError, Cluster
 from k8scourse.kube.machinery.reasons import Code
+from tests.support.analysis.policies import POLICY
+
+
+@pytest.fixture
+def cluster() -> Cluster:
+    made = Cluster(nodes=1)
+    made.apply(POLICY, source="policy.yaml")
+    return made
 
 
 def test_kubectls_output_is_explained_by_the_binding_and_its_rule(cluster: Cluster) -> None:
