@@ -111,7 +111,7 @@ def blocking_errors(task: Task, solution: Solution) -> list[str]:
     validator.is_thorough = False
     errors = validator.run().errors
     # An assignment that is already running must still reach a learner who joins it.
-    return [*errors, _DRAFT_AGAIN] if _is_early_draft(task) and not task.assigned else errors
+    return [*errors, _DRAFT_AGAIN] if _tests_only_readiness(task) and not task.assigned else errors
 
 
 def validate_task(
@@ -399,7 +399,7 @@ class _Validator:
 
 
 def _is_draft_without_outcome(task: Task) -> bool:
-    """Return whether a draft describes a workload or its traffic, and tests neither, as those of release 0.6.0 do."""
+    """Return whether a draft describes a workload or its traffic, and tests neither."""
     steps = [step for goal in task.raw["goals"] for step in goal.get("expect", ())]
     is_draft = {"rule": EXTRAS} in task.raw.get("rules", {}).get("allow", ())
     kinds = {step["effects"]["kind"] for step in steps if "effects" in step}
@@ -411,8 +411,8 @@ def _is_draft_without_outcome(task: Task) -> bool:
     )
 
 
-def _is_early_draft(task: Task) -> bool:
-    """Return whether release 0.6.0 drafted a task. A later draft lacks an outcome only if its solution has none."""
+def _tests_only_readiness(task: Task) -> bool:
+    """Return whether a draft tests that its Pods are ready, and no outcome. Drafting it again would add one."""
     goals = [goal for goal in task.raw["goals"] if str(goal.get("id")).endswith("-ready")]
     tests_readiness = any("all_ready" in step for goal in goals for step in goal.get("expect", ()))
     return tests_readiness and _is_draft_without_outcome(task)

@@ -53,6 +53,7 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import suggest
 from k8scourse.tasks.earlier_versions import earlier_versions
 from k8scourse.tasks.exams.model import Exam
+from k8scourse.upgrades.course_folder import upgrade_course_folder
 
 PRACTICE_NOTICE = (
     "The solutions of built-in tasks and incidents are part of every k8scourse installation. For grades that "
@@ -124,6 +125,8 @@ def main(args: argparse.Namespace) -> int:
     """Run the command. Return 0 on success, 1 if a check fails, or 2 for invalid input."""
     try:
         has_course = "course" in args and (args.course / COURSE_FILE).is_file()
+        if has_course:
+            upgrade_course_folder(args.course)
         with using_course(args.course if has_course else None):
             return args.action(args)
     except (*grade.FATAL_ERRORS, BrokenTaskError, autograder.BrokenAutograderError) as error:

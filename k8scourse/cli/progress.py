@@ -15,8 +15,8 @@ from k8scourse.content.loader import find_task
 from k8scourse.content.outline import INCIDENT_TITLE, Chapter
 from k8scourse.course.working_folder.course_source import course_of
 from k8scourse.course.working_folder.location import working_folder
+from k8scourse.course.working_folder.opening import open_working_folder
 from k8scourse.course.working_folder.progress import Progress
-from k8scourse.course.working_folder.stray_work import merge_stray_attempts
 from k8scourse.tasks.model import Task
 
 _WIDTH = 20
@@ -93,7 +93,7 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
 
 def main(args: argparse.Namespace) -> int:
     """Print the progress in the working folder."""
-    for note in merge_stray_attempts(args.folder):
+    for note in open_working_folder(args.folder):
         print(note)
     entries = Progress(args.folder).read()
     with using_course(course_of(args.folder or working_folder())):

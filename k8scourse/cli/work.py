@@ -20,7 +20,7 @@ from k8scourse.course.working_folder.course_files import OUTLINE_FILE
 from k8scourse.course.working_folder.course_source import course_of
 from k8scourse.course.working_folder.file_merge import ArchiveError
 from k8scourse.course.working_folder.location import WORK_FOLDER, source_around, working_folder
-from k8scourse.course.working_folder.stray_work import merge_stray_attempts, merge_stray_lesson_files
+from k8scourse.course.working_folder.opening import open_working_folder
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.sanitize import printable
 from k8scourse.host.atomic import write_new_file
@@ -75,7 +75,7 @@ def main(args: argparse.Namespace) -> int:
         if not (args.folder or is_in_source):
             folder = Path(WORK_FOLDER)
         print(f"Created the working folder {folder}.", *sync_work_folder(folder), sep="\n")
-    for note in (*merge_stray_attempts(folder), *merge_stray_lesson_files(folder)):
+    for note in open_working_folder(folder):
         print(note)
     try:
         with using_course(course_of(folder)):

@@ -34,6 +34,7 @@ from k8scourse.tasks.policy import EXAM, POLICIES, current_type, type_problem
 from k8scourse.tasks.shop_stage import ShopStage, StageError
 from k8scourse.tasks.solution import SOLUTION_KEYS, Solution, parse_solution
 from k8scourse.tasks.variants import UnknownVariableError
+from k8scourse.upgrades.replaced_tasks import replaced_tasks
 
 EXERCISE_FILE = "exercise.yaml"
 LESSON_FOLDER = "tasks"
@@ -42,7 +43,6 @@ EXPERIMENTS_FOLDER = "experiments"
 NAME = re.compile(r"[a-z0-9][a-z0-9-]{0,62}")
 """The name of an assignment, an exercise folder or a slug. It is used in paths and in `%%answer` lines."""
 NAME_RULE = "use lowercase letters, digits and hyphens"
-_REPLACED_FILE = "replaced.yaml"
 _START_KEYS = ("stage", "about", "changes", "prepare", "url", "cluster", "addons", "panels", "hides_causes")
 
 
@@ -87,12 +87,6 @@ def milestone_ids(chapter: str) -> list[str]:
     """Return the IDs of the milestones of a built-in project, without loading them."""
     shared = _read(content_dir("exercises") / chapter / project.FILE)[1].value
     return [f"{chapter}/{slug}" for slug in shared["milestones"]]
-
-
-def replaced_tasks(root: FilePath | None = None) -> dict[str, str]:
-    """Return the title of each task that an earlier release had, by its ID."""
-    path = (root or content_dir("exercises")) / _REPLACED_FILE
-    return dict(_read(path)[1].value) if path.is_file() else {}
 
 
 def select_exercises(names: Sequence[str] | None, known: Sequence[str]) -> list[str]:
@@ -148,7 +142,7 @@ def _find_task(name: str, root: FilePath | None, own: OwnCourse | None = None) -
         return load_task(top / chapter / LESSON_FOLDER / f"{slug}.yaml", strict=strict)
     known = exercise_ids(root)
     if name not in known:
-        if name in replaced_tasks(root):
+        if name in replaced_tasks():
             raise TaskNotFoundError(f'an update of the course has replaced the task "{name}"; choose another one')
         known += task_ids(root)
         raise TaskNotFoundError(f'there is no task "{name}"; {suggest(name, known)}')

@@ -5,12 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from k8scourse.content.loader import find_task, replaced_tasks
+from k8scourse.content.loader import find_task
 from k8scourse.content.outline import (
     INCIDENT_TITLE,
     Outline,
     Page,
 )
+from k8scourse.upgrades.replaced_tasks import replaced_tasks
 
 
 def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, Any]:
@@ -76,5 +77,5 @@ def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, A
         "hidden": hidden,
         "reference": [page_data(page) for page in outline.reference],
         "glossary": dict(outline.glossary),
-        "replaced": replaced_tasks(exercises),
+        "replaced": dict(replaced_tasks()),
     }

@@ -220,7 +220,7 @@ class OutputFolder:
         return None
 
     def _read_manifest(self) -> tuple[set[str], dict[str, str]]:
-        """Return the command's own files, and their digests. Manifests before 0.9.0 have no digests."""
+        """Return the command's own files, and the digests of those for which the manifest has one."""
         if not os.path.lexists(self.path / MANIFEST):
             return set(), {}
         try:

@@ -7,7 +7,6 @@ its entries. A personal file has a single entry, and the ID of its owner.
 
 from __future__ import annotations
 
-import hashlib
 import io
 import json
 import operator
@@ -23,6 +22,7 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.host.filenames import is_portable
 from k8scourse.tasks.markdown import inert_markdown
 from k8scourse.tasks.selector import make_selector, select
+from k8scourse.upgrades.assignments import entry_in_format_1
 
 SUFFIX = ".assignment"
 FORMAT = 2
@@ -197,11 +197,8 @@ def _entry_name(shared: Mapping[str, Any], learner: str, names: Sequence[str]) -
         return f"entries/{select(selector, normalized_id(learner), operator.index(shared['items']))}.json"
     if shared["format"] != 1:
         raise AssignmentError("the file is for another version of k8scourse; update your installation")
-    # A file that was posted before an update names each entry after a digest of the ID.
-    for owner in (normalized_id(learner), ANYONE):
-        digest = hashlib.sha256(f"{shared['course_id']}\n{shared['name']}\n{owner}".encode()).hexdigest()
-        if f"learners/{digest}.json" in names:
-            return f"learners/{digest}.json"
+    if name := entry_in_format_1(shared, (normalized_id(learner), ANYONE), names):
+        return name
     raise _not_for(learner)
 
 

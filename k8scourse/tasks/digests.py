@@ -21,7 +21,7 @@ _PRESENTATION_KEYS = (
     "earlier_versions",
 )
 _DERIVED_KEYS = ("test_pods",)
-"""These follow from the rest of a task, and the records of release 0.4.0 were made without them."""
+"""These follow from the rest of a task. Records store the digests, so what these leave out must not change."""
 _GOAL_WORDING_KEYS = ("title", "goal", "feedback", "feedback_fields", "causes", "explanation", "field", "hints", "test")
 _JUDGED_LIKE = {"discovery": "practice"}
 """The types that differ from another only in their help, so that a task can change between them."""

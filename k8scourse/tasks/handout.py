@@ -12,8 +12,9 @@ from typing import Any
 
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.tasks.model import Task
-from k8scourse.tasks.policy import EXAM, POLICIES, current_type
+from k8scourse.tasks.policy import POLICIES, current_type
 from k8scourse.tasks.variants import Variant
+from k8scourse.upgrades.assignments import upgraded_handout
 
 TOLERATED = "tolerated"
 """The key for digests of what the reference solutions do, so that the workbench can judge as the grader does."""
@@ -77,7 +78,7 @@ def parse_handout(text: str) -> Handout:
     raw = json.loads(text)
     if not isinstance(raw, dict) or not {"id", "variant", "task", "goals"} <= raw.keys():
         raise ValueError("required keys are missing")
-    raw.setdefault("type", _type_before_declarations(raw))
+    raw = upgraded_handout(raw)
     policy = POLICIES.get(str(current_type(raw["type"])))
     ships_program = bool(get_path(raw, "cluster.program"))
     if policy is None or policy.continues_project or policy.is_drawn or policy.ships_program != ships_program:
@@ -86,13 +87,6 @@ def parse_handout(text: str) -> Handout:
         case list(parts) if all(map(_has_valid_name, parts)):
             return Handout(raw["id"], Path(), raw)
     raise ValueError("a part has an invalid name")
-
-
-def _type_before_declarations(raw: Mapping[str, Any]) -> str:
-    """Return the type of a handout from release 0.3.0 or earlier, which a later download of work may still contain."""
-    if raw.get("timed"):
-        return EXAM
-    return "capstone" if get_path(raw, "cluster.program") else "exercise"
 
 
 def _has_valid_name(part: Any) -> bool:

@@ -15,9 +15,6 @@ from k8scourse.content.folders import content_dir, using_course
 from k8scourse.content.menu_data import outline_data
 from k8scourse.content.outline import Outline
 from k8scourse.content.routes import Route, duration_text
-from k8scourse.course.transfer.download import pack_work
-from k8scourse.course.transfer.restore import restore_work
-from k8scourse.course.working_folder.progress import Progress
 from k8scourse.publishing.checks import prerequisite_warnings
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from tests.support.lesson_needs import unmet_needs
@@ -122,13 +119,3 @@ def test_a_choice_of_chapters_keeps_its_core_path(tmp_path: Path) -> None:
 def test_a_mistake_in_a_route_is_reported_with_its_place(tmp_path: Path, entry: dict, error: str) -> None:
     with pytest.raises(InvalidScenarioFileError, match=error):
         teachers_outline(tmp_path, routes={"ours": {"title": "Ours", **entry}})
-
-
-@pytest.mark.parametrize(("is_from_earlier_release", "route"), [(False, None), (True, "core")])
-def test_restored_work_keeps_its_route(tmp_path: Path, is_from_earlier_release: bool, route: str | None) -> None:
-    for folder in ("laptop", "hub"):
-        Progress(tmp_path / folder).merge({"concepts/break-the-shop": {"solved": True}})
-    if is_from_earlier_release:
-        (tmp_path / "laptop/preferences.json").unlink()
-    restore_work(pack_work(tmp_path / "laptop")[0], tmp_path / "hub")
-    assert Progress(tmp_path / "hub").chosen_route == route

@@ -6,6 +6,7 @@ import { WrittenAnswers } from "./assignments/written-answers.js";
 import { isStaticSite } from "./hosting/static-site.js";
 import { Glossary } from "./lesson/glossary.js";
 import { recall, remember } from "./memory.js";
+import { impliedRoute, upgradeOutline } from "./upgrades.js";
 
 /** @import {Contents} from "@jupyterlab/services" */
 /** @import {Chapter, Outline, Route, Step} from "./files.js" */
@@ -20,8 +21,6 @@ const ASSIGNMENTS = "assignments";
 /** @type {{type: "file", format: "text"}} */
 const TEXT_FILE = { type: "file", format: "text" };
 const QUESTION_PATHS = /** @type {const} */ (["lesson", "answer_file", "later_answer_file"]);
-/** The route of a learner whose work is older than the shorter routes. */
-const EARLIER_ROUTE = "core";
 
 /** The course outline and the learner's progress. A step is a page or an exercise. */
 export class Course {
@@ -97,9 +96,7 @@ export class Course {
       for (const exercise of chapter.exercises) exercise.tasks = [{ id: exercise.id, title: exercise.title }];
       return [...chapter.pages, ...chapter.exercises];
     });
-    // A working folder that an earlier release has written is usable until it is updated.
-    outline.endings ??= [];
-    outline.routes ??= [{ name: "complete", title: "Complete course", about: "", duration: "", pages: [], built: "" }];
+    upgradeOutline(outline);
     this.steps = [...(outline.start ? [outline.start] : []), ...lessons, ...outline.endings];
     const pages = [...this.steps, ...outline.reference, ...(outline.hidden ?? [])];
     for (const page of pages) page.path = PathExt.join(root, page.path);
@@ -140,7 +137,7 @@ export class Course {
     const preferences = await this.#readJson(PathExt.join(root, PREFERENCES));
     const progress = preferences ? null : await this.#readJson(PathExt.join(root, PROGRESS));
     if (root !== this.root) return; // Another folder has been opened meanwhile, and reads its own.
-    this.#routeName = Object.keys(progress ?? {}).length > 0 ? EARLIER_ROUTE : preferences?.path;
+    this.#routeName = preferences ? preferences.path : impliedRoute(progress);
     const listing = await this.#get(PathExt.join(root, ASSIGNMENTS)).catch(() => null);
     const folders = Array.isArray(listing) ? listing.filter(({ type }) => type === "directory") : [];
     const assignments = await Promise.all(folders.map(({ path }) => this.#readAssignment(path)));

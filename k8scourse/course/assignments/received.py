@@ -13,7 +13,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, Literal, NamedTuple, TypeVar
 
-from k8scourse.content.loader import find_task, replaced_tasks
+from k8scourse.content.loader import find_task
 from k8scourse.course.assignments.exercise_notebook import handout_notebook, page_notebook
 from k8scourse.course.attempts.answer_text import answers_digest
 from k8scourse.course.attempts.attempt import Attempt, attempt_path, check_of, work_digest
@@ -36,6 +36,7 @@ from k8scourse.tasks.assignment_file import (
 from k8scourse.tasks.handout import parse_handout
 from k8scourse.tasks.receipt import Check, Claim, log_checksum
 from k8scourse.tasks.variants import SELF_STUDY
+from k8scourse.upgrades.replaced_tasks import replaced_tasks
 
 T = TypeVar("T")
 Reader = Callable[[str], bytes | None]

@@ -44,8 +44,8 @@ from k8scourse.course.project.project_files import (
     read_files,
     valid_files,
 )
+from k8scourse.course.working_folder.opening import open_working_folder
 from k8scourse.course.working_folder.progress import FILES_SUFFIX, Progress, progress_key
-from k8scourse.course.working_folder.stray_work import merge_stray_attempts
 from k8scourse.course.working_folder.sync_conflicts import merge_conflicting_copies
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
@@ -60,6 +60,7 @@ from k8scourse.tasks.model import Task
 from k8scourse.tasks.receipt import Check
 from k8scourse.tasks.solution import has_files
 from k8scourse.tasks.variants import SELF_STUDY, Variant, substitute_variables
+from k8scourse.upgrades.work import missing_settings
 
 if TYPE_CHECKING:
     from k8scourse.session.session import Session
@@ -106,7 +107,7 @@ class Attempt(EventSourcedSession):
 
     def __init__(self, task: Task, variant: Variant, folder: str | PathLike[str] | None = None, name: str = "") -> None:
         self.key = name or progress_key(task.id, variant.seed)
-        merge_notices = merge_stray_attempts() if folder is None else []
+        merge_notices = open_working_folder() if folder is None else []
         self.progress = Progress(None if folder is None else Path(folder))
         path = self.progress.folder / attempt_path(self.key)
         log_path = path.with_name(f"{path.name}.jsonl")
@@ -128,6 +129,8 @@ class Attempt(EventSourcedSession):
         self._files_path = path.with_name(f"{path.name}{FILES_SUFFIX}")
         self._starting_files, file_notices = self._carry_files(action_log)
         super().__init__(self._new_session, action_log)
+        for missing, value in missing_settings(action_log.settings).items():
+            self.remember(missing, value)
         if self._starting_files is not None:
             self.remember("files", self._starting_files)
         if self.draw is not None:
@@ -238,9 +241,7 @@ class Attempt(EventSourcedSession):
     @property
     def had_help(self) -> bool:
         """Whether a hint, a fix, the solution or the explanation of a hidden fault came before the first success."""
-        helped = self.action_log.settings.get("helped")
-        # Release 0.4.0 recorded only the hints.
-        return helped if isinstance(helped, bool) else bool(self.setting("revealed", list))
+        return self.setting("helped", bool)
 
     def record_help(self) -> None:
         """Note that the learner has got help, unless they have solved the task. Undo does not take this back."""

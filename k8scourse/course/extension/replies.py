@@ -13,7 +13,7 @@ from tempfile import TemporaryDirectory
 
 from k8scourse.content.folders import content_dir, own_dir
 from k8scourse.course.launcher.lab import COPY_PATTERNS, original_notebooks, sync_work_folder
-from k8scourse.course.transfer.archive import PROGRESS_PATH, UNSAVED_FOLDER
+from k8scourse.course.transfer.archive import UNSAVED_FOLDER
 from k8scourse.course.transfer.download import holds_work, pack_rest, pack_work
 from k8scourse.course.transfer.hand_in import HISTORY_NOTE, hand_in
 from k8scourse.course.transfer.open_assignment import open_assignment
@@ -38,6 +38,8 @@ from k8scourse.messages.transfer import (
     WorkBackup,
 )
 from k8scourse.tasks.assignment_file import AssignmentError
+from k8scourse.upgrades.stamp import NewerDataError
+from k8scourse.upgrades.work import PROGRESS_PATH, upgrade_working_folder
 
 
 def download_reply(stored: Mapping[str, str] | None = None, unsaved: Sequence[Sequence[str]] = ()) -> DownloadedWork:
@@ -73,7 +75,7 @@ def restore_reply(encoded: str, stored: Mapping[str, str] | None = None) -> Rest
     with _folder_with(stored) as folder:
         try:
             result = restore_work(base64.b64decode(encoded), folder)
-        except ArchiveError as error:
+        except (ArchiveError, NewerDataError) as error:
             return {"error": f"Nothing was changed: {error}."}
         paths = {} if stored is None else {name: folder / name for name in (*result.written, PROGRESS_PATH)}
         files = {name: base64.b64encode(path.read_bytes()).decode() for name, path in paths.items() if path.exists()}
@@ -99,7 +101,7 @@ def open_reply(encoded: str, learner: str) -> OpenedAssignment | ErrorStatus:
     """Open an assignment file."""
     try:
         assignment, result = open_assignment(base64.b64decode(encoded), learner, working_folder())
-    except (ArchiveError, AssignmentError) as error:
+    except (ArchiveError, AssignmentError, NewerDataError) as error:
         return {"error": f"Nothing was changed: {error}."}
     return {"written": result.written, "notes": result.notes, "folder": assignment.folder}
 
@@ -128,6 +130,7 @@ def original_reply(name: str) -> NotebookCells | ErrorStatus:
 
 def update_reply(name: str) -> UpdatedCells | ErrorStatus:
     """Return the cells of a corrected notebook, and the name under which the learner's edits are kept."""
+    upgrade_working_folder(working_folder())
     reply = original_reply(name)
     return reply if "error" in reply else {**reply, "kept": keep_edited_copy(working_folder() / name)}
 

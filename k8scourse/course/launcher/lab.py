@@ -28,10 +28,11 @@ from k8scourse.course.launcher.real_clusters import remove_cluster_access, termi
 from k8scourse.course.working_folder.course_files import OUTLINE_FILE, SEARCH_FILE, copy_course, fingerprint
 from k8scourse.course.working_folder.course_source import course_of
 from k8scourse.course.working_folder.location import WORK_FOLDER
-from k8scourse.course.working_folder.stray_work import merge_stray_attempts, merge_stray_lesson_files
+from k8scourse.course.working_folder.opening import open_working_folder
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
 from k8scourse.host.installation import install_hint
+from k8scourse.upgrades.work import upgrade_working_folder
 
 FIRST_PAGE = f"notebooks/{START_PAGE}"
 COPY_PATTERNS = {"notebooks": "**/*", "exercises": "**/*.ipynb"}
@@ -120,8 +121,9 @@ def _hub_root(options: Sequence[str]) -> str | None:
 
 def sync_work_folder(folder: Path) -> list[str]:
     """Update the course files in *folder* and return a message for each one that was repaired or left as it is."""
+    upgrade_working_folder(folder)
     with using_course(course_of(folder)):
-        return [*_sync(folder), *merge_stray_attempts(folder), *merge_stray_lesson_files(folder)]
+        return [*_sync(folder), *open_working_folder(folder)]
 
 
 def _sync(folder: Path) -> list[str]:

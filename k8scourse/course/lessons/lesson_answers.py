@@ -30,7 +30,7 @@ class OwnWords(NamedTuple):
 def first_choices(read: ReadFile, predictions: Iterable[Prediction]) -> dict[str, Option]:
     """Return the option that the learner chose first, by the ID of each of *predictions* that they have answered.
 
-    A damaged file has no choices, and an unknown option is left out. Releases before 0.7.0 recorded none.
+    A damaged file has no choices, and an unknown option is left out.
     """
     entries = _progress(read)
     choices = {}

@@ -11,7 +11,7 @@ from k8scourse.api import Cluster
 from k8scourse.content.folders import FILES_FOLDER
 from k8scourse.course.working_folder.lesson_folder import LessonFolder
 from k8scourse.course.working_folder.location import source_around, working_folder
-from k8scourse.course.working_folder.stray_work import merge_stray_lesson_files
+from k8scourse.course.working_folder.opening import open_working_folder
 from k8scourse.host.workspace import Workspace
 
 
@@ -69,8 +69,8 @@ def _folder_workspace(folder: str) -> Workspace:
     base = Path.cwd().parent if Path.cwd().parent.name == "notebooks" else Path.cwd()
     if base.name == "notebooks" and source_around(base) == base.parent:
         base = working_folder(base) / "notebooks"
-        for note in merge_stray_lesson_files():
-            print(note)
+    for note in open_working_folder():
+        print(note)
     root = base / FILES_FOLDER / folder
     root.mkdir(parents=True, exist_ok=True)
     return LessonFolder(root)

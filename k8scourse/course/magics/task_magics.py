@@ -15,8 +15,8 @@ from k8scourse.course.launcher.real_clusters import hide_real_clusters
 from k8scourse.course.magics.cluster_magics import register_cluster_magics
 from k8scourse.course.working_folder.course_source import course_around
 from k8scourse.course.working_folder.location import source_around, working_folder
+from k8scourse.course.working_folder.opening import open_working_folder
 from k8scourse.course.working_folder.progress import Progress, progress_key
-from k8scourse.course.working_folder.stray_work import merge_stray_attempts
 from k8scourse.errors import K8sCourseError
 from k8scourse.scenario.diagnostics import one_of
 from k8scourse.session.action_log import ActionLog, has_work
@@ -185,7 +185,7 @@ class CourseMagics(Magics):
 
     def _progress(self) -> Progress:
         if self._folder is None:
-            for note in merge_stray_attempts():
+            for note in open_working_folder():
                 print(note)
         return Progress(self._folder)
 

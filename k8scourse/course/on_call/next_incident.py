@@ -20,10 +20,11 @@ from k8scourse.course.project.project_files import project_files, solved_files, 
 from k8scourse.course.working_folder.progress import Entry, Progress
 from k8scourse.errors import K8sCourseError
 from k8scourse.tasks.incidents.incident import Incident, create_incident, is_incident_id
-from k8scourse.tasks.incidents.options import earlier_question_ids, lettered_options, question_id
+from k8scourse.tasks.incidents.options import question_id, restored_options
 from k8scourse.tasks.incidents.pool import ShopFault, faults_for, shared, topics
 from k8scourse.tasks.incidents.shop import Shop, needed_files
 from k8scourse.tasks.variants import SELF_STUDY, DrawnOptions, parse_options
+from k8scourse.upgrades.incidents import two_question_ids
 
 _TRIES_ON_OWN_SHOP = 4
 """After this many faults have failed verification, the learner's design is taken to be unfit for incidents."""
@@ -111,7 +112,7 @@ def draw(task: Incident, progress: Progress, today: date | None = None) -> tuple
 def resume(task: Incident, saved: Any, options: Any = ()) -> tuple[Draw, Incident]:
     """Return a *saved* draw with its incident, whose questions get the saved *options*. Both may be hostile.
 
-    Release 0.4.0 saved no options, so None stands for an incident that was begun with it.
+    None stands for a log that has no options.
 
     Raises:
         LostDrawError: If the draw is damaged, or no longer works in this version of the course.
@@ -142,12 +143,12 @@ def _valid_draw(saved: Any) -> Draw:
 def _valid_options(saved: Any, earlier: Draw, shop: Shop) -> DrawnOptions:
     """Return the saved options, or none if they are damaged. New ones then cost the learner none of their repair."""
     if saved is None:
-        return lettered_options(earlier.faults, shop.names, earlier.chapters, SELF_STUDY)
+        return restored_options(earlier.faults, shop.names, earlier.chapters, SELF_STUDY)
     numbers = range(1, len(earlier.faults) + 1)
     asked = set(map(question_id, numbers))
-    asked_earlier = {name for number in numbers for name in earlier_question_ids(number)}
+    asked_in_two = {name for number in numbers for name in two_question_ids(number)}
     with suppress(ValueError):
-        if (options := parse_options(saved)).keys() in (asked, asked_earlier):
+        if (options := parse_options(saved)).keys() in (asked, asked_in_two):
             return options
     return {}
 

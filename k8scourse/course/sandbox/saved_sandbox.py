@@ -6,14 +6,15 @@ import posixpath
 import re
 import shlex
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from pathlib import Path
 
 from k8scourse import __version__
 from k8scourse.api import Cluster
 from k8scourse.course.sandbox.added_files import AddFilesError, Selection, Upload, select_files
 from k8scourse.course.sandbox.sandbox_cluster import SANDBOX_CLUSTER, sandbox_terminal
+from k8scourse.course.working_folder.opening import open_working_folder
 from k8scourse.course.working_folder.progress import Progress
-from k8scourse.course.working_folder.stray_work import merge_stray_attempts
 from k8scourse.host.mask_key import mask_key
 from k8scourse.host.workspace import MemoryWorkspace
 from k8scourse.host.workspace.base import FileInfo
@@ -69,8 +70,11 @@ def open_sandbox(folder: Path | None = None) -> EventSourcedSession:
     Raises:
         OSError: If the saved work cannot be read.
     """
-    merge_notices = merge_stray_attempts() if folder is None else []
-    sandbox = EventSourcedSession(sandbox_session, ActionLog(Progress(folder).folder / LOG_FILE))
+    merge_notices = open_working_folder() if folder is None else []
+    progress = Progress(folder)
+    with suppress(OSError):  # The log reports a folder that cannot be written.
+        progress.merge({})  # This records the folder's format.
+    sandbox = EventSourcedSession(sandbox_session, ActionLog(progress.folder / LOG_FILE))
     sandbox.notices.extend(merge_notices)
     if has_work(sandbox.action_log.actions) and sandbox.action_log.settings.get(_OPENED_VERSION) != __version__:
         sandbox.notices.insert(0, _UPDATED)

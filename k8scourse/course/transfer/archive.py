@@ -2,7 +2,7 @@
 
 An archive of work has the paths of the working folder. A hand-in is the part that one assignment needs:
 
-    my-work/           progress, and the log and files of each attempt
+    my-work/           progress with the format version, and the log and files of each attempt
     notebooks/files/   the files of the lessons, and in own-files/ the learner's other files
     *.ipynb            notebooks that the learner changed or added, without outputs
     explanations/      the answers to the lessons' questions
@@ -18,11 +18,9 @@ from __future__ import annotations
 
 import io
 import json
-import stat
 import textwrap
 import unicodedata
 import zipfile
-import zlib
 from collections.abc import Iterable, Mapping
 from pathlib import PurePosixPath
 from typing import Literal
@@ -36,20 +34,23 @@ from k8scourse.course.working_folder.file_merge import ArchiveError
 from k8scourse.course.working_folder.lesson_folder import RECORD_SUFFIX
 from k8scourse.course.working_folder.progress import FILES_SUFFIX
 from k8scourse.host.filenames import is_portable
+from k8scourse.host.zip_files import Member, ZipError, ZipProblem, open_zip
 from k8scourse.tasks.assignment_file import FOLDER as ASSIGNMENTS_FOLDER
 from k8scourse.tasks.assignment_file import (
     MANIFEST,
     parse_assignment,
 )
+from k8scourse.upgrades.stamp import STAMP, parse_stamped, refuse_newer
+from k8scourse.upgrades.work import PROGRESS_PATH
 
 MAX_FILES = 5000
 MAX_FILE_BYTES = 16 * 1024 * 1024
 MAX_TOTAL_BYTES = 128 * 1024 * 1024
 MAX_PATH_BYTES = 200
 
-PROGRESS_PATH = "my-work/progress.json"
 UNSAVED_FOLDER = "unsaved/"
 LESSON_FILES = f"notebooks/{FILES_FOLDER}/"
+_USE_DOWNLOAD = "use the file from Download my work"
 
 Kind = Literal[
     "preferences", "assignment", "progress", "log", "attempt files", "lesson record", "lesson file", "notebook", "text"
@@ -85,6 +86,12 @@ class PathSet:
                 if _is_safe_path(candidate) and self.add(candidate):
                     return candidate
         raise ArchiveError("Their names cannot be restored on every system.")
+
+
+def with_stamp(files: Mapping[str, bytes]) -> dict[str, bytes]:
+    """Return the files of a download or a hand-in with their format version."""
+    progress = parse_stamped(files.get(PROGRESS_PATH, b""))
+    return {**files, PROGRESS_PATH: json.dumps(progress | STAMP).encode()}
 
 
 def write_archive(files: Mapping[str, bytes]) -> bytes:
@@ -127,44 +134,50 @@ def kind_of(name: str) -> Kind | None:
 
 
 def read_archive(archive: bytes) -> dict[str, bytes]:
-    """Return the validated files by name. Raises ArchiveError."""
-    files: dict[str, bytes] = {}
+    """Return the validated files by name. Raises ArchiveError or NewerDataError."""
     try:
-        with zipfile.ZipFile(io.BytesIO(archive)) as packed:
-            members = [member for member in packed.infolist() if not member.filename.endswith("/")]
+        with open_zip(archive) as entries:
+            members = [member for member in entries if not member.is_folder]
+            # This comes first, because a newer release may have other files and other limits.
+            if progress := next((member for member in members if member.name == PROGRESS_PATH), None):
+                refuse_newer(parse_stamped(_read_member(progress)), "the file")
             _check_members(members)
-            for member in members:
-                with packed.open(member) as file:
-                    files[member.filename] = validated(member.filename, file.read(member.file_size + 1))
-    except ArchiveError:
-        raise
-    except (zipfile.BadZipFile, zlib.error, EOFError, NotImplementedError, RuntimeError, ValueError, OverflowError):
-        raise ArchiveError("the file is damaged or is not a zip file; use the file from Download my work") from None
-    return files
+            return {member.name: validated(member.name, _read_member(member)) for member in members}
+    except ZipError:
+        raise ArchiveError(f"the file is damaged or is not a zip file; {_USE_DOWNLOAD}") from None
 
 
-def _check_members(members: list[zipfile.ZipInfo]) -> None:
-    if len(members) > MAX_FILES or sum(member.file_size for member in members) > MAX_TOTAL_BYTES:
+def _read_member(member: Member) -> bytes:
+    try:
+        return member.read(MAX_FILE_BYTES)
+    except ZipError as error:
+        if error.problem is ZipProblem.TOO_LARGE:
+            raise _too_large(member.name) from None
+        raise ArchiveError(f"{member.name} {error}; {_USE_DOWNLOAD}") from None
+
+
+def _too_large(name: str) -> ArchiveError:
+    return ArchiveError(f"{name} is larger than {MAX_FILE_BYTES >> 20} MiB")
+
+
+def _check_members(members: list[Member]) -> None:
+    if len(members) > MAX_FILES or sum(member.size for member in members) > MAX_TOTAL_BYTES:
         raise ArchiveError(f"the archive has more than {MAX_FILES} files or {MAX_TOTAL_BYTES >> 20} MiB")
     for member in members:
-        if member.filename == MANIFEST:
+        if member.name == MANIFEST:
             raise ArchiveError("the file is an assignment; use Open assignment")
-        is_file = stat.S_IFMT(member.external_attr >> 16) in (0, stat.S_IFREG)
-        # The other methods decompress without a limit.
-        is_bounded = member.compress_type in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
-        is_unsaved = member.filename.startswith(UNSAVED_FOLDER) and _is_safe_path(member.filename)
-        if not is_file or not is_bounded or not (is_unsaved or kind_of(member.filename)):
-            name = member.filename[:MAX_PATH_BYTES]
-            raise ArchiveError(f"{name!r} is not course work; use the file from Download my work")
+        is_unsaved = member.name.startswith(UNSAVED_FOLDER) and _is_safe_path(member.name)
+        if not (is_unsaved or kind_of(member.name)):
+            raise ArchiveError(f"{member.name[:MAX_PATH_BYTES]!r} is not course work; {_USE_DOWNLOAD}")
     names = PathSet()
-    if not all(names.add(member.filename) for member in members):
+    if not all(names.add(member.name) for member in members):
         raise ArchiveError("two entries of the archive have the same name")
 
 
 def validated(name: str, content: bytes) -> bytes:
     """Return what to store for a file. Raises ArchiveError."""
     if len(content) > MAX_FILE_BYTES:
-        raise ArchiveError(f"{name} is larger than {MAX_FILE_BYTES >> 20} MiB")
+        raise _too_large(name)
     kind = kind_of(name)
     try:
         if kind == "notebook":

@@ -122,7 +122,8 @@ class ArchiveMerge(FileMerge):
         kind = kind_of(name)
         local = self.local(name)
         other = self._files[name]
-        if kind == "progress" or local == other:
+        is_without_route = kind == "preferences" and "path" not in json.loads(other)
+        if kind == "progress" or local == other or is_without_route:
             return
         if kind == "notebook":
             self._add_notebook(name, local, other)

@@ -14,6 +14,7 @@ from k8scourse.course.transfer.archive import (
     PathSet,
     kind_of,
     listed_paths,
+    with_stamp,
     write_archive,
 )
 from k8scourse.course.transfer.collection import add_receipt, collect, files_in
@@ -34,6 +35,7 @@ from k8scourse.session.action_log import ActionLog, has_work
 from k8scourse.tasks.assignment_file import (
     parse_assignment,
 )
+from k8scourse.upgrades.work import upgrade_working_folder
 
 
 def pack_work(folder: Path) -> tuple[bytes, list[str]]:
@@ -48,12 +50,14 @@ def pack_work(folder: Path) -> tuple[bytes, list[str]]:
     Raises:
         OSError: If a file cannot be read.
     """
+    upgrade_working_folder(folder)
     logs = sorted(folder.glob(f"{ATTEMPTS_FOLDER}/*/*.jsonl"))
     sync_notes = [note for log in logs for note in merge_conflicting_copies(log)]
     files, notes, others = collect(folder, files_in(folder))
     for name in list(files):
         if kind_of(name) == "assignment":  # Some learners submit this file.
             add_receipt(folder, files, parse_assignment(json.loads(files[name])), checks=False)
+    files = with_stamp(files)
     notes += _add_own_files(folder, files, others)
     return write_archive(files), [*sync_notes, *notes]
 

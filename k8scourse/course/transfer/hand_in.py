@@ -18,7 +18,7 @@ from k8scourse.course.assignments.received import (
     other_logs,
 )
 from k8scourse.course.transfer.archive import (
-    PROGRESS_PATH,
+    with_stamp,
     write_archive,
 )
 from k8scourse.course.transfer.collection import add_receipt, collect, files_in
@@ -28,6 +28,7 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.tasks.assignment_file import (
     LearnerAssignment,
 )
+from k8scourse.upgrades.work import PROGRESS_PATH, upgrade_working_folder
 
 HISTORY_NOTE = (
     "The file has your commands, edits, Checks and hints in these tasks, including what you undid. "
@@ -63,6 +64,7 @@ def hand_in(folder: Path, name: str) -> HandIn:
         AssignmentError: If no such assignment is open.
         OSError: If a file cannot be read.
     """
+    upgrade_working_folder(folder)
     assignment = find_assignment(folder, name)
     paths = list(files_in(folder / assignment.folder))
     sync_notes = []
@@ -85,11 +87,11 @@ def hand_in(folder: Path, name: str) -> HandIn:
     summary, answers = _lesson_answers(folder, assignment, progress)
     return HandIn(
         assignment.hand_in_name,
-        write_archive(files | answers),
+        write_archive(with_stamp(files | answers)),
         statuses,
         [*sync_notes, *notes],
         summary,
-        write_archive(files),
+        write_archive(with_stamp(files)),
     )
 
 

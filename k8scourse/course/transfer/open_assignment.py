@@ -16,6 +16,7 @@ from k8scourse.tasks.assignment_file import (
     read_assignment_file,
     read_manifest,
 )
+from k8scourse.upgrades.work import upgrade_working_folder
 
 
 def open_assignment(content: bytes, learner: str, folder: Path) -> tuple[LearnerAssignment, Restored]:
@@ -34,6 +35,7 @@ def open_assignment(content: bytes, learner: str, folder: Path) -> tuple[Learner
         ArchiveError: If another file is in the way.
         OSError: If a file cannot be read or written.
     """
+    upgrade_working_folder(folder)
     assignment = read_assignment_file(content, learner)
     merge = ArchiveMerge(folder, {})
     previous = read_manifest(merge.local(f"{assignment.folder}/{MANIFEST}"))

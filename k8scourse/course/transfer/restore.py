@@ -6,9 +6,7 @@ import json
 from collections.abc import Mapping
 from pathlib import Path
 
-from k8scourse.content.routes import CORE
 from k8scourse.course.transfer.archive import (
-    PROGRESS_PATH,
     PathSet,
     kind_of,
     listed_paths,
@@ -19,14 +17,12 @@ from k8scourse.course.transfer.own_files import (
     OWN_FOLDER,
     is_plain_data,
 )
-from k8scourse.course.working_folder.course_files import (
-    PREFERENCES_FILE,
-)
 from k8scourse.course.working_folder.file_merge import ArchiveError, check_targets
 from k8scourse.course.working_folder.progress import Progress
 from k8scourse.tasks.assignment_file import (
     AssignmentError,
 )
+from k8scourse.upgrades.work import PROGRESS_PATH, upgraded_work
 
 
 def restore_work(archive: bytes, folder: Path) -> Restored:
@@ -43,16 +39,16 @@ def restore_work(archive: bytes, folder: Path) -> Restored:
 
     Raises:
         ArchiveError: If the archive is invalid or does not fit the folder.
+        NewerDataError: If the archive or the folder is from a newer release.
         OSError: If a file cannot be read or written.
     """
-    files = read_archive(archive)
+    progress = Progress(folder)
+    files = upgraded_work(read_archive(archive), "the file", has_route=progress.chosen_route is not None)
     unsaved = [
         f"{name} is an edit that was not saved. Copy it from the zip file." for name in files if not kind_of(name)
     ]
     files = {name: content for name, content in files.items() if kind_of(name)}
     entries = json.loads(files.get(PROGRESS_PATH, "{}"))
-    if entries and PREFERENCES_FILE not in files and Progress(folder).chosen_route is None:
-        files[PREFERENCES_FILE] = json.dumps({"path": CORE}).encode()  # The work is older than the short routes.
     files = _with_own_files_in_place(folder, files)
     check_targets(folder, files)
     merge = ArchiveMerge(folder, files)
@@ -61,7 +57,6 @@ def restore_work(archive: bytes, folder: Path) -> Restored:
     except AssignmentError as error:
         raise ArchiveError(str(error)) from None
     merge.save()
-    progress = Progress(folder)
     progress.merge(entries)
     solved = sum(entry.get("solved", False) and "points" in entry for entry in progress.read().values())
     summary = f"Files added or updated: {len(merge.writes)}. Tasks solved: {solved}."

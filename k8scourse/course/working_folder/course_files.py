@@ -25,10 +25,7 @@ HASH_RECORD_FILE = ".k8scourse.json"
 """The file in the working folder that records two hashes of each copied file: of its bytes and of its cells."""
 
 PREFERENCES_FILE = "preferences.json"
-"""The file in the working folder in which the Course menu keeps the learner's route, under the key `path`.
-
-Work without this file is from a release that had no short routes, so its learner is on the core path.
-"""
+"""The file in the working folder in which the Course menu keeps the learner's route, under the key `path`."""
 
 _KERNEL = {"display_name": "Python 3", "language": "python", "name": "python3"}
 PYTHON_METADATA = {"kernelspec": _KERNEL, "language_info": {"name": "python"}}

@@ -17,11 +17,12 @@ from k8scourse.course.working_folder.location import (
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.locks import exclusive_lock, retry_if_locked
 from k8scourse.tasks.variants import SELF_STUDY
+from k8scourse.upgrades.stamp import STAMP, parse_stamped, refuse_newer
+from k8scourse.upgrades.work import PROGRESS_LOCK, upgrade_working_folder
 
 FILE = "progress.json"
 FILES_SUFFIX = ".files.json"
 """The suffix of the file in which an attempt keeps the learner's files, beside its log."""
-_LOCK_FILE = ".k8scourse-progress-lock"
 
 MAX_ENTRIES = 10_000
 _MAX_NUMBER = 1_000_000
@@ -53,15 +54,20 @@ class Progress:
     What is to be reviewed also has the date on which it is `due`, and its number of `passes`. No value ever decreases,
     so a solved task stays solved when the course is updated. Only a topic's schedule does, as its `reviews` increase.
     A handout is `answered` after the first action. A prediction has the learner's first `choice`, which never changes.
+    The file also has the format version of the working folder.
 
     Args:
         folder: The working folder. The default is the one that contains the current directory.
+
+    Raises:
+        NewerDataError: If the working folder is from a newer release. An older one is upgraded.
     """
 
     def __init__(self, folder: Path | None = None) -> None:
         self.folder = (folder or working_folder()) / FOLDER
         self.path = self.folder / FILE
         self._preferences = self.folder.with_name(PREFERENCES_FILE)
+        upgrade_working_folder(self.folder.parent)
 
     @property
     def chosen_route(self) -> object:
@@ -81,9 +87,11 @@ class Progress:
     def _read(self) -> dict[str, Entry]:
         """Raise OSError for a file that is there and cannot be read, so that it is not replaced as if it were empty."""
         try:
-            return valid_entries(json.loads(retry_if_locked(self.path.read_bytes)))
-        except (FileNotFoundError, ValueError, RecursionError):
+            summary = parse_stamped(retry_if_locked(self.path.read_bytes))
+        except FileNotFoundError:
             return {}
+        refuse_newer(summary, f"the work in {self.folder.parent}")
+        return valid_entries(summary)
 
     def record(self, result: TaskResult, key: str = "") -> None:
         """Record a result under *key*, by default that of its task and variant. Raises OSError."""
@@ -91,19 +99,19 @@ class Progress:
         self.merge({key or progress_key(result.task, result.variant): entry})
 
     def merge(self, entries: object) -> None:
-        """Add entries, which may be hostile, keeping the higher of each value. Raises OSError."""
+        """Add entries, which may be hostile, keeping the higher of each value, or create the file. Raises OSError."""
         added = valid_entries(entries)
         before = self._read()
-        if _with_entries(before, added) == before:
+        if _with_entries(before, added) == before and self.path.exists():
             return
-        with exclusive_lock(self.folder.with_name(_LOCK_FILE)):
+        with exclusive_lock(self.folder.with_name(PROGRESS_LOCK)):
             before = self._read()  # Another kernel may have written in the meantime.
             self.folder.mkdir(parents=True, exist_ok=True)
-            if not before:  # This tells a newcomer from a learner with older work.
+            if not before:  # A working folder with progress has preferences, even if no route is chosen yet.
                 with suppress(FileExistsError), self._preferences.open("x", encoding="utf-8") as file:
                     file.write("{}")
             with atomic_write(self.path, durable=False) as file:
-                file.write(json.dumps(_with_entries(before, added), indent=1, sort_keys=True) + "\n")
+                file.write(json.dumps(_with_entries(before, added) | STAMP, indent=1, sort_keys=True) + "\n")
 
 
 def _with_entries(known: dict[str, Entry], added: dict[str, Entry]) -> dict[str, Entry]:

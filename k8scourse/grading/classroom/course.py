@@ -43,6 +43,7 @@ from k8scourse.tasks.exams.model import Exam
 from k8scourse.tasks.incidents.incident import assigned_ids, assigned_ids_for_topics, listed_topics
 from k8scourse.tasks.incidents.pool import topics
 from k8scourse.tasks.model import Task
+from k8scourse.upgrades.course_folder import upgrade_course_folder
 
 OVERRIDES_FILE = "overrides.yaml"
 EXERCISES_FOLDER = "exercises"
@@ -139,14 +140,21 @@ def course_schema() -> dict[str, Any]:
     return json.loads(file.read_text("utf-8"))
 
 
+def _open_course(folder: Path) -> ConfigFile:
+    """Upgrade a course's folder, and return its settings."""
+    if (folder / COURSE_FILE).is_file():
+        upgrade_course_folder(folder)
+    return read_config_file(folder / COURSE_FILE, course_schema())
+
+
 def gradebook_url(folder: Path) -> str:
     """Return the URL of the gradebook that grading in *folder* uses. Raises InvalidScenarioFileError or OSError."""
-    return read_config_file(folder / COURSE_FILE, course_schema()).value.get("gradebook", _default_gradebook(folder))
+    return _open_course(folder).value.get("gradebook", _default_gradebook(folder))
 
 
 def private_files(folder: Path) -> list[Path]:
     """Return a course's roster and secret, if they exist, without loading it. Raises InvalidScenarioFileError."""
-    settings = read_config_file(folder / COURSE_FILE, course_schema()).value
+    settings = _open_course(folder).value
     names = [*_PRIVATE_FILES.values(), *map(settings.get, _PRIVATE_FILES)]
     return [folder / name for name in names if isinstance(name, str) and (folder / name).is_file()]
 
@@ -170,9 +178,9 @@ def load_course(folder: Path, assigning: str = "") -> Course:
         InvalidScenarioFileError: If course.yaml or an exercise is invalid. The message names the file, line and key.
         InvalidRosterError: If the roster or the secret is invalid.
         InvalidExtensionError: If a deadline extension in the roster is invalid.
-        OSError: If a file cannot be read.
+        OSError: If a file cannot be read, or the course is from a newer release.
     """
-    file = read_config_file(folder / COURSE_FILE, course_schema())
+    file = _open_course(folder)
     with using_course(folder):
         if assigning:
             course_outline()  # The tasks of an invalid notebook must not be left out in silence.

@@ -22,6 +22,7 @@ from k8scourse.grading.classroom.course import COURSE_FILE, course_schema
 from k8scourse.host.output import OutputConflictError, check_replaceable
 from k8scourse.scenario import grammar
 from k8scourse.tasks.model import Task
+from k8scourse.upgrades.course_folder import upgrade_course_folder
 
 PLANS = ("day", "week", "term")
 
@@ -83,6 +84,7 @@ def create_course(folder: Path, plan: str | None = None) -> None:
         shutil.copytree(example, folder / "exercises/exams/final", copy_function=shutil.copyfile)
     is_in_clone = folder.resolve().is_relative_to(content_dir("exercises").parent.resolve())
     (folder / ".gitignore").write_text(_GITIGNORE + (_IGNORE_ALL if is_in_clone else ""), "utf-8")
+    upgrade_course_folder(folder)
     (folder / "schemas").mkdir()
     for name, schema in _schemas():
         (folder / "schemas" / f"{name}.schema.json").write_text(json.dumps(schema, indent=1) + "\n", "utf-8")

@@ -15,11 +15,10 @@ from k8scourse.grading.classroom.roster import InvalidRosterError
 from k8scourse.host.encoding import decode_text
 from k8scourse.tasks.assignment_file import MANIFEST, SUFFIX
 from k8scourse.tasks.variants import SELF_STUDY, derive_seed
+from k8scourse.upgrades.course_folder import earlier_secret
 
 MIN_SECRET_LENGTH = 16
 """In characters. Shorter secrets can be brute-forced."""
-
-_BYTE_ORDER_MARK = "\ufeff"
 
 
 def read_secret(path: Path, folder: Path) -> str:
@@ -37,8 +36,8 @@ def read_secret(path: Path, folder: Path) -> str:
     if len(plain) < MIN_SECRET_LENGTH:
         advice = "python3 -c 'import secrets; print(secrets.token_hex(16))' prints a good one"
         raise InvalidRosterError(f"{path}: the secret has fewer than {MIN_SECRET_LENGTH} characters; {advice}")
-    # Before 0.9.0, a byte order mark was part of the secret. What was handed out shows whether this course has one.
-    for secret in (plain, (_BYTE_ORDER_MARK + text).strip()):
+    # What was handed out shows which reading of the file this course uses.
+    for secret in (plain, earlier_secret(text)):
         if _was_used(secret, folder):
             return secret
     if any(_recorded_seeds(folder)):

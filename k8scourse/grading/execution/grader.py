@@ -516,7 +516,7 @@ def _content_digest(attempt: SubmittedAttempt) -> str:
             while re.fullmatch(r"wait \d+s|", lines[-1]):
                 lines.pop()
             answers[part] = "\n".join(lines)
-    return digest([answers, None])  # Overrides from earlier releases name an answer by a digest of this form.
+    return digest([answers, None])  # Stored overrides name an answer by a digest of this form.
 
 
 def _without_answer(blank: Grade, unread: Sequence[UnreadFile], rejected_files: Sequence[RejectedFile]) -> Grade:

@@ -25,7 +25,7 @@ from k8scourse.grading.submissions.discovery import MAX_NOTEBOOKS, Submission, f
 from k8scourse.grading.submissions.doubts import Doubt
 from k8scourse.grading.submissions.notebooks import MAX_BYTES, UnreadableNotebookError
 from k8scourse.grading.submissions.plain_files import answered_part, answered_question, read_text
-from k8scourse.grading.submissions.work_folders import WorkFolders, saved_attempt
+from k8scourse.grading.submissions.work_folders import WorkFolders, is_from_newer_release, saved_attempt
 from k8scourse.scenario.diagnostics import one_of, suggest
 from k8scourse.session.actions import is_log
 from k8scourse.tasks.answer_cells import starting_answers
@@ -33,6 +33,8 @@ from k8scourse.tasks.assignment_file import SUFFIX
 from k8scourse.tasks.handout import variant_id
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.variants import SELF_STUDY, Variant
+from k8scourse.upgrades.stamp import NEWER_RELEASE
+from k8scourse.upgrades.work import PROGRESS_PATH
 
 MAX_WARNINGS = 10
 """The number of warnings that are kept for one notebook or grade."""
@@ -166,6 +168,7 @@ class SubmissionReader:
         for rejected in submission.rejected_files:
             self.reject(UnreadFile(rejected.file, rejected.reason, rejected.reason))
         self._typed_names = submission.typed_names
+        submission = self._without_newer_work(submission)
         work = WorkFolders(submission)
         self._downloads = sorted(map(submission.display_path, work.roots))
         for path in submission.other_files:
@@ -236,6 +239,20 @@ class SubmissionReader:
         return self._variants[task][0], declared
 
     # Hand-ins
+
+    def _without_newer_work(self, submission: Submission) -> Submission:
+        """Reject each hand-in from a newer release as a whole, because any of its files may have another meaning."""
+        newer = sorted(filter(is_from_newer_release, WorkFolders(submission).roots))
+        for root in newer:
+            reason = f"{NEWER_RELEASE}; update your installation and grade again"
+            self.reject(UnreadFile(submission.display_path(root), reason, fingerprint(root / PROGRESS_PATH)))
+
+        def readable(paths: Sequence[Path]) -> tuple[Path, ...]:
+            return tuple(path for path in paths if not any(map(path.is_relative_to, newer)))
+
+        return replace(
+            submission, notebooks=readable(submission.notebooks), other_files=readable(submission.other_files)
+        )
 
     def _read_manifest(self, path: Path) -> None:
         reply = self._call({**make_read_request(path), "manifest": True})

@@ -13,15 +13,13 @@ import yaml
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.encoding import decode_text
 from k8scourse.kube.machinery.yaml import read_documents
+from k8scourse.upgrades.course_folder import with_present_header
 
 Key = tuple[str, ...]
 
 _TOP: Key = ("top",)
 _END: Key = ("end",)
 _COMMENT = re.compile(r"#.*")
-_EARLIER_REMARK = " You can edit entries, but YAML comments are not kept."
-"""It ended the first line of each header before 0.9.0."""
-_REMARK = " You can edit this file."
 
 
 def write_entries(
@@ -54,7 +52,7 @@ def write_entries(
 def _read_comments(path: Path, header: str, name: str, key_fields: Sequence[str]) -> dict[Key, list[str]]:
     """Return the lines of the instructor's comments, by the entry to which they belong."""
     saved = decode_text(path.read_bytes()) if path.exists() else ""
-    lines = saved.replace(_EARLIER_REMARK, _REMARK).replace("\r\n", "\n").split("\n")
+    lines = with_present_header(saved).replace("\r\n", "\n").split("\n")
     header_lines = header.splitlines()
     text = "\n".join("" if line in header_lines else line for line in lines)
     if "#" not in text:

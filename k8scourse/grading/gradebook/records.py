@@ -15,6 +15,7 @@ from k8scourse.grading.sanitize import digest, printable
 from k8scourse.grading.scores.final_grades import FinalGrade, GradeOverride, points_text
 from k8scourse.grading.scores.grades import Grade
 from k8scourse.grading.scores.repairs import RepairDecisions, decided_grade, doubted_goals
+from k8scourse.upgrades.course_folder import upgraded_result
 
 _ATTEMPT_FIELDS = ("exercise", "version", "points", "earned", "status", "at", "late", "fingerprint", "upload")
 
@@ -43,7 +44,7 @@ def attempt_row(learner: str, grade: Grade) -> Row:
 
 def attempt_from_row(row: Mapping[str, Any], *, is_collected: bool = True) -> Grade:
     """Build a Grade with the fields that grading rules need from a `tries` row."""
-    result = json.loads(row["result"]) if row["result"] else None
+    result = upgraded_result(json.loads(row["result"])) if row["result"] else None
     return Grade(variant="", result=result, is_collected=is_collected, **{key: row[key] for key in _ATTEMPT_FIELDS})
 
 

@@ -54,7 +54,7 @@ class PresentUploads:
         for holder, arrival in self._holders.get(files, ()):
             if not holder.on_roster:
                 continue
-            # Gradebooks of 0.8.0 and earlier have no senders. They have the time from either learner's row.
+            # An upload whose sender was not recorded has the time from either learner's row.
             has_same_time = bool(at) and at in (arrival.at, *(time.at for time in own))
             if not senders and (has_same_time or _has_number_of_group(entry, holder.submission)):
                 return True
@@ -89,7 +89,7 @@ def _contents(submission: Submission) -> dict[SubmissionTime, Content]:
 
 
 def _has_number_of_group(entry: GradingEntry, submission: Submission | None) -> bool:
-    """Return whether a learner's participant number is that of the Moodle group, for which 0.8.0 mistook it."""
+    """Return whether a learner's participant number is also the number of the Moodle group that has submitted."""
     if submission is None or entry.account is None:
         return False
     return submission.sender == Sender(moodle.SYSTEM, entry.account.id, is_group=True)

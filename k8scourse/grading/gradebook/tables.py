@@ -75,7 +75,7 @@ EARLIER_SCORES = Table(
     Column("version", String(64), primary_key=True),
     Column("earned", Integer, nullable=False),
 )
-"""The raw scores that releases up to 0.5.0 gave. Only a migration writes them."""
+"""The raw scores that a gradebook had when migration 0006 ran. Nothing else writes them."""
 
 DECISIONS = Table(
     "decisions",

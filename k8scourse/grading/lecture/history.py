@@ -88,7 +88,7 @@ class _States:
                 self.help = self.help or "hints"
             case ["set", name, _] if name == REQUESTED_CHECK:
                 self._add(action_log.actions)
-            # Logs from before 0.7.0 show only the Checks that were typed.
+            # A Check that was typed counts, also if no setting marks it.
             case ["line", text] if text.split()[:2] == ["course", "check"]:
                 self._add(action_log.actions)
 

@@ -260,9 +260,9 @@ def _goal_row(goal: Mapping[str, Any], has_id: bool, *, is_brief: bool = False) 
         f"{_VERDICT_SYMBOLS[verdict]} {_VERDICT_LABELS[verdict]}",
         class_="passed" if verdict == "passed" else "failed",
     )
-    text = goal.get("text", "")  # Results from before 0.7.0 lack it.
+    text = goal["text"]
     name = element("code", goal["id"], class_="facts") if has_id or not text else None
-    cause = goal.get("explanation")  # Results from before 0.8.0 lack it.
+    cause = goal["explanation"]
     details: list[Html | None] = [element("p", element("b", "Why: "), prose(cause))] if cause else []
     if goal["verdict"] == "failed" and not (cause and is_brief):
         details.append(_failure_details(goal))

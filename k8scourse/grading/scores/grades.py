@@ -8,6 +8,7 @@ from typing import Any, Literal, NamedTuple
 
 from k8scourse.checking.feedback import format_location
 from k8scourse.checking.result import penalty_on
+from k8scourse.upgrades.course_folder import upgraded_grade
 
 Status = Literal[
     "graded",
@@ -38,11 +39,6 @@ ReasonCode = Literal["", "untouched", "empty text", "unmatched", "shared ID"]
 An exercise is still as it was handed out, a written answer is empty, the only work that may be the learner's is under
 another name, or two people may have typed the learner's ID.
 """
-_CODES_BY_EARLIER_REASON = {
-    "the exercise was handed in without an answer": "untouched",
-    "the written answer is empty": "empty text",
-}
-"""Grade logs of 0.7.0 and earlier have only these sentences."""
 
 FORMAT = 3
 """The version of the format that `to_dict` returns."""
@@ -180,9 +176,8 @@ class LearnerGrades:
 
 
 def _grade(data: Mapping[str, Any]) -> Grade:
-    earlier_code = _CODES_BY_EARLIER_REASON.get(data.get("reason", ""), "")
-    fields = {"reason_code": earlier_code, **data, "misconceptions": tuple(data.get("misconceptions", ()))}
-    fields.pop("has_unrelated_logs", None)  # Grade logs of 0.8.0 and earlier have it.
+    fields = upgraded_grade(data)
+    fields["misconceptions"] = tuple(fields.get("misconceptions", ()))
     return Grade(**fields)
 
 

@@ -10,6 +10,7 @@ from pathlib import Path
 from k8scourse.grading.audit import HandedIn
 from k8scourse.grading.lms.layout import SubmissionTime, read_metadata
 from k8scourse.grading.submissions.discovery import Submission
+from k8scourse.grading.submissions.work_folders import is_from_newer_release
 from k8scourse.host.atomic import atomic_write
 from k8scourse.tasks.assignment_file import MANIFEST, MAX_BYTES, Item
 from k8scourse.tasks.receipt import Check, Claim, Receipt, read_receipt
@@ -23,6 +24,8 @@ def find_hand_ins(submission: Submission, assignment: str) -> list[HandedIn]:
     paths = [path for path in submission.other_files if path.name == MANIFEST]
     hand_ins = []
     for path in paths[:MAX_MANIFESTS]:
+        if is_from_newer_release(path.parent.parent.parent):
+            continue
         receipt = read_receipt(read_metadata(path, MAX_BYTES) or b"")
         if receipt is not None and receipt.assignment == assignment:
             hand_ins.append(HandedIn(receipt, submission.arrival(path)))

@@ -9,10 +9,13 @@ from typing import NamedTuple
 from k8scourse.content.folders import FILES_FOLDER
 from k8scourse.content.questions import EXPLANATIONS_FOLDER
 from k8scourse.course.working_folder.course_files import PREFERENCES_FILE
+from k8scourse.grading.lms.layout import read_metadata
 from k8scourse.grading.submissions.discovery import Submission
 from k8scourse.tasks.assignment_file import FOLDER as ASSIGNMENTS_FOLDER
-from k8scourse.tasks.assignment_file import MANIFEST
+from k8scourse.tasks.assignment_file import MANIFEST, MAX_BYTES
 from k8scourse.tasks.variants import SELF_STUDY
+from k8scourse.upgrades.stamp import FORMAT, format_of, parse_stamped
+from k8scourse.upgrades.work import PROGRESS_PATH
 
 ATTEMPTS_FOLDER = "my-work"
 
@@ -32,6 +35,11 @@ def saved_attempt(path: Path) -> SavedAttempt | None:
     """Return the attempt whose log a file is, or None."""
     match = _LOG.search(path.as_posix())
     return SavedAttempt(match[1], match[2] or SELF_STUDY) if match else None
+
+
+def is_from_newer_release(root: Path) -> bool:
+    """Return whether a working folder among a learner's files has a format that this release does not know."""
+    return format_of(parse_stamped(read_metadata(root / PROGRESS_PATH, MAX_BYTES) or b"")) > FORMAT
 
 
 class WorkFolders:

@@ -6,7 +6,7 @@
     on-call/topics-1-5-6-incident-2-3   the same, with nothing from the chapters in between
     on-call/exam-1                      a practice exam, with several faults and a timer
 
-Only an assignment's faults follow from the ID and a seed. `learner/on_call.py` draws the others.
+Only an assignment's faults follow from the ID and a seed. `course/on_call/` draws the others.
 """
 
 from __future__ import annotations
@@ -21,13 +21,11 @@ from typing import Any
 
 from k8scourse.tasks.exams.model import Exam, Fault
 from k8scourse.tasks.incidents.options import (
-    are_lettered,
     draw_options,
-    earlier_question_ids,
-    lettered_options,
     question_id,
+    restored_options,
 )
-from k8scourse.tasks.incidents.pool import Data, ShopFault, faults_for, read_data, shared
+from k8scourse.tasks.incidents.pool import Data, ShopFault, faults_for, shared
 from k8scourse.tasks.incidents.shop import Shop
 from k8scourse.tasks.policy import ASSIGNED_INCIDENT, INCIDENT, POLICIES, PRACTICE_EXAM
 from k8scourse.tasks.solution import parse_solution
@@ -40,6 +38,7 @@ from k8scourse.tasks.variants import (
     escape_variables,
     substitute_variables,
 )
+from k8scourse.upgrades.incidents import kept_parts, kept_questions
 
 FOLDER = "on-call"
 LASTING = "lasting"
@@ -86,7 +85,7 @@ class Incident(Exam):
 
     @property
     def fault_names(self) -> list[str]:
-        # An earlier release may have shared out the pool differently.
+        # A record may name any fault of the pool, because the shares change when the pool does.
         return [f"{self.id}/{name}" for name in self.pool]
 
     def fault_name(self, fault: Fault) -> str:
@@ -103,7 +102,7 @@ class Incident(Exam):
         received: DrawnOptions = {}
         if record := self.assigned.get(variant.seed):
             chapters = range(1, self.shop.chapter + 1)
-            received = record.options or lettered_options(faults, self.shop.names, chapters, variant.seed)
+            received = record.options or restored_options(faults, self.shop.names, chapters, variant.seed)
         return received or draw_options(faults, self.pool, variant.seed)
 
     def definition(self, variant: Variant) -> Mapping[str, Any]:
@@ -243,20 +242,20 @@ class _Writer:
             content |= {**shared("exam"), "goals": self._exam_goals()}
         else:
             content |= {"parts": _PARTS, "reports": list(map(self._report, self.faults)), "goals": self._goals()}
-        if not self._earlier:
+        if not self._kept:
             content["task"] = " ".join([content["task"], *self.shop.up_to_now(shared("notes"))])
         return content
 
     @cached_property
-    def _earlier(self) -> Data:
-        """What differs in an incident that release 0.4.0 has handed out or begun. It is empty for any other."""
-        return read_data("incident-0.4.0.yaml") if are_lettered(self.options) else {}
+    def _kept(self) -> Data:
+        """What this incident had when it was handed out or begun, where that differs from `incident.yaml`."""
+        return kept_parts(self.options)
 
     def _shared(self, key: str) -> Data:
-        return self._earlier.get(key) or shared(key)
+        return self._kept.get(key) or shared(key)
 
     def _promises(self, fault: ShopFault) -> list[Data]:
-        return self._earlier["promises"].get(fault.id, []) if self._earlier else fault.promises
+        return self._kept["promises"].get(fault.id, []) if self._kept else fault.promises
 
     def _setup(self) -> list[Data]:
         scripts = [shared("distractions")[self.distraction]["inject"]] if self.distraction else []
@@ -310,7 +309,7 @@ class _Writer:
         if any(self._symptom(fault).get("test") == goal["test"] for fault in self.faults):
             del goal["test"]
         expect = self.shop.up_to_now(goal["expect"])
-        if self._earlier:
+        if self._kept:
             expect += gone
         elif gone:  # These come first, because replacing the Pods could remove what the learner has left.
             goal["do"] = [{"check": gone}, *goal["do"]]
@@ -320,20 +319,17 @@ class _Writer:
     def _questions(self, number: int, fault: ShopFault, after: str) -> list[Data]:
         name = question_id(number)
         if name not in self.options:
-            return self._earlier_questions(number, after)
+            return self._kept_questions(number, after)
         question = self._question(fault.question, self.options[name])
         return [{**question, "id": name, "points": 2, "after": [after], "feedback": shared("wrong answer")["how"]}]
 
-    def _earlier_questions(self, number: int, after: str) -> list[Data]:
-        where_id, why_id = earlier_question_ids(number)
-        which = f" behind report {number}" if len(self.faults) > 1 else ""
-        where = self._question(f"Where was the fault{which}?", self.options[where_id])
-        why = self._question(self._shared("why")["question"], self.options[why_id])
-        replies = shared("wrong answer")
-        return [
-            {**where, "id": where_id, "after": [after], "feedback": replies["where"]},
-            {**why, "id": why_id, "after": [where_id], "feedback": replies["why"]},
-        ]
+    def _kept_questions(self, number: int, after: str) -> list[Data]:
+        questions: list[Data] = []
+        for name, text, feedback in kept_questions(self.options, number, len(self.faults)):
+            question = self._question(text, self.options[name])
+            questions.append({**question, "id": name, "after": [after], "feedback": feedback})
+            after = name
+        return questions
 
     def _question(self, text: str, drawn: Sequence[DrawnOption]) -> Data:
         options = {

@@ -363,14 +363,8 @@ lasting:
             if kubectl exec -n shop deployment/worker -- sh -c true; then exit 1; fi
         otherwise: "`worker` runs an image with a shell again"
 
-# `where` and `why` are the questions of incidents that were begun or handed out up to release 0.6.0.
-why:
-  question: Each of these could have caused the problem. Which one did?
-
 wrong answer:
   how: That is not how it works.
-  where: The fault was not there. Think of what the commands showed you.
-  why: That can happen, but it is not what the commands showed here.
 
 distractions:
   crashing-experiment:

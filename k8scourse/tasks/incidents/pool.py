@@ -26,7 +26,7 @@ also tries five other designs.
 
 An option is named after its text, and a learner keeps the options that they were first given. So adding a fault, or
 editing `answer` or `wrong`, changes the meaning of no saved choice. To ask something else, retire the fault and add a
-copy. An incident from release 0.4.0 also keeps its goals, which are in `incident-0.4.0.yaml`.
+new one.
 """
 
 from __future__ import annotations

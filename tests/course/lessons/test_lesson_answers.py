@@ -12,10 +12,10 @@ import pytest
 from k8scourse.content.questions import course_predictions, course_questions
 from k8scourse.course.lessons.lesson_answers import MAX_EXPLANATION_LENGTH, explanations, first_choices
 from k8scourse.course.on_call.review_schedule import record_answer
-from k8scourse.course.transfer.archive import PROGRESS_PATH
 from k8scourse.course.transfer.download import pack_work
 from k8scourse.course.transfer.restore import restore_work
 from k8scourse.course.working_folder.progress import Progress
+from k8scourse.upgrades.work import PROGRESS_PATH
 
 PREDICTION = next(iter(course_predictions().values()))
 QUESTION = course_questions()["taints/dedicated-nodes"]

@@ -12,13 +12,14 @@ import pytest
 from k8scourse.course import Attempt
 from k8scourse.course.transfer.download import pack_work
 from k8scourse.course.transfer.restore import restore_work
+from k8scourse.upgrades.work import PROGRESS_PATH
 from tests.support.course.transfer import NOTEBOOK, TASK, run_manifest_cell
 
 
 @pytest.mark.slow
 def test_untouched_notebooks_are_left_out_even_after_they_were_saved(home: Path) -> None:
     (home / NOTEBOOK).write_text(json.dumps(json.loads((home / NOTEBOOK).read_text("utf-8"))), "utf-8")
-    assert zipfile.ZipFile(io.BytesIO(pack_work(home)[0])).namelist() == []
+    assert zipfile.ZipFile(io.BytesIO(pack_work(home)[0])).namelist() == [PROGRESS_PATH]
 
 
 def test_a_download_names_the_work_that_it_leaves_out(tmp_path: Path) -> None:
@@ -34,7 +35,7 @@ def test_a_download_names_the_work_that_it_leaves_out(tmp_path: Path) -> None:
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_bytes(b"text")
     archive, notes = pack_work(tmp_path)
-    assert zipfile.ZipFile(io.BytesIO(archive)).namelist() == ["a.md"]
+    assert zipfile.ZipFile(io.BytesIO(archive)).namelist() == ["a.md", PROGRESS_PATH]
     assert notes == [
         "Left out: b.ipynb is damaged.",
         "Left out: old/my-work/e.jsonl is from another working folder. To include it, move it to my-work/e.jsonl.",

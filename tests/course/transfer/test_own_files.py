@@ -13,6 +13,7 @@ from k8scourse.course.transfer.restore import restore_work
 from k8scourse.course.working_folder.file_merge import ArchiveError
 from k8scourse.grading.submissions.discovery import find_submissions
 from k8scourse.grading.submissions.work_folders import WorkFolders
+from k8scourse.upgrades.work import PROGRESS_LOCK, PROGRESS_PATH
 
 
 def folder_with(folder: Path, files: dict[str, bytes]) -> Path:
@@ -23,7 +24,9 @@ def folder_with(folder: Path, files: dict[str, bytes]) -> Path:
 
 
 def files_in(folder: Path) -> dict[str, bytes]:
-    return {path.relative_to(folder).as_posix(): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+    """Return the files, without those with which every restore records the format of the folder."""
+    files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+    return {name: files[name] for name in sorted(files.keys() - {PROGRESS_PATH, PROGRESS_LOCK, "preferences.json"})}
 
 
 def archive_with(*names: str) -> bytes:
@@ -79,7 +82,7 @@ def test_no_file_is_overwritten_and_no_link_is_followed(tmp_path: Path) -> None:
     work = folder_with(tmp_path / "work", {"a.yaml": b"mine"})
     (work / "link").symlink_to(private)
     (work / "key.txt").symlink_to(private / "key.txt")
-    assert zipfile.ZipFile(io.BytesIO(pack_work(work)[0])).namelist() == [f"{OWN_FOLDER}a.yaml"]
+    assert zipfile.ZipFile(io.BytesIO(pack_work(work)[0])).namelist() == [PROGRESS_PATH, f"{OWN_FOLDER}a.yaml"]
     archive = archive_with(*(OWN_FOLDER + name for name in ("a.yaml", "link/b.txt", "key.txt", "c.txt")), "c.txt/d.md")
     restore_work(archive, work)
     assert files_in(private) == {"key.txt": b"secret"}
@@ -100,7 +103,7 @@ def test_own_files_leave_the_download_small_enough_for_a_browser(tmp_path: Path)
     archive, (note,) = pack_work(folder_with(tmp_path, {**photos, **tool, "z.yaml": b"", "z.md": b""}))
     names = zipfile.ZipFile(io.BytesIO(archive)).namelist()
     assert len(archive) < 7 * 1024 * 1024
-    assert len(names) == MAX_OWN_FILES + 1
+    assert len(names) == MAX_OWN_FILES + 2
     assert {"z.md", f"{OWN_FOLDER}z.yaml"} <= set(names)
     assert "2.png" in note
 

@@ -20,6 +20,7 @@ from k8scourse.course.working_folder.file_merge import ArchiveError
 from k8scourse.course.working_folder.lesson_folder import LessonFolder
 from k8scourse.course.working_folder.progress import Progress
 from k8scourse.host.workspace import DownloadError
+from k8scourse.upgrades.work import PROGRESS_PATH
 from tests.support.course.transfer import NOTEBOOK, POD, TASK, add_cell, contents, run_manifest_cell, zipped
 
 
@@ -109,7 +110,7 @@ def test_links_in_the_working_folder_are_not_followed(home: Path, tmp_path: Path
     (home / "notebooks/files").mkdir()
     (home / "notebooks/files/demo").symlink_to(tmp_path / "private")
     archive, notes = pack_work(home)
-    assert zipfile.ZipFile(io.BytesIO(archive)).namelist() == []
+    assert zipfile.ZipFile(io.BytesIO(archive)).namelist() == [PROGRESS_PATH]
     assert "notebooks/files/demo" in notes[0]
     with pytest.raises(ArchiveError):
         restore_work(zipped((POD, b"x")), home)

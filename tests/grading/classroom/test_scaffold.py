@@ -8,6 +8,7 @@ import pytest
 import yaml
 
 from k8scourse.grading.classroom import scaffold
+from k8scourse.upgrades.course_folder import STAMP_FILE
 from tests.support.folders import user_file
 
 
@@ -41,7 +42,7 @@ def test_git_takes_the_sources_and_nothing_about_a_learner(tmp_path: Path) -> No
     subprocess.run(["git", "init", "--quiet"], cwd=tmp_path, check=True)
     subprocess.run(["git", "add", "--all"], cwd=tmp_path, check=True)
     staged = subprocess.check_output(["git", "ls-files"], cwd=tmp_path, text=True).splitlines()
-    assert set(staged) == sources - {"roster.csv", "secret.txt"}
+    assert set(staged) == sources - {"roster.csv", "secret.txt", STAMP_FILE}
 
 
 @pytest.mark.skipif(os.name != "posix", reason="Windows has no such permissions")

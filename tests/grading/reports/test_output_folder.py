@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli.main import main
+from k8scourse.upgrades.course_folder import upgrade_course_folder
 from tests.support.folders import kept_texts, snapshot, user_file
 from tests.support.grading.classes import PLACE_ID, archive, place, solved, write
 from tests.support.grading.workshop import OUT, write_workshop
@@ -21,6 +22,7 @@ def submissions(tmp_path, root) -> Path:
 )
 def test_conflict_names_the_folder_and_changes_nothing(tmp_path, submissions, grade, capsys, root, name):
     write_workshop(tmp_path, root, submissions)
+    upgrade_course_folder(tmp_path)
     user_file(tmp_path / OUT / name)
     before = snapshot(tmp_path)
     grade(submissions, code=2)

@@ -1,37 +1,23 @@
-"""Which of a learner's files the course itself has written."""
+"""The working folders among a learner's files."""
 
-from pathlib import Path
+import json
+import shutil
 
 import pytest
 
-from k8scourse.grading.submissions.discovery import Submission
-from k8scourse.grading.submissions.work_folders import WorkFolders, saved_attempt
-from k8scourse.tasks.assignment_file import FOLDER, MANIFEST
+from k8scourse.upgrades.stamp import FORMAT
+from k8scourse.upgrades.work import PROGRESS_PATH
+from tests.support.course.transfer import zipped
 
 
-@pytest.mark.parametrize(
-    ("path", "expected"),
-    [
-        ("my-work/demo/place.jsonl", ("demo/place", "self-study")),
-        ("ada/my-work/demo/place@0123456789ab.jsonl", ("demo/place", "0123456789ab")),
-        ("my-work/demo/place@review-1.jsonl", None),
-        ("my-work/demo/place.jsonl.bak", None),
-        ("not-my-work/demo/place.jsonl", None),
-    ],
-)
-def test_the_path_of_a_log_names_its_task_and_variant(path: str, expected: tuple[str, str] | None) -> None:
-    assert saved_attempt(Path(path)) == expected
+@pytest.mark.slow
+def test_a_hand_in_from_a_newer_release_is_pending_with_the_reason(course) -> None:
+    def grade(version: int) -> str:
+        stamp = PROGRESS_PATH, json.dumps({"format": version}).encode()
+        course.submit({"ada/work.zip": zipped(("answers.ipynb", course.notebook("ada")), stamp)})
+        shutil.rmtree("grades", ignore_errors=True)
+        return course.grade()["ada"]
 
-
-def test_a_file_belongs_to_the_innermost_working_folder() -> None:
-    outer = Path("download/ada/work")
-    inner = outer / "copy"
-    files = (
-        outer / "my-work/demo/place.jsonl",
-        inner / FOLDER / "lab" / MANIFEST,
-        inner / "a.yaml",
-        outer.parent / "a.yaml",
-    )
-    folders = WorkFolders(Submission("ada", (), Path("download"), other_files=files))
-    assert [folders.root_of(path) for path in files] == [outer, inner, inner, None]
-    assert [folders.is_written_by_course(path) for path in files] == [True, True, False, False]
+    course.hand_out()
+    assert (grade(FORMAT), grade(FORMAT + 1)) == ("3", "")
+    assert "was written by a newer release of k8scourse; update your installation" in course.attention

@@ -16,9 +16,10 @@ from k8scourse.grading.classroom.assigned import with_record, write_record
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.tasks.digests import requirements_digest
 from k8scourse.tasks.incidents.incident import Incident, assigned_ids
-from k8scourse.tasks.incidents.options import lettered_options
-from k8scourse.tasks.incidents.pool import ShopFault, faults_for, read_data
+from k8scourse.tasks.incidents.options import restored_options
+from k8scourse.tasks.incidents.pool import ShopFault, faults_for
 from k8scourse.tasks.variants import AssignedVariant, Variant, parse_options
+from k8scourse.upgrades.data_files import read_data
 from tests.support.earlier_work import download_of
 
 OWN = "on-call/incident-1"
@@ -67,7 +68,7 @@ def test_the_letters_of_0_4_0_stand_for_the_texts_that_it_showed() -> None:
     shown = []
     for last in range(1, 11):
         for name in read_data("options-0.4.0.yaml"):
-            if options := lettered_options([name], reference_shop(last).names, range(1, last + 1), "a seed"):
+            if options := restored_options([name], reference_shop(last).names, range(1, last + 1), "a seed"):
                 shown.append(list(options.values()))
     # That release computed this digest from its own questions.
     assert hashlib.sha256(json.dumps(shown).encode()).hexdigest()[:16] == "a3568a96969af597"

@@ -15,8 +15,8 @@ from k8scourse.course.launcher.lab import sync_work_folder
 from k8scourse.course.working_folder.course_source import course_around
 from k8scourse.course.working_folder.folder_search import choose_working_folder
 from k8scourse.course.working_folder.location import working_folder
+from k8scourse.course.working_folder.opening import open_working_folder
 from k8scourse.course.working_folder.progress import Progress
-from k8scourse.course.working_folder.stray_work import merge_stray_attempts
 from k8scourse.host.locks import exclusive_lock
 
 TASK = "taints/drain-while-open"
@@ -27,9 +27,9 @@ SOURCES = {
     "built course": (".course/course.yaml", ".course/notebooks/labs/01-first.ipynb"),
 }
 MERGE = """
-from k8scourse.course.working_folder import file_merge, stray_work
+from k8scourse.course.working_folder import file_merge, opening
 print("ready")
-assert stray_work.merge_stray_attempts() == []
+assert opening.open_working_folder() == []
 """
 
 
@@ -123,7 +123,7 @@ def test_the_files_of_lessons_move_to_the_working_folder(clone: Path) -> None:
 def test_another_working_folder_gets_nothing(clone: Path) -> None:
     Progress(clone / "notebooks/01-a").merge({"a/b": {"solved": True}})
     other = create(clone / "second", "notebooks/.k8scourse.json")
-    merge_stray_attempts(other)
+    open_working_folder(other)
     assert Progress(other).read() == Progress(clone / "work").read() == {}
 
 

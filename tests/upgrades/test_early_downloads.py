@@ -17,7 +17,7 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.content.loader import TaskNotFoundError, exercise_ids, find_task, replaced_tasks, task_ids
+from k8scourse.content.loader import TaskNotFoundError, exercise_ids, find_task, task_ids
 from k8scourse.content.questions import course_predictions
 from k8scourse.course import Attempt
 from k8scourse.course.extension.replies import restore_reply
@@ -28,6 +28,7 @@ from k8scourse.course.sandbox.saved_sandbox import open_sandbox
 from k8scourse.course.transfer.hand_in import hand_in
 from k8scourse.course.transfer.restore import restore_work
 from k8scourse.course.working_folder.progress import Progress
+from k8scourse.upgrades.replaced_tasks import replaced_tasks
 from tests.support.earlier_work import download_of
 from tests.support.grading.downloads import open_attempt
 

@@ -1,0 +1,61 @@
+"""Upgrades a teacher's course folder. The gradebook has its own migrations, which Alembic runs."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from k8scourse.host.atomic import atomic_write
+from k8scourse.upgrades.stamp import FORMAT, STAMP, format_of, parse_stamped, refuse_newer
+
+STAMP_FILE = ".k8scourse-format"
+
+_CODES_BY_REASON = {
+    "the exercise was handed in without an answer": "untouched",
+    "the written answer is empty": "empty text",
+}
+"""Grade logs of 0.7.0 and earlier have only these sentences."""
+
+
+def upgrade_course_folder(folder: Path) -> None:
+    """Give a course folder the present stamp, if it can be written. Its other files are translated on reading.
+
+    Raises:
+        NewerDataError: If the folder is from a newer release.
+        OSError: If its stamp cannot be read.
+    """
+    path = folder / STAMP_FILE
+    stamp = parse_stamped(path.read_bytes()) if path.exists() else {}
+    refuse_newer(stamp, f"the course in {folder.absolute()}")
+    if format_of(stamp) < FORMAT:
+        with suppress(OSError), atomic_write(path) as file:
+            file.write(json.dumps(STAMP) + "\n")
+
+
+def upgraded_grade(grade: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the present form of one exercise's grade in `grades.jsonl` or `journal.jsonl`."""
+    present = {"reason_code": _CODES_BY_REASON.get(grade.get("reason", ""), ""), **grade}
+    present.pop("has_unrelated_logs", None)  # Releases up to 0.8.0 wrote it.
+    if result := grade.get("result"):
+        present["result"] = upgraded_result(result)
+    return present
+
+
+def upgraded_result(result: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the present form of a stored result. A goal has had its `text` since 0.7.0, and its cause since 0.8.0."""
+    if "goals" not in result:
+        return dict(result)
+    return {**result, "goals": [{"text": "", "explanation": "", **goal} for goal in result["goals"]]}
+
+
+def earlier_secret(text: str) -> str:
+    """Return the secret that releases up to 0.8.0 read from a file with this *text* and a byte order mark."""
+    return f"\ufeff{text}".strip()
+
+
+def with_present_header(text: str) -> str:
+    """Return a file such as `overrides.yaml` with the present wording of the header that releases up to 0.8.0 wrote."""
+    return text.replace(" You can edit entries, but YAML comments are not kept.", " You can edit this file.")
