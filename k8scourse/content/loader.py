@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from k8scourse.content.folders import OwnCourse, content_dir, content_file, own_course, own_dir
 from k8scourse.content.task_schema import consistency_violations, is_private_exam, key_violations, task_schema
 from k8scourse.errors import K8sCourseError
-from k8scourse.host.encoding import decode_text
+from k8scourse.host.encoding import EncodingError, read_text
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 from k8scourse.scenario import grammar
@@ -66,7 +66,7 @@ def exercise_ids(root: FilePath | None = None) -> list[str]:
     ids: list[str] = []
     for folder in sorted(top.glob("*/")):
         order = folder / "order.txt"
-        listed = order.read_text(encoding="utf-8").split() if order.is_file() else []
+        listed = read_text(order).split() if order.is_file() else []
         slugs = sorted(path.parent.name for path in folder.glob(f"*/{EXERCISE_FILE}"))
         ids += [f"{folder.name}/{slug}" for slug in dict.fromkeys([*listed, *slugs]) if slug in slugs]
     return ids
@@ -372,9 +372,11 @@ def _read(path: FilePath) -> tuple[str, Document]:
 
 def _read_documents(path: FilePath) -> tuple[str, list[Document]]:
     try:
-        text = decode_text(path.read_bytes()).replace("\r\n", "\n")
+        text = read_text(path)
         documents = read_documents(text, str(path))
-    except (OSError, UnicodeDecodeError) as error:
+    except EncodingError as error:
+        raise _invalid(path, error.line, "", "", error.problem) from error
+    except OSError as error:
         raise _invalid(path, 1, "", "", f"cannot be read: {error}; expected a YAML file") from error
     except ManifestError as error:
         remedy = error.remedy or "expected a single YAML mapping"

@@ -33,6 +33,7 @@ from k8scourse.content.outline import (
 from k8scourse.content.page_reader import cell_text, read_page
 from k8scourse.content.routes import COMPLETE, CORE, ROUTES_FILE, Route, read_routes
 from k8scourse.content.syllabus import Syllabus
+from k8scourse.host.encoding import read_text
 from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.scenario.model import show_path
 
@@ -99,7 +100,7 @@ def read_outline(notebooks: Path, exercises: Path, syllabus: Syllabus | None = N
 
 
 def _glossary(path: Path) -> Mapping[str, str]:
-    return definitions(cell_text(json.loads(path.read_text(encoding="utf-8")), "markdown") if path.is_file() else "")
+    return definitions(cell_text(json.loads(path.read_bytes()), "markdown") if path.is_file() else "")
 
 
 def _read_pages(
@@ -121,7 +122,7 @@ def _built_in_routes(notebooks: Path, chapters: Sequence[Chapter]) -> dict[str, 
     path = notebooks / ROUTES_FILE
     if not path.is_file():
         return {}
-    entries = read_documents(path.read_text(encoding="utf-8"), str(path))[0].value
+    entries = read_documents(read_text(path), str(path))[0].value
     lessons = [page.name for chapter in chapters for page in chapter.lessons]
     routes = read_routes(entries, lessons, lambda key, text: OutlineError(f"{path}: {show_path(key)}: {text}"))
     return {route.name: route for route in routes}
@@ -161,7 +162,7 @@ def _chapter(metadata: Mapping[str, Any], pages: tuple[Page, ...], exercises: Pa
             raise OutlineError(f"{pages[0].file}: metadata.k8scourse.chapter.{key} is required")
     folder = metadata["exercises"]
     order = exercises / folder / "order.txt"
-    slugs = order.read_text(encoding="utf-8").split() if order.is_file() else []
+    slugs = read_text(order).split() if order.is_file() else []
     tasks = {task for page in pages for task in page.tasks}
     return Chapter(
         number=metadata["number"],

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.content.folders import COURSE_FILE, ContentNotFoundError, OwnCourse, own_course
-from k8scourse.host.encoding import decode_text
+from k8scourse.host.encoding import read_text
 from k8scourse.kube.machinery.yaml import Document, read_documents
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDiagnostic
 from k8scourse.scenario.model import Path as KeyPath
@@ -73,4 +73,4 @@ def _read(own: OwnCourse) -> Syllabus:
             f"your course is no longer in {own.folder.parent}; change to the folder that has it now, "
             "and run `k8scourse lab FOLDER` there once, with the path of your working folder"
         )
-    return Syllabus(own.folder, read_documents(decode_text(path.read_bytes()), str(path))[0])
+    return Syllabus(own.folder, read_documents(read_text(path), str(path))[0])

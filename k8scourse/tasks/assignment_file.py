@@ -13,13 +13,13 @@ import operator
 import re
 import unicodedata
 import zipfile
-import zlib
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.filenames import is_portable
+from k8scourse.host.zip_files import Member, open_zip
 from k8scourse.tasks.markdown import inert_markdown
 from k8scourse.tasks.selector import make_selector, select
 from k8scourse.upgrades.assignments import entry_in_format_1
@@ -39,10 +39,7 @@ MAX_BYTES = 8 * 1024**2
 """The limit for the shared part, and for one learner's part."""
 MAX_ITEMS = 500
 
-_DAMAGED = (
-    *(zipfile.BadZipFile, zlib.error, EOFError, RuntimeError),
-    *(ValueError, ArithmeticError, LookupError, TypeError, AttributeError),
-)
+_DAMAGED = (ValueError, ArithmeticError, LookupError, TypeError, AttributeError, RecursionError)
 _NAME = r"[a-z0-9][a-z0-9-]{0,62}"
 _TIME = r"\d{4}-\d\d-\d\dT[\d:.]{8,15}[+-]\d\d:\d\d"
 _LINE = r"[^\x00-\x1f\x7f-\x9f\ud800-\udfff]{1,300}"
@@ -174,14 +171,15 @@ def read_assignment_file(content: bytes, learner: str) -> LearnerAssignment:
     if not re.fullmatch(_LINE, learner):
         raise AssignmentError("enter the ID that your instructor gave you")
     try:
-        with zipfile.ZipFile(io.BytesIO(content)) as archive:
-            if any(name.startswith(f"{FOLDER}/") for name in archive.namelist()):
+        with open_zip(content) as entries:
+            members = {member.name: member for member in entries}
+            if any(name.startswith(f"{FOLDER}/") for name in members):
                 raise AssignmentError("the file has saved work; use Restore my work")
-            shared = _read_member(archive, MANIFEST)
+            shared = _read_member(members[MANIFEST])
             owner = shared.get("learner", ANYONE)
             if normalized_id(owner) not in (ANYONE, normalized_id(learner)):
                 raise _not_for(learner)
-            entry = _read_member(archive, _entry_name(shared, learner, archive.namelist()))
+            entry = _read_member(members[_entry_name(shared, learner, members)])
             return parse_assignment({**shared, "learner": owner or learner, "items": entry["items"]})
     except AssignmentError:
         raise
@@ -191,7 +189,7 @@ def read_assignment_file(content: bytes, learner: str) -> LearnerAssignment:
         ) from None
 
 
-def _entry_name(shared: Mapping[str, Any], learner: str, names: Sequence[str]) -> str:
+def _entry_name(shared: Mapping[str, Any], learner: str, names: Collection[str]) -> str:
     if shared["format"] == FORMAT:
         selector = list(map(operator.index, shared["selector"]))
         return f"entries/{select(selector, normalized_id(learner), operator.index(shared['items']))}.json"
@@ -206,13 +204,10 @@ def _not_for(learner: str) -> AssignmentError:
     return AssignmentError(f'the file has no assignment for the ID "{learner}"; check the ID, or ask your instructor')
 
 
-def _read_member(archive: zipfile.ZipFile, name: str) -> Any:
-    member = archive.getinfo(name)
-    # The other methods decompress without a limit.
-    if member.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED) or member.file_size > MAX_BYTES:
+def _read_member(member: Member) -> Any:
+    if member.size > MAX_BYTES:
         raise AssignmentError(f"the assignment is larger than {MAX_BYTES >> 20} MiB, or is damaged")
-    with archive.open(member) as file:
-        return json.loads(file.read(MAX_BYTES))
+    return json.loads(member.read(MAX_BYTES))
 
 
 def read_manifest(content: bytes | None) -> LearnerAssignment | None:

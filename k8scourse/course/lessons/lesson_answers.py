@@ -10,6 +10,7 @@ from typing import NamedTuple
 from k8scourse.content.questions import Option, Prediction, Question
 from k8scourse.course.working_folder.location import FOLDER
 from k8scourse.course.working_folder.progress import FILE, Entry, valid_entries
+from k8scourse.host.encoding import decode_text
 
 MAX_EXPLANATION_LENGTH = 2000
 
@@ -63,7 +64,7 @@ def _progress(read: ReadFile) -> dict[str, Entry]:
 
 
 def _text(content: bytes | None) -> str:
-    text = (content or b"").decode("utf-8-sig", errors="replace").replace("\t", " ").strip()
+    text = decode_text(content or b"", errors="replace").replace("\t", " ").strip()
     if len(text) > MAX_EXPLANATION_LENGTH:
         text = text[:MAX_EXPLANATION_LENGTH] + "…"
     return "".join(filter(_is_shown, text)).strip()

@@ -14,6 +14,7 @@ from typing import Any
 
 from k8scourse.course.transfer.outgoing import outgoing_actions
 from k8scourse.errors import K8sCourseError
+from k8scourse.host.encoding import decode_text
 from k8scourse.session.actions import HEADER, MAX_LOG_LENGTH, Action, ActionError, check_limits, format_log, parse_log
 
 TITLE = "k8scourse problem report"
@@ -61,7 +62,7 @@ def parse_report(content: bytes) -> Report:
     if len(content) > MAX_REPORT_BYTES:
         raise ReportError(f"the file has more than {MAX_REPORT_BYTES} bytes; shorten its log")
     # The learner may have removed something in an editor that adds a byte order mark and carriage returns.
-    text = content.decode("utf-8-sig", errors="replace").replace("\r\n", "\n") + "\n"
+    text = decode_text(content, errors="replace").replace("\r\n", "\n") + "\n"
     readable, _, encoded = text.partition(_ENCODED)
     head, _, log = readable.partition(_LOG)
     title, *lines = head.split("\n")

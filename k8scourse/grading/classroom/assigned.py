@@ -13,6 +13,7 @@ from typing import Any
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
+from k8scourse.host.encoding import decode_text
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDiagnostic
 from k8scourse.tasks.digests import requirements_digest, start_digest
 from k8scourse.tasks.earlier_versions import earlier_versions
@@ -64,7 +65,7 @@ def with_record(task: Task, folder: Path) -> Task:
     if not path.is_file():
         return task
     try:
-        entries = json.loads(path.read_text("utf-8"))
+        entries = json.loads(path.read_bytes())
         task = replace(task, assigned={seed: _parse_entry(entry) for seed, entry in entries.items()})
     except (ValueError, TypeError, AttributeError) as error:
         raise InvalidScenarioFileError([ScenarioDiagnostic(str(path), 1, task.id, "", _DAMAGED)]) from error
@@ -94,7 +95,7 @@ def read_task_lists(folder: Path) -> dict[str, dict[str, str]]:
     lists = {}
     for path in sorted(folder.glob(f"{RECORDS_FOLDER}/[!.]*.json")):
         try:
-            lists[path.stem] = {name: str(source) for name, source in json.loads(path.read_text("utf-8")).items()}
+            lists[path.stem] = {name: str(source) for name, source in json.loads(path.read_bytes()).items()}
         except (ValueError, AttributeError) as error:
             raise InvalidScenarioFileError([ScenarioDiagnostic(str(path), 1, "", "", _DAMAGED)]) from error
     return lists
@@ -113,7 +114,7 @@ def write_deadlines(folder: Path, assignment: str, deadlines: Mapping[str, datet
 def read_deadlines(folder: Path, assignment: str) -> frozenset[tuple[str, str]]:
     """Return each learner and deadline that `write_deadlines` has recorded. Raises OSError."""
     path = folder / RECORDS_FOLDER / f"{assignment}.deadlines"
-    lines = path.read_text("utf-8", "replace").splitlines() if path.is_file() else ()
+    lines = decode_text(path.read_bytes(), "replace").splitlines() if path.is_file() else ()
     return frozenset((learner, due) for due, _, learner in (line.partition(" ") for line in lines))
 
 

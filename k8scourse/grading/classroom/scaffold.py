@@ -19,6 +19,7 @@ from k8scourse.content.loader import EXERCISE_FILE
 from k8scourse.content.outline_reader import read_outline
 from k8scourse.content.task_schema import task_schema
 from k8scourse.grading.classroom.course import COURSE_FILE, course_schema
+from k8scourse.host.encoding import read_text
 from k8scourse.host.output import OutputConflictError, check_replaceable
 from k8scourse.scenario import grammar
 from k8scourse.tasks.model import Task
@@ -117,7 +118,7 @@ def copy_exercise(task: Task, folder: Path) -> None:
     _require_empty(folder)
     folder.mkdir(parents=True, exist_ok=True)
     modeline = "# yaml-language-server: $schema=../../../schemas/task.schema.json\n"
-    text = Path(task.file.name).read_text("utf-8")
+    text = read_text(Path(task.file.name))
     text = re.sub(r"(?m)^earlier_versions:.*\n( .*\n)*", "", text)  # The copy has never been handed out.
     if not task.policy.has_notebook:  # The copy is not part of a lesson.
         text = re.sub(r"(?m)^type: .*", "type: exercise", text)

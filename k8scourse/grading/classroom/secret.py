@@ -3,17 +3,15 @@
 from __future__ import annotations
 
 import json
-import re
-import zipfile
-import zlib
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
 from k8scourse.grading.classroom.assigned import RECORDS_FOLDER
 from k8scourse.grading.classroom.roster import InvalidRosterError
-from k8scourse.host.encoding import decode_text
-from k8scourse.tasks.assignment_file import MANIFEST, SUFFIX
+from k8scourse.host.encoding import EncodingError, read_text
+from k8scourse.host.zip_files import open_zip
+from k8scourse.tasks.assignment_file import MANIFEST, MAX_BYTES, SUFFIX
 from k8scourse.tasks.variants import SELF_STUDY, derive_seed
 from k8scourse.upgrades.course_folder import earlier_secret
 
@@ -29,9 +27,9 @@ def read_secret(path: Path, folder: Path) -> str:
         OSError: If a file cannot be read.
     """
     try:
-        text = re.sub(r"\r\n?", "\n", decode_text(path.read_bytes()))
-    except UnicodeDecodeError as error:
-        raise InvalidRosterError(f"{path}: is not valid UTF-8; save it with that encoding") from error
+        text = read_text(path)
+    except EncodingError as error:
+        raise InvalidRosterError(str(error)) from error
     plain = text.strip()
     if len(plain) < MIN_SECRET_LENGTH:
         advice = "python3 -c 'import secrets; print(secrets.token_hex(16))' prints a good one"
@@ -67,5 +65,6 @@ def _recorded_seeds(folder: Path) -> Iterator[tuple[str, str, str]]:
 def _course_ids(folder: Path) -> Iterator[str]:
     """Yield the course's ID in each handout. It is the only trace of the secret if no task has variants."""
     for path in folder.glob(f"handouts/*/*{SUFFIX}"):
-        with suppress(zipfile.BadZipFile, zlib.error, ValueError, LookupError), zipfile.ZipFile(path) as archive:
-            yield json.loads(archive.read(MANIFEST))["course_id"]
+        with suppress(ValueError, LookupError), open_zip(path) as members:
+            manifest = {member.name: member for member in members}[MANIFEST]
+            yield json.loads(manifest.read(MAX_BYTES))["course_id"]

@@ -11,7 +11,7 @@ from pathlib import Path
 import yaml
 
 from k8scourse.host.atomic import atomic_write
-from k8scourse.host.encoding import decode_text
+from k8scourse.host.encoding import read_text
 from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.upgrades.course_folder import with_present_header
 
@@ -51,8 +51,8 @@ def write_entries(
 
 def _read_comments(path: Path, header: str, name: str, key_fields: Sequence[str]) -> dict[Key, list[str]]:
     """Return the lines of the instructor's comments, by the entry to which they belong."""
-    saved = decode_text(path.read_bytes()) if path.exists() else ""
-    lines = with_present_header(saved).replace("\r\n", "\n").split("\n")
+    saved = read_text(path) if path.exists() else ""
+    lines = with_present_header(saved).split("\n")
     header_lines = header.splitlines()
     text = "\n".join("" if line in header_lines else line for line in lines)
     if "#" not in text:
