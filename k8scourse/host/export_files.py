@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import io
-import zipfile
-import zlib
 from collections.abc import Iterable, Iterator, Sequence
 from os import PathLike
 from pathlib import Path
 
 from k8scourse.errors import K8sCourseError
+from k8scourse.host.zip_files import ZipError, ZipProblem, open_zip
 
 MAX_BYTES = 200_000_000
 """The size of all files together. An export of 5,000 Pods has about 30 MB."""
@@ -81,14 +79,14 @@ def unpacked(files: Iterable[File]) -> Iterator[File]:
 
 
 def _members(name: str, content: bytes) -> Iterator[File]:
+    place = name
     try:
-        with zipfile.ZipFile(io.BytesIO(content)) as archive:
-            for entry in archive.infolist():
-                if entry.filename.endswith(_SUFFIXES) and not entry.filename.startswith("__MACOSX/"):
-                    # The other methods decompress without a limit.
-                    if entry.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
-                        raise zipfile.BadZipFile
-                    with archive.open(entry) as stream:
-                        yield f"{name}/{entry.filename}", stream.read(MAX_BYTES + 1)
-    except (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, OSError, ValueError):
+        with open_zip(content) as members:
+            for member in members:
+                if member.name.endswith(_SUFFIXES) and not member.name.startswith("__MACOSX/"):
+                    place = f"{name}/{member.name}"
+                    yield place, member.read(MAX_BYTES)
+    except ZipError as error:
+        if error.problem is ZipProblem.TOO_LARGE:
+            raise ExportError(f"{place}: {_TOO_LARGE}") from None
         raise ExportError(f"{name}: {_UNREADABLE}") from None

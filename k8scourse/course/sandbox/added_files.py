@@ -4,22 +4,20 @@ from __future__ import annotations
 
 import posixpath
 import re
-import stat
-import zlib
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import ExitStack
 from dataclasses import dataclass, field
 from enum import Enum
 from fnmatch import fnmatchcase
 from functools import partial
-from io import BytesIO
 from itertools import islice
 from typing import NamedTuple
-from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
 
 from k8scourse.cluster.credentials.private_files import Private
 from k8scourse.cluster.credentials.screening import screen
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.encoding import decode_text
+from k8scourse.host.zip_files import Member, ZipError, open_zip
 from k8scourse.kube.machinery.text import pluralize
 
 MAX_FILES = 200
@@ -130,13 +128,14 @@ def select_files(uploads: Iterable[Upload], key: bytes = b"") -> Selection:
         AddFilesError: If a ZIP file is damaged or too large.
     """
     candidates: list[_Candidate] = []
-    for upload in uploads:
-        if "/" not in upload.path and upload.path.lower().endswith(".zip"):
-            candidates += _unpacked(upload)
-        else:
-            candidates.append(_Candidate(upload.path, upload.size, partial(_content_of, upload)))
     selection = Selection()
-    texts = _read_all(candidates, selection)
+    with ExitStack() as archives:
+        for upload in uploads:
+            if "/" not in upload.path and upload.path.lower().endswith(".zip"):
+                candidates += _unpacked(upload, archives)
+            else:
+                candidates.append(_Candidate(upload.path, upload.size, partial(_content_of, upload)))
+        texts = _read_all(candidates, selection)
     # A file that was not read still has a name, which tells whether it is private.
     unread = [path for path, why in selection.skipped.items() if why in _UNREAD]
     screened = screen({**dict.fromkeys(unread, ""), **texts}, key=key)
@@ -178,33 +177,29 @@ def _content_of(upload: Upload) -> bytes | None:
     return upload.content
 
 
-def _unpacked(upload: Upload) -> list[_Candidate]:
+def _unpacked(upload: Upload, archives: ExitStack) -> list[_Candidate]:
     """Return the files in an archive, inside a folder with its name unless they are in one folder already."""
     name = _printable(upload.path)
     remedy = "Unpack it, and add the folder."
     if upload.content is None or len(upload.content) > MAX_UPLOAD_BYTES:
         raise AddFilesError(f"{name} is larger than {MAX_UPLOAD_BYTES // 1_000_000} MB. {remedy}")
     try:
-        archive = ZipFile(BytesIO(upload.content))
-    except (BadZipFile, NotImplementedError, ValueError, OSError) as error:
+        entries = archives.enter_context(open_zip(upload.content))
+    except ZipError as error:
         raise AddFilesError(f"{name} is not a ZIP file that can be read. {remedy}") from error
-    members = {info.filename.replace("\\", "/"): info for info in archive.infolist() if not info.filename.endswith("/")}
+    members = {member.name: member for member in entries if not member.is_folder}
     own = [path for path in members if not _ignored_folder(path)]
     if len(own) > MAX_ENTRIES:
         raise AddFilesError(f"{name} has more than {MAX_ENTRIES} files. Add only the folders that you deploy.")
     has_one_folder = len({path.partition("/")[0] for path in own}) == 1 and "/" in own[0]
     prefix = "" if has_one_folder else f"{upload.path[: -len('.zip')]}/"
-    return [_Candidate(prefix + path, info.file_size, partial(_read, archive, info)) for path, info in members.items()]
+    return [_Candidate(prefix + path, member.size, partial(_read, member)) for path, member in members.items()]
 
 
-def _read(archive: ZipFile, info: ZipInfo) -> bytes | None:
-    # Only these two methods of compression stop at the requested size.
-    if stat.S_ISLNK(info.external_attr >> 16) or info.compress_type not in (ZIP_STORED, ZIP_DEFLATED):
-        return None
+def _read(member: Member) -> bytes | None:
     try:
-        with archive.open(info) as file:
-            return file.read(MAX_FILE_BYTES + 1)
-    except (BadZipFile, zlib.error, RuntimeError, ValueError, EOFError, OSError):  # RuntimeError: it is encrypted.
+        return member.read(MAX_FILE_BYTES)
+    except ZipError:
         return None
 
 

@@ -9,20 +9,16 @@ from __future__ import annotations
 import errno
 import os
 import re
-import stat
-import struct
-import zipfile
-import zlib
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import BinaryIO
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.lms.layout import is_hidden
 from k8scourse.grading.sanitize import digest, file_name
 from k8scourse.grading.submissions.notebooks import MAX_BYTES, size_limit_message
 from k8scourse.host.filenames import is_portable
+from k8scourse.host.zip_files import Member, ZipError, ZipProblem, open_zip
 
 ZIP_SUFFIX = ".zip"
 
@@ -41,19 +37,17 @@ MAX_DEPTH = 50
 _MAX_NAME_BYTES = 200
 _NOT_PORTABLE = re.compile(r'[\x00-\x1f<>:"|?*]')
 
-_MAX_DIRECTORY = 4 * 1024**2
-"""Maximum bytes in the central directory of a learner's archive, which is read into memory."""
-
 _MAX_METADATA_BYTES = 64 * 1024**2
 """Maximum bytes in an LMS metadata file. Gradescope's includes the output of every test."""
-
-_CHUNK_SIZE = 1024**2
 
 _BAD_NAME = frozenset({errno.EEXIST, errno.ENOTDIR, errno.ENAMETOOLONG, errno.EINVAL, errno.EILSEQ})
 """Errors that a member's name can cause. The member is rejected, so that one learner cannot stop the whole run."""
 
-_SUPPORTED_COMPRESSION = frozenset({zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED})
-"""Supported compression methods. Others are rare and can require gigabytes of memory."""
+_REMEDIES = {
+    ZipProblem.LINK: "; links are not followed, so submit the file itself",
+    ZipProblem.ENCRYPTED: "; submit it without a password",
+    ZipProblem.COMPRESSION: "; submit the notebook itself",
+}
 
 
 class UnreadableArchiveError(K8sCourseError, ValueError):
@@ -80,80 +74,57 @@ def unpack_submission(archive: Path, target: Path, unpacked: ExtractionResult, u
     """
     if archive.is_symlink() or not archive.is_file():
         raise UnreadableArchiveError("is not a regular file")
-    with archive.open("rb") as file:
-        _check_directory(file)
     return _unpack(archive, target, unpacked, max_bytes=MAX_UNPACKED - used_bytes)
 
 
 def member_names(archive: Path) -> list[str]:
     """Return the names in a learner's archive, or none if it cannot be read within the limits."""
     try:
-        with archive.open("rb") as file:
-            _check_directory(file)
-            with zipfile.ZipFile(file) as source:
-                return source.namelist()
-    except (OSError, zipfile.BadZipFile, EOFError, ValueError, NotImplementedError):
+        with open_zip(archive, MAX_MEMBERS) as members:
+            return [member.name for member in members]
+    except (OSError, ZipError):
         return []
-
-
-def _check_directory(file: BinaryIO) -> None:
-    """Reject archives whose central directory could exhaust memory.
-
-    Its size is in the end of central directory record (PKWARE APPNOTE.TXT, 4.3.16), which ZIP64 archives precede with a
-    locator.
-    """
-    size = file.seek(0, 2)
-    file.seek(max(0, size - 65_557))
-    tail = file.read()
-    place = tail.rfind(b"PK\x05\x06")
-    if place < 0 or len(tail) < place + 22:
-        raise UnreadableArchiveError("is not a zip archive, or is truncated")
-    length, count = struct.unpack_from("<L", tail, place + 12)[0], struct.unpack_from("<H", tail, place + 10)[0]
-    if b"PK\x06\x07" in tail[max(0, place - 20) : place] or length > _MAX_DIRECTORY or count > MAX_MEMBERS:
-        raise UnreadableArchiveError(f"contains more than {MAX_MEMBERS} files")
 
 
 def _unpack(archive: Path, target: Path, unpacked: ExtractionResult, *, max_bytes: int | None) -> int:
     total = 0
     try:
-        with zipfile.ZipFile(archive) as source:
+        with open_zip(archive, None if max_bytes is None else MAX_MEMBERS) as members:
             if max_bytes is not None:
-                _check_folders(source)
+                _check_folders(members)
             target.mkdir(parents=True, exist_ok=True)
-            for member, path in _members(source, target, unpacked):
-                reason, size = _extract_member(source, member, path, None if max_bytes is None else max_bytes - total)
+            for member, path in _members(members, target, unpacked):
+                reason, size = _extract_member(member, path, None if max_bytes is None else max_bytes - total)
                 total += size
                 if reason:
                     path.write_bytes(b"")
                     unpacked.rejected[path] = reason
-    except UnreadableArchiveError:
-        raise
-    except (zipfile.BadZipFile, EOFError, ValueError, NotImplementedError) as error:
-        raise UnreadableArchiveError(f"is not a readable zip archive: {error}") from error
+    except ZipError as error:
+        is_too_many = error.problem is ZipProblem.TOO_MANY_MEMBERS
+        problem = f"contains more than {MAX_MEMBERS} files" if is_too_many else str(error)
+        raise UnreadableArchiveError(problem) from error
     return total
 
 
-def _check_folders(source: zipfile.ZipFile) -> None:
+def _check_folders(members: list[Member]) -> None:
     """Reject archives whose names imply so many folders that they could fill the disk."""
     folders: set[tuple[str, ...]] = set()
-    for name in source.namelist():
-        parts = tuple(member_parts(name, windows=False)[:MAX_DEPTH])
+    for member in members:
+        parts = tuple(member_parts(member.name, windows=False)[:MAX_DEPTH])
         folders.update(parts[:length] for length in range(1, len(parts)))
         if len(folders) > MAX_MEMBERS:
             raise UnreadableArchiveError(f"contains more than {MAX_MEMBERS} folders")
 
 
-def _members(
-    source: zipfile.ZipFile, target: Path, unpacked: ExtractionResult
-) -> Iterator[tuple[zipfile.ZipInfo, Path]]:
+def _members(members: list[Member], target: Path, unpacked: ExtractionResult) -> Iterator[tuple[Member, Path]]:
     """Yield the files to extract with their target paths. Notebooks come first, so that they fit the size limit."""
-    for member in sorted(source.infolist(), key=lambda member: not member.filename.endswith(".ipynb")):
-        parts = member_parts(member.filename, windows=os.name == "nt")
+    for member in sorted(members, key=lambda member: not member.name.endswith(".ipynb")):
+        parts = member_parts(member.name, windows=os.name == "nt")
         if not parts:
             continue
         path = target.joinpath(*parts[:MAX_DEPTH])
         try:
-            is_folder = member.is_dir() or len(parts) > MAX_DEPTH
+            is_folder = member.is_folder or len(parts) > MAX_DEPTH
             (path if is_folder else path.parent).mkdir(parents=True, exist_ok=True)
             if len(parts) > MAX_DEPTH:
                 unpacked.rejected[path] = f"is nested more than {MAX_DEPTH} folders deep"
@@ -199,30 +170,19 @@ def _safe_name(name: str, *, windows: bool) -> str:
     return (shortened if is_portable(shortened) else file_name(name)) + ending
 
 
-def _extract_member(source: zipfile.ZipFile, member: zipfile.ZipInfo, path: Path, left: int | None) -> tuple[str, int]:
+def _extract_member(member: Member, path: Path, left: int | None) -> tuple[str, int]:
     """Extract one member and return the rejection reason ("" on success) and its size."""
-    if stat.S_ISLNK(member.external_attr >> 16):
-        return "is a link; links are not followed, so submit the file itself", 0
-    if not 0 <= member.header_offset < source.start_dir:  # Seeking there can raise OSError, which ends the whole run.
-        return "is damaged within its archive: invalid offset", 0
-    if member.flag_bits & 1:
-        return "is encrypted; submit it without a password", 0
-    if member.compress_type not in _SUPPORTED_COMPRESSION:
-        return "uses an unsupported compression method; submit the notebook itself", 0
     maximum = _size_limit(path)
-    if member.file_size > maximum:
-        return size_limit_message(member.file_size), 0
-    if left is not None and member.file_size > left:
+    if member.size > maximum:
+        return size_limit_message(member.size), 0
+    if left is not None and member.size > left:
         return f"is beyond the first {MAX_UNPACKED // 1024**2} MB of the learner's archives", 0
     try:
-        with source.open(member) as file, path.open("wb") as copy:
-            # The declared size is untrusted, so enforce the limit while copying.
-            while (piece := file.read(_CHUNK_SIZE)) and copy.tell() <= maximum:
-                copy.write(piece)
-            size = copy.tell()
-    except (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, ValueError) as error:
-        return f"is damaged within its archive: {error}", member.file_size
-    return (size_limit_message(size), size) if size > maximum else ("", size)
+        return "", path.write_bytes(member.read(maximum))
+    except ZipError as error:
+        # Damage may show only after everything has been decompressed, so that work counts toward the limit.
+        size = member.size if error.problem is ZipProblem.DAMAGED else 0
+        return f"{error}{_REMEDIES.get(error.problem, '')}", size
 
 
 def _size_limit(path: Path) -> int:

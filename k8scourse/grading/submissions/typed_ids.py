@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-import zipfile
 from collections.abc import Iterable
 from pathlib import Path, PurePath
 
 from k8scourse.grading.lms.layout import read_metadata
 from k8scourse.grading.sanitize import label
+from k8scourse.grading.submissions.archives import MAX_MEMBERS
+from k8scourse.host.zip_files import ZipError, open_zip
 from k8scourse.tasks.assignment_file import FOLDER, MANIFEST, MAX_BYTES, normalized_id, read_manifest
 
 _MAX_MANIFESTS = 20
-_BOUNDED_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
-"""With other methods, `zipfile` may decompress far more than it is asked to read."""
 
 
 def id_in_archive(path: Path) -> str:
@@ -20,11 +19,10 @@ def id_in_archive(path: Path) -> str:
     if path.is_symlink() or not path.is_file():
         return ""
     try:
-        with zipfile.ZipFile(path) as archive:
-            members = [member for member in archive.infolist() if _is_manifest(PurePath(member.filename))]
-            readable = [member for member in members[:_MAX_MANIFESTS] if member.compress_type in _BOUNDED_METHODS]
-            return _only_id(_read(archive, member) for member in readable)
-    except Exception:  # noqa: BLE001 - unpacking the file reports what is wrong with it
+        with open_zip(path, MAX_MEMBERS) as members:
+            manifests = [member for member in members if _is_manifest(PurePath(member.name))]
+            return _only_id(member.read(MAX_BYTES) for member in manifests[:_MAX_MANIFESTS])
+    except (ZipError, OSError):  # Unpacking the file reports what is wrong with it.
         return ""
 
 
@@ -36,11 +34,6 @@ def id_in_files(paths: Iterable[Path]) -> str:
 
 def _is_manifest(path: PurePath) -> bool:
     return path.name == MANIFEST and path.match(f"{FOLDER}/*/{MANIFEST}")
-
-
-def _read(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> bytes:
-    with archive.open(member) as file:
-        return file.read(MAX_BYTES)
 
 
 def _only_id(manifests: Iterable[bytes | None]) -> str:

@@ -215,3 +215,14 @@ def test_the_summary_is_printed_unless_the_caller_shows_progress(tmp_path: Path,
     Cluster.from_export(tmp_path / "cluster.yaml")
     assert copy is not None
     assert capsys.readouterr().out == f"{copy.summary()}\n"
+
+
+@pytest.mark.parametrize("method", [zipfile.ZIP_DEFLATED, zipfile.ZIP_LZMA])
+def test_a_damaged_archive_is_refused(tmp_path: Path, text: str, method: int) -> None:
+    packed = io.BytesIO()
+    with zipfile.ZipFile(packed, "w", method) as archive:
+        archive.writestr("cluster.yaml", text)
+    packed.getbuffer()[60:90] = b"\xff" * 30
+    (tmp_path / "a.zip").write_bytes(packed.getvalue())
+    with pytest.raises(ExportError, match=r"a\.zip: The archive is damaged"):
+        Cluster.from_export(tmp_path / "a.zip")
