@@ -43,7 +43,7 @@ class GradeSheet:
         *assignment* selects the Canvas gradebook column. *zone* is the time zone of Moodle timestamps.
         """
         try:
-            table = read_table(path)
+            table = read_table(path, keys=[moodle.IDENTIFIER, "Section"])
             worksheet = moodle.Worksheet.read(table)
             gradebook = None if worksheet else canvas.CanvasGradebook.read(table, assignment)
         except UnreadableTableError as error:
@@ -100,7 +100,7 @@ class GradeSheet:
 
         Work that the sheet lists but the download lacks is added as a submission that cannot be read.
         """
-        completed = [copy for submission in submissions for copy in self._add_metadata(submission)]
+        completed = [entry for submission in submissions for entry in self._add_metadata(submission)]
         downloaded = {submission.account for submission in completed}
         is_from_lms = not submissions or any(account and account.system == self.system for account in downloaded)
         if self._worksheet and is_from_lms:

@@ -1,7 +1,7 @@
 """Reading of CSV files exported by spreadsheets and LMSs.
 
-Supports comma, semicolon and tab separators; UTF-8 with or without a BOM, UTF-16 and Windows-1252; a leading `sep=;`
-line; and numbers quoted as `="007"`.
+Supports comma, semicolon and tab separators; the Windows-1252 of Excel's plain CSV; a leading `sep=;` line;
+and numbers quoted as `="007"`.
 """
 
 from __future__ import annotations
@@ -14,13 +14,16 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from k8scourse.errors import K8sCourseError
+from k8scourse.host.encoding import EncodingError, decode_file
 
 MAX_BYTES = 10 * 1024**2
 """The maximum file size. A class of 1,000 needs tens of kilobytes."""
 
 _SEPARATORS = ",;\t"
+_DEPENDS_ON_CODE_PAGE = re.compile(r"[^\x00-\x7fÁÂÄÇÉËÍÎÓÔÖÚÜßáâäçéëíîóôöúü]")
+"""The listed characters have the same bytes in the Western, Central European and Turkish code pages of Windows."""
 _KEPT_AS_TEXT = re.compile(r'="([^"]*)"')
-_SEPARATOR_LINE = re.compile(r'"?sep=(.)"?\r?\n', re.IGNORECASE)
+_SEPARATOR_LINE = re.compile(r'"?sep=(.)"?\n', re.IGNORECASE)
 
 
 class UnreadableTableError(K8sCourseError, ValueError):
@@ -39,6 +42,10 @@ class CsvRow:
         """Return the cell at *index*, or "" if it is out of range."""
         return self.cells[index] if 0 <= index < len(self.cells) else ""
 
+    def value(self, index: int) -> str:
+        """Return the cell at *index* without the spaces around it."""
+        return self.cell(index).strip()
+
 
 @dataclass(frozen=True, slots=True)
 class CsvTable:
@@ -51,23 +58,27 @@ class CsvTable:
     line: int = 1
     """The number of the header's line."""
 
+    def is_ambiguous(self, cell: str) -> bool:
+        """Return whether a cell would have other letters if the file came from a computer in another country."""
+        return self.guessed and bool(_DEPENDS_ON_CODE_PAGE.search(cell.strip()))
+
     def column(self, *names: str) -> int:
         """Return the column index of the first of *names* that exists, ignoring case, or -1."""
-        found = [name.strip().casefold() for name in self.header]
+        found = [" ".join(name.casefold().split()) for name in self.header]
         return next((found.index(name.casefold()) for name in names if name.casefold() in found), -1)
 
 
-def read_table(path: Path, key: str = "") -> CsvTable:
+def read_table(path: Path, keys: Sequence[str] = ()) -> CsvTable:
     """Read a CSV file, skipping blank rows. Raises UnreadableTableError or OSError.
 
-    The header is the first row, or a later one if only that has the column *key*, as in a sheet with a title.
+    The header is the first row, or a later one if only that has one of the columns *keys*, as in a sheet with a title.
     """
     if path.stat().st_size > MAX_BYTES:
         raise UnreadableTableError(f"is larger than {MAX_BYTES} bytes")
     text, guessed = _decode(path.read_bytes())
     named = _SEPARATOR_LINE.match(text)
     start = named.end() if named else 0
-    if key and (header := _header_pattern(key).search(text, start)):
+    if keys and (header := _header_pattern(keys).search(text, start)):
         start = header.start()
     rows = _read_rows(text[start:], named[1] if named else _separator(text[start:]), text.count("\n", 0, start))
     filled = [row for row in rows if any(cell.strip() for cell in row.cells)]
@@ -76,9 +87,10 @@ def read_table(path: Path, key: str = "") -> CsvTable:
     return CsvTable(filled[0].cells, tuple(filled[1:]), guessed, filled[0].line)
 
 
-def _header_pattern(key: str) -> re.Pattern[str]:
-    """Return a pattern for a line that has the cell *key*."""
-    return re.compile(rf'(?im)^(?:.*[{_SEPARATORS}])?[ "]*{re.escape(key)}[ "]*(?:[{_SEPARATORS}\r]|$)')
+def _header_pattern(keys: Sequence[str]) -> re.Pattern[str]:
+    """Return a pattern for a line that has one of the cells *keys*."""
+    key = "|".join(map(re.escape, keys))
+    return re.compile(rf'(?im)^(?:.*[{_SEPARATORS}])?[ "]*(?:{key})[ "]*(?:[{_SEPARATORS}]|$)')
 
 
 def _read_rows(text: str, separator: str, lines_before: int) -> list[CsvRow]:
@@ -96,12 +108,13 @@ def _read_rows(text: str, separator: str, lines_before: int) -> list[CsvRow]:
 
 def _decode(data: bytes) -> tuple[str, bool]:
     """Return the decoded text and whether the encoding was guessed."""
-    if data[:2] in (b"\xff\xfe", b"\xfe\xff"):
-        return data.decode("utf-16", "replace"), False
     try:
-        return data.decode("utf-8-sig"), False
-    except UnicodeDecodeError:
-        return data.decode("cp1252", "replace"), True
+        return decode_file(data, ""), False
+    except EncodingError as error:
+        if b"\0" in data:  # It is a workbook, or UTF-16 that is damaged or has no byte order mark.
+            raise UnreadableTableError("is not a CSV file in a known encoding; save it as CSV UTF-8") from error
+    # Excel's plain CSV has the computer's code page. IDs and grades are in ASCII, which is the same in each.
+    return decode_file(data.decode("cp1252", "replace").encode(), ""), True
 
 
 def _separator(text: str) -> str:

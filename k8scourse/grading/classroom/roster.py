@@ -73,7 +73,7 @@ def read_roster(path: Path) -> list[Learner]:
         OSError: If the file cannot be read.
     """
     try:
-        table = read_table(path, key="learner")
+        table = read_table(path, keys=["learner"])
     except UnreadableTableError as error:
         raise InvalidRosterError(f"{path}:1: {error}; expected a line with {', '.join(COLUMNS)}") from error
     columns = _column_names(table.header)
@@ -85,7 +85,7 @@ def read_roster(path: Path) -> list[Learner]:
         if row.cells == table.header:  # Two lists were pasted together.
             continue
         learner = _parse_learner(columns, row)
-        if error := _row_error(columns, row, table.guessed) or _learner_error(learner, learners):
+        if error := _row_error(columns, row, table) or _learner_error(learner, learners):
             errors.append(f"{path}:{row.line}: {error}")
         learners[learner.id] = learner
     if errors:
@@ -130,11 +130,11 @@ def _parse_learner(columns: Sequence[str], row: CsvRow) -> Learner:
     return Learner(identity, values.get("name", joined_name), values.get("email", ""), more)
 
 
-def _row_error(columns: Sequence[str], row: CsvRow, is_encoding_guessed: bool) -> str:
+def _row_error(columns: Sequence[str], row: CsvRow, table: CsvTable) -> str:
     if any(cell.strip() for cell in row.cells[len(columns) :]):
         return "has more cells than there are columns; put double quotes around a cell that contains a comma"
     for name, cell in zip(columns, row.cells, strict=False):
-        if is_encoding_guessed and name in (*_OTHER_SPELLINGS, _GROUP) and not cell.strip().isascii():
+        if name in (*_OTHER_SPELLINGS, _GROUP) and table.is_ambiguous(cell):
             return f"{cell!a} may be decoded incorrectly: the file is not valid UTF-8; save it as CSV UTF-8"
     return ""
 

@@ -31,6 +31,7 @@ _NUMBERED_GROUP_FILE = re.compile(
 """The other reading of a name such as `team_1_1234_5678_place.ipynb`, whose sender may be the group `Team_1`."""
 _TITLE = re.compile(r"(?P<title>.*?)\s*\((?P<id>\d+)\)", re.DOTALL)
 _READ_ONLY = re.compile(r"(Current|Final|Override) (Score|Points|Grade)")
+_REFORMATTED_ID = re.compile(r"\d+[.,][\d.,E+]+")
 _EXCUSED = "EX"
 
 
@@ -95,10 +96,19 @@ class CanvasGradebook:
         """
         if table.column("Section") < 0 or table.column("ID") < 0 or table.column("Student", "LastName") < 0:
             return None
-        titles = {index: name for index, name in enumerate(table.header) if cls._is_assignment(table, index)}
+        for row in table.rows:
+            if _REFORMATTED_ID.fullmatch(number := row.value(table.column("ID"))):
+                raise UnreadableTableError(
+                    f'line {row.line}: the ID "{number}" was reformatted as a number; export the gradebook again'
+                )
+        titles = {index: name.strip() for index, name in enumerate(table.header) if cls._is_assignment(table, index)}
         chosen = [index for index, name in titles.items() if not assignment or assignment in _names(name)]
         if len(chosen) == 1:
             return cls(table, chosen[0])
+        if not titles:
+            raise UnreadableTableError(
+                'has no assignment, such as "Homework (123)", after the column Section; export the gradebook again'
+            )
         known = [_names(name)[-1] for name in titles.values()]
         if assignment:
             raise UnreadableTableError(f'has no assignment "{assignment}"; {suggest(assignment, known)}')
@@ -108,7 +118,7 @@ class CanvasGradebook:
     @staticmethod
     def _is_assignment(table: CsvTable, index: int) -> bool:
         """Return whether a column is an assignment (a title followed by an ID), not a total or custom column."""
-        name = table.header[index]
+        name = table.header[index].strip()
         return index > table.column("Section") and bool(_TITLE.fullmatch(name)) and not _READ_ONLY.search(name)
 
     def accounts(self) -> Mapping[str, tuple[Account, SubmissionTime]]:
@@ -116,23 +126,23 @@ class CanvasGradebook:
         table = self.table
         found: dict[str, tuple[Account, SubmissionTime]] = {}
         for row in filter(self._is_student, table.rows):
-            number = row.cell(table.column("ID"))
-            given = [row.cell(table.column(name)) for name in ("FirstName", "LastName") if table.column(name) >= 0]
-            name = " ".join(given) or row.cell(table.column("Student"))
-            login = row.cell(table.column("SIS Login ID"))
+            number = row.value(table.column("ID"))
+            given = [row.value(table.column(name)) for name in ("FirstName", "LastName") if table.column(name) >= 0]
+            name = " ".join(given) or row.value(table.column("Student"))
+            login = row.value(table.column("SIS Login ID"))
             email = login if "@" in login else ""
-            account = Account(SYSTEM, number, name, email, login, row.cell(table.column("SIS User ID")))
+            account = Account(SYSTEM, number, name, email, login, row.value(table.column("SIS User ID")))
             found[number] = (account, SubmissionTime())
         return found
 
     def _is_student(self, row: CsvRow) -> bool:
         """Return whether the row has a user ID, which the "Points Possible" and hidden-assignment rows lack."""
-        return row.cell(self.table.column("ID")).strip().isdigit()
+        return row.value(self.table.column("ID")).isdigit()
 
     def grades(self) -> dict[str, str]:
         """Return the cells of the assignment's column by Canvas user ID."""
         number = self.table.column("ID")
-        return {row.cell(number): row.cell(self.assignment) for row in self.table.rows if self._is_student(row)}
+        return {row.value(number): row.cell(self.assignment) for row in self.table.rows if self._is_student(row)}
 
     def standings(self) -> dict[str, Standing]:
         """Return who is excused, by Canvas user ID."""
@@ -152,7 +162,7 @@ class CanvasGradebook:
         rows: list[Sequence[str]] = [[self.table.header[index] for index in known]]
         for row in self.table.rows:
             cells = [row.cell(index) for index in known]
-            own = entered.get(row.cell(self.table.column("ID"))) if self._is_student(row) else None
+            own = entered.get(row.value(self.table.column("ID"))) if self._is_student(row) else None
             points = own.scale_to(maximum) if own is not None else None
             if own is not None and own.is_excused:
                 cells[-1] = _EXCUSED

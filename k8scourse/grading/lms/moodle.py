@@ -40,6 +40,7 @@ _ENTRY = re.compile(r"(?P<name>[^/]*?)_(?:(?P<id>\d+)_|(?<=^Default group_))assi
 _ANONYMOUS = "Participant"
 _DROPPED_FROM_NAMES = re.compile(r"&?(?:amp|lt|gt|quot|#0?39);|[\x00-\x1f&<>\"`|':\\/]")
 _PARTICIPANT = re.compile(r"(\d+)\s*$")
+_DUE = "Due date"
 _EXTENSION = "Extension granted until:"
 """The string `userextensiondate`, which the column Status has after " - "."""
 _EPOCH = (1980, 1, 1, 0, 0, 0)
@@ -89,6 +90,18 @@ class Worksheet:
             raise UnreadableTableError(
                 f"has no column {missing[0]}; download the worksheet again, with Moodle in English"
             )
+        for row in table.rows:
+            due = row.value(table.column(_DUE))
+            if re.search(r"\d", due) and not timestamps.parse_english_timestamp(due, UTC):
+                raise UnreadableTableError(
+                    f'line {row.line}: the due date "{due}" is not in the form that Moodle writes; '
+                    "download the worksheet again, and do not save it in a spreadsheet"
+                )
+            if table.is_ambiguous(row.cell(table.column(COMMENTS))):  # The upload would replace it in Moodle.
+                raise UnreadableTableError(
+                    f"line {row.line}: the comment may be decoded incorrectly, because the file is not valid UTF-8; "
+                    "save it as CSV UTF-8"
+                )
         return cls(table)
 
     def accounts(self, zone: tzinfo = UTC) -> Mapping[str, tuple[Account, SubmissionTime]]:
@@ -99,7 +112,7 @@ class Worksheet:
         found: dict[str, tuple[Account, SubmissionTime]] = {}
         for row in self.table.rows:
             number = self._number(row.cell(self.table.column(IDENTIFIER)))
-            account = Account(SYSTEM, number, row.cell(name), row.cell(email), row.cell(login), row.cell(student_id))
+            account = Account(SYSTEM, number, *map(row.value, (name, email, login, student_id)))
             found[number] = (account, SubmissionTime(timestamps.parse_english_timestamp(row.cell(sent), zone)))
         return found
 
@@ -113,7 +126,7 @@ class Worksheet:
 
     def standings(self, zone: tzinfo) -> dict[str, Standing]:
         """Return each participant's deadline from an extension, or from the column that an override adds."""
-        overrides = self.column("Due date")
+        overrides = self.column(_DUE)
         standings = {}
         for number, status in self.column("Status").items():
             texts = status.partition(_EXTENSION)[2].split(" - ")[0], overrides[number]
@@ -140,7 +153,7 @@ class Worksheet:
     def column(self, name: str) -> dict[str, str]:
         """Return the cells of a column by participant ID. They are empty if there is no such column."""
         identifier, index = self.table.column(IDENTIFIER), self.table.column(name)
-        return {self._number(row.cell(identifier)): row.cell(index) for row in self.table.rows}
+        return {self._number(row.cell(identifier)): row.value(index) for row in self.table.rows}
 
     def cells(self, entry: GradeEntry) -> tuple[str, str]:
         """Return the grade and the comment that stand for an entry in this worksheet."""

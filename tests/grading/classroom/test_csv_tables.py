@@ -14,6 +14,9 @@ ROWS = 'learner;name;extension\r\nada;"Lovelace; Ada";3d\r\nzoe;Zoë Müller;\r\
         ROWS.encode(),
         b"\xef\xbb\xbf" + ROWS.encode(),
         ROWS.encode("utf-16"),
+        ROWS.encode("cp1252"),
+        ROWS.encode("cp1250"),
+        ("Class list\r\n" + ROWS).replace("\n", "").encode(),
         ROWS.replace(";", "\t").replace("\t Ada", "; Ada").encode("utf-16"),
         b"sep=;\r\n" + ROWS.encode(),
         b'\r\n"sep=;"\r\n'.lstrip() + ROWS.replace("ada;", '="ada";').encode(),
@@ -33,12 +36,22 @@ def test_a_table_in_a_legacy_encoding_says_that_it_was_guessed(tmp_path) -> None
     assert (table.rows[-1].cell(1), table.guessed) == ("Zoë Müller", True)
 
 
-def test_letters_are_not_guessed_where_a_folder_has_them(tmp_path) -> None:
+@pytest.mark.parametrize(
+    ("name", "encoding"),
+    [("Peña", "cp1252"), ("Jiří", "cp1250"), ("Ayşe", "cp1254"), ("Иван", "cp1251"), ("José", "mac_roman")],
+)
+def test_letters_that_depend_on_the_code_page_are_not_guessed(tmp_path, name: str, encoding: str) -> None:
     path = tmp_path / "class.csv"
-    path.write_bytes("learner,name\nzoë,Zoë\n".encode("cp1252"))
-    with pytest.raises(
-        InvalidRosterError, match=r"class\.csv:2: 'zo\\xeb' may be decoded incorrectly: .* save it as CSV UTF-8"
-    ):
+    path.write_text(f"learner,name\nada,{name}\n", encoding)
+    with pytest.raises(InvalidRosterError, match=r"class\.csv:2: .* may be decoded incorrectly: .* as CSV UTF-8"):
+        read_roster(path)
+
+
+@pytest.mark.parametrize("data", [b"PK\x03\x04\x14\x00\xb5", ROWS.encode("utf-16-le")])
+def test_a_workbook_or_unmarked_utf16_is_refused_with_the_remedy(tmp_path, data: bytes) -> None:
+    path = tmp_path / "class.csv"
+    path.write_bytes(data)
+    with pytest.raises(InvalidRosterError, match="save it as CSV UTF-8"):
         read_roster(path)
 
 

@@ -105,3 +105,25 @@ def test_separate_names_custom_columns_and_totals_are_understood(tmp_path) -> No
         Account("canvas", "7", "Ada Lovelace", "ada@example.org", "ada@example.org"),
         Account("canvas", "8", "Grace Hopper", "", "grace"),
     ]
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["Grades of K8S\r\n\r\n" + GRADEBOOK, GRADEBOOK.replace(",1234,", ", 1234, "), GRADEBOOK.replace("),", ") ,")],
+    ids=["title", "spaces in cells", "spaces in the header"],
+)
+def test_an_edited_gradebook_gets_the_same_grades(tmp_path, text: str) -> None:
+    (tmp_path / "grades.csv").write_text(text, "utf-8", newline="")
+    sheet = GradeSheet(tmp_path / "grades.csv", "Pods")
+    assert sheet.accounts[0] == Account("canvas", "1234", "Lovelace, Ada", "ada@example.org", "ada@example.org")
+    assert "K8S,3\r\n" in sheet.text({"1234": GradeEntry(1, 2)})
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [("1234", "1234.0", 'line 4: the ID "1234.0" was reformatted'), (" (900", " [900", "has no assignment, such as")],
+)
+def test_a_changed_id_or_title_is_refused(tmp_path, old: str, new: str, message: str) -> None:
+    (tmp_path / "grades.csv").write_text(GRADEBOOK.replace(old, new), "utf-8", newline="")
+    with pytest.raises(InvalidSheetError, match=message):
+        GradeSheet(tmp_path / "grades.csv")

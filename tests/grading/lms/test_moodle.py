@@ -147,3 +147,14 @@ def test_the_later_of_an_extension_and_an_override_is_the_deadline(tmp_path) -> 
     standings = Worksheet(read_table(write(tmp_path / "sheet.csv", text.encode()))).standings(UTC)
     deadlines = {number: standing.extension for number, standing in standings.items()}
     assert deadlines == {"1": "2030-03-05T21:00:00Z", "2": "2030-03-06T21:00:00Z", "3": ""}
+
+
+@pytest.mark.parametrize(
+    ("column", "cell", "message"),
+    [("Due date", "12/11/2026 23:59", "not in the form that Moodle writes"), ("Feedback comments", "Dobře", "UTF-8")],
+)
+def test_a_cell_that_a_spreadsheet_made_ambiguous_is_refused(tmp_path, column: str, cell: str, message: str) -> None:
+    path = tmp_path / "grades.csv"
+    path.write_text(f"Identifier,Grade,Last modified (grade),{column}\nParticipant 1,,-,{cell}\n", "cp1250")
+    with pytest.raises(InvalidSheetError, match=f"line 2: .*{message}"):
+        GradeSheet(path)
