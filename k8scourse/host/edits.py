@@ -1,6 +1,6 @@
-"""Keeps a copy of each generated file that someone has edited, before a command replaces it.
+"""Keeps a backup of each generated file that someone has edited, before a command replaces it.
 
-A file counts as edited unless it has the digest that was recorded when it was written. The copies go to one folder,
+A file counts as edited unless it has the digest that was recorded when it was written. The backups go to one folder,
 outside the output, so that they are not published or uploaded with it.
 """
 
@@ -27,7 +27,7 @@ class KeptEdits:
     Args:
         folder: The output folder.
         home: The folder in which `KEPT_FOLDER` is created.
-        report: Gets the line that says where the copies are.
+        report: Gets the line that says where the backups are.
     """
 
     def __init__(self, folder: Path, home: Path, report: Report) -> None:
@@ -39,19 +39,19 @@ class KeptEdits:
         self._run_folder: Path | None = None
 
     def protect(self, name: str, recorded: str | None) -> None:
-        """Copy a file unless it has the *recorded* digest. Call this just before it is written. Raises OSError."""
+        """Back up a file unless it has the *recorded* digest. Call this just before it is written. Raises OSError."""
         if name in self._stamps:
             return
         path = self._folder / name
         self._stamps[name] = _stamp(path)
         if path.is_file() and _digest(path) != recorded:
-            copy = self._copy_of(name)
-            copy.parent.mkdir(parents=True, exist_ok=True)
-            shutil.copy2(path, copy)
+            backup = self._backup_of(name)
+            backup.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy2(path, backup)
             self._copied.append(name)
 
     def finish(self) -> dict[str, str]:
-        """Drop the copies of the files that are as they were, and report the others.
+        """Drop the backups of the files that are as they were, and report the others.
 
         Returns:
             The digest of each protected file that has been written since.
@@ -61,25 +61,25 @@ class KeptEdits:
         kept = []
         for name in self._copied:
             path = self._folder / name
-            if path.is_file() and _digest(path) == _digest(self._copy_of(name)):
-                self._copy_of(name).unlink()
+            if path.is_file() and _digest(path) == _digest(self._backup_of(name)):
+                self._backup_of(name).unlink()
             else:
                 kept.append(name)
         if kept:
             self._report(self._notice(kept))
         elif self._run_folder:
             shutil.rmtree(self._run_folder)
-            with suppress(OSError):  # It has the copies of earlier runs.
+            with suppress(OSError):  # It has the backups of earlier runs.
                 self._run_folder.parent.rmdir()
         return digests
 
     def _notice(self, kept: list[str]) -> str:
         if len(kept) == 1:
-            return f"Replaced {kept[0]}, which may have had your edits. It is kept as {self._copy_of(kept[0])}."
+            return f"Replaced {kept[0]}, which may have had your edits. It is kept as {self._backup_of(kept[0])}."
         names = ", ".join(kept) if len(kept) <= _MAX_NAMED else f"{len(kept)} files"
-        return f"Replaced {names}, which may have had your edits. They are kept in {self._copy_of('')}."
+        return f"Replaced {names}, which may have had your edits. They are kept in {self._backup_of('')}."
 
-    def _copy_of(self, name: str) -> Path:
+    def _backup_of(self, name: str) -> Path:
         if self._run_folder is None:
             self._run_folder = _new_run_folder(self._home / KEPT_FOLDER)
         folder = self._folder.resolve()
@@ -111,7 +111,7 @@ def keeping_edits(path: Path, home: Path) -> Iterator[None]:
 
 
 def _new_run_folder(parent: Path) -> Path:
-    """Create a numbered folder, so that no copy replaces an earlier one."""
+    """Create a numbered folder, so that no backup replaces an earlier one."""
     parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     number = max((int(path.name) for path in parent.iterdir() if path.name.isdecimal()), default=0)
     while True:

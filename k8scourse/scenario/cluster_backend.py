@@ -80,7 +80,7 @@ class ClusterBackend:
             raise
 
     def fork(self) -> Self:
-        """Return an independent copy with the same state, history and scheduled events."""
+        """Return an independent fork with the same state, history and scheduled events."""
         clone = type(self)(self.cluster.fork())
         clone._writes.copy_from(self._writes)
         clone.managed_fields = self.managed_fields

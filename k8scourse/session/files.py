@@ -38,7 +38,7 @@ class TrackedFiles:
             self._workspace.before_change = None
 
     def fork(self, workspace: Workspace) -> TrackedFiles:
-        """Return an independent record for a copy of the workspace."""
+        """Return an independent record for a fork of the workspace."""
         clone = TrackedFiles(workspace, self._given)
         clone._originals = dict(self._originals)
         clone.version = self.version

@@ -165,15 +165,15 @@ class Delivery:
         return {*self._locked, *self._learners(list(self._typed))}
 
     def _last_export(self, sheet: GradeSheet) -> Path:
-        # The instructor may have moved or edited the export, so the next one is compared with a copy.
-        copy = self._outputs.folder / LAST_EXPORT
-        return copy if copy.is_file() else self._outputs.folder / SHEETS[sheet.system]
+        # The instructor may have moved or edited the export, so the next one is compared with a backup.
+        backup = self._outputs.folder / LAST_EXPORT
+        return backup if backup.is_file() else self._outputs.folder / SHEETS[sheet.system]
 
     def write_sheet(self) -> Path | None:
         """Write the grades for import into the LMS. Return their path, or None if the LMS cannot take them."""
         if self._sheet is None:
             return None
-        path, copy = self._outputs.folder / SHEETS[self._sheet.system], self._outputs.folder / LAST_EXPORT
+        path, backup = self._outputs.folder / SHEETS[self._sheet.system], self._outputs.folder / LAST_EXPORT
         if self._sheet.refusal:
             path.unlink(missing_ok=True)
             return None
@@ -181,7 +181,7 @@ class Delivery:
         text = self._sheet.text(entered, self._last_export(self._sheet), self._now)
         if self._edits:
             self._edits.save()
-        for target in (path, copy) if self._sheet.system == moodle.SYSTEM else (path,):
+        for target in (path, backup) if self._sheet.system == moodle.SYSTEM else (path,):
             with atomic_write(target) as file:
                 file.write(text)
         return path

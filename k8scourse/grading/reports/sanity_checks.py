@@ -21,7 +21,7 @@ _PENDING = "pending, so not exported (correct the files, or set the points)"
 _OTHER_VARIANT = "pending: worked in another variant (if it is a classmate's, list the learner under `accept_variant`)"
 _REPAIRS = "pending: a repair works, with another effect than your application (accept or refuse it in the review)"
 SIMILAR = "has a classmate's values, which is no proof of copying"
-_COPIES = "logs that are identical, or copied and continued (no points were deducted)"
+_IDENTICAL_LOGS = "logs that are identical, or copied and continued (no points were deducted)"
 
 Attention = dict[str, list[str]]
 """The affected items, such as learners or files, for each kind of problem. A kind includes its remedy."""
@@ -57,7 +57,7 @@ def grading_warnings(marked: Iterable[tuple[LearnerGrades, FinalGrades]]) -> Att
         logs.add(record)
     problems: defaultdict[str, dict[str, None]] = defaultdict(dict, {_PENDING: {}})
     problems[_REPAIRS] = dict.fromkeys(_doubtful_repairs(marked))
-    problems[_COPIES] = dict.fromkeys(logs.describe())
+    problems[_IDENTICAL_LOGS] = dict.fromkeys(logs.describe())
     for record, marks in marked:
         for problem, item in (*_pending_warnings(record, marks, logs), *_learner_warnings(record, marks, logs)):
             problems[problem][item] = None

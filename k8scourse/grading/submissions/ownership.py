@@ -215,12 +215,12 @@ class Ownership:
             group = unowned.submission.group
             if group and group.system == moodle.SYSTEM and unowned.cause == NOT_ON_ROSTER:
                 by_group[group].append(unowned)
-        for group, copies in by_group.items():
+        for group, uploads in by_group.items():
             teams = self._teams.get((group.system, moodle.group_key(group.name)), {}).values()
             members = [member for team in teams for member in team if member.id not in self._rows]
-            if len(teams) == 1 and len(members) == len(copies):
-                self._give(copies[0].submission, members)
-                self.unowned = [unowned for unowned in self.unowned if unowned not in copies]
+            if len(teams) == 1 and len(members) == len(uploads):
+                self._give(uploads[0].submission, members)
+                self.unowned = [unowned for unowned in self.unowned if unowned not in uploads]
 
     def _give(self, submission: Submission, learners: Sequence[Learner]) -> None:
         for learner in learners:

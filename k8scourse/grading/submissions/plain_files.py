@@ -17,8 +17,8 @@ _KINDS = {".yaml": "manifest", ".yml": "manifest", ".sh": "shell", ".dockerfile"
 _NAME = re.compile(r"(?:.*_assignsubmission_file_|.*_\d+_)?(?P<name>.*)", re.DOTALL)
 """Canvas and Moodle put the sender before a file's name."""
 
-_COPY = re.compile(r"(?:-[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|-\d+|[ +]?\(\d+\))$")
-"""Canvas and browsers number a second copy. From the eighth on, Canvas appends a UUID."""
+_DUPLICATE_ENDING = re.compile(r"(?:-[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|-\d+|[ +]?\(\d+\))$")
+"""Canvas and browsers number a second file with the same name. From the eighth on, Canvas appends a UUID."""
 
 
 def answered_part(file: str, exercises: Sequence[Task]) -> tuple[Task, str] | None:
@@ -47,9 +47,9 @@ def answered_question(file: str, questions: Sequence[WrittenQuestion]) -> Writte
 
 
 def _names(stem: str) -> list[str]:
-    """Return the name that the learner gave a file, with and without each ending that may mark a copy."""
+    """Return the name that the learner gave a file, with and without each ending that may mark a duplicate."""
     names = [match["name"]] if (match := _NAME.fullmatch(stem)) else []
-    while names and (ending := _COPY.search(names[-1])):
+    while names and (ending := _DUPLICATE_ENDING.search(names[-1])):
         names.append(names[-1][: ending.start()])
     return names
 

@@ -96,20 +96,20 @@ class HostWorkspace(DiskWorkspace):
         folder.mkdir(mode=0o700, exist_ok=True)
         with suppress(FileExistsError):  # Git may ignore the original because it has passwords.
             write_new_file(folder / ".gitignore", b"*\n")
-        backup = _copy_under_new_number(file, folder / file.relative_to(base))
+        backup = _back_up(file, folder / file.relative_to(base))
         old, new = (one.relative_to(current) if base == current else one for one in (file, backup))
         self._notes.append(f"Your earlier {old.as_posix()} is kept as {new.as_posix()}.")
 
 
-def _copy_under_new_number(file: Path, target: Path) -> Path:
-    """Copy *file* to *target* with a number as its extension, unless such a copy exists. Return the copy."""
+def _back_up(file: Path, target: Path) -> Path:
+    """Copy *file* to *target* with a number as its extension, unless such a backup exists. Return the backup."""
     target.parent.mkdir(parents=True, exist_ok=True)
-    copies = (target.with_name(f"{target.name}.{number}") for number in count(1))
-    copy = next(one for one in copies if not one.exists() or filecmp.cmp(file, one, shallow=False))
-    if not copy.exists():
-        with file.open("rb") as original, atomic_write_binary(copy) as written:
+    backups = (target.with_name(f"{target.name}.{number}") for number in count(1))
+    backup = next(one for one in backups if not one.exists() or filecmp.cmp(file, one, shallow=False))
+    if not backup.exists():
+        with file.open("rb") as original, atomic_write_binary(backup) as written:
             shutil.copyfileobj(original, written)
-    return copy
+    return backup
 
 
 def _digest(file: Path) -> bytes:
