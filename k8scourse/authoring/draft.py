@@ -29,7 +29,7 @@ from k8scourse.checking.starting_state import BrokenTaskError, run_steps
 from k8scourse.checking.task_session import TaskSession
 from k8scourse.checking.work import Effort
 from k8scourse.errors import K8sCourseError
-from k8scourse.host.encoding import decode_text
+from k8scourse.host.encoding import EncodingError, read_text
 from k8scourse.kube.addons.addon import names as addon_names
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.machinery.fieldpath import get_path
@@ -192,8 +192,8 @@ def named_files(script: str, folder: Path) -> dict[str, str]:
         path = folder / name
         # Unlike Path.is_file, this accepts a word that is too long for a file name.
         if os.path.isfile(path) and path.resolve().is_relative_to(folder.resolve()):  # noqa: PTH113
-            with suppress(UnicodeDecodeError):
-                files[name] = decode_text(path.read_bytes()).replace("\r\n", "\n")
+            with suppress(EncodingError):
+                files[name] = read_text(path)
     return files
 
 

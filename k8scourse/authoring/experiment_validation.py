@@ -13,6 +13,7 @@ from k8scourse.authoring.validation import ValidationReport
 from k8scourse.checking.starting_state import BrokenTaskError
 from k8scourse.course.experiments.controlled_file import Setting
 from k8scourse.course.experiments.experiment import Experiment, Try
+from k8scourse.host.encoding import read_text
 from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.tasks.model import AnswerPart, Task
 from k8scourse.tasks.solution import goal_ids
@@ -38,7 +39,7 @@ def validate_experiment(task: Task, *, is_quick: bool = False) -> ValidationRepo
     if winning is None:
         report.errors.append("no setting answers every question with yes; correct a test, or add an option")
         return report
-    content = read_documents(Path(task.file.name).read_text(encoding="utf-8"))[0].value  # A Task has no answers.
+    content = read_documents(read_text(Path(task.file.name)))[0].value  # A Task has no answers.
     report.errors += _answer_errors(experiment, winning, content)
     if not is_quick:
         _play_mutants(experiment, winning, content.get("equivalent_mutants", ()), report)

@@ -13,6 +13,7 @@ import yaml
 
 from k8scourse.api import Cluster
 from k8scourse.course.sandbox.sandbox_cluster import SANDBOX_CLUSTER
+from k8scourse.host.encoding import read_text
 from k8scourse.host.workspace import HostWorkspace
 from k8scourse.kube.machinery.timestamps import format_time
 
@@ -45,7 +46,7 @@ def make_cluster(args: argparse.Namespace) -> Cluster:
         with redirect_stdout(sys.stderr):  # The summary must not mix with the output of a script.
             return Cluster.from_export(args.export, workspace=HostWorkspace())
     usual = SANDBOX_CLUSTER if args.nodes is None else {"nodes": args.nodes}
-    config: Any = yaml.safe_load(args.cluster_config.read_text(encoding="utf-8")) if args.cluster_config else usual
+    config: Any = yaml.safe_load(read_text(args.cluster_config)) if args.cluster_config else usual
     if not isinstance(config, dict):
         raise ValueError(f"{args.cluster_config} must contain a mapping with keys such as nodes and images")
     clock = args.clock or config.get("clock") or format_time(time.time_ns())

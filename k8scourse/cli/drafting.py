@@ -19,7 +19,7 @@ from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.content.folders import COURSE_FILE
 from k8scourse.content.loader import EXERCISE_FILE, load_task, read_manifest
 from k8scourse.host.atomic import atomic_write
-from k8scourse.host.encoding import decode_text
+from k8scourse.host.encoding import EncodingError, read_text
 from k8scourse.host.export_files import ExportError
 from k8scourse.host.output import OutputConflictError
 from k8scourse.kube.addons.addon import names as addon_names
@@ -58,10 +58,10 @@ def _draft(args: argparse.Namespace, out: TextIO) -> int:
         read_manifest(args.solution)
     folder = args.solution.parent
     try:
-        solution = decode_text(args.solution.read_bytes()).replace("\r\n", "\n")
+        solution = read_text(args.solution)
         files = {**(named_files(solution, folder) if is_script else {}), args.solution.name: solution}
-    except (OSError, UnicodeDecodeError) as error:
-        print(f"{args.solution}: {error}", file=sys.stderr)
+    except (OSError, EncodingError) as error:
+        print(error, file=sys.stderr)
         return 2
     try:
         exported = exported_start(args.start, args.namespace, files) if args.start else None

@@ -20,6 +20,7 @@ from k8scourse import __version__
 from k8scourse.cli.subparsers import group_help
 from k8scourse.content.folders import ContentNotFoundError
 from k8scourse.host.build import build_id
+from k8scourse.host.encoding import EncodingError
 from k8scourse.host.installation import install_hint
 from k8scourse.kube.machinery.manifest_error import ManifestError
 from k8scourse.kube.machinery.status import ApiError
@@ -86,7 +87,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     except OSError as error:
         place = f"{error.filename}: " if error.filename else ""
         return _fail(f"{place}{error.strerror or error}")
-    except (ApiError, ManifestError, ContentNotFoundError) as error:
+    except (ApiError, ManifestError, ContentNotFoundError, EncodingError) as error:
         return _fail(str(error))
 
 

@@ -21,7 +21,7 @@ from prompt_toolkit.document import Document
 from k8scourse.cli.cluster_options import add_cluster_options, make_cluster
 from k8scourse.cli.subparsers import SubParsers
 from k8scourse.course.sandbox.sandbox_cluster import sandbox_terminal
-from k8scourse.host.encoding import decode_text
+from k8scourse.host.encoding import decode_text, read_text
 from k8scourse.kube.kubectl.output import format_note
 from k8scourse.kube.shell.events import EditRequest
 from k8scourse.kube.terminal.session import TerminalSession
@@ -120,7 +120,7 @@ def _edit(request: EditRequest) -> str | None:
             # The Windows shell keeps backslashes in paths, and finds editors that are batch files, such as `code`.
             windows = os.name == "nt"
             subprocess.run(f'{editor} "{path}"' if windows else [*shlex.split(editor), path], shell=windows, check=True)
-            return path.read_text(encoding="utf-8")
+            return read_text(path)
         except (OSError, ValueError, subprocess.CalledProcessError) as error:
             print(f"k8scourse: the editor failed: {error}; set EDITOR to another program", file=sys.stderr)
             return None

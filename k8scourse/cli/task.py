@@ -30,6 +30,7 @@ from k8scourse.content.loader import (
 )
 from k8scourse.course.assignments.exercise_notebook import is_exercise_notebook, notebook_name, notebook_text
 from k8scourse.host.edits import keeping_edits
+from k8scourse.host.encoding import read_text
 from k8scourse.host.output import OutputConflictError, OutputFolder, check_replaceable
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.pytest_plugin import NBVAL_PLUGIN
@@ -217,7 +218,7 @@ def _build(exercises: Sequence[Task], only_check: bool, out: TextIO) -> int:
     stale = 0
     for task in exercises:
         path, text = task.folder / notebook_name(task), notebook_text(task)
-        if path.is_file() and path.read_text("utf-8") == text:
+        if path.is_file() and read_text(path) == text:
             continue
         stale += 1
         if only_check:

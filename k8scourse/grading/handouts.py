@@ -21,7 +21,7 @@ from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.grade_sheet import GradeSheet
 from k8scourse.grading.lms import moodle
 from k8scourse.grading.sanitize import escape_formula, file_name
-from k8scourse.host.encoding import encode_for_spreadsheets
+from k8scourse.host.encoding import encode_for_spreadsheets, read_text
 from k8scourse.host.filenames import is_portable
 from k8scourse.host.output import OutputFolder
 from k8scourse.tasks.assignment_file import (
@@ -152,7 +152,7 @@ def _reading(chapter: Chapter | Path) -> Item:
     if isinstance(chapter, Chapter):
         return Item("chapter", str(chapter.number or chapter.exercises), chapter.title)
     slug = re.sub("[^a-z0-9]+", "-", f"reading-{file_name(chapter.stem).lower()}")[:63]
-    return Item("page", slug, chapter.stem, content=chapter.read_text("utf-8-sig", "replace"))
+    return Item("page", slug, chapter.stem, content=read_text(chapter))
 
 
 def _item(item: GradedItem, learner: Learner, course: Course, assignment: Assignment) -> Item:

@@ -79,7 +79,7 @@ def presentation(chapter: Chapter, experiments: Sequence[str] = ()) -> str:
 def _lesson_slides(page: Page) -> list[list[Child]]:
     """Return the content of each slide. The speaker notes have the text that leads to it."""
     path = content_file("notebooks", page.file)
-    cells = json.loads(path.read_text("utf-8"))["cells"]
+    cells = json.loads(path.read_bytes())["cells"]
     sources = [_COURSE_LINK.sub(r"\1", "".join(cell["source"])) for cell in cells]
     slides: list[list[Child]] = []
     has_prediction = False

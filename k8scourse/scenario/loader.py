@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path as FilePath
 from typing import Any
 
+from k8scourse.host.encoding import EncodingError, decode_file, read_text
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 from k8scourse.scenario import grammar
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDiagnostic, Violation
@@ -22,12 +23,11 @@ def load_file(name: str, *, validated: bool = False) -> ScenarioFile:
         all errors.
     """
     try:
-        text = sys.stdin.read() if name == "-" else FilePath(name).read_text("utf-8")
+        text = decode_file(sys.stdin.buffer.read(), name) if name == "-" else read_text(FilePath(name))
     except OSError as error:
         raise _file_error(name, 1, f"cannot be read: {error.strerror}; expected the name of a file") from error
-    except UnicodeDecodeError as error:
-        line = error.object[: error.start].count(b"\n") + 1
-        raise _file_error(name, line, "contains invalid UTF-8; expected YAML encoded as UTF-8") from error
+    except EncodingError as error:
+        raise _file_error(name, error.line, error.problem) from error
     if validated:
         document = _read(text, name)
         return _build(name, document.value, document.positions)

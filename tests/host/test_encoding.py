@@ -50,3 +50,9 @@ def test_a_file_has_the_same_text_however_it_was_saved(encoding: str, newline: s
 def test_an_ambiguous_file_is_refused_with_its_line_and_the_cause(content: bytes, message: str) -> None:
     with pytest.raises(EncodingError, match=message):
         decode_file(content, "a.txt")
+
+
+def test_kubectl_names_the_remedy_for_a_legacy_encoding() -> None:
+    workspace = MemoryWorkspace()
+    workspace.write_bytes("a.yaml", MANIFEST[1:].encode("cp1252"))
+    assert "save the file with the encoding UTF-8" in str(Cluster(workspace=workspace).shell("kubectl apply -f a.yaml"))

@@ -217,7 +217,7 @@ def test_a_missing_file_and_a_binary_one_are_faults(tmp_path):
     assert files == []
     assert [fault.text for fault in found] == [
         "cannot be read: No such file or directory; expected the name of a file",
-        "contains invalid UTF-8; expected YAML encoded as UTF-8",
+        "is not valid UTF-8; save it with the encoding UTF-8",
     ]
     assert found[1].line == 2
 

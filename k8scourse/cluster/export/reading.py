@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from k8scourse.cluster.credentials.screening import screen
 from k8scourse.cluster.export.messages import error_about, without_messages
-from k8scourse.host.encoding import decode_text
+from k8scourse.host.encoding import EncodingError, decode_file
 from k8scourse.host.export_files import REMEDY, ExportError, File, unpacked
 from k8scourse.kube.machinery import yaml_composer
 from k8scourse.simulation.engine import gc_paused
@@ -133,10 +133,9 @@ class _Document(NamedTuple):
 
 def _text_of(name: str, content: bytes) -> str:
     try:
-        return _without_logs(decode_text(content).replace("\r\n", "\n"))
-    except UnicodeDecodeError as error:
-        line = content.count(b"\n", 0, error.start) + 1
-        raise ExportError(f"{name}:{line}: This is not a text file. {REMEDY}") from None
+        return _without_logs(decode_file(content, name))
+    except EncodingError as error:
+        raise ExportError(f"{name}:{error.line}: The file {error.problem}.") from None
 
 
 def _documents(name: str, text: str, progress: Progress) -> Iterator[_Document]:

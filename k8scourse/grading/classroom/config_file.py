@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from k8scourse.host.encoding import decode_text
+from k8scourse.host.encoding import EncodingError, read_text
+from k8scourse.kube.machinery.lookalikes import lookalike_in_yaml
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 from k8scourse.scenario import grammar
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDiagnostic
@@ -45,11 +46,14 @@ def read_config_file(path: Path, schema: dict[str, Any]) -> ConfigFile:
         return InvalidScenarioFileError([ScenarioDiagnostic(str(path), line, "", "", text)])
 
     try:
-        text = decode_text(path.read_bytes())
+        text = read_text(path)
+    except EncodingError as error:
+        raise invalid(error.line, error.problem) from error
+    try:
         documents = read_documents(text, str(path))
-    except UnicodeDecodeError as error:
-        raise invalid(1, "is not valid UTF-8; save it with that encoding") from error
     except ManifestError as error:
+        if lookalike := lookalike_in_yaml(text):
+            raise invalid(lookalike[0], f"is not YAML: {lookalike[1]}") from error
         remedy = f"; {error.remedy}" if error.remedy else ""
         raise invalid(error.line, f"is not YAML: {error.message}{remedy}") from error
     if len(documents) != 1 or not isinstance(documents[0].value, dict):

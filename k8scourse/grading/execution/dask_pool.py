@@ -27,6 +27,7 @@ from k8scourse.grading.execution.workers import (
     WorkerStartError,
     WorkerTimeoutError,
 )
+from k8scourse.host.encoding import read_text
 
 LOCAL = "local"
 """The address that starts a cluster on this machine."""
@@ -111,4 +112,4 @@ def _remote_request(request: WorkerRequest) -> dict[str, Any]:
 def _read_exercise(root: Path, name: str, _digest: str) -> tuple[tuple[str, str], ...]:
     task = task_path(name, root)
     paths = [task] if task.is_file() else sorted(task.glob("*.y*ml"))
-    return tuple((path.relative_to(root).as_posix(), path.read_text("utf-8")) for path in paths)
+    return tuple((path.relative_to(root).as_posix(), read_text(path)) for path in paths)

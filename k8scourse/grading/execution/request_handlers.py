@@ -82,7 +82,7 @@ def _read_notebook(request: WorkerRequest) -> Reply:
     )
     return {
         "answers": notebook.answers,
-        "copies": notebook.copies,
+        "copies": notebook.versions,
         "origin": origin_data,
         "warnings": notebook.warnings,
         "has_unread_answer": notebook.has_unread_answer,

@@ -19,6 +19,7 @@ from k8scourse.grading.lms.layout import GRADESCOPE_METADATA as METADATA
 from k8scourse.grading.lms.layout import Owner, SubmissionTime
 from k8scourse.grading.sanitize import label, printable
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from k8scourse.host.encoding import decode_text
 from k8scourse.tasks.model import Task
 
 SYSTEM = "gradescope"
@@ -30,7 +31,7 @@ class GradescopeLayout:
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        self._known = _read((folder / METADATA).read_text("utf-8", "replace"))
+        self._known = _read(decode_text((folder / METADATA).read_bytes(), errors="replace"))
 
     def owners(self, name: str) -> Sequence[Owner]:
         about = self._known.get(name)

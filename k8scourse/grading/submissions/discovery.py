@@ -30,6 +30,7 @@ from k8scourse.grading.submissions.file_types import NOTEBOOK_SUFFIX, file_type
 from k8scourse.grading.submissions.notebooks import MAX_BYTES, UnreadableNotebookError, size_limit_message
 from k8scourse.grading.submissions.typed_ids import id_in_archive
 from k8scourse.grading.timestamps import normalize_timestamp
+from k8scourse.host.encoding import decode_text
 from k8scourse.tasks.assignment_file import normalized_id
 
 MAX_NOTEBOOKS = 400
@@ -233,7 +234,7 @@ class _SubmissionBuilder:
             content = read_metadata(folder / TIMESTAMP, 100)
             if TIMESTAMP.encode() in (read_metadata(folder / ".git" / "index", MAX_BYTES) or b""):
                 content = None  # It was committed to the learner's repository.
-            self.times[folder] = normalize_timestamp((content or b"").decode("utf-8-sig", "replace"), self.zone)
+            self.times[folder] = normalize_timestamp(decode_text(content or b"", errors="replace"), self.zone)
             if content is not None and not self.times[folder]:
                 self._reject(folder / TIMESTAMP, "does not contain a time such as 2030-03-02 09:30:00 UTC")
         return self.times[folder]

@@ -13,6 +13,7 @@ from typing import Any
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.sanitize import printable
+from k8scourse.host.encoding import EncodingError, decode_file
 from k8scourse.tasks.answer_cells import FORMAT
 
 MAX_BYTES = 10 * 1024 * 1024
@@ -27,7 +28,7 @@ MAX_NODES = 200_000
 MAX_CELLS = 2000
 """The maximum number of cells in a notebook."""
 
-MAX_COPIES = 5
+MAX_VERSIONS = 5
 """The number of distinct texts that are kept for one part."""
 
 MAGIC = "%%answer"
@@ -55,7 +56,7 @@ class Notebook:
     """The answers of a notebook: by exercise, the text of each part."""
 
     answers: dict[str, dict[str, str]] = field(default_factory=dict)
-    copies: dict[str, dict[str, list[str]]] = field(default_factory=dict)
+    versions: dict[str, dict[str, list[str]]] = field(default_factory=dict)
     """The distinct texts of each part that has several, by exercise, in the order of their last cells."""
     origin: ExerciseMetadata | None = None
     warnings: list[str] = field(default_factory=list)
@@ -67,7 +68,7 @@ class Notebook:
 def read_notebook(data: bytes) -> Notebook:
     """Extract the answers from notebook bytes. If several cells answer the same part, `answers` has the last one.
 
-    Only the grader knows the starter text, so it uses `copies` to find the last cell that was edited.
+    Only the grader knows the starter text, so it uses `versions` to find the last cell that was edited.
 
     Raises UnreadableNotebookError.
     """
@@ -96,13 +97,13 @@ def _decode(data: bytes) -> dict[str, Any]:
         raise UnreadableNotebookError(size_limit_message(len(data)))
     if not data.strip():
         raise UnreadableNotebookError("is empty")
-    _check_structure(data)
     try:
-        value = json.loads(
-            data.decode("utf-8-sig"), object_pairs_hook=_unique_key_dict, parse_constant=_reject_constant
-        )
-    except UnicodeDecodeError as error:
-        raise UnreadableNotebookError(f"is not valid UTF-8 (byte {error.start + 1})") from error
+        text = decode_file(data, "")
+    except EncodingError as error:
+        raise UnreadableNotebookError(error.problem) from error
+    _check_structure(text.encode())
+    try:
+        value = json.loads(text, object_pairs_hook=_unique_key_dict, parse_constant=_reject_constant)
     except json.JSONDecodeError as error:
         cut = error.pos >= len(error.doc.rstrip()) or error.msg.startswith("Unterminated")
         why = "unexpected end of file; was it truncated?" if cut else f"{error.msg}, line {error.lineno}"
@@ -209,9 +210,9 @@ def _add_answer(found: Notebook, words: list[str], body: str) -> None:
     parts = found.answers.setdefault(words[1], {})
     text = body.encode("utf-8", "replace").decode()  # JSON allows lone surrogates.
     if part in parts and parts[part] != text:
-        copies = found.copies.setdefault(words[1], {})
-        earlier = [copy for copy in copies.get(part, [parts[part]]) if copy.strip() != text.strip()]
-        copies[part] = [*earlier, text][-MAX_COPIES:]
+        versions = found.versions.setdefault(words[1], {})
+        earlier = [version for version in versions.get(part, [parts[part]]) if version.strip() != text.strip()]
+        versions[part] = [*earlier, text][-MAX_VERSIONS:]
     parts[part] = text
 
 

@@ -149,4 +149,8 @@ def os_error(code: int, path: str) -> OSError:
 
 def plain_text(content: bytes) -> str:
     """Return what `Workspace.read_text` makes of the content of a file. Raises UnicodeError."""
-    return decode_text(content).replace("\r\n", "\n")
+    try:
+        return decode_text(content).replace("\r\n", "\n")
+    except UnicodeDecodeError as error:
+        error.reason += "; save the file with the encoding UTF-8"
+        raise

@@ -16,10 +16,11 @@ def test_a_title_stays_as_it_was_typed(tmp_path, encoding: str) -> None:
     ("text", "expected"),
     [
         ("title: A\nlate:\n\tper_day: 10\n", ":3: .*spaces"),
+        ("title:\u00a0A\nroster: false\n", ":1: .*no-break space"),
         ('title: "A\\eB"\nroster: false\n', ":1: title: must be one"),
     ],
 )
 def test_a_mistake_is_reported_with_its_line_and_remedy(tmp_path, text: str, expected: str) -> None:
-    (tmp_path / "course.yaml").write_text(text)
+    (tmp_path / "course.yaml").write_text(text, "utf-8")
     with pytest.raises(InvalidScenarioFileError, match=expected):
         load_course(tmp_path)

@@ -115,4 +115,4 @@ def test_a_skipped_cell_is_flagged_if_it_looks_like_an_answer(kind, source, answ
 
 @pytest.mark.parametrize(("texts", "kept"), [("121", "21"), ("123456", "23456")])
 def test_the_last_five_distinct_copies_of_a_cell_are_kept(texts, kept) -> None:
-    assert read(*(answer("a/b", text) for text in texts)).copies == {"a/b": {"": list(kept)}}
+    assert read(*(answer("a/b", text) for text in texts)).versions == {"a/b": {"": list(kept)}}

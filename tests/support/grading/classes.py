@@ -177,7 +177,7 @@ BROKEN: dict[str, tuple[bytes, str]] = {
     "empty": (b"", "is empty"),
     "blank": (b" \n\n", "is empty"),
     "truncated": (_WHOLE[: len(_WHOLE) // 2], "was it truncated"),
-    "no-text": (b"\xff\xfe\x00", "is not valid UTF-8"),
+    "no-text": (b"\xff\xfe\x00", "is not valid UTF-16"),
     "huge": (b'{"cells": [], "x": "' + b"a" * 50_000_000 + b'"}', "is 47.7 MB; the limit is 10 MB"),
     "deep": (b'{"cells": ' + b"[" * 10_000 + b"]" * 10_000 + b"}", "is nested more than 50"),
     "deep-and-cut": (b"[" * 150_000, "is nested more than 50"),
