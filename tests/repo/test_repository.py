@@ -80,3 +80,24 @@ def test_pictures_have_words(document: Path) -> None:
     text = document.read_text(encoding="utf-8")
     assert not re.search(r"!\[\s*\]\(", text)
     assert len(re.findall("<img", text)) == len(re.findall('<img[^>]* alt="[^"]+"', text))
+
+
+@pytest.mark.parametrize(
+    ("pattern", "allowed"),
+    [
+        (r"utf.8.sig|\"utf.?16|BOM_UTF|webencodings\.", {"host/encoding.py"}),
+        (r"cp125\d|latin.?1", {"grading/classroom/csv_tables.py"}),
+        # The last two read only archives that the package has just made, or that it depends on.
+        (
+            r"ZipFile\((?!.*\"[wa]\")",
+            {"host/zip_files.py", "course/transfer/download.py", "publishing/site_packages.py"},
+        ),
+    ],
+    ids=["byte order marks", "code pages", "zip files"],
+)
+def test_files_from_users_are_read_in_one_place(pattern: str, allowed: set[str]) -> None:
+    """The simulated programs are exempt, because each decodes its input as the real one does."""
+    package = ROOT / "k8scourse"
+    sources = [path for path in package.rglob("*.py") if not path.is_relative_to(package / "kube")]
+    matches = [path for path in sources if re.search(pattern, path.read_text("utf-8"))]
+    assert {path.relative_to(package).as_posix() for path in matches} == allowed
