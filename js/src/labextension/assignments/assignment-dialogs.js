@@ -8,7 +8,7 @@ import { button, mainButton, showText } from "../ui/elements.js";
 import { dueText } from "./assignment.js";
 import { itemMark, pointsText } from "./assignment-views.js";
 
-/** @import {OpenedAssignment, PackedSubmission} from "../messages.js" */
+/** @import {OpenedAssignment, PackedSubmission} from "../../messages.js" */
 /** @import {AssignedItem, Assignment} from "./assignment.js" */
 
 /** @param {HTMLDialogElement} dialog */

@@ -1,6 +1,6 @@
 import { PathExt } from "@jupyterlab/coreutils";
 
-/** @import {AssignmentManifest, ManifestItem, Step} from "./files.js" */
+/** @import {AssignmentManifest, ManifestItem, Step} from "../files.js" */
 
 /** @typedef {ManifestItem & Step & {key: string, isReplaced: boolean}} AssignedItem Its path is "" if it is gone. */
 

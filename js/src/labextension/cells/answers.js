@@ -2,7 +2,7 @@ import { CodeCell } from "@jupyterlab/cells";
 import { sourceOf } from "./sources.js";
 
 /** @import {Cell} from "@jupyterlab/cells" */
-/** @import {AnswerCells} from "../messages.js" */
+/** @import {AnswerCells} from "../../messages.js" */
 
 /** @param {string} source */
 const header = (source) => source.trimStart().split("\n")[0].trim().split(/\s+/).join(" ");

@@ -11,9 +11,9 @@ import { changedLines } from "./changed-lines.js";
 import { isLesson, manifestPath, usesCourse } from "./sources.js";
 
 /** @import {ICodeCellModel} from "@jupyterlab/cells" */
-/** @import {ChangedLines, CursorRequest, Diagnostics, DraftRequest, FileText} from "../messages.js" */
-/** @import {SourceText} from "../messages.js" */
-/** @import {AskLanguage} from "../types.js" */
+/** @import {ChangedLines, CursorRequest, Diagnostics, DraftRequest, FileText} from "../../messages.js" */
+/** @import {SourceText} from "../../messages.js" */
+/** @import {AskLanguage} from "../../types.js" */
 
 /**
  * @typedef {object} CellService Each function resolves to null if the kernel is not asked, or fails.

@@ -5,7 +5,7 @@ import { sourceOf } from "./sources.js";
 
 /** @import {Cell} from "@jupyterlab/cells" */
 /** @import {INotebookCellExecutor} from "@jupyterlab/notebook" */
-/** @import {CellPlan} from "../messages.js" */
+/** @import {CellPlan} from "../../messages.js" */
 /** @import {Protocol} from "../kernels/protocol.js" */
 
 const WAITING_NOTE = "This cell will run when the simulator has started.";

@@ -11,7 +11,7 @@ import { NOT_FOUND } from "./widgets.js";
 /** @import {IMimeBundle} from "@jupyterlab/nbformat" */
 /** @import {IRenderMimeRegistry} from "@jupyterlab/rendermime" */
 /** @import {LabIcon} from "@jupyterlab/ui-components" */
-/** @import {Listen, WorkbenchHandle} from "../types.js" */
+/** @import {Listen, WorkbenchHandle} from "../../types.js" */
 
 /** @typedef {{target: string, title: string, start: (text: string) => void}} OfferedTask */
 

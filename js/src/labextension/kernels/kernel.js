@@ -4,7 +4,7 @@ import { resultWhile } from "../waiting.js";
 import { Protocol } from "./protocol.js";
 
 /** @import {Kernel} from "@jupyterlab/services" */
-/** @import {NumberedMessage} from "../messages.js" */
+/** @import {NumberedMessage} from "../../messages.js" */
 
 const COMM_TARGET = "k8scourse.lesson";
 const LOAD_COURSE = { code: "%load_ext k8scourse", silent: true, stop_on_error: false, allow_stdin: false };

@@ -1,7 +1,7 @@
 // The one way in which the extension talks to a kernel. k8scourse/messages/lesson.py lists the requests.
 
-/** @import {AssistRequests, ErrorStatus, LessonRequests, NumberedMessage, TransferRequests} from "../messages.js" */
-/** @import {ContentOf, ResponseOf} from "../types.js" */
+/** @import {AssistRequests, ErrorStatus, LessonRequests, NumberedMessage, TransferRequests} from "../../messages.js" */
+/** @import {ContentOf, ResponseOf} from "../../types.js" */
 
 /**
  * @template {keyof TransferRequests} Action

@@ -1,7 +1,7 @@
 import { element } from "../../dom.js";
 import { mainButton, mark, progressBar, progressText } from "../ui/elements.js";
 
-/** @import {Route, Step, TaskEntry} from "./files.js" */
+/** @import {Route, Step, TaskEntry} from "../files.js" */
 
 /**
  * Returns the content of the card at the end of a step: what the learner has achieved, and the way on.

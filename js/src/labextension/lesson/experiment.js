@@ -9,7 +9,7 @@ import { arrival } from "../navigation/address.js";
 import { draftsOf } from "../saving/save-status.js";
 
 /** @import {IMimeBundle} from "@jupyterlab/nbformat" */
-/** @import {ExperimentState} from "../messages.js" */
+/** @import {ExperimentState} from "../../messages.js" */
 
 const FIRST_VISIT = "Starting Python in your browser. The first visit downloads it, which can take a minute.";
 const UNKNOWN_SETTING = "The experiment did not open with your link's setting, so it starts with its usual one.";

@@ -22,10 +22,10 @@ import { Presenter } from "./presenter.js";
 /** @import {NotebookPanel} from "@jupyterlab/notebook" */
 /** @import {Kernel} from "@jupyterlab/services" */
 /** @import {Children} from "../../dom.js" */
-/** @import {AnswerCells, ErrorStatus, NotebookCells, OpenRequest, PredictionRequest, PredictionText, ReportRequest} from "../messages.js" */
+/** @import {AnswerCells, ErrorStatus, NotebookCells, OpenRequest, PredictionRequest, PredictionText, ReportRequest} from "../../messages.js" */
 /** @import {Loss} from "../kernels/connection.js" */
 /** @import {Dock} from "../docks/dock.js" */
-/** @import {Step} from "./files.js" */
+/** @import {Step} from "../files.js" */
 /** @import {Protocol} from "../kernels/protocol.js" */
 
 /** @typedef {Loss | "slow" | "download"} Interruption */

@@ -5,7 +5,7 @@ import { sourceOf, taskOf } from "../cells/sources.js";
 import { observe } from "../ui/elements.js";
 
 /** @import {Cell} from "@jupyterlab/cells" */
-/** @import {PredictionRequest, PredictionText} from "../messages.js" */
+/** @import {PredictionRequest, PredictionText} from "../../messages.js" */
 
 /**
  * @typedef {object} PredictionHost

@@ -12,8 +12,8 @@ import { foldRecap } from "./recap.js";
 
 /** @import {ICell, IMimeBundle} from "@jupyterlab/nbformat" */
 /** @import {Children} from "../../dom.js" */
-/** @import {Displayed, NotebookCells} from "../messages.js" */
-/** @import {Step} from "./files.js" */
+/** @import {Displayed, NotebookCells} from "../../messages.js" */
+/** @import {Step} from "../files.js" */
 
 const WIDGET_VIEW = "application/vnd.jupyter.widget-view+json";
 

@@ -7,7 +7,7 @@ import { observe } from "../ui/elements.js";
 import { labeled, QuestionCard, quoted } from "./question-card.js";
 
 /** @import {Cell} from "@jupyterlab/cells" */
-/** @import {Question} from "./files.js" */
+/** @import {Question} from "../files.js" */
 
 const LABEL = "Explain it:";
 const INTERVIEW_PAGE = "notebooks/interview.ipynb";

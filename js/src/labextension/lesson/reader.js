@@ -2,7 +2,7 @@ import { findAll, targetOf } from "../../dom.js";
 import { sourceOf, taskOf } from "../cells/sources.js";
 
 /** @import {Cell} from "@jupyterlab/cells" */
-/** @import {Listen} from "../types.js" */
+/** @import {Listen} from "../../types.js" */
 
 /** @typedef {{id: string, top: number}} Place */
 

@@ -11,7 +11,7 @@ import { routeSelect } from "./routes.js";
 /** @import {Children} from "../../dom.js" */
 /** @import {Assignment} from "../assignments/assignment.js" */
 /** @import {Course} from "../course.js" */
-/** @import {Chapter, Step, TaskEntry} from "./files.js" */
+/** @import {Chapter, Step, TaskEntry} from "../files.js" */
 /** @import {Navigator} from "../navigation/navigator.js" */
 
 /** @typedef {Step & {note?: string | false}} NotedStep */

@@ -3,7 +3,7 @@ import { element, findAll } from "../../dom.js";
 import { redraw } from "../../redraw.js";
 
 /** @import {Course} from "../course.js" */
-/** @import {Route} from "./files.js" */
+/** @import {Route} from "../files.js" */
 
 /**
  * The menu's choice, which takes only one line.

@@ -1,6 +1,6 @@
 // The page's part of a problem report. k8scourse/course/problem_report/ writes the rest, and reads all of it.
 
-/** @import {ReportBody} from "../messages.js" */
+/** @import {ReportBody} from "../../messages.js" */
 
 /** GitHub accepts this extension as an attachment. */
 export const REPORT_FILE = "k8scourse-problem.txt";

@@ -15,7 +15,7 @@ import { resultWhile } from "../waiting.js";
 import { BrowserFiles, toBase64 } from "./browser-files.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
-/** @import {DownloadRequest, RestoreRequest, TransferRequests} from "../messages.js" */
+/** @import {DownloadRequest, RestoreRequest, TransferRequests} from "../../messages.js" */
 /** @import {Assignment} from "../assignments/assignment.js" */
 /** @import {BrowserBackup, Backup} from "../backup/browser-backup.js" */
 /** @import {Course} from "../course.js" */

@@ -3,7 +3,7 @@ import { withNewKernel } from "../kernels/kernel.js";
 import { resultWhile, waitWhile } from "../waiting.js";
 
 /** @import {ServiceManager} from "@jupyterlab/services" */
-/** @import {TransferRequests} from "../messages.js" */
+/** @import {TransferRequests} from "../../messages.js" */
 /** @import {Course} from "../course.js" */
 /** @import {Lesson} from "../lesson/lesson.js" */
 /** @import {Navigator} from "../navigation/navigator.js" */
