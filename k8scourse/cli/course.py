@@ -89,7 +89,7 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     )
     copy = add("copy", _copy, "copy a built-in exercise into the course, to adapt it")
     copy.add_argument("source", metavar="EXERCISE", help="an ID that `k8scourse task list` prints")
-    copy.add_argument("target", metavar="FOLDER/SLUG", help="the name of the copy")
+    copy.add_argument("target", metavar="FOLDER/SLUG", help="the name of the new exercise")
     chapter = add("add", _add, "add a chapter of your own, with an example of a lesson, a task and an experiment")
     chapter.add_argument("chapter", metavar="NAME", help="the chapter's folder, such as labs")
     preview = add("preview", _preview, "open the course as a learner gets it; a reload shows your edits")
@@ -181,7 +181,7 @@ def _add_demo(folder: Path) -> int:
 
 
 def _copy(args: argparse.Namespace) -> int:
-    _require_course(args)  # It is not loaded, because it may already name the copy.
+    _require_course(args)  # It is not loaded, because it may already name the new exercise.
     parts = args.target.split("/")
     if len(parts) != 2 or not all(map(NAME.fullmatch, parts)):
         raise UsageError(f'"{args.target}" is not of the form FOLDER/SLUG; {NAME_RULE}')

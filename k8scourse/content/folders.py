@@ -20,7 +20,7 @@ PACKAGE = Path(__file__).parents[1]
 DATA_FOLDER = "content/data"
 """Where an installed package has the files that a clone has beside the package."""
 PUBLISHED_FOLDER = ".course"
-"""The teacher's material in a learners' folder. It is hidden, so that nobody works in it instead of in their copy."""
+"""The teacher's material in a learners' folder. It is hidden, so that nobody takes it for their own lessons."""
 BUNDLED_COURSE = f"{DATA_FOLDER}/{PUBLISHED_FOLDER}"
 """Where the package of a teacher's static site has their course."""
 
@@ -37,7 +37,7 @@ class OwnCourse:
 
     @property
     def is_published(self) -> bool:
-        """Whether this is the learners' copy, whose files were validated when it was built."""
+        """Whether this is in the learners' folder, whose files were validated when it was built."""
         return self.folder.name == PUBLISHED_FOLDER
 
 

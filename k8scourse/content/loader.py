@@ -223,7 +223,7 @@ def _place_violations(path: FilePath, task_type: str) -> Iterator[Violation]:
     expected = EXPERIMENTS_FOLDER if POLICIES[current_type(task_type)].has_controls else LESSON_FOLDER
     if folder in (LESSON_FOLDER, EXPERIMENTS_FOLDER) and folder != expected:
         yield Violation(("type",), False, f"{task_type} does not belong in {folder}/; move the file to {expected}/")
-    # The log of `task_2` or `task-Copy1` would look like a sync service's conflicting copy of the log of `task`.
+    # The log of `task_2` or `task-Copy1` would look like a sync service's conflict file for the log of `task`.
     elif folder == LESSON_FOLDER and not NAME.fullmatch(path.stem):
         yield Violation((), False, f'"{path.stem}" is not a valid task name; rename the file, and {NAME_RULE}')
 

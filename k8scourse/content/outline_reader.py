@@ -190,7 +190,7 @@ def _listed_chapters(chapters: Sequence[Chapter], syllabus: Syllabus) -> list[Ch
         if not named:
             own = [chapter_name(path.parent.name) for path in syllabus.folder.glob("notebooks/[!.]*/*.ipynb")]
             if entry.name in own:
-                problem = f'"{entry.name}" has only copies, links, untitled notebooks or answers'
+                problem = f'"{entry.name}" has only duplicates, links, untitled notebooks or answers'
                 raise syllabus.error(key, f"{problem}; rename its lessons, or list them under `lessons`")
             known = ", ".join(dict.fromkeys([*(chapter.exercises for chapter in chapters), *sorted(own)]))
             remedy = f"choose from {known}, or create it with `k8scourse course add {entry.name}`"

@@ -7,7 +7,7 @@ import re
 from collections.abc import Collection
 from pathlib import Path
 
-_COPY = re.compile(r"^copy of |[-_ .](copy|old|bak|orig|draft|checkpoint)[-_ ]?\d*$| \(\d+\)$", re.I)
+_DUPLICATE = re.compile(r"^copy of |[-_ .](copy|old|bak|orig|draft|checkpoint)[-_ ]?\d*$| \(\d+\)$", re.I)
 _UNTITLED = re.compile(r"untitled[-_ ]?\d*", re.I)
 _CONFLICT = re.compile(r"conflicted copy|case conflict|sync-conflict|[(\[_]conflict", re.I)
 _ANSWER_WORD = re.compile(r"answer(s|ed|key)?|sol(n|ns|s|ved|utions?)?|instructors?|teachers?")
@@ -31,7 +31,7 @@ def stray_reason(path: Path, neighbors: Collection[Path]) -> str:
         return reason
     for other in neighbors:
         if _extends(path.stem, other.stem):
-            return f"its name is that of a copy of {other.name}"
+            return f"its name is that of a duplicate of {other.name}"
         if _repeats(path, other):
             return f"it has the title and the `%lesson` name of {other.name}"
     return ""
@@ -47,10 +47,10 @@ def _reason_in_name(stem: str) -> str:
     if suggests_answers(stem):
         return "its name suggests answers"
     if _CONFLICT.search(stem):
-        return "it is a conflicting copy"
+        return "it is a conflict file"
     if _UNTITLED.fullmatch(stem):
         return "it has no name yet"
-    return "its name is that of a copy" if _COPY.search(stem) else ""
+    return "its name is that of a duplicate" if _DUPLICATE.search(stem) else ""
 
 
 def _extends(stem: str, original: str) -> bool:

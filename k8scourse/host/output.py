@@ -111,10 +111,10 @@ class OutputFolder:
 
     @contextmanager
     def keeping_edits(self, report: Report = print, untracked: Collection[str] = ()) -> Iterator[None]:
-        """Keep a copy of each edited file that the block claims and replaces.
+        """Keep each edited file that the block claims and replaces.
 
         Args:
-            report: Gets the line that says where the copies are.
+            report: Gets the line that says where they are kept.
             untracked: The files that nobody edits, such as a cache.
         """
         self._edits = edits = KeptEdits(self.path, self._home or self.path.resolve().parent, report)
@@ -163,7 +163,7 @@ class OutputFolder:
         shutil.rmtree(waiting, ignore_errors=True)  # A killed run has left it.
         waiting.mkdir(mode=0o700, parents=True)
         try:
-            # The temporary folder may be on another file system, from which a move is a copy.
+            # The temporary folder may be on another file system, from which a move must copy each file.
             for number, name in enumerate(sorted(names)):
                 shutil.move(staging / name, waiting / f"new-{number}")
             self.claim(names)

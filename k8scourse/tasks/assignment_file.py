@@ -117,7 +117,7 @@ class LearnerAssignment:
 
     def to_json(self) -> bytes:
         """Return the content of its `MANIFEST` in the working folder."""
-        # JupyterLab shows this copy of a question. It is never read back, so a restored manifest cannot supply it.
+        # JupyterLab shows this form of a question. It is never read back, so a restored manifest cannot supply it.
         pages = {item.id: inert_markdown(item.content) for item in self.items if item.kind == "question"}
         return json.dumps({**asdict(self), "pages": pages}, indent=1).encode()
 

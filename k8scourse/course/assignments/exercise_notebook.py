@@ -101,7 +101,7 @@ def _introduction(task: Task, instance: TaskInstance) -> str:
     parts = [f"# {task.title}", facts, instance.text.strip()]
     if objectives:
         parts.append(f"**What you practice:**\n\n{objectives}")
-    # The workbench shows the goals and the questions. This copy is for reading without it.
+    # The workbench shows the goals and the questions. This text is for reading without it.
     goals = [] if task.policy.is_timed else [goal for goal in instance.goals if goal.text and not goal.question]
     listed = ["\n".join(f"- {goal.text}" for goal in goals)] if goals else []
     listed += [_question(goal) for goal in instance.questions if goal not in instance.follow_ups]

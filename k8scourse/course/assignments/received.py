@@ -188,7 +188,7 @@ def _add_cells(notebook: dict[str, Any], cells: list[dict[str, Any]]) -> None:
 
 
 def own_work(content: bytes, item: Item) -> tuple[bytes, bool]:
-    """Return an item's notebook with the answers and notes of an untrusted copy, and whether no code was left out.
+    """Return an item's notebook with the answers and notes of an untrusted one, and whether no code was left out.
 
     Raises:
         AssignmentError: If the item is invalid.
@@ -242,11 +242,11 @@ def _check_again(item: Item, log: bytes) -> Check | None:
 
 
 def _replayed(item: Item, log: bytes, look: Callable[[Attempt], T]) -> T | None:
-    """Return what *look* finds in a copy of an attempt, or None if that fails."""
+    """Return what *look* finds in a temporary replay of a log, or None if that fails."""
     with TemporaryDirectory() as folder:
-        copy = Path(folder, log_name(item))
-        copy.parent.mkdir(parents=True)
-        copy.write_bytes(log)
+        path = Path(folder, log_name(item))
+        path.parent.mkdir(parents=True)
+        path.write_bytes(log)
         try:
             task = parse_handout(item.content) if item.kind == "exercise" else find_task(item.id)
             return look(Attempt(task, task.variant(item.variant or SELF_STUDY), folder))

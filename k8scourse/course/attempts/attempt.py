@@ -46,7 +46,7 @@ from k8scourse.course.project.project_files import (
 )
 from k8scourse.course.working_folder.opening import open_working_folder
 from k8scourse.course.working_folder.progress import FILES_SUFFIX, Progress, progress_key
-from k8scourse.course.working_folder.sync_conflicts import merge_conflicting_copies
+from k8scourse.course.working_folder.sync_conflicts import merge_conflict_files
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
 from k8scourse.host.filenames import is_portable
@@ -111,7 +111,7 @@ class Attempt(EventSourcedSession):
         self.progress = Progress(None if folder is None else Path(folder))
         path = self.progress.folder / attempt_path(self.key)
         log_path = path.with_name(f"{path.name}.jsonl")
-        sync_notices = merge_conflicting_copies(log_path)
+        sync_notices = merge_conflict_files(log_path)
         action_log = ActionLog(log_path)
         self.draw: next_incident.Draw | None = None
         draw_notices: list[str] = []
@@ -318,7 +318,7 @@ class Attempt(EventSourcedSession):
         return self.task.solution is not None and not self.task.policy.is_timed and self._is_past_hints
 
     def reveal_solution(self) -> Sequence[WalkthroughStep]:
-        """Replay the solution on a copy of the starting state.
+        """Replay the solution on a fork of the starting state.
 
         Returns:
             Its steps, or none unless `offers_solution` is true.
@@ -459,7 +459,7 @@ class Attempt(EventSourcedSession):
         return commands
 
     def _identify_log(self) -> None:
-        """Record the build, and a random ID by which a grader recognizes a copy even after it was continued."""
+        """Record the build, and a random ID by which a grader recognizes a duplicate even after it was continued."""
         self.remember("build", build_id())
         if not self.setting("id", str):
             self.remember("id", secrets.token_hex(8))
@@ -504,7 +504,7 @@ class Attempt(EventSourcedSession):
             self.progress.merge({self.key: {**entry, "points": self.task.points, **more}})
 
     def _save_files(self) -> None:
-        """Keep a copy of the files, for the day on which a newer course replays the log differently."""
+        """Save the files too, for the day on which a newer course replays the log differently."""
         state = self.session, self.session.files.version
         if state != self._saved_files and self.session.files.version and not self.action_log.error:
             self._saved_files = state

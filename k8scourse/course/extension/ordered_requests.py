@@ -18,7 +18,7 @@ _log = logging.getLogger(__name__)
 class OrderedRequests:
     """Performs each request of one connection once, although the page repeats it until the response arrives.
 
-    The page sends a request only after the previous one was answered, so a lower number is a late copy.
+    The page sends a request only after the previous one was answered, so a lower number is a late duplicate.
 
     Args:
         perform: Returns the result for the kind and the content of a request.

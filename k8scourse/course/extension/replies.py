@@ -19,7 +19,7 @@ from k8scourse.course.transfer.hand_in import HISTORY_NOTE, hand_in
 from k8scourse.course.transfer.open_assignment import open_assignment
 from k8scourse.course.transfer.outgoing import outgoing_text
 from k8scourse.course.transfer.restore import restore_work
-from k8scourse.course.working_folder.course_files import content_without_outputs, copy_course, keep_edited_copy
+from k8scourse.course.working_folder.course_files import content_without_outputs, copy_course, keep_edited_lesson
 from k8scourse.course.working_folder.file_merge import ArchiveError
 from k8scourse.course.working_folder.folder_search import choose_working_folder
 from k8scourse.course.working_folder.location import working_folder
@@ -66,7 +66,7 @@ def keep_reply(unsaved: Sequence[Sequence[str]] = ()) -> WorkBackup:
     """Return the download, with what a browser needs to keep it."""
     packed = _packed_work(None, unsaved)
     has_work = holds_work(base64.b64decode(packed["archive"]))
-    # The name is read last, so that a folder which is being deleted does not replace its complete copy.
+    # The name is read last, so that a folder which is being deleted does not replace its complete backup.
     return {**packed, "has_work": has_work, "folder_id": folder_id(working_folder())}
 
 
@@ -132,7 +132,7 @@ def update_reply(name: str) -> UpdatedCells | ErrorStatus:
     """Return the cells of a corrected notebook, and the name under which the learner's edits are kept."""
     upgrade_working_folder(working_folder())
     reply = original_reply(name)
-    return reply if "error" in reply else {**reply, "kept": keep_edited_copy(working_folder() / name)}
+    return reply if "error" in reply else {**reply, "kept": keep_edited_lesson(working_folder() / name)}
 
 
 def copy_reply(shown: str, last_used: str | None) -> CopiedCourse:

@@ -1,6 +1,6 @@
 """Which goals can be seen to hold in a learner's own cluster.
 
-The checker judges a copy that runs ahead, so it knows a result before the learner can see it. Nothing here changes a
+The checker judges a fork that runs ahead, so it knows a result before the learner can see it. Nothing here changes a
 result. It only says when one may be shown.
 """
 

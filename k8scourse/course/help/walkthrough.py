@@ -26,7 +26,7 @@ from k8scourse.tasks.variants import Variant, substitute_variables
 PHASES = {"symptom": "Symptom", "diagnose": "Diagnose", "fix": "Change", "verify": "Verify"}
 """The title of a step, by the key that has its text."""
 
-INTRODUCTION = "These steps ran on a fresh copy of your task. Your own work is unchanged."
+INTRODUCTION = "These steps ran in a separate cluster, from the start of your task. Your own work is unchanged."
 
 _FIRST_LOOK_SECONDS = 30
 """The time before the first step, in which the Pods of the opening commands start or fail."""

@@ -150,7 +150,7 @@ def _sync(folder: Path) -> list[str]:
     # A problem report needs these even if no kernel responds.
     outline["version"] = __version__
     outline["build"] = build_id()
-    # With these, the extension finds the copies that are out of date: edited ones, and those that a browser keeps.
+    # With these, the extension finds the outdated lessons: edited ones, and those that a browser keeps.
     outline["versions"] = {name: fingerprint(path.read_bytes()) for name, path in original_notebooks().items()}
     with atomic_write(folder / OUTLINE_FILE, durable=False) as file:
         file.write(json.dumps(outline, indent=1) + "\n")

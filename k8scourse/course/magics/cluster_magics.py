@@ -133,7 +133,7 @@ class ClusterMagics(Magics):
 
 @contextmanager
 def _protecting_edits(workspace: Workspace) -> Iterator[None]:
-    """Keep a copy of each edited file that the cell overwrites, and say so."""
+    """Keep each edited file that the cell overwrites under another name, and say so."""
     if not isinstance(workspace, LessonFolder):
         yield
         return

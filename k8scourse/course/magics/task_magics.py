@@ -92,7 +92,7 @@ class CourseMagics(Magics):
         try:
             handout = parse_handout(text)
         except ValueError as error:
-            raise UsageError(f"this cell is damaged ({error}); undo your change or get a new copy") from None
+            raise UsageError(f"this cell is damaged ({error}); undo your change or get the notebook again") from None
         if handout.id not in self._handouts or self._handouts[handout.id].raw != handout.raw:
             self._attempts.pop((handout.id, handout.raw["variant"]), None)
             self._handouts[handout.id] = handout

@@ -25,7 +25,7 @@ UNPORTABLE = "Its name is not valid on every operating system. Rename it with `m
 
 
 def read_files(path: Path) -> dict[str, str]:
-    """Return the copy of an attempt's files, which may be hostile. A missing or corrupt copy has none."""
+    """Return an attempt's saved files, which may be hostile, or none if they are missing or corrupt."""
     try:
         return valid_files(json.loads(path.read_text("utf-8")))
     except (OSError, ValueError, RecursionError):

@@ -19,7 +19,7 @@ from k8scourse.course.transfer.archive import (
     kind_of,
 )
 from k8scourse.course.working_folder.course_files import (
-    CourseCopies,
+    CopiedFiles,
     cell_sources,
     copied_version,
 )
@@ -144,13 +144,13 @@ class ArchiveMerge(FileMerge):
         if local is None:
             self.writes[name] = as_text(other)
             if cell_sources(self.writes[name]) != cell_sources(other):
-                origin = "is a copy from another version" if copied_version(other) else "is not a notebook"
+                origin = "is from another version" if copied_version(other) else "is not a notebook"
                 self.notes.append(f"{name} {origin} of the course. {_AS_TEXT}")
             return
         safe = with_inert_notes(other, local)
         if any(_includes(local, version) for version in (other, safe, as_text(other))):
             return
-        if not (CourseCopies(self._folder).is_unchanged(name) or _includes(safe, local)):
+        if not (CopiedFiles(self._folder).is_unchanged(name) or _includes(safe, local)):
             self._keep_as_text(name, other, "you changed it here too")
         elif has_same_code(other, local):
             self.writes[name] = safe

@@ -33,7 +33,7 @@ from k8scourse.course.transfer.own_files import (
 from k8scourse.course.working_folder.course_files import (
     OUTLINE_FILE,
     SEARCH_FILE,
-    CourseCopies,
+    CopiedFiles,
 )
 from k8scourse.course.working_folder.file_merge import ArchiveError
 from k8scourse.course.working_folder.lesson_folder import was_written_by_cell
@@ -63,14 +63,14 @@ def collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], list
     notes: list[str] = []
     others: list[str] = []
     total = 0
-    copies = CourseCopies(folder)
+    copied = CopiedFiles(folder)
     for path in paths:
         name = path.relative_to(folder).as_posix()
         if "/my-work/" in name and name.endswith(".jsonl") and kind_of(name) is None:
             expected = name[name.rindex("/my-work/") + 1 :]
             notes.append(f"Left out: {name} is from another working folder. To include it, move it to {expected}.")
             continue
-        if name in (OUTLINE_FILE, SEARCH_FILE) or (path.is_file() and copies.is_unchanged(name)):
+        if name in (OUTLINE_FILE, SEARCH_FILE) or (path.is_file() and copied.is_unchanged(name)):
             continue
         is_work = name.startswith(LESSON_FILES) or name.endswith(".ipynb") or kind_of(name)
         if not is_work or path.is_dir():

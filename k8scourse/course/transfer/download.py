@@ -30,7 +30,7 @@ from k8scourse.course.transfer.own_files import (
 )
 from k8scourse.course.working_folder.file_merge import ArchiveError
 from k8scourse.course.working_folder.progress import FOLDER as ATTEMPTS_FOLDER
-from k8scourse.course.working_folder.sync_conflicts import merge_conflicting_copies
+from k8scourse.course.working_folder.sync_conflicts import merge_conflict_files
 from k8scourse.session.action_log import ActionLog, has_work
 from k8scourse.tasks.assignment_file import (
     parse_assignment,
@@ -52,7 +52,7 @@ def pack_work(folder: Path) -> tuple[bytes, list[str]]:
     """
     upgrade_working_folder(folder)
     logs = sorted(folder.glob(f"{ATTEMPTS_FOLDER}/*/*.jsonl"))
-    sync_notes = [note for log in logs for note in merge_conflicting_copies(log)]
+    sync_notes = [note for log in logs for note in merge_conflict_files(log)]
     files, notes, others = collect(folder, files_in(folder))
     for name in list(files):
         if kind_of(name) == "assignment":  # Some learners submit this file.

@@ -23,7 +23,7 @@ from k8scourse.course.transfer.archive import (
 )
 from k8scourse.course.transfer.collection import add_receipt, collect, files_in
 from k8scourse.course.working_folder.progress import FILES_SUFFIX, Entry, Progress
-from k8scourse.course.working_folder.sync_conflicts import merge_conflicting_copies
+from k8scourse.course.working_folder.sync_conflicts import merge_conflict_files
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.tasks.assignment_file import (
     LearnerAssignment,
@@ -70,7 +70,7 @@ def hand_in(folder: Path, name: str) -> HandIn:
     sync_notes = []
     for item in assignment.items:
         log = folder / log_name(item)
-        sync_notes += merge_conflicting_copies(log)
+        sync_notes += merge_conflict_files(log)
         paths += [log, log.with_name(log.stem + FILES_SUFFIX), *other_logs(folder, item)]
     files, notes, others = collect(folder, filter(Path.exists, paths))
     for other in map(posixpath.basename, others):

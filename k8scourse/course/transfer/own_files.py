@@ -49,7 +49,7 @@ def reason_to_omit(name: str) -> str:
     if path.suffix in (".7z", ".bz2", ".rar", ".xz", ".zst"):
         return "Compressed files can contain passwords."
     if path.suffix == ".zip" or path.name == MANIFEST or "my-work" in path.parts:
-        return "They could be mistaken for another copy of your work."
+        return "They could be mistaken for another download of your work."
     return ""
 
 

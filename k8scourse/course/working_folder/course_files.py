@@ -31,7 +31,7 @@ _KERNEL = {"display_name": "Python 3", "language": "python", "name": "python3"}
 PYTHON_METADATA = {"kernelspec": _KERNEL, "language_info": {"name": "python"}}
 """The static site has no kernel of that name, and chooses one by the language."""
 VERSION_KEY = "k8scourse_version"
-"""The notebook metadata that identifies the cells with which a learner's copy began."""
+"""The notebook metadata that identifies the cells with which the learner's lesson began."""
 
 _TASK_CELL = re.compile(r"%task .+\n?")
 
@@ -40,7 +40,7 @@ _GENERATED_FOLDERS = frozenset({".ipynb_checkpoints", "my-work"})
 
 
 @dataclass(frozen=True, slots=True)
-class CopyResult:
+class SyncResult:
     """The result of `copy_course`, as paths relative to the working folder."""
 
     added: tuple[str, ...]
@@ -53,7 +53,7 @@ class CopyResult:
     """Files that were damaged and have been written again, each with the name under which the damaged one is kept."""
 
 
-def copy_course(source: Path, target: Path, pattern: str = "**/*", own: Path | None = None) -> CopyResult:
+def copy_course(source: Path, target: Path, pattern: str = "**/*", own: Path | None = None) -> SyncResult:
     """Copy the files that match *pattern* from *source* to *target*, with a teacher's *own* laid over them.
 
     Missing files are added, unmodified files are updated or removed with their original, and modified files are kept.
@@ -68,16 +68,16 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*", own: Path | N
     originals = dict(_course_files(source, pattern))
     originals.update(_course_files(own, pattern) if own else ())
     for name, path in originals.items():
-        copy, content = target / name, content_without_outputs(path)
+        local, content = target / name, content_without_outputs(path)
         version = f"{_hash(content)} {fingerprint(content)}"
-        if copy.is_symlink():  # Writing through the learner's symlink would modify another file.
+        if local.is_symlink():  # Writing through the learner's symlink would modify another file.
             kept.append(name)
             continue
         recorded = record.get(name, "").split()
-        if not copy.exists():
+        if not local.exists():
             added.append(name)
-        elif (present := copy.read_bytes()) != content and _is_damaged(name, present, content, recorded):
-            repaired.append((name, _set_aside(copy).name))
+        elif (present := local.read_bytes()) != content and _is_damaged(name, present, content, recorded):
+            repaired.append((name, _set_aside(local).name))
         elif present == content or _began_as(present, content, recorded):
             record[name] = version
             continue
@@ -86,25 +86,25 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*", own: Path | N
         else:
             kept.append(name)
             continue
-        copy.parent.mkdir(parents=True, exist_ok=True)
-        with atomic_write_binary(copy, durable=False) as output:
+        local.parent.mkdir(parents=True, exist_ok=True)
+        with atomic_write_binary(local, durable=False) as output:
             output.write(content)
         record[name] = version
     withdrawn: list[str] = []
-    for copy in sorted(target.glob(pattern)):
-        name = copy.relative_to(target).as_posix()
-        if name not in record or not copy.is_file() or name in originals:
+    for local in sorted(target.glob(pattern)):
+        name = local.relative_to(target).as_posix()
+        if name not in record or not local.is_file() or name in originals:
             continue
-        if _matches(copy.read_bytes(), record.pop(name).split()):
-            copy.unlink()
+        if _matches(local.read_bytes(), record.pop(name).split()):
+            local.unlink()
             with suppress(OSError):  # Only an empty folder is removed, such as that of an exercise.
-                copy.parent.rmdir()
+                local.parent.rmdir()
         else:
             withdrawn.append(name)
     target.mkdir(parents=True, exist_ok=True)
     with atomic_write(target / HASH_RECORD_FILE) as file:
         file.write(json.dumps(record, indent=1, sort_keys=True) + "\n")
-    return CopyResult(tuple(added), tuple(updated), tuple(kept), tuple(withdrawn), tuple(repaired))
+    return SyncResult(tuple(added), tuple(updated), tuple(kept), tuple(withdrawn), tuple(repaired))
 
 
 def _course_files(source: Path, pattern: str) -> Iterator[tuple[str, Path]]:
@@ -115,7 +115,7 @@ def _course_files(source: Path, pattern: str) -> Iterator[tuple[str, Path]]:
 
 
 def _is_damaged(name: str, present: bytes, original: bytes, recorded: list[str]) -> bool:
-    """Return whether a copy that differs from its original is unreadable or incomplete, and not merely edited."""
+    """Return whether a file that differs from its original is unreadable or incomplete, and not merely edited."""
     if _hash(present) in recorded or cell_sources(present) is not None:
         return False
     if cell_sources(original) is not None:
@@ -139,7 +139,7 @@ def _set_aside(path: Path) -> Path:
     return path.rename(next(name for name in names if not name.exists()))
 
 
-class CourseCopies:
+class CopiedFiles:
     """The files that were copied from the course into the working folder *folder*."""
 
     def __init__(self, folder: Path) -> None:
@@ -200,22 +200,22 @@ def content_without_outputs(path: Path) -> bytes:
 
 
 def copied_version(notebook: bytes) -> str:
-    """Return the fingerprint of the course's notebook with which a learner's copy began, or "" for any other file."""
+    """Return the fingerprint of the course's notebook with which the learner's lesson began, or else ""."""
     try:
         return str(json.loads(notebook)["metadata"][VERSION_KEY])
     except (ValueError, LookupError, TypeError):
         return ""
 
 
-def keep_edited_copy(path: Path) -> str:
+def keep_edited_lesson(path: Path) -> str:
     """Save a notebook under another name if the learner has edited it, and return that name or "". Raises OSError."""
     content = path.read_bytes()
     version = fingerprint(content)
     if copied_version(content) == version:
         return ""
-    copy = path.with_stem(f"{path.stem}-yours-{version[:6]}")
-    copy.write_bytes(content)
-    return copy.name
+    kept = path.with_stem(f"{path.stem}-yours-{version[:6]}")
+    kept.write_bytes(content)
+    return kept.name
 
 
 def clear_outputs(notebook: dict[str, Any]) -> dict[str, Any]:

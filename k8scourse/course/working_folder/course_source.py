@@ -35,11 +35,11 @@ def record_course(work: Path, course: Path) -> None:
 
 
 def course_around(start: Path) -> Path | None:
-    """Return the course for a notebook in the folder *start*, which is a learner's copy or a teacher's source."""
+    """Return the course for a notebook in the folder *start*, which is in a working folder or in a teacher's source."""
     work = working_folder(start)
     source = source_around(start.resolve())
-    is_copy = start.resolve().is_relative_to(work.resolve())
-    if source and not is_copy and (source / COURSE_FILE).is_file():
+    is_in_work = start.resolve().is_relative_to(work.resolve())
+    if source and not is_in_work and (source / COURSE_FILE).is_file():
         return source
     if (work / OUTLINE_FILE).is_file():
         return course_of(work)

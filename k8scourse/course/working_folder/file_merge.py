@@ -96,12 +96,12 @@ class FileMerge:
 
     def _keep_both(self, name: str, other: bytes, stem: str, suffix: str, reason: str) -> None:
         for number in count(1):
-            copy = f"{stem}{number if number > 1 else ''}{suffix}"
-            path = self._folder / copy
-            is_in_archive = any(f"{file}/".startswith(f"{copy}/") for file in self._files)
+            other_name = f"{stem}{number if number > 1 else ''}{suffix}"
+            path = self._folder / other_name
+            is_in_archive = any(f"{file}/".startswith(f"{other_name}/") for file in self._files)
             if path.is_symlink() or is_in_archive:
                 continue
-            if not path.exists() or self.local(copy) == other:
-                self._write(copy, other)
+            if not path.exists() or self.local(other_name) == other:
+                self._write(other_name, other)
                 self.notes.append(f"The restored version of {name} is {path.name}, because {reason}.")
                 return

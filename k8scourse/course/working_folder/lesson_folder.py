@@ -19,7 +19,7 @@ PREVIOUS_SUFFIX = ".previous"
 
 
 class LessonFolder(DiskWorkspace):
-    """A folder in which a cell never overwrites an edited file without keeping a copy.
+    """A folder in which a cell never overwrites an edited file without keeping its text.
 
     Args:
         root: The folder. Its record is kept next to it, out of reach of the lesson's commands.
@@ -57,7 +57,7 @@ class LessonFolder(DiskWorkspace):
 
     @contextmanager
     def running_cell(self) -> Iterator[dict[str, str]]:
-        """Attribute all writes to a cell. Yields the name of the copy of each edited file that is overwritten."""
+        """Attribute all writes to a cell. Yields the name under which each overwritten edit is kept."""
         self._backups = {}
         try:
             if self._has_earlier_run:

@@ -38,12 +38,12 @@ def working_folder(start: Path | None = None) -> Path:
             return folder
     if source := source_around(begin):
         return Path(os.environ[SCRATCH_VARIABLE]) if is_scratch() else _folder_for(source)
-    return begin / WORK_FOLDER if _has_copies(begin / WORK_FOLDER) else begin
+    return begin / WORK_FOLDER if _has_lessons(begin / WORK_FOLDER) else begin
 
 
 def source_around(start: Path) -> Path | None:
     """Return the clone, the teacher's course or the built course that is *start*, or has it among its notebooks."""
-    if sys.platform == "emscripten":  # A static site has only copies, and each file operation there is slow.
+    if sys.platform == "emscripten":  # A static site has no source, and each file operation there is slow.
         return None
     below = None
     for folder in (start, *start.parents):
@@ -76,16 +76,16 @@ def _is_source(folder: Path) -> bool:
 
 
 def _is_working_folder(folder: Path) -> bool:
-    return _has_copies(folder) or _exists(folder / OUTLINE_FILE)
+    return _has_lessons(folder) or _exists(folder / OUTLINE_FILE)
 
 
-def _has_copies(folder: Path) -> bool:
+def _has_lessons(folder: Path) -> bool:
     return any(_exists(folder / part / HASH_RECORD_FILE) for part in ("notebooks", "exercises"))
 
 
 def _folder_for(source: Path) -> Path:
     """Prefer a folder that the learner already has. The tile has put it into a clone or, on a hub, beside it."""
     work = source / WORK_FOLDER
-    if _has_copies(work) or _exists(work / FOLDER) or not is_clone(source):
+    if _has_lessons(work) or _exists(work / FOLDER) or not is_clone(source):
         return work
-    return next(filter(_has_copies, (source / GUEST_FOLDER, source.parent / GUEST_FOLDER)), work)
+    return next(filter(_has_lessons, (source / GUEST_FOLDER, source.parent / GUEST_FOLDER)), work)

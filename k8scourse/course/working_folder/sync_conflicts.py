@@ -1,4 +1,4 @@
-"""Merges the copies that a sync service makes of a log when two computers have changed it."""
+"""Merges the conflict files that a sync service writes when two computers have changed a log."""
 
 from __future__ import annotations
 
@@ -11,25 +11,25 @@ from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.session.action_log import ActionLog, current_actions, merge_logs
 
 
-def merge_conflicting_copies(log: Path) -> list[str]:
-    """Add the work in each conflicting copy to a log. The copies stay, and merging one again changes nothing.
+def merge_conflict_files(log: Path) -> list[str]:
+    """Add the work in each conflict file to a log. Those files stay, and merging one again changes nothing.
 
     Args:
         log: The file of an attempt, which need not exist.
 
     Returns:
-        A sentence for each copy that had work which the log lacked, or that could not be merged.
+        A sentence for each one that had work which the log lacked, or that could not be merged.
     """
     notes = []
     try:
-        for copy in _copies_of(log):
-            notes += _merge(log, copy)
+        for conflict_file in _conflict_files(log):
+            notes += _merge(log, conflict_file)
     except OSError as error:
-        notes.append(f"A conflicting copy of {log.name} cannot be merged: {error.strerror}. Keep both files.")
+        notes.append(f"A conflict file of {log.name} cannot be merged: {error.strerror}. Keep both files.")
     return notes
 
 
-def _copies_of(log: Path) -> Iterator[Path]:
+def _conflict_files(log: Path) -> Iterator[Path]:
     """Yield the files that add something like ` (1)`, `.sync-conflict-DATE` or `-LAPTOP` to the name of a log."""
     for path in sorted(log.parent.glob(f"{glob.escape(log.stem)}?*{log.suffix}")):
         added = path.stem.removeprefix(log.stem)
@@ -45,17 +45,17 @@ def _id_of(log: Path) -> object:
     return ActionLog.from_bytes(log.read_bytes()).settings.get("id")
 
 
-def _merge(log: Path, copy: Path) -> list[str]:
+def _merge(log: Path, conflict_file: Path) -> list[str]:
     own = log.read_bytes() if log.exists() else b""
-    other = copy.read_bytes()
+    other = conflict_file.read_bytes()
     if ActionLog.from_bytes(other).lineage()[-1] in ActionLog.from_bytes(own).lineage():
         return []
     # Of two logs with equal scores, as in an exam, the second argument becomes the current one.
-    is_copy_newer = not own or copy.stat().st_mtime > log.stat().st_mtime
-    merged, has_diverged = merge_logs(own, other) if is_copy_newer else merge_logs(other, own)
+    is_other_newer = not own or conflict_file.stat().st_mtime > log.stat().st_mtime
+    merged, has_diverged = merge_logs(own, other) if is_other_newer else merge_logs(other, own)
     with atomic_write_binary(log) as file:
         file.write(merged)
-    note = f'The work in the conflicting copy "{copy.name}" was added to its task.'
+    note = f'The work in the conflict file "{conflict_file.name}" was added to its task.'
     if has_diverged:
         shown = "your other work" if current_actions(merged) == current_actions(own) else "that work"
         note += f" The task shows {shown}; undo all of it to get the rest."

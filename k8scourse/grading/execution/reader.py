@@ -75,7 +75,7 @@ class SubmittedAttempt:
         return self.declared_seed == SELF_STUDY != self.variant.seed
 
     def continues(self, other: SubmittedAttempt) -> bool:
-        """Return whether this is a later copy of the same action log, which is only ever appended to."""
+        """Return whether this is a later state of the same action log, which is only ever appended to."""
         return bool(other.lineage) and other.lineage[-1] in self.lineage[:-1]
 
     def starters(self, task: Task) -> dict[str, str]:
@@ -312,8 +312,8 @@ class SubmissionReader:
             attempt = self._notebook_attempt(task, reply, shown, submission.arrival(path))
             # The workbench copies its log into the cells, so they count only if the learner has typed into them.
             cells = self._logged_cells.get((root, task.id, attempt.declared_seed))
-            is_copy = any(map(is_log, attempt.answers.values())) or answers_digest(attempt.answers) in (cells or ())
-            if cells is None or attempt.doubt or not is_copy:
+            is_from_log = any(map(is_log, attempt.answers.values())) or answers_digest(attempt.answers) in (cells or ())
+            if cells is None or attempt.doubt or not is_from_log:
                 self.attempts[task.id].append(attempt)
 
     def _notebook_attempt(self, task: Task, reply: Reply, shown: str, arrival: SubmissionTime) -> SubmittedAttempt:

@@ -1,4 +1,4 @@
-"""Keeps the overrides file and its copy in the database equal, so that either can be lost."""
+"""Keeps the overrides file and its table in the database equal, so that either can be lost."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """The text file with everything that instructors decided by hand: points, comments and withdrawn attempts.
 
-It is meant for version control. If it exists, it takes precedence over the copy in the gradebook.
+It is meant for version control. If it exists, it takes precedence over the table in the gradebook.
 """
 
 from __future__ import annotations

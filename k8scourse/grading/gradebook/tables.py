@@ -90,7 +90,7 @@ DECISIONS = Table(
     Column("deductions", Text, nullable=False, server_default="{}"),
     Column("out_of", Integer),
 )
-"""A copy of the overrides file, from which the file is restored and its edits are detected."""
+"""The content of the overrides file, from which the file is restored and its edits are detected."""
 
 RELEASES = Table("releases", METADATA, Column("exercise", String(_ID), ForeignKey("exercises.id"), primary_key=True))
 """Exercises whose feedback learners may see."""

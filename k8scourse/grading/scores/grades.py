@@ -92,13 +92,13 @@ class Grade:
     fingerprint: str = ""
     """A short digest of the submitted answers and of the unread files that may hold one; "" if there are none."""
     log_digest: str = ""
-    """Identifies the graded log, so that a copy of it is recognized; "" for other answers."""
+    """Identifies the graded log, so that a duplicate is recognized; "" for other answers."""
     log_checksum: str = ""
     """Identifies the exact content of that log."""
     other_id: str = ""
     """The ID with which the assignment was opened, if that is not the learner's."""
     is_continued: bool = False
-    """Whether another upload has a later copy of the same action log."""
+    """Whether another upload has a later state of the same action log."""
     is_collected: bool = True
     """False for an attempt that the gradebook remembers but the current submissions lack."""
     reason_code: ReasonCode = ""

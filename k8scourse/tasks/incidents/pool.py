@@ -15,7 +15,7 @@ tests, and the goal that refuses a workaround. A fault has these keys:
 - `reason`: The code that a component must record for it, from which the debrief starts. Optional.
 - `masks`: Tempting workarounds, which must be refused.
 - `gone`, `refusal`: Expectations for a workaround that the shared goal misses, and the words for their failure.
-  `succeeds: SCRIPT` runs commands on a copy. Optional.
+  `succeeds: SCRIPT` runs commands on a fork. Optional.
 - `is_retired`: True if it is no longer drawn. Never delete a fault, because learners may still have it. Optional.
 - `is_alone`: True if its repair would also undo a second fault. Optional.
 

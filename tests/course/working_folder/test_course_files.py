@@ -7,10 +7,10 @@ import pytest
 
 from k8scourse.course.working_folder.course_files import (
     HASH_RECORD_FILE,
-    CourseCopies,
+    CopiedFiles,
     clear_outputs,
     copy_course,
-    keep_edited_copy,
+    keep_edited_lesson,
 )
 
 
@@ -171,8 +171,8 @@ def test_a_new_cell_is_an_edit_worth_keeping_unless_it_is_empty(tmp_path: Path, 
     path = tmp_path / "notebooks/a.ipynb"
     content = json.loads(path.read_bytes()) | {"cells": [{"cell_type": "markdown", "source": added}]}
     path.write_bytes(json.dumps(content).encode())
-    assert CourseCopies(tmp_path).is_unchanged("notebooks/a.ipynb") != is_edited
-    name = keep_edited_copy(path)
+    assert CopiedFiles(tmp_path).is_unchanged("notebooks/a.ipynb") != is_edited
+    name = keep_edited_lesson(path)
     copies = {copy.name: json.loads(copy.read_bytes()) for copy in path.parent.glob("a-yours-*")}
     assert copies == ({name: content} if is_edited else {})
 

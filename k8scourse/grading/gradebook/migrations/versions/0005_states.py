@@ -1,4 +1,4 @@
-"""Adds the uploads and the state of a grade, and drops the copy of the results that grades.jsonl has."""
+"""Adds the uploads and the state of a grade, and drops the results, which grades.jsonl also has."""
 
 import sqlalchemy as sa
 from alembic import op
