@@ -33,6 +33,8 @@ from k8scourse.tasks.assignment_file import (
     write_assignment_file,
 )
 from k8scourse.tasks.receipt import Check, Claim
+from k8scourse.upgrades.stamp import STAMP
+from k8scourse.upgrades.work import PROGRESS_LOCK
 from tests.support.course.assignments import ASSIGNMENT, ITEM
 from tests.support.effort import examples
 from tests.support.grading.classes import PLACE_ID, fill_in
@@ -258,8 +260,12 @@ def test_no_file_puts_python_or_a_remote_image_into_the_working_folder(edits: di
 
 
 def assert_inert(files: dict[Path, bytes]) -> None:
+    bookkeeping = {"progress.json": STAMP, "preferences.json": {}, PROGRESS_LOCK: {}}
     cells = []
     for path, content in files.items():
+        if path.name in bookkeeping:
+            assert json.loads(content or b"{}") == bookkeeping[path.name]
+            continue
         assert path.suffix in (".ipynb", ".md", ".json")
         if path.suffix == ".json":
             cells += [("markdown", page) for page in json.loads(content)["pages"].values()]
