@@ -17,6 +17,7 @@ from k8scourse.content.task_schema import consistency_violations, is_private_exa
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.encoding import EncodingError, read_text
 from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.lookalikes import lookalike_in_yaml
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 from k8scourse.scenario import grammar
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDiagnostic, Violation, suggest
@@ -373,12 +374,15 @@ def _read(path: FilePath) -> tuple[str, Document]:
 def _read_documents(path: FilePath) -> tuple[str, list[Document]]:
     try:
         text = read_text(path)
-        documents = read_documents(text, str(path))
     except EncodingError as error:
         raise _invalid(path, error.line, "", "", error.problem) from error
     except OSError as error:
         raise _invalid(path, 1, "", "", f"cannot be read: {error}; expected a YAML file") from error
+    try:
+        documents = read_documents(text, str(path))
     except ManifestError as error:
+        if lookalike := lookalike_in_yaml(text):
+            raise _invalid(path, lookalike[0], "", "", f"is not YAML: {lookalike[1]}") from error
         remedy = error.remedy or "expected a single YAML mapping"
         raise _invalid(path, error.line, "", "", f"is not YAML: {error.message}; {remedy}") from error
     return text, documents

@@ -109,6 +109,11 @@ def test_text_that_is_not_yaml_is_one_fault(tmp_path: Path) -> None:
     assert faults(tmp_path, "title: [a\n").startswith(f"{tmp_path}/chapter/small/exercise.yaml:2: is not YAML: ")
 
 
+def test_a_pasted_space_is_named_as_the_cause(tmp_path: Path) -> None:
+    fault = faults(tmp_path, "title: a\ntask:\u00a0b\ngoals: []\n")
+    assert "exercise.yaml:2:" in fault and "space" in fault
+
+
 @pytest.mark.parametrize(
     ("solution", "error"),
     [

@@ -11,7 +11,7 @@ import re
 import unicodedata
 import zipfile
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, tzinfo
 from pathlib import Path
 from typing import IO, Literal
@@ -90,6 +90,9 @@ class Worksheet:
             raise UnreadableTableError(
                 f"has no column {missing[0]}; download the worksheet again, with Moodle in English"
             )
+        # A spreadsheet can add a row of totals, which is no participant.
+        participants = [row for row in table.rows if _PARTICIPANT.search(row.cell(table.column(IDENTIFIER)))]
+        table = replace(table, rows=tuple(participants))
         for row in table.rows:
             due = row.value(table.column(_DUE))
             if re.search(r"\d", due) and not timestamps.parse_english_timestamp(due, UTC):

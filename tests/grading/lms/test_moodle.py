@@ -158,3 +158,9 @@ def test_a_cell_that_a_spreadsheet_made_ambiguous_is_refused(tmp_path, column: s
     path.write_text(f"Identifier,Grade,Last modified (grade),{column}\nParticipant 1,,-,{cell}\n", "cp1250")
     with pytest.raises(InvalidSheetError, match=f"line 2: .*{message}"):
         GradeSheet(path)
+
+
+def test_a_row_of_totals_is_no_participant(tmp_path: Path) -> None:
+    path = tmp_path / "worksheet.csv"
+    path.write_text(f"{WORKSHEET}Total,,,,,55.00,300.00,,,,\n", "utf-8")
+    assert list(Worksheet.read(read_table(path)).accounts()) == ["101", "102", "103"]
