@@ -46,7 +46,7 @@ def report_page(tmp_path: Path) -> Path:
     grades = Grader(exercises, [PLACE_ID, PREDICT_ID]).grade(entry, InProcess())
     path = tmp_path / "report.html"
     ((_, final),) = with_final_grades([grades])
-    path.write_text(report(grades, learner, {exercise.id: exercise for exercise in exercises}, final), "utf-8")
+    path.write_text(report(grades, learner, {exercise.id: exercise for exercise in exercises}, final, {}), "utf-8")
     return path
 
 

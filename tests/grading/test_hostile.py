@@ -32,7 +32,7 @@ def test_no_notebook_does_more_than_lose_its_own_points(tmp_path, root, here) ->
             assert not defect, f"{seed}: {grade.reason}"
             assert 0 <= (grade.earned or 0) <= grade.points, seed
         told = canonical_json(grades.to_dict())
-        page = report(grades, entry.learner, titles, with_final_grades([grades])[0][1])
+        page = report(grades, entry.learner, titles, with_final_grades([grades])[0][1], {})
         assert "<script" not in page and page.replace("\n", "").isprintable(), seed
         page.encode()
         if seed % 10 == 0:

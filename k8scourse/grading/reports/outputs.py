@@ -16,6 +16,7 @@ from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.gradebook import history
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.comments_file import COMMENTS_FILE, GroupComments, read_comments, with_group_comments
+from k8scourse.grading.gradebook.overrides_file import Overrides
 from k8scourse.grading.reports.class_scores import ExerciseStatistics, class_statistics
 from k8scourse.grading.reports.embargo import Embargo, placeholder
 from k8scourse.grading.reports.exports import (
@@ -27,6 +28,7 @@ from k8scourse.grading.reports.exports import (
     write_final_grades,
     write_jsonl,
 )
+from k8scourse.grading.reports.final_losses import Decisions, decisions_about
 from k8scourse.grading.reports.output_folder import CHANGED_GRADES, RUN_ATTENTION, SUMMARIES
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.reports.sanity_checks import SIMILAR, Attention, unmatched_warnings
@@ -126,6 +128,7 @@ class Outputs:
             # Each page ends with a digest of its inputs, so that unchanged pages need not be rendered again.
             shown = self.embargo.withholds_report(record.learner), repr(self.embargo.without_early_comments(marks))
             inputs = [build_id(), tasks, record.to_dict(), person.name, record.answers, shown]
+            inputs.append(repr(self._decisions_about(record.learner)))
             fingerprint = f"<!-- {digest(inputs)} -->\n"
             if not _ends_with(page, fingerprint):
                 with atomic_write(page, durable=False) as file:
@@ -141,7 +144,15 @@ class Outputs:
         person = reader or self.people[record.learner]
         if self.embargo.withholds_report(record.learner):
             return placeholder(person.name or person.id)
-        return report(record, person, self.titles, self.embargo.without_early_comments(marks))
+        shown = self.embargo.without_early_comments(marks)
+        return report(record, person, self.titles, shown, self._decisions_about(record.learner))
+
+    def _decisions_about(self, learner: str) -> Decisions:
+        return decisions_about(learner, self.titles, self._overrides)
+
+    @cached_property
+    def _overrides(self) -> Overrides:
+        return self.gradebook.overrides()
 
     def released(self) -> Iterator[tuple[LearnerGrades, FinalGrades]]:
         """Yield the raw scores and final grades of each learner, limited to released exercises."""

@@ -12,6 +12,7 @@ from k8scourse.checking.feedback import format_location
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.html import Html, document, element, prose, table
+from k8scourse.grading.reports.final_losses import Decisions, Loss, final_losses
 from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, task_text
 from k8scourse.grading.scores.final_grades import FinalGrades, points_text
 from k8scourse.grading.scores.grades import Grade, LearnerGrades, RejectedFile
@@ -35,7 +36,13 @@ _VERDICT_LABELS = {
 _ROWS = (("repaired", "Repaired"), ("why", "Why"), ("misconception", "Misconception"))
 
 
-def report(record: LearnerGrades, person: Learner, exercises: Mapping[str, GradedItem], marks: FinalGrades) -> str:
+def report(
+    record: LearnerGrades,
+    person: Learner,
+    exercises: Mapping[str, GradedItem],
+    marks: FinalGrades,
+    decisions: Decisions,
+) -> str:
     """Render a learner's raw scores and final grades, using the titles of the *exercises*."""
     named = person.name or person.id
     total = marks.state.capitalize() if marks.earned is None else f"{marks.earned:g} of {marks.points} points"
@@ -49,7 +56,7 @@ def report(record: LearnerGrades, person: Learner, exercises: Mapping[str, Grade
         element("h1", named),
         element("p", person.id, class_="facts") if person.name else None,
         element("p", element("strong", total), note),
-        _lost_points(record.grades, exercises),
+        lost_points(record, exercises, marks, decisions),
         _overview(record.grades, marks, exercises),
         _rejected_files_section(record.rejected_files),
         [_section(grade, exercises, record.answers) for grade in record.grades if grade.status != "missing"],
@@ -66,17 +73,34 @@ def style() -> str:
 # Lost points
 
 
-def _lost_points(grades: Sequence[Grade], exercises: Mapping[str, GradedItem]) -> Html | None:
-    """Render why the latest answers lost points, the largest loss first."""
-    entries = []
-    losses = [grade for grade in grades if grade.earned not in (None, grade.points)]
-    for grade in sorted(losses, key=lambda grade: (grade.earned or 0) - grade.points):
-        entries.append(element("h3", _link(grade, exercises), f": {_points(grade)} points"))
-        if grade.result is None or grade.reason_code == "untouched":
-            entries.append(element("p", prose(as_sentence(grade.reason or "no answer"))))
-        else:
-            entries += _causes(grade, grade.result, exercises.get(grade.exercise))
+def lost_points(
+    record: LearnerGrades, exercises: Mapping[str, GradedItem], marks: FinalGrades, decisions: Decisions
+) -> Html | None:
+    """Render why the final grades lost points, the largest loss first, or return None if they lost none."""
+    entries = [list(_loss(loss, exercises)) for loss in final_losses(record, marks, decisions)]
     return element("section", element("h2", "Where you lost points"), entries) if entries else None
+
+
+def _loss(loss: Loss, exercises: Mapping[str, GradedItem]) -> Iterator[Html]:
+    mark, attempt = loss.mark, loss.attempt
+    yield element("h3", _link(loss.latest, exercises), f": {points_text(mark)} of {mark.points} points")
+    if loss.is_withdrawn:
+        yield element("p", "Your instructor has withdrawn your latest answer, so it does not count.")
+    if loss.is_earlier:
+        yield element("p", "An earlier attempt counts for this grade, and not your latest answer.")
+    if loss.decided is not None:
+        differs = loss.latest.status == "graded" and loss.latest.earned != loss.decided
+        scored = f" The automatic score of your latest answer is {_points(loss.latest)}." if differs else ""
+        yield element("p", f"Your instructor gave {loss.decided:g} of {mark.points} points.{scored}")
+        if mark.comment:
+            yield _comment(mark.comment)
+    if mark.is_late:
+        cost = "points" if loss.late_cost is None else f"{loss.late_cost:g} point{'' if loss.late_cost == 1 else 's'}"
+        yield element("p", f"Handing in late cost {cost} ({mark.notes[0]}).")
+    if attempt and (attempt.result is None or attempt.reason_code == "untouched"):
+        yield element("p", prose(as_sentence(attempt.reason or "no answer")))
+    elif attempt and attempt.result:
+        yield from _causes(attempt, attempt.result, exercises.get(attempt.exercise))
 
 
 def _causes(grade: Grade, result: Mapping[str, Any], item: GradedItem | None) -> Iterator[Html]:

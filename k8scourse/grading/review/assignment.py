@@ -32,6 +32,7 @@ from k8scourse.grading.gradebook.overrides_file import Overrides
 from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE
 from k8scourse.grading.reports.class_scores import ExerciseStatistics, class_statistics
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
+from k8scourse.grading.reports.final_losses import Decisions, decisions_about
 from k8scourse.grading.reports.losses import loss_warnings
 from k8scourse.grading.reports.output_folder import HAND_INS, RUN_ATTENTION, grading_lock
 from k8scourse.grading.reports.run_inputs import current_inputs, why_outdated
@@ -298,6 +299,10 @@ class AssignmentReview:
         attention = {"added since the latest run, so not graded yet": new} if new else {}
         attention |= self._run_attention | grading_warnings(marked)
         return attention | loss_warnings(marked, self.people, self.settings.assignment, self._audit)
+
+    def decisions(self, learner: str) -> Decisions:
+        """Return what the instructor has entered for a learner."""
+        return decisions_about(learner, self.items, self._overrides)
 
     def losses(self, place: Place) -> Reasons:
         """Return why a final grade has lost points."""

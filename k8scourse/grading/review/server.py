@@ -360,7 +360,7 @@ class _Report(_Page):
         review, learner = self.review, self.place.learner
         record = review.record(learner)
         final = with_group_comments(review.finals[learner], review.group_comments())
-        return report(record, review.people[learner], review.items, final)
+        return report(record, review.people[learner], review.items, final, review.decisions(learner))
 
 
 class _File(_Page):

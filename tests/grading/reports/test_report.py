@@ -32,7 +32,7 @@ UNJUDGED = Grade("demo/place", "v", "s", 3, None, "other variant", "the learner 
 
 def page(*grades: Grade) -> str:
     ((record, final),) = with_final_grades([LearnerGrades("ada", grades)])
-    return report(record, Learner("ada"), {}, final)
+    return report(record, Learner("ada"), {}, final, {})
 
 
 def test_a_pending_grade_has_no_total() -> None:
@@ -91,7 +91,7 @@ def test_a_learner_reads_the_sentence_of_a_goal_and_not_its_id() -> None:
     result = check_answer(task, task.variant(SELF_STUDY), {"": log}).to_dict()
     grade = Grade(task.id, "v", SELF_STUDY, 2, 1, "graded", first_reason(result), result=result)
     ((record, final),) = with_final_grades([LearnerGrades("ada", (grade,), answers={task.id: {"": log}})])
-    html = report(record, Learner("ada"), {task.id: task}, final)
+    html = report(record, Learner("ada"), {task.id: task}, final, {})
     assert "It runs the image <code>nginx:1.27</code>." in html.partition("All exercises")[0]
     assert "goal-2" not in html and HEADER not in html
 
@@ -101,7 +101,7 @@ def test_a_learner_reads_the_sentence_of_a_goal_and_not_its_id() -> None:
 )
 def test_the_raw_total_is_shown_if_it_is_known_and_differs(grade, earned, is_shown) -> None:
     final = FinalGrades("ada", (FinalGrade(TASK.id, earned, 10),))
-    assert ("the latest answers" in report(LearnerGrades("ada", (grade,)), Learner("ada"), {}, final)) == is_shown
+    assert ("the latest answers" in report(LearnerGrades("ada", (grade,)), Learner("ada"), {}, final, {})) == is_shown
 
 
 def opening(name: str, old: str, new: str) -> str:
@@ -114,7 +114,9 @@ def opening(name: str, old: str, new: str) -> str:
     grade = Grade(task.id, "v", SELF_STUDY, result["points"], result["earned"], "graded", result=result)
     grade = replace(grade, misconceptions=tuple(reply["misconceptions"]))
     ((record, final),) = with_final_grades([LearnerGrades("ada", (grade,))])
-    return report(record, Learner("ada"), {task.id: task}, final).partition("<body")[2].partition("All exercises")[0]
+    return (
+        report(record, Learner("ada"), {task.id: task}, final, {}).partition("<body")[2].partition("All exercises")[0]
+    )
 
 
 def test_a_report_opens_with_the_cause_and_the_belief_behind_a_loss() -> None:
