@@ -42,7 +42,7 @@ class Subcommand(NamedTuple):
 COMMANDS: Mapping[str, Subcommand] = {
     "lab": Subcommand("k8scourse.cli.lab", "open the course in JupyterLab", "notebook"),
     "course": Subcommand("k8scourse.cli.course", "create a course, assign and grade", "grading"),
-    "task": Subcommand("k8scourse.cli.task", "draft, validate, build and list tasks", "grading"),
+    "task": Subcommand("k8scourse.cli.task", "draft, validate, try and list tasks", "grading"),
     "gradebook": Subcommand("k8scourse.cli.gradebook", "override, release and audit grades", "grading"),
     "work": Subcommand("k8scourse.cli.work", "open, hand in, download, restore or replay work", "notebook"),
     "progress": Subcommand("k8scourse.cli.progress", "show your progress in the course", "notebook"),

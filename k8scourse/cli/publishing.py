@@ -21,6 +21,7 @@ from k8scourse.publishing.data_files import added_files
 from k8scourse.publishing.learners_folder import new_files, write_learners_folder
 from k8scourse.publishing.material import Material, public_material
 from k8scourse.publishing.preview import Preview
+from k8scourse.tasks.model import Task
 
 
 def material_of(course: Course) -> Material:
@@ -74,7 +75,12 @@ def _print_list(heading: str, names: Iterable[str]) -> None:
 
 def preview(folder: Path, options: list[str]) -> int:
     """Open the course as a learner gets it, and return JupyterLab's exit code."""
-    return Preview(folder, lambda: material_of(load_course(folder))).open(options)
+
+    def collect() -> tuple[Material, list[Task]]:
+        course = load_course(folder)
+        return material_of(course), list(course.own_exercises.values())
+
+    return Preview(folder, collect).open(options)
 
 
 def check_lessons(course: Course, material: Material) -> bool:

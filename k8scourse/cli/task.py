@@ -1,4 +1,4 @@
-"""Draft, check, build and list tasks."""
+"""Draft, check, try, build and list tasks."""
 
 from __future__ import annotations
 
@@ -18,27 +18,29 @@ from k8scourse.authoring.validation import VARIANTS, ValidationReport, validate_
 from k8scourse.checking.fault_verifier import fault_errors
 from k8scourse.cli import drafting
 from k8scourse.cli.subparsers import SubParsers, add_verb, group_help
-from k8scourse.content.folders import COURSE_FILE, content_dir
+from k8scourse.content.folders import PUBLISHED_FOLDER, content_dir, nearest_course, own_dir, using_course
 from k8scourse.content.loader import (
     EXERCISE_FILE,
     EXPERIMENTS_FOLDER,
     LESSON_FOLDER,
     TaskNotFoundError,
+    exercise_ids,
     is_built_in,
     load_all,
     load_solution,
+    task_ids,
 )
 from k8scourse.course.assignments.exercise_notebook import is_exercise_notebook, notebook_name, notebook_text
+from k8scourse.errors import K8sCourseError
 from k8scourse.host.edits import keeping_edits
 from k8scourse.host.encoding import read_text
-from k8scourse.host.output import OutputConflictError, OutputFolder, check_replaceable
+from k8scourse.host.output import OutputFolder, check_replaceable
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.pytest_plugin import NBVAL_PLUGIN
-from k8scourse.scenario.diagnostics import InvalidScenarioFileError
-from k8scourse.scenario.grammar import MissingJsonschemaError
 from k8scourse.tasks.exams.model import Exam
 from k8scourse.tasks.exams.private import PrivateExam
 from k8scourse.tasks.model import Task
+from k8scourse.upgrades.course_folder import upgrade_course_folder
 
 _WIDTH = 24
 
@@ -46,7 +48,7 @@ _WIDTH = 24
 def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     """Register the ``task`` subcommand."""
     parser = subparsers.add_parser(
-        "task", help="draft, validate, build and list tasks", description="Draft, validate, build and list tasks."
+        "task", help="draft, validate, try and list tasks", description="Draft, validate, try and list tasks."
     )
     _add_subcommands(parser)
     parser.set_defaults(run_command=main)
@@ -67,6 +69,10 @@ def _add_subcommands(parser: argparse.ArgumentParser) -> None:
     text = f"number of variants to validate (default: {VARIANTS})"
     check.add_argument("--variants", type=int, default=VARIANTS, metavar="N", help=text)
     check.add_argument("--quick", action="store_true", help="validate one variant, without mutants")
+    trial = add_verb(verbs, "try", "show what a learner is told about an answer: the score, Check and the report")
+    trial.add_argument("task", type=Path, metavar="TASK", help="an ID that `k8scourse task list` prints, or a path")
+    text = "a file with the answer, or one for each of its parts (default: each of the task's wrong answers)"
+    trial.add_argument("answers", nargs="*", type=Path, metavar="ANSWER", help=text)
     build = add_verb(verbs, "build", "write the learner's notebook of each exercise")
     build.add_argument("--check", action="store_true", help="only report outdated notebooks")
     listing = add_verb(verbs, "list", "list the tasks with their points and versions")
@@ -74,31 +80,58 @@ def _add_subcommands(parser: argparse.ArgumentParser) -> None:
     test.add_argument("--write", type=Path, metavar="DIR", help="only write the notebooks, for `pytest --nbval DIR`")
     for verb in (check, test, build, listing):
         notebooks = ", or notebooks with answers" if verb in (check, test) else ""
-        verb.add_argument(
-            "paths", nargs="*", type=Path, metavar="PATH", help=f"task files or folders (default: all){notebooks}"
-        )
-    group_help(parser, verbs, {"To write an exercise or an exam": "draft check faults list", "For maintainers": ""})
+        default = "all" if verb is listing else "your course's, or else all built-in ones"
+        text = f"task files or folders (default: {default}){notebooks}"
+        verb.add_argument("paths", nargs="*", type=Path, metavar="PATH", help=text)
+    group_help(parser, verbs, {"To write an exercise or an exam": "draft check try faults list", "For maintainers": ""})
 
 
 def main(args: argparse.Namespace, *, out: TextIO | None = None) -> int:
     """Run the command. Return 0 on success, 1 if a check fails, or 2 if a file is invalid."""
-    stream = out or sys.stdout
     try:
-        if args.verb in drafting.VERBS:
-            return drafting.VERBS[args.verb](args, stream)
-        if args.verb == "check" and any(path.suffix == ".ipynb" for path in args.paths):
-            return _check_notebooks(args.paths, stream)
-        if args.verb == "test":
-            return _test(args.paths, args.write)
-        files = task_files(args.paths, with_experiments=args.verb == "check")
-        if args.verb == "build":
-            return _build(load_all([file for file in files if file.name == EXERCISE_FILE]), args.check, stream)
-        if args.verb == "list":
-            return _list(load_all(files), stream)
-        return validate(load_all(files, with_solutions=True), args.variants, stream, is_quick=args.quick)
-    except (TaskNotFoundError, InvalidScenarioFileError, MissingJsonschemaError, OutputConflictError) as error:
+        with using_course(_open_course(args)):
+            return _run(args, out or sys.stdout)
+    except K8sCourseError as error:
         print(error, file=sys.stderr)
         return 2
+
+
+def _open_course(args: argparse.Namespace) -> Path | None:
+    """Return the course that has the named files, or else the current directory. Raises NewerDataError."""
+    named = [*getattr(args, "paths", ()), *(getattr(args, name) for name in ("folder", "task") if name in args)]
+    courses = [course for path in named if (course := nearest_course(path))]
+    if not courses and (current := nearest_course(Path())):
+        courses = [current]
+    for course in courses:
+        if course.name != PUBLISHED_FOLDER:
+            upgrade_course_folder(course)
+    return courses[0] if courses else None
+
+
+def _run(args: argparse.Namespace, out: TextIO) -> int:
+    if args.verb in drafting.VERBS:
+        return drafting.VERBS[args.verb](args, out)
+    if args.verb == "try":
+        from k8scourse.cli import task_try  # Other verbs need nothing of the grader.
+
+        return task_try.run(args, out)
+    if args.verb == "check" and any(path.suffix == ".ipynb" for path in args.paths):
+        return _check_notebooks(args.paths, out)
+    if args.verb == "list":
+        return _list(load_all(task_files(args.paths or [content_dir("exercises"), *_own_tasks()])), out)
+    paths = args.paths or _own_tasks()
+    if args.verb == "test":
+        return _test(paths, args.write)
+    files = task_files(paths, with_experiments=args.verb == "check")
+    if args.verb == "build":
+        return _build(load_all([file for file in files if file.name == EXERCISE_FILE]), args.check, out)
+    return validate(load_all(files, with_solutions=True), args.variants, out, is_quick=args.quick)
+
+
+def _own_tasks() -> list[Path]:
+    """Return the folder with the tasks of the teacher's course, if it has any."""
+    folder = own_dir("exercises")
+    return [folder] if folder and (exercise_ids(folder) or task_ids(folder)) else []
 
 
 def task_files(paths: Sequence[Path], *, with_experiments: bool = False) -> list[Path]:
@@ -225,15 +258,10 @@ def _build(exercises: Sequence[Task], only_check: bool, out: TextIO) -> int:
             print(f"{path} is not up to date; run: k8scourse task build", file=out)
         else:
             # Git has the built-in notebooks. A teacher may have tried an answer in their own.
-            with nullcontext() if is_built_in(task) else keeping_edits(path, _course_of(task)):
+            with nullcontext() if is_built_in(task) else keeping_edits(path, nearest_course(path) or task.folder):
                 path.write_text(text, "utf-8")
             print(f"wrote {path}", file=out)
     return 1 if stale and only_check else 0
-
-
-def _course_of(task: Task) -> Path:
-    """Return the folder of the course that has an exercise, or else the exercise's own."""
-    return next((folder for folder in task.folder.resolve().parents if (folder / COURSE_FILE).is_file()), task.folder)
 
 
 def _list(tasks: Sequence[Task], out: TextIO) -> int:

@@ -6,6 +6,7 @@ which its entry point chooses: a command from its arguments, and a kernel from i
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -65,6 +66,16 @@ def using_course(folder: Path | None) -> Iterator[None]:
         yield
     finally:
         _own = previous
+
+
+def nearest_course(path: Path) -> Path | None:
+    """Return the course that a file or a folder is in: a teacher's own, or the published one of a learners' folder."""
+    start = path.resolve()
+    for folder in (start, *start.parents):
+        for course in (folder, folder / PUBLISHED_FOLDER):
+            if os.access(course / COURSE_FILE, os.R_OK):  # `Path.is_file` raises in another user's folder.
+                return course
+    return None
 
 
 def content_dir(name: str) -> Path:

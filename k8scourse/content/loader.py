@@ -12,7 +12,7 @@ from functools import lru_cache
 from pathlib import Path as FilePath
 from typing import Any, NamedTuple
 
-from k8scourse.content.folders import OwnCourse, content_dir, content_file, own_course, own_dir
+from k8scourse.content.folders import OwnCourse, content_dir, content_file, nearest_course, own_course, own_dir
 from k8scourse.content.task_schema import consistency_violations, is_private_exam, key_violations, task_schema
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.encoding import EncodingError, read_text
@@ -105,19 +105,26 @@ def select_exercises(names: Sequence[str] | None, known: Sequence[str]) -> list[
 def find_task(name: str, root: FilePath | None = None) -> Task:
     """Load the task with ID *name*. Raises TaskNotFoundError or InvalidScenarioFileError.
 
-    It is in the folder *root*, or by default either in the teacher's course or built in. Only a file that
-    the teacher can still edit is validated.
+    It is in the folder *root*, or by default either in the teacher's course or built in. If no course is in use, that
+    is the one around the current directory. Only a file that the teacher can still edit is validated.
     """
-    own = None if root else own_dir("exercises")
-    own_ids = [*task_ids(own), *exercise_ids(own)] if own else []
-    if name in own_ids:
-        return _find_task(name, own, own_course())
-    try:
-        return _find_task(name, root)
-    except TaskNotFoundError:
-        if not own_ids or name in replaced_tasks():
-            raise
-    raise TaskNotFoundError(f'there is no task "{name}"; {suggest(name, [*own_ids, *task_ids(), *exercise_ids()])}')
+    course = None if root else own_course()
+    if name not in _own_ids(course):
+        try:
+            return _find_task(name, root)
+        except TaskNotFoundError:
+            if not (root or course) and (folder := nearest_course(FilePath.cwd())):
+                course = OwnCourse(folder)
+            if not _own_ids(course) or name in replaced_tasks():
+                raise
+    if course and name in _own_ids(course):
+        return _find_task(name, course.folder / "exercises", course)
+    known = [*_own_ids(course), *task_ids(), *exercise_ids()]
+    raise TaskNotFoundError(f'there is no task "{name}"; {suggest(name, known)}')
+
+
+def _own_ids(course: OwnCourse | None) -> list[str]:
+    return [*task_ids(course.folder / "exercises"), *exercise_ids(course.folder / "exercises")] if course else []
 
 
 def is_built_in(task: Task) -> bool:

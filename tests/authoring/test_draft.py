@@ -18,14 +18,13 @@ from k8scourse.content.loader import load_solution, load_task
 from k8scourse.grading.classroom.assigned import with_record
 from k8scourse.tasks.handout import parse_handout, serialize_handout
 from tests.support.checking.exercises import grade
-from tests.support.grading.downloads import open_attempt
 
 pytestmark = pytest.mark.slow
 
 TUTORIAL = (Path(__file__).parents[2] / "docs" / "first-exercise.md").read_text("utf-8")
 BLOCKS = re.findall(r"```\w+\n(.*?)```", TUTORIAL, re.DOTALL)
 START, SCRIPT, DRAFT, GOALS, TASK, WRONG, ALTERNATIVE = BLOCKS[1:8]
-VARIABLES, HIDDEN_GOAL, VALIDATE, CREATE_TRIAL, TRIAL_SETTINGS, OPEN_TRIAL, GRADE_TRIAL = BLOCKS[8:]
+VARIABLES, HIDDEN_GOAL, VALIDATE, TRY_WRONG_ANSWERS, TRY_ANSWER = BLOCKS[8:]
 CHECK, NBVAL = VALIDATE.splitlines()
 FOLDER = Path("exercises/apps/publish-web")
 
@@ -76,7 +75,7 @@ def test_the_tutorial_leads_to_a_valid_exercise(capsys: pytest.CaptureFixture[st
     assert run(DRAFT) == 2
 
 
-def test_the_tutorial_varies_the_exercise_hides_a_goal_and_grades_a_trial(monkeypatch, capsys) -> None:
+def test_the_tutorial_varies_the_exercise_hides_a_goal_and_tries_answers(monkeypatch, capsys) -> None:
     assert main(["course", "init", "my-course"]) == 0
     monkeypatch.chdir("my-course")
     Path("start.yaml").write_text(START)
@@ -93,23 +92,15 @@ def test_the_tutorial_varies_the_exercise_hides_a_goal_and_grades_a_trial(monkey
     nbval = subprocess.run([sys.executable, "-m", *NBVAL.split()], capture_output=True, text=True, check=False)
     assert " 1 passed" in nbval.stdout
 
-    create, copy, enter = CREATE_TRIAL.splitlines()
-    assert run(create) == 0
-    subprocess.run(copy.split(), check=True)
-    monkeypatch.chdir(enter.removeprefix("cd "))
-    Path("course.yaml").write_text(TRIAL_SETTINGS)
-    assign, open_assignment, _ = OPEN_TRIAL.splitlines()
-    assert run(assign) == run(open_assignment) == 0
-    [notebook] = Path("work/assignments").rglob("*.ipynb")
-    handout = notebook.read_text("utf-8")
-    assert "limits.memory" not in handout
-    [port] = set(re.findall(r"on port (\d+)", handout))
-    [memory] = set(re.findall(r"the memory limit is `(\w+)`", handout))
-    open_attempt(Path("work").resolve(), "apps/publish-web").run(SCRIPT.replace("8080", port).replace("128Mi", memory))
-    hand_in, grade_homework = GRADE_TRIAL.splitlines()
-    assert run(hand_in) == run(grade_homework) == 0
-    assert "4 of 4" in capsys.readouterr().out
-    assert Path("grades/homework/reports/ada.html").is_file()
+    capsys.readouterr()
+    assert run(TRY_WRONG_ANSWERS) == 0
+    printed = capsys.readouterr().out
+    assert "A Service finds the container's port by itself." in printed.partition("The report says:")[2]
+    port, memory = re.findall(r"=(\w+)", printed.splitlines()[0])
+    Path("answer.sh").write_text(SCRIPT.replace("8080", port).replace("128Mi", memory))
+    assert run(TRY_ANSWER) == 0
+    printed = capsys.readouterr().out
+    assert "Score: 4 of 4 points" in printed and "3 of 3 points; your instructor checks 1 more" in printed
 
 
 @pytest.mark.fast

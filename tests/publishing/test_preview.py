@@ -3,10 +3,14 @@
 from pathlib import Path
 
 import pytest
+from IPython.core.interactiveshell import InteractiveShell
 
 from k8scourse.cli.main import main
+from k8scourse.content.folders import using_course
+from k8scourse.course.magics.task_magics import CourseMagics
+from k8scourse.course.working_folder.course_source import course_around
 from k8scourse.publishing import preview
-from tests.support.own_course import LESSON, add_cell
+from tests.support.own_course import EXERCISE, LESSON, add_cell, edit
 
 
 def test_the_preview_opens_a_learners_folder_with_the_latest_edit(
@@ -23,3 +27,22 @@ def test_the_preview_opens_a_learners_folder_with_the_latest_edit(
     add_cell(course / LESSON, "We meet on Mondays.")
     assert main(["course", "preview"]) == 0
     assert ["We meet on Mondays." in lesson for lesson in lessons] == [False, True]
+
+
+def test_a_lesson_opens_the_latest_version_of_an_exercise_as_a_learner_gets_it(course: Path, monkeypatch) -> None:
+    attempts = []
+
+    def open_lab(work: Path, *_: object) -> int:
+        with using_course(course_around((work / LESSON).parent)):
+            lesson = CourseMagics(InteractiveShell(ipython_dir=str(course.parent)), work)
+            attempts.append(lesson.attempt(lesson.select(EXERCISE)))
+        return 0
+
+    monkeypatch.setattr(preview, "open_lab", open_lab)
+    assert main(["course", "preview"]) == 0
+    replicas = attempts[0].instance.goals[0].text.split()[0]
+    attempts[0].run(f"kubectl scale deployment --all --replicas={replicas}")
+    edit(course / "exercises" / EXERCISE / "exercise.yaml", "is overloaded", "is slow")
+    assert main(["course", "preview"]) == 0
+    assert "is slow" in attempts[1].instance.text
+    assert [goal.verdict for goal in attempts[1].check().goals] == ["passed", "hidden"]

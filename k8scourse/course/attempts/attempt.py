@@ -147,7 +147,7 @@ class Attempt(EventSourcedSession):
 
         Args:
             task_id: A task or an exercise as chapter/slug, an incident such as "on-call/incident-1", or a practice
-                exam such as "on-call/exam-1".
+                exam such as "on-call/exam-1". In a teacher's course folder, it can be one of their own.
             folder: The working folder. The attempt is saved in its subfolder `my-work`.
             seed: The variant.
 
