@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
-from dataclasses import dataclass, field, replace
-from typing import Any
+from dataclasses import dataclass, replace
+from enum import Enum, auto
+from typing import Any, NamedTuple
 
 from k8scourse.analysis.clock import format_elapsed
 from k8scourse.analysis.display import Displayable
@@ -19,8 +19,31 @@ PASSED, ERROR, WARNING, NOT_CHECKED = "passed", "error", "warning", "not checked
 _SUMMARY_ITEMS = 3
 _SUMMARY_DETAILS = 6
 _SUMMARY_WIDTH = 500
-HAS_ENDED = " (This has ended.)"
 _SENTENCE_BREAK = re.compile(r"(?<=\.) (?=[A-Z`])")
+
+
+class NoteKind(Enum):
+    """What a note is for, which decides where it is shown."""
+
+    REMEDY = auto()
+    REMARK = auto()
+    WARNING = auto()
+    """A likely mistake."""
+    UNCHECKED = auto()
+    """Something that is not simulated."""
+    BACKGROUND = auto()
+    """A timer, or what other settings would do."""
+    CAVEAT = auto()
+    """What the copy of a real cluster cannot know."""
+
+
+class Note(NamedTuple):
+    """One statement in an explanation."""
+
+    kind: NoteKind
+    text: str
+    is_in_headline: bool = False
+    """Whether the headline says it, so that it needs no line of its own."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,13 +63,20 @@ class ExplanationStep:
     """The code of the reason, if any."""
     decides: bool = False
     """Whether the present state follows from this step. The others are history."""
+    has_ended: bool = False
+    """Whether it is about a problem that is over."""
+
+    @property
+    def line(self) -> str:
+        """The text, which says so if the problem is over."""
+        return f"{self.text} (This has ended.)" if self.has_ended else self.text
 
     def to_dict(self) -> dict[str, Any]:
         """Return the step as a JSON-serializable dict."""
         return {
             "time": format_elapsed(self.time),
             "who": self.component,
-            "text": self.text,
+            "text": self.line,
             "details": list(self.details),
             "place": None if self.place is None else self.place._asdict(),
             "rule": self.rule,
@@ -77,23 +107,44 @@ class Explanation(Displayable):
     origin: SourceLocation | None = None
     """The source location of the object's manifest."""
     steps: tuple[ExplanationStep, ...] = ()
-    notes: tuple[str, ...] = field(default=())
-    warnings: tuple[str, ...] = ()
-    """The notes that describe a likely mistake."""
-    unchecked: tuple[str, ...] = ()
-    """The notes, or the headline, that describe something that is not simulated."""
+    typed_notes: tuple[Note, ...] = ()
+    """The notes with their kinds."""
     findings: tuple[Finding, ...] = ()
     """The errors and warnings as data."""
     commands: tuple[str, ...] = ()
     """The kubectl commands in whose output a cause was found."""
     outcome: str = ""
     """For an object without problems, the headline without the reasons: who can connect, and who cannot."""
-    background: tuple[str, ...] = ()
-    """The notes that only `details` shows: timers, and what other settings would do."""
-    caveats: tuple[str, ...] = ()
-    """The notes on what the copy of a real cluster cannot know. The short text never leaves them out."""
     refusals: tuple[Finding, ...] = ()
     """Why requests do not get through, where that may be intended. The headline or a note has their text."""
+
+    @property
+    def notes(self) -> tuple[str, ...]:
+        """What is said below the headline."""
+        return tuple(note.text for note in self.typed_notes if not note.is_in_headline)
+
+    @property
+    def warnings(self) -> tuple[str, ...]:
+        """The notes, or the parts of the headline, that describe a likely mistake."""
+        return self._texts_of(NoteKind.WARNING)
+
+    @property
+    def unchecked(self) -> tuple[str, ...]:
+        """The notes, or the headline, that describe something that is not simulated."""
+        return self._texts_of(NoteKind.UNCHECKED, NoteKind.CAVEAT)
+
+    @property
+    def background(self) -> tuple[str, ...]:
+        """The notes that only `details` shows: timers, and what other settings would do."""
+        return self._texts_of(NoteKind.BACKGROUND)
+
+    @property
+    def caveats(self) -> tuple[str, ...]:
+        """The notes on what the copy of a real cluster cannot know. The short text never leaves them out."""
+        return self._texts_of(NoteKind.CAVEAT)
+
+    def _texts_of(self, *kinds: NoteKind) -> tuple[str, ...]:
+        return tuple(note.text for note in self.typed_notes if note.kind in kinds)
 
     @property
     def result(self) -> str:
@@ -144,16 +195,20 @@ class Explanation(Displayable):
         Returns:
             A new explanation with only the steps that decided, and with all warnings before the first other notes.
         """
-        notes = [note for note in self.notes if note not in (*self.background, *self.caveats)]
-        notes.sort(key=lambda note: note not in self.warnings)
+        notes = [note for note in self.typed_notes if note.kind is not NoteKind.BACKGROUND]
+        notes.sort(key=lambda note: (note.kind is not NoteKind.WARNING, note.kind is NoteKind.CAVEAT))
         steps = tuple(step for step in self.steps if step.decides)
-        short = replace(self, steps=steps, notes=tuple(notes)).without_repetition()
-        warning_count = sum(any(note in warning for warning in self.warnings) for note in short.notes)
-        return replace(
-            short,
-            steps=tuple(replace(step, details=_first_few(step.details)) for step in short.steps),
-            notes=(*map(_cut, short.notes[: max(_SUMMARY_ITEMS, warning_count)]), *self.caveats),
-        )
+        short = replace(self, steps=steps, typed_notes=tuple(notes)).without_repetition()
+        kept = []
+        lines = 0
+        for note in short.typed_notes:
+            if note.is_in_headline or note.kind is NoteKind.CAVEAT:
+                kept.append(note)
+            elif note.kind is NoteKind.WARNING or lines < _SUMMARY_ITEMS:
+                kept.append(note._replace(text=_cut(note.text)))
+                lines += 1
+        steps = tuple(replace(step, details=_first_few(step.details)) for step in short.steps)
+        return replace(short, steps=steps, typed_notes=tuple(kept))
 
     def without_repetition(self) -> Explanation:
         """Keep each sentence once: in the headline, in a step that decided, in a note, or else in its earliest step.
@@ -164,9 +219,9 @@ class Explanation(Displayable):
         said = _SaidSentences()
         headline = said.new_part(self.headline)
         deciding = {step: said.new_step(step) for step in self.steps if step.decides}
-        notes = said.new_parts(self.notes)
+        notes = tuple(filter(None, map(said.new_note, self.typed_notes)))
         steps = [deciding.pop(step, None) if step.decides else said.new_step(step) for step in self.steps]
-        return replace(self, headline=headline, steps=tuple(filter(None, steps)), notes=notes)
+        return replace(self, headline=headline, steps=tuple(filter(None, steps)), typed_notes=notes)
 
     def _text(self, *, has_times: bool) -> str:
         lines = [self.headline]
@@ -175,7 +230,7 @@ class Explanation(Displayable):
         for step in self.steps:
             time = format_elapsed(step.time) if has_times else ""
             place = "" if step.place is None else f"  [{step.place}]"
-            lines.append(f"{time}  {step.component}: {step.text}{place}")
+            lines.append(f"{time}  {step.component}: {step.line}{place}")
             lines += [f"    {detail}" for detail in step.details]
         lines += [f"Note: {note}" for note in self.notes]
         return escape_controls("\n".join(lines))  # It can quote the messages of a real cluster.
@@ -193,17 +248,17 @@ class _SaidSentences:
         self._said: set[str] = set()
 
     def new_part(self, text: str) -> str:
-        body = text.removesuffix(HAS_ENDED)
-        sentences = [sentence for sentence in dict.fromkeys(_SENTENCE_BREAK.split(body)) if sentence not in self._said]
+        sentences = [sentence for sentence in dict.fromkeys(_SENTENCE_BREAK.split(text)) if sentence not in self._said]
         self._said.update(sentences)
-        return " ".join(sentences) + text[len(body) :] if sentences else ""
+        return " ".join(sentences)
 
-    def new_parts(self, texts: Iterable[str]) -> tuple[str, ...]:
-        return tuple(filter(None, map(self.new_part, texts)))
+    def new_note(self, note: Note) -> Note | None:
+        text = note.text if note.is_in_headline else self.new_part(note.text)
+        return note._replace(text=text) if text else None
 
     def new_step(self, step: ExplanationStep) -> ExplanationStep | None:
         text = self.new_part(step.text)
-        details = self.new_parts(step.details)
+        details = tuple(filter(None, map(self.new_part, step.details)))
         if not (text or details or step.place):
             return None
         return replace(step, text=text or "the same again", details=details)

@@ -45,7 +45,7 @@ def _step_html(step: ExplanationStep) -> list[Child]:
         element("span", format_elapsed(step.time), class_="k8s-soft"),
         " ",
         element("strong", step.component),
-        f": {step.text}",
+        f": {step.line}",
         None if step.place is None else [" ", _location_html(step.place)],
         element("ul", details) if details else None,
     ]

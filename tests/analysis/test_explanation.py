@@ -5,7 +5,7 @@ import re
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.analysis.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explanation import Explanation, ExplanationStep, Note, NoteKind
 
 CRASH = "kubectl run web --image=busybox -- sh -c 'echo no license; exit 1'; sleep 900"
 AUTOSCALED = """kubectl create deployment web --image=nginx --replicas=20
@@ -15,8 +15,10 @@ kubectl autoscale deployment web --max=30 --cpu=50%"""
 
 def test_a_summary_has_the_step_that_decided_wherever_it_stands() -> None:
     steps = tuple(ExplanationStep(0, "scheduler", text, (f"{text}1",), decides=text == "b") for text in "abc")
-    notes = ("timer", "state", "1", "2", "3", "warning")
-    explanation = Explanation("pod", "state", steps=steps, notes=notes, warnings=("warning",), background=("timer",))
+    remarks = [Note(NoteKind.REMARK, text) for text in ("state", "1", "2", "3")]
+    notes = (Note(NoteKind.BACKGROUND, "timer"), *remarks, Note(NoteKind.WARNING, "warning"))
+    explanation = Explanation("pod", "state", steps=steps, typed_notes=notes)
+    assert (explanation.warnings, explanation.background) == (("warning",), ("timer",))
     assert str(explanation).splitlines() == ["state", "  scheduler: b", "    b1", "Note: warning", "Note: 1", "Note: 2"]
     assert all(text in explanation.details() for text in ("a1", "c1", "timer", "3"))
 

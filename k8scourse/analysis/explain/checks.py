@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.explain import gateway_checks, network_checks, other_checks, requests
+from k8scourse.analysis.explain import access_checks, gateway_checks, network_checks, requests, status_checks
 from k8scourse.analysis.manifests.lineage import owned_pods, title
 from k8scourse.analysis.reasons.links import Finding, distinct, follow, open_findings
 from k8scourse.analysis.reasons.words import Severity, statement, table, word
@@ -30,18 +30,18 @@ _WITH_REASONS = (
 )
 """The resources whose components give reasons for everything that their conditions report."""
 _SETTINGS = {
-    "statefulsets.apps": other_checks.check_governing_service,
+    "statefulsets.apps": network_checks.check_governing_service,
     "services": network_checks.check_service,
     "endpointslices.discovery.k8s.io": network_checks.check_endpoint_slice,
     "ingresses.networking.k8s.io": network_checks.check_ingress,
     "gateways.gateway.networking.k8s.io": gateway_checks.check_gateway,
     "httproutes.gateway.networking.k8s.io": gateway_checks.check_parents,
-    "nodes": other_checks.check_node,
-    "resourcequotas": other_checks.check_quota,
-    "rolebindings.rbac.authorization.k8s.io": other_checks.check_binding,
-    "clusterrolebindings.rbac.authorization.k8s.io": other_checks.check_binding,
-    "roles.rbac.authorization.k8s.io": other_checks.check_role,
-    "clusterroles.rbac.authorization.k8s.io": other_checks.check_role,
+    "nodes": status_checks.check_node,
+    "resourcequotas": status_checks.check_quota,
+    "rolebindings.rbac.authorization.k8s.io": access_checks.check_binding,
+    "clusterrolebindings.rbac.authorization.k8s.io": access_checks.check_binding,
+    "roles.rbac.authorization.k8s.io": access_checks.check_role,
+    "clusterroles.rbac.authorization.k8s.io": access_checks.check_role,
 }
 _REQUESTS = {
     "services": requests.service_findings,
@@ -76,7 +76,7 @@ def examine(cluster: BaseCluster, resource: str, obj: Object) -> tuple[list[Find
             traced = [finding for finding in traced if not finding.has(*_AT_THE_ENTRANCE)]
         findings = [*traced, *findings] if resource == "services" else [*findings, *traced]
     if resource not in _WITH_REASONS:
-        problems += other_checks.check_conditions(obj)
+        problems += status_checks.check_conditions(obj)
     for problem in problems:
         _, cause, remedy = word(problem)
         findings.append(

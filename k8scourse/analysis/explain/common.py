@@ -9,10 +9,11 @@ from typing import TYPE_CHECKING
 from k8scourse.analysis.annotations.readers import annotation_notes, annotation_read_steps
 from k8scourse.analysis.explain.checks import WITH_HEALTH, examine
 from k8scourse.analysis.explain.containers import assumed_images, assumptions, pod_warnings, restart_notes
+from k8scourse.analysis.explain.draft import Draft, Part
 from k8scourse.analysis.explain.network_checks import network_assumptions, network_warnings, pods_behind, similar_labels
 from k8scourse.analysis.explain.requests import Reached
 from k8scourse.analysis.explain.warnings import object_warnings
-from k8scourse.analysis.explanation import HAS_ENDED, Explanation, ExplanationStep
+from k8scourse.analysis.explanation import ExplanationStep, Note, NoteKind
 from k8scourse.analysis.manifests.lineage import lineage, owned_pods, reference, title
 from k8scourse.analysis.reasons.links import Finding, describe
 from k8scourse.analysis.reasons.words import (
@@ -29,7 +30,7 @@ from k8scourse.analysis.tones import BAD, GOOD, PLAIN
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.kinds.catalog import stored_only
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.simulation.journal import Decision, Occasion
+from k8scourse.simulation.journal import Decision, Occasion, Reason
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -41,75 +42,66 @@ _MAX_STEPS = 30
 _MAX_WARNINGS = 2
 
 
-def explain_generic(
-    cluster: BaseCluster, obj: Object | None, ref: Reference, decisions: Sequence[Decision]
-) -> Explanation:
-    """Explain an object of any kind. *obj* is None if it has been deleted."""
-    subject = title(ref)
-    steps = decision_steps(cluster, decisions)
-    if obj is None:
-        return Explanation(subject, f"{subject} no longer exists. {deletion_cause(decisions)}".strip(), steps=steps)
-    resource = cluster.view.registry.kind(obj["apiVersion"], obj["kind"])
+def draft_generic(cluster: BaseCluster, obj: Object, decisions: Sequence[Decision]) -> Draft:
+    """Collect what can be said about an object of any kind."""
     origin = cluster.view.origins.locate(reference(lineage(cluster, obj)[-1]), ())
+    draft = Draft(title(reference(obj)), origin=origin, steps=decision_steps(cluster, decisions))
+    resource = cluster.view.registry.kind(obj["apiVersion"], obj["kind"])
     if resource in stored_only(cluster.view.registry):
-        text = f"{subject} is stored but has no effect: the {resource.kind} controller is not simulated."
-        return Explanation(subject, text, PLAIN, origin, steps, unchecked=(text,))
+        text = f"{draft.subject} is stored but has no effect: the {resource.kind} controller is not simulated."
+        draft.say(Part.STATE, text, kind=NoteKind.UNCHECKED)
+        return draft
     findings, reached = examine(cluster, resource.group_resource, obj)
     is_bad = any(finding.severity is Severity.ERROR for finding in findings)
     pods = [obj] if resource.group_resource == "pods" else owned_pods(cluster, obj)
     checks_network = resource.group_resource in ("services", "ingresses.networking.k8s.io") and not is_bad
     assumed, mistakes = _assumptions_and_mistakes(cluster, obj, pods, checks_network=checks_network)
     for mistake in mistakes:
-        lead = f"{subject} may not work as intended: {mistake.cause}."
+        lead = f"{draft.subject} may not work as intended: {mistake.cause}."
         findings.append(Finding(Severity.WARNING, lead=lead, remedy=mistake.remedy))
-    leading, tone = _leading(findings)
-    headline = describe(leading)
-    outcome = ""
-    diversions = _diversions(reached)
-    if tone == GOOD:
-        limit = _limit_of_checks(cluster, resource.group_resource, obj, pods, assumed)
-        verdict = _evidence(subject, reached, limit)
-        headline = " ".join(filter(None, (verdict, headline) if reached else (headline, verdict)))
-        outcome = f"{verdict} {_without_reasons(leading)}".strip()
-        if limit or not all(request.is_success for request in reached):
-            tone = PLAIN
-    shown = _commands_that_show(cluster, findings) if tone != GOOD else ()
-    warnings = tuple(finding.text for finding in findings if finding.severity is Severity.WARNING)
-    notes = (
-        *remedies_of(findings),
-        # What the headline has is left out when the explanation is shown.
-        describe(diversions),
-        *(similar_labels(cluster, obj) if resource.group_resource == "services" else ()),
-        *_lesser_findings(findings, leading),
-        *(() if is_bad else _restarts(pods)),
-        # The volume controller writes many annotations for itself.
-        *(() if resource.kind.startswith("PersistentVolume") else annotation_notes(cluster, obj)),
-        *assumed,
-        *(f"`{command}` shows this on any cluster." for command in shown),
-    )
-    steps = tuple(sorted((*steps, *annotation_read_steps(cluster, obj)), key=lambda step: step.time))
-    return Explanation(
-        subject,
-        headline,
-        tone,
-        origin,
-        steps,
-        tuple(filter(None, notes)),
-        warnings,
-        tuple(assumed),
-        tuple(findings),
-        shown,
-        outcome,
-        refusals=diversions,
-    )
+    draft.refusals += _diversions(reached)
+    draft.note(NoteKind.REMARK, [describe(draft.refusals)])
+    if resource.group_resource == "services":
+        draft.note(NoteKind.REMARK, similar_labels(cluster, obj))
+    _add_findings(draft, findings)
+    if draft.tone == GOOD:
+        _add_evidence(draft, reached, _limit_of_checks(cluster, resource.group_resource, obj, pods, assumed))
+    if not is_bad:
+        draft.note(NoteKind.REMARK, _restarts(pods))
+    # The volume controller writes many annotations for itself.
+    if not resource.kind.startswith("PersistentVolume"):
+        draft.note(NoteKind.REMARK, annotation_notes(cluster, obj))
+    draft.note(NoteKind.UNCHECKED, assumed)
+    if draft.tone != GOOD:
+        draft.commands = _commands_that_show(cluster, findings)
+        draft.note(NoteKind.REMARK, [f"`{command}` shows this on any cluster." for command in draft.commands])
+    draft.steps += annotation_read_steps(cluster, obj)
+    draft.steps.sort(key=lambda step: step.time)
+    return draft
+
+
+def draft_deleted(cluster: BaseCluster, ref: Reference, decisions: Sequence[Decision]) -> Draft:
+    """Collect what is recorded about an object that no longer exists."""
+    draft = Draft(title(ref), steps=decision_steps(cluster, decisions))
+    draft.say(Part.STATE, f"{draft.subject} no longer exists.", draft.tell(deletion_reason(decisions)))
+    return draft
+
+
+def _add_findings(draft: Draft, findings: Sequence[Finding]) -> None:
+    """Put the findings that matter most into the headline, and the others into notes."""
+    leading, draft.tone = _leading(findings)
+    draft.findings += findings
+    draft.say(Part.FINDINGS, describe(leading))
+    draft.note(NoteKind.REMEDY, [finding.remedy for finding in findings])
+    for finding in findings:
+        if finding.severity is Severity.WARNING:
+            draft.notes.append(Note(NoteKind.WARNING, finding.text, is_in_headline=finding in leading))
+    if draft.tone == BAD:
+        draft.note(NoteKind.REMARK, [finding.lead for finding in findings if finding.severity is Severity.WAITING])
 
 
 def _without_reasons(findings: Sequence[Finding]) -> str:
     return describe(finding._replace(chain=()) for finding in findings)
-
-
-def remedies_of(findings: Sequence[Finding]) -> list[str]:
-    return list(dict.fromkeys(finding.remedy for finding in findings if finding.remedy))
 
 
 def _assumptions_and_mistakes(
@@ -125,14 +117,6 @@ def _assumptions_and_mistakes(
     return assumed, mistakes
 
 
-def _lesser_findings(findings: Sequence[Finding], leading: Sequence[Finding]) -> list[str]:
-    """Return the warnings that the headline leaves out, and what only takes time if an error has the headline."""
-    notes = [finding.text for finding in findings if finding.severity is Severity.WARNING and finding not in leading]
-    if any(finding.severity is Severity.ERROR for finding in findings):
-        notes += [finding.lead for finding in findings if finding.severity is Severity.WAITING and finding.lead]
-    return notes
-
-
 def _restarts(pods: list[Object]) -> list[str]:
     return [f"pod {pod['metadata']['name']}: {note}" for pod in pods[:_MAX_PODS] for note in restart_notes(pod)]
 
@@ -142,17 +126,24 @@ def _diversions(reached: Sequence[Reached]) -> tuple[Finding, ...]:
     return tuple(Finding(Severity.NORMAL, lead=sentence) for sentence in sentences)[:_MAX_REQUESTS]
 
 
-def _evidence(subject: str, reached: Sequence[Reached], limit: str) -> str:
-    """Return what is known about an object without problems. *limit* says why it cannot be called healthy, if so."""
+def _add_evidence(draft: Draft, reached: Sequence[Reached], limit: str) -> None:
+    """Add what is known about an object without problems. *limit* says why it cannot be called healthy, if so."""
     if limit:
-        return f"{describe(_diversions(reached))} {limit}".strip()
-    if not reached:
-        return f"No component reports a problem with {subject}."
-    shown = sorted(dict.fromkeys(reached), key=lambda request: request.is_success)[:_MAX_REQUESTS]
-    sentences = [request.sentence for request in shown]
-    if any(request.has_response for request in shown):
-        sentences.append("The response's content was not checked.")
-    return " ".join(sentences)
+        part = Part.STATE if reached else Part.LIMIT
+        sentences = [describe(draft.refusals), limit]
+    elif reached:
+        part = Part.STATE
+        shown = sorted(dict.fromkeys(reached), key=lambda request: request.is_success)[:_MAX_REQUESTS]
+        sentences = [request.sentence for request in shown]
+        if any(request.has_response for request in shown):
+            sentences.append("The response's content was not checked.")
+    else:
+        part = Part.ALL_CLEAR
+        sentences = [f"No component reports a problem with {draft.subject}."]
+    draft.say(part, *sentences)
+    draft.outcome = " ".join([*sentences, _without_reasons(draft.findings)]).strip()
+    if limit or not all(request.is_success for request in reached):
+        draft.tone = PLAIN
 
 
 def _limit_of_checks(
@@ -195,12 +186,12 @@ def _leading(findings: Sequence[Finding]) -> tuple[list[Finding], str]:
     return remarks, GOOD
 
 
-def deletion_cause(decisions: Sequence[Decision]) -> str:
-    """Return why a component deleted the object that *decisions* are about, or ""."""
-    return next((in_full(one.reason) for one in reversed(decisions) if has_flag(one.reason, "deletes")), "")
+def deletion_reason(decisions: Sequence[Decision]) -> Reason | None:
+    """Return why a component deleted the object that *decisions* are about, if one did."""
+    return next((one.reason for one in reversed(decisions) if has_flag(one.reason, "deletes")), None)
 
 
-def decision_steps(cluster: BaseCluster, decisions: Sequence[Decision]) -> tuple[ExplanationStep, ...]:
+def decision_steps(cluster: BaseCluster, decisions: Sequence[Decision]) -> list[ExplanationStep]:
     """Return a step for each of the latest decisions. Equal ones in a row share a step.
 
     A wait that is over is left out, a problem that is over says so, and one that keeps coming back is shown once.
@@ -212,11 +203,10 @@ def decision_steps(cluster: BaseCluster, decisions: Sequence[Decision]) -> tuple
     for (component, code), run in groupby(decisions, key=lambda decision: (decision.component, decision.reason.code)):
         *_, last = run
         if text := in_full(last.reason):
-            text += HAS_ENDED if _has_ended(cluster, last) else ""
-            steps.append(
-                ExplanationStep(last.time - cluster.view.config.clock, component or "API server", text, rule=code)
-            )
-    return tuple(steps[-_MAX_STEPS:])
+            elapsed = last.time - cluster.view.config.clock
+            has_ended = _has_ended(cluster, last)
+            steps.append(ExplanationStep(elapsed, component or "API server", text, rule=code, has_ended=has_ended))
+    return steps[-_MAX_STEPS:]
 
 
 def _kind_of_problem(decision: Decision) -> tuple[str, object]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.explain.other_checks import check_node
+from k8scourse.analysis.explain.status_checks import check_node
 from k8scourse.analysis.manifests.lineage import lineage
 from k8scourse.analysis.reasons.links import Finding, describe, follow, open_findings
 from k8scourse.analysis.reasons.words import Severity, table

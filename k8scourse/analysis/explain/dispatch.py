@@ -5,13 +5,11 @@ from __future__ import annotations
 from http import HTTPStatus
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.explain.common import explain_generic
 from k8scourse.analysis.explain.forbidden import DeniedRequest, explain_denial
-from k8scourse.analysis.explain.history import lives, with_ending, with_history
+from k8scourse.analysis.explain.history import add_ending, add_history
 from k8scourse.analysis.explain.manifest import explain_manifest
-from k8scourse.analysis.explain.neighbors import with_neighbors
-from k8scourse.analysis.explain.object import explain_outage
-from k8scourse.analysis.explain.surprises import explain_with_surprises
+from k8scourse.analysis.explain.neighbors import add_neighbors
+from k8scourse.analysis.explain.object import draft_with_effects, explain_outage
 from k8scourse.analysis.explanation import Explanation
 from k8scourse.analysis.manifests.lineage import owned_pods
 from k8scourse.analysis.tones import BAD, PLAIN
@@ -51,18 +49,14 @@ def explain(cluster: BaseCluster, target: Manifest | DeniedRequest, namespace: s
 
 def _explain_named(cluster: BaseCluster, resource: ResourceInfo, name: str, namespace: str) -> Explanation:
     """Explain an object, with what is recorded about its neighbors and its past."""
-    subject = (resource.kind, namespace, name)
-    try:
-        explanation = explain_with_surprises(cluster, resource, name, namespace)
-    except ApiError:
-        if not lives(cluster, subject):
-            raise
-        explanation = explain_generic(cluster, None, subject, ())
-    obj = cluster.view.informers.get(resource.group_resource, name, namespace)
-    if obj is None:
-        return with_ending(cluster, explanation, subject)
-    pods = owned_pods(cluster, obj)
-    return with_history(cluster, with_neighbors(cluster, explanation, obj, pods), obj, pods)
+    draft = draft_with_effects(cluster, resource, name, namespace)
+    if obj := cluster.view.informers.get(resource.group_resource, name, namespace):
+        pods = owned_pods(cluster, obj)
+        add_neighbors(cluster, draft, obj, pods)
+        add_history(cluster, draft, obj, pods)
+    else:
+        add_ending(cluster, draft, (resource.kind, namespace, name))
+    return draft.finish()
 
 
 def _explain_error(cluster: BaseCluster, error: DeniedRequest) -> Explanation:

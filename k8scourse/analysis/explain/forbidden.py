@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.access.permissions import BindingCheck
@@ -31,11 +30,11 @@ def explain_denial(cluster: BaseCluster, denial: DeniedRequest) -> Explanation:
     steps = tuple(
         ExplanationStep(elapsed, title(one.binding), _format_check(one), place=one.place) for one in permission.trials
     )
-    explanation = Explanation(f"user {permission.user}", permission.headline, GOOD, steps=steps)
+    subject = f"user {permission.user}"
     if permission.cause is None:
-        return explanation
+        return Explanation(subject, permission.headline, GOOD, steps=steps)
     finding = Finding(Severity.ERROR, tuple(with_causes(permission.cause)))
-    return replace(explanation, headline=f"{permission.headline} {finding.text}", tone=BAD, findings=(finding,))
+    return Explanation(subject, f"{permission.headline} {finding.text}", BAD, steps=steps, findings=(finding,))
 
 
 def _format_check(trial: BindingCheck) -> str:

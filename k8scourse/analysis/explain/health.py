@@ -7,7 +7,7 @@ from typing import Any
 
 from k8scourse.analysis.access.unmatched_terms import UnmatchedTermFinder
 from k8scourse.analysis.explain.checks import find_problems
-from k8scourse.analysis.explain.common import explain_generic
+from k8scourse.analysis.explain.common import draft_deleted
 from k8scourse.analysis.explain.object import explain_object
 from k8scourse.analysis.explanation import Explanation
 from k8scourse.analysis.reasons.links import Finding, describe
@@ -28,7 +28,7 @@ def describe_pod(cluster: BaseCluster, namespace: str, name: str) -> str:
     if pod is not None:
         return describe(map(brief, find_problems(cluster, "pods", pod)))
     decisions = cluster.view.journal.about(reference)
-    return explain_generic(cluster, None, reference, decisions).headline if decisions else ""
+    return draft_deleted(cluster, reference, decisions).finish().headline if decisions else ""
 
 
 def describe_object(cluster: BaseCluster, resource: ResourceInfo, namespace: str, name: str) -> str:

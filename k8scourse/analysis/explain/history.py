@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explain.draft import Draft, Part
+from k8scourse.analysis.explanation import ExplanationStep
 from k8scourse.analysis.manifests.lineage import lineage
 from k8scourse.analysis.reasons.words import has_flag, in_full, table
 from k8scourse.analysis.tones import BAD
@@ -26,46 +26,46 @@ _RECENT = 60 * MINUTE
 _REPLACEMENTS = (Code.POD_LOST, Code.ORDINAL_MISSING, Code.NODE_NEEDS_DAEMON)
 _RESTARTS = (Code.RESTARTED, Code.RESTART_LOOP, Code.RESTARTED_WITH_IMAGE)
 _WHILE_STOPPING = (Code.PRE_STOP_FAILED, Code.GRACE_PERIOD_OVER, Code.POD_STOPPED)
+_Action = tuple[str, Decision]
+"""What a component did, such as "created it", and why."""
 
 
-def with_history(cluster: BaseCluster, explanation: Explanation, obj: Object, pods: list[Object]) -> Explanation:
-    """Return *explanation* with the decisions behind the present state of *obj*, which owns *pods*."""
+def add_history(cluster: BaseCluster, draft: Draft, obj: Object, pods: list[Object]) -> None:
+    """Add the decisions behind the present state of *obj*, which owns *pods*."""
     if is_terminating(obj):
-        return with_ending(cluster, explanation, subject_of(obj))
+        add_ending(cluster, draft, subject_of(obj))
+        return
     # Admission updates a quota as part of another object's write, whose reason is not about the quota.
-    if explanation.tone == BAD or obj["kind"] == "ResourceQuota":
-        return explanation
+    if draft.tone == BAD or obj["kind"] == "ResourceQuota":
+        return
     *earlier, changes = lives(cluster, subject_of(obj)) or [[]]
-    steps = [*_latest_change(cluster, changes), *_disruptions(cluster, obj, pods)]
+    actions = [*_latest_change(cluster, changes), *_disruptions(cluster, obj, pods)]
     if obj["kind"] == "Node":
         removals = [one for one in cluster.view.journal.about(subject_of(obj)) if one.reason.code == Code.IMAGE_REMOVED]
-        steps += [step for removal in removals[-1:] for step in _decision_steps(cluster, removal, "freed space")]
-    if not changes or changes[0].previous:
-        return _with_steps(explanation, steps)
-    if earlier:
-        steps[:0] = _write_steps(cluster, _deletions(earlier[-1])[:1], "deleted its predecessor")
-    creation = cluster.view.reason_of(changes[0].revision)
-    owners = lineage(cluster, obj)[1:]
-    owner = f"{owners[-1]['kind']} {owners[-1]['metadata']['name']}" if owners else ""
-    has_news = explanation.findings or explanation.refusals
-    if creation and owner and creation.code in _REPLACEMENTS and not has_news:
-        # Whoever asks about a Pod that works has often just deleted its predecessor.
-        headline = f"This Pod belongs to the {owner}. {in_full(creation)} {explanation.headline}"
-        return _with_steps(replace(explanation, headline=headline), steps)
-    action = f"created it for the {owner}" if owner else "created it"
-    return _with_steps(explanation, [*steps, *_write_steps(cluster, changes[:1], action)])
+        actions += [("freed space", removal) for removal in removals[-1:]]
+    if changes and not changes[0].previous:
+        if earlier:
+            actions[:0] = _writes(cluster, _deletions(earlier[-1])[:1], "deleted its predecessor")
+        creation = cluster.view.reason_of(changes[0].revision)
+        owners = lineage(cluster, obj)[1:]
+        owner = f"{owners[-1]['kind']} {owners[-1]['metadata']['name']}" if owners else ""
+        if creation and owner and creation.code in _REPLACEMENTS and not (draft.findings or draft.refusals):
+            # Whoever asks about a Pod that works has often just deleted its predecessor.
+            draft.say(Part.ORIGIN, f"This Pod belongs to the {owner}.", draft.tell(creation))
+        actions += _writes(cluster, changes[:1], f"created it for the {owner}" if owner else "created it")
+    _add_steps(cluster, draft, actions)
 
 
-def with_ending(cluster: BaseCluster, explanation: Explanation, subject: Subject) -> Explanation:
-    """Return the *explanation* of an object that is deleted or terminating with why, and how its containers ended."""
+def add_ending(cluster: BaseCluster, draft: Draft, subject: Subject) -> None:
+    """Add why an object is deleted or terminating, and how its containers ended."""
     *_, changes = lives(cluster, subject) or [[]]
     deletions = _deletions(changes)
-    steps = list(_write_steps(cluster, deletions[:1], "deleted it"))
+    actions = list(_writes(cluster, deletions[:1], "deleted it"))
     since = cluster.view.time_of(deletions[0].revision) if deletions else 0
     for decision in cluster.view.journal.about(subject):
         if decision.time >= since and decision.reason.code in _WHILE_STOPPING:
-            steps += _decision_steps(cluster, decision, "stopped it")
-    return _with_steps(explanation, steps)
+            actions.append(("stopped it", decision))
+    _add_steps(cluster, draft, actions)
 
 
 def lives(cluster: BaseCluster, subject: Subject) -> list[list[StoreChange]]:
@@ -84,14 +84,20 @@ def _deletions(changes: list[StoreChange]) -> list[StoreChange]:
     return [change for change in changes if not change.record or is_terminating(change.record.value)]
 
 
-def _with_steps(explanation: Explanation, steps: Iterable[ExplanationStep]) -> Explanation:
-    """Add the steps whose reasons the explanation does not give yet."""
-    said = " ".join([explanation.headline, *(step.text for step in explanation.steps if step.decides)])
-    new = [step for step in steps if step.text.partition(". ")[2] not in said]
-    return replace(explanation, steps=tuple(sorted((*explanation.steps, *new), key=lambda step: step.time)))
+def _add_steps(cluster: BaseCluster, draft: Draft, actions: Iterable[_Action]) -> None:
+    """Add a step for each action whose reason the draft does not give yet."""
+    told = [*draft.told, *(reason for finding in draft.findings for reason in finding.chain)]
+    for action, (time, _, component, reason, _) in actions:
+        if reason not in told and (cause := in_full(reason)):
+            text = f"{action} {human_duration(cluster.now - time)} ago. {cause}"
+            elapsed = time - cluster.view.config.clock
+            draft.steps.append(
+                ExplanationStep(elapsed, component or "API server", text, rule=reason.code, decides=True)
+            )
+    draft.steps.sort(key=lambda step: step.time)
 
 
-def _latest_change(cluster: BaseCluster, changes: list[StoreChange]) -> Iterator[ExplanationStep]:
+def _latest_change(cluster: BaseCluster, changes: list[StoreChange]) -> Iterator[_Action]:
     """Yield the latest change that has a reason, unless a client has written the object since then."""
     for change in reversed(changes):
         if not (change.previous and cluster.view.author_of(change.revision)):
@@ -101,7 +107,7 @@ def _latest_change(cluster: BaseCluster, changes: list[StoreChange]) -> Iterator
         if reason and reason.code in (Code.SCHEDULED, *_RESTARTS):
             return
         if reason and not _is_about_a_problem(reason):
-            yield from _write_steps(cluster, [change], "changed it")
+            yield from _writes(cluster, [change], "changed it")
             return
 
 
@@ -110,7 +116,7 @@ def _is_about_a_problem(reason: Reason) -> bool:
     return bool(table()[reason.code].severity) and reason.code not in (Code.DEACTIVATED, Code.NEVER_ACTIVE)
 
 
-def _disruptions(cluster: BaseCluster, obj: Object, pods: list[Object]) -> Iterator[ExplanationStep]:
+def _disruptions(cluster: BaseCluster, obj: Object, pods: list[Object]) -> Iterator[_Action]:
     """Yield why a Pod or a workload has last had a restart, and why a workload has last lost a Pod."""
     if not pods and obj["kind"] != "Pod":
         return
@@ -132,22 +138,12 @@ def _disruptions(cluster: BaseCluster, obj: Object, pods: list[Object]) -> Itera
             latest["replaced a Pod"] = decision
         elif is_replica and (reason.code == Code.EVICTED_BY_KUBELET or has_flag(reason, "deletes")):
             latest["ended a Pod"] = decision
-    for action, decision in latest.items():
-        yield from _decision_steps(cluster, decision, action)
+    yield from latest.items()
 
 
-def _write_steps(cluster: BaseCluster, changes: Iterable[StoreChange], action: str) -> Iterator[ExplanationStep]:
+def _writes(cluster: BaseCluster, changes: Iterable[StoreChange], action: str) -> Iterator[_Action]:
     view = cluster.view
     for change in changes:
         if reason := view.reason_of(change.revision):
             time, component = view.time_of(change.revision), view.author_of(change.revision)
-            decision = Decision(time, change.revision, component, reason, Occasion.WRITE)
-            yield from _decision_steps(cluster, decision, action)
-
-
-def _decision_steps(cluster: BaseCluster, decision: Decision, action: str) -> Iterator[ExplanationStep]:
-    if cause := in_full(decision.reason):
-        text = f"{action} {human_duration(cluster.now - decision.time)} ago. {cause}"
-        elapsed = decision.time - cluster.view.config.clock
-        component = decision.component or "API server"
-        yield ExplanationStep(elapsed, component, text, rule=decision.reason.code, decides=True)
+            yield action, Decision(time, change.revision, component, reason, Occasion.WRITE)

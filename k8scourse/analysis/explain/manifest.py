@@ -9,9 +9,17 @@ from http import HTTPStatus
 from pathlib import PurePath
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.explain.object import explain_outage
-from k8scourse.analysis.explain.surprises import explain_with_surprises
-from k8scourse.analysis.explanation import ERROR, NOT_CHECKED, PASSED, WARNING, Explanation, ExplanationStep
+from k8scourse.analysis.explain.object import draft_with_effects, explain_outage
+from k8scourse.analysis.explanation import (
+    ERROR,
+    NOT_CHECKED,
+    PASSED,
+    WARNING,
+    Explanation,
+    ExplanationStep,
+    Note,
+    NoteKind,
+)
 from k8scourse.analysis.manifests.dry_run import apply_document
 from k8scourse.analysis.manifests.errors import rejection_errors
 from k8scourse.analysis.reasons.links import open_findings
@@ -88,9 +96,11 @@ def _with_others(shown: Explanation, others: list[Explanation], elapsed: int) ->
     return replace(
         shown,
         steps=(*shown.steps, *assumptions),
-        notes=(*shown.notes, *warnings),
-        warnings=(*shown.warnings, *warnings),
-        unchecked=tuple(text for one in everything for text in one.unchecked),
+        typed_notes=(
+            *shown.typed_notes,
+            *(Note(NoteKind.WARNING, text) for text in warnings),
+            *(Note(NoteKind.UNCHECKED, text, is_in_headline=True) for other in others for text in other.unchecked),
+        ),
         findings=tuple(finding for one in everything for finding in one.findings),
     )
 
@@ -128,7 +138,7 @@ def explain_applied(cluster: BaseCluster, document: Document, written: Reference
     """Explain the object created from *document*."""
     kind, namespace, name = written
     resource = cluster.view.registry.kind(document.value["apiVersion"], kind)
-    return explain_with_surprises(cluster, resource, name, namespace)
+    return draft_with_effects(cluster, resource, name, namespace).finish()
 
 
 def explain_rejected(cluster: BaseCluster, document: Document, error: ApiError) -> Explanation:

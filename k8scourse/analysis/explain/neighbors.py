@@ -5,17 +5,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import replace
+from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
+from k8scourse.analysis.explain.draft import Draft, Part
 from k8scourse.analysis.explain.network_checks import proxy_namespaces
 from k8scourse.analysis.explain.object import explain_object
-from k8scourse.analysis.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explanation import ExplanationStep, Note, NoteKind
 from k8scourse.analysis.manifests.lineage import lineage
 from k8scourse.analysis.reasons.links import Finding, autoscalers_of, describe, distinct, follow, open_findings
-from k8scourse.analysis.reasons.words import Severity, in_full, statement
-from k8scourse.analysis.tones import BAD, GOOD, PLAIN
+from k8scourse.analysis.reasons.words import Severity, statement
+from k8scourse.analysis.tones import BAD, PLAIN
 from k8scourse.kube.component_helpers.services import HEADLESS
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, subject_of
@@ -29,31 +29,30 @@ _SAID_BY_ANOTHER = (Code.HPA_DISABLED, Code.HPA_IN_CONTROL, Code.NOTHING_TO_SCAL
 _UNAWAITED = (Code.POD_STOPPING, Code.TAINT_TOLERATED, Code.SCHEDULE_FOLLOWED)
 
 
-def with_neighbors(cluster: BaseCluster, explanation: Explanation, obj: Object, pods: list[Object]) -> Explanation:
-    """Return *explanation* with the reasons of the autoscalers, the Services and the *pods* of a workload."""
-    if explanation.tone == BAD:
-        return replace(explanation, steps=(*explanation.steps, *_starting_steps(cluster, pods)))
+def add_neighbors(cluster: BaseCluster, draft: Draft, obj: Object, pods: list[Object]) -> None:
+    """Add the reasons of the autoscalers, the Services and the *pods* of a workload."""
+    if draft.tone == BAD:
+        draft.steps += _starting_steps(cluster, pods)
+        return
     if obj["kind"] == "Service":
-        ways = () if explanation.findings or explanation.refusals else _way_from_outside(cluster, obj)
-        return replace(explanation, notes=(*explanation.notes, *ways))
+        if not (draft.findings or draft.refusals):
+            draft.note(NoteKind.REMARK, _way_from_outside(cluster, obj))
+        return
     scalers = list(autoscalers_of(cluster, subject_of(obj)))
+    elapsed = cluster.now - cluster.view.config.clock
+    present = {"autoscaler": _scaler_reasons(cluster, scalers), "at present": _unawaited_reasons(cluster, obj, pods)}
+    for label, reasons in present.items():
+        for reason in reasons:
+            draft.steps.append(ExplanationStep(elapsed, label, draft.tell(reason), rule=reason.code, decides=True))
     served = [obj] if obj["kind"] == "Pod" else pods
     problems = [*_scaler_problems(cluster, scalers), *_service_problems(cluster, obj, served)]
-    problems = [finding._replace(severity=Severity.WARNING) for finding in distinct(problems, explanation.findings)]
-    steps = (*explanation.steps, *_scaler_steps(cluster, scalers), *_unawaited_steps(cluster, obj, pods))
-    if not problems:
-        return replace(explanation, steps=steps)
-    # The verdict that nothing is wrong would contradict them.
-    own = "" if explanation.tone == GOOD and pods and not explanation.refusals else explanation.headline
-    return replace(
-        explanation,
-        headline=f"{describe(problems)} {own}".strip(),
-        tone=PLAIN,
-        steps=steps,
-        notes=(*(finding.remedy for finding in problems if finding.remedy), *explanation.notes),
-        warnings=(*explanation.warnings, *(finding.text for finding in problems)),
-        findings=(*explanation.findings, *problems),
-    )
+    problems = [finding._replace(severity=Severity.WARNING) for finding in distinct(problems, draft.findings)]
+    if problems:
+        draft.tone = PLAIN
+        draft.findings += problems
+        draft.say(Part.NEIGHBOR, describe(problems))
+        draft.notes += [Note(NoteKind.WARNING, finding.text, is_in_headline=True) for finding in problems]
+        draft.note(NoteKind.REMEDY, [finding.remedy for finding in problems])
 
 
 def _starting_steps(cluster: BaseCluster, pods: list[Object]) -> list[ExplanationStep]:
@@ -90,15 +89,14 @@ def _scaler_problems(cluster: BaseCluster, scalers: list[Object]) -> Iterator[Fi
             return  # The HPA of a ScaledObject that fails would only repeat it.
 
 
-def _scaler_steps(cluster: BaseCluster, scalers: list[Object]) -> Iterator[ExplanationStep]:
+def _scaler_reasons(cluster: BaseCluster, scalers: list[Object]) -> Iterator[Reason]:
     """Yield why the autoscalers keep the present number of Pods."""
-    elapsed = cluster.now - cluster.view.config.clock
     for scaler in scalers:
         if any(finding.severity > Severity.WAITING for finding in open_findings(cluster, subject_of(scaler))):
             return
         for reason in cluster.view.journal.open_reasons(subject_of(scaler), cluster.now):
             if reason.code not in _SAID_BY_ANOTHER:
-                yield ExplanationStep(elapsed, "autoscaler", in_full(reason), rule=reason.code, decides=True)
+                yield reason
 
 
 def _service_problems(cluster: BaseCluster, obj: Object, pods: list[Object]) -> Iterator[Finding]:
@@ -120,13 +118,11 @@ def _service_problems(cluster: BaseCluster, obj: Object, pods: list[Object]) -> 
                 yield follow(cluster, why)
 
 
-def _unawaited_steps(cluster: BaseCluster, obj: Object, pods: list[Object]) -> Iterator[ExplanationStep]:
-    """Yield the open reasons that are no problem, so that nothing waits for them: one of each code."""
-    elapsed = cluster.now - cluster.view.config.clock
+def _unawaited_reasons(cluster: BaseCluster, obj: Object, pods: list[Object]) -> Iterable[Reason]:
+    """Return the open reasons that are no problem, so that nothing waits for them: one of each code."""
     reasons: dict[str, Reason] = {}
     for one in (obj, *pods):
         for reason in cluster.view.journal.open_reasons(subject_of(one), cluster.now):
             if reason.code in _UNAWAITED:
                 reasons.setdefault(reason.code, reason)
-    for reason in reasons.values():
-        yield ExplanationStep(elapsed, "at present", in_full(reason), rule=reason.code, decides=True)
+    return reasons.values()

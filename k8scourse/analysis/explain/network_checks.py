@@ -1,4 +1,4 @@
-"""Checks of the settings of Services, EndpointSlices and Ingresses, and what is assumed about them."""
+"""Checks of Services, EndpointSlices, Ingresses and the references to them, and what is assumed about them."""
 
 from __future__ import annotations
 
@@ -33,6 +33,13 @@ def check_service(cluster: BaseCluster, obj: Object) -> Iterator[Reason]:
     spec = obj["spec"]
     if spec.get("type") == "LoadBalancer" and not ((obj.get("status") or {}).get("loadBalancer") or {}).get("ingress"):
         yield reason_for(obj, "no_load_balancer")
+
+
+def check_governing_service(cluster: BaseCluster, stateful_set: Object) -> Iterator[Reason]:
+    """Check that the Service that a StatefulSet names exists."""
+    name = stateful_set["spec"].get("serviceName")
+    if name and cluster.view.informers.get("services", name, stateful_set["metadata"]["namespace"]) is None:
+        yield reason_for(stateful_set, "governing_service_missing", service=name)
 
 
 def selected_pods(cluster: BaseCluster, service: Object) -> list[Object]:

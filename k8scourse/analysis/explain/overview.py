@@ -7,7 +7,7 @@ from enum import Enum
 from itertools import dropwhile
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8scourse.analysis.explain.surprises import explain_with_surprises
+from k8scourse.analysis.explain.object import draft_with_effects
 from k8scourse.analysis.explanation import Explanation
 from k8scourse.analysis.manifests.lineage import owned_pods
 from k8scourse.analysis.reasons.links import Finding, describe
@@ -64,7 +64,7 @@ def entries(cluster: BaseCluster) -> list[Entry]:
     for resource, obj in list(_own_objects(cluster))[:MAX_OBJECTS]:
         name, namespace = obj["metadata"]["name"], obj["metadata"].get("namespace", "")
         target = f"{resource.kind.lower()}/{name}" + ("" if namespace in ("", "default") else f" -n {namespace}")
-        explanation = explain_with_surprises(cluster, resource, name, namespace)
+        explanation = draft_with_effects(cluster, resource, name, namespace).finish()
         assessment, remark = _assessment(resource, explanation)
         if assessment is Assessment.RUNS:
             remark = _why_idle(cluster, obj)

@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.explain.common import decision_steps, deletion_cause, explain_generic
+from k8scourse.analysis.explain.common import decision_steps, deletion_reason, draft_generic
+from k8scourse.analysis.explain.draft import Draft, Part
 from k8scourse.analysis.explain.policy import notes_on_pod
-from k8scourse.analysis.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explanation import ExplanationStep, NoteKind
 from k8scourse.analysis.manifests.lineage import lineage
 from k8scourse.analysis.reasons.words import in_full, plain, with_causes, word
 from k8scourse.analysis.tones import BAD, GOOD
-from k8scourse.cluster.origins import Reference
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminating
 from k8scourse.kube.etcd.store import RevisionCompactedError
 from k8scourse.kube.machinery.objects import Object
@@ -26,11 +25,9 @@ if TYPE_CHECKING:
 _MAX_SCORED = 3
 
 
-def explain_pod(cluster: BaseCluster, pod: Object | None, ref: Reference, decisions: Sequence[Decision]) -> Explanation:
-    """Explain a pod, which is None if it has been deleted."""
-    generic = explain_generic(cluster, pod, ref, decisions)
-    if pod is None:
-        return generic
+def draft_pod(cluster: BaseCluster, pod: Object, decisions: Sequence[Decision]) -> Draft:
+    """Collect what can be said about a pod."""
+    draft = draft_generic(cluster, pod, decisions)
     family = lineage(cluster, pod)
     since = parse_time(pod["metadata"]["creationTimestamp"])
     steps = []
@@ -40,41 +37,41 @@ def explain_pod(cluster: BaseCluster, pod: Object | None, ref: Reference, decisi
     steps += _scheduling_steps(cluster, decisions)
     of_node = cluster.view.journal.about(("Node", "", pod["spec"].get("nodeName", "")))
     steps += decision_steps(cluster, [decision for decision in of_node if decision.time > since])
-    steps += [step for step in generic.steps if step.rule not in (Code.SCHEDULED, Code.UNSCHEDULABLE)]
+    steps += [step for step in draft.steps if step.rule not in (Code.SCHEDULED, Code.UNSCHEDULABLE)]
     steps.sort(key=lambda step: step.time)
     if cluster.view.has_built_images:
         from k8scourse.analysis.images.startup import process_steps
 
         steps += process_steps(cluster, pod, family)
     ignored = [in_full(decision.reason) for decision in decisions if decision.reason.code == Code.SCHEDULER_IGNORES]
-    state, is_well = _state(cluster, pod, decisions)
-    if generic.tone == GOOD:
-        generic = replace(generic, headline="", tone=GOOD if is_well else BAD)
-    return replace(
-        generic,
-        headline=f"{generic.subject} {state} {generic.headline}".strip(),
-        steps=tuple(steps),
-        notes=(*generic.notes, *ignored, *notes_on_pod(cluster, pod)),
-    )
+    state, reason, is_well = _state(cluster, pod, decisions)
+    draft.steps = steps
+    draft.say(Part.STATE, f"{draft.subject} {state}", draft.tell(reason))
+    draft.note(NoteKind.REMARK, [*ignored, *notes_on_pod(cluster, pod)])
+    if draft.tone == GOOD and not is_well:
+        draft.tone = BAD
+    return draft
 
 
-def _state(cluster: BaseCluster, pod: Object, decisions: Sequence[Decision]) -> tuple[str, bool]:
-    """Return what a pod's status says, and whether that is how it should be."""
+def _state(cluster: BaseCluster, pod: Object, decisions: Sequence[Decision]) -> tuple[str, Reason | None, bool]:
+    """Return what a pod's status says, the decision behind it, and whether that is how it should be."""
     node = pod["spec"].get("nodeName")
     phase = pod["status"].get("phase")
     if is_terminating(pod):
-        return f"is terminating. {deletion_cause(decisions)}".strip(), False
+        return "is terminating.", deletion_reason(decisions), False
     if not node:
-        return "is Pending.", False
-    if phase in ("Failed", "Succeeded"):
-        return (f"is Failed on {node}.", False) if phase == "Failed" else (f"completed successfully on {node}.", True)
+        return "is Pending.", None, False
+    if phase == "Failed":
+        return f"is Failed on {node}.", None, False
+    if phase == "Succeeded":
+        return f"completed successfully on {node}.", None, True
     if not is_pod_ready(pod):
-        return f"is on {node} but not ready.", False
+        return f"is on {node} but not ready.", None, False
     cycle = next((one.reason for one in reversed(decisions) if one.reason.code == Code.SCHEDULED), None)
     if (copy := cluster.view.config.copy) and copy.has(pod) and cycle is None:
-        return f"runs on {node}, as it did in the export.", True
+        return f"runs on {node}, as it did in the export.", None, True
     if cycle is None:
-        return f"runs on {node}, which the default scheduler did not choose.", True
+        return f"runs on {node}, which the default scheduler did not choose.", None, True
     feasible, nodes = cycle.facts["feasible"], cycle.facts["nodes"]
     if feasible > 1:
         choice = f"the highest score among {feasible} feasible nodes"
@@ -82,7 +79,7 @@ def _state(cluster: BaseCluster, pod: Object, decisions: Sequence[Decision]) -> 
         choice = (
             "it is the only node, and it passes all filters" if nodes == 1 else f"the only feasible node out of {nodes}"
         )
-    return f"runs on {node}: {choice}. {in_full(cycle)}".strip(), True
+    return f"runs on {node}: {choice}.", cycle, True
 
 
 def _scheduling_steps(cluster: BaseCluster, decisions: Sequence[Decision]) -> Iterator[ExplanationStep]:

@@ -5,15 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.explain.common import explain_generic
-from k8scourse.analysis.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explain.draft import Draft, Part
+from k8scourse.analysis.explanation import ExplanationStep, NoteKind
 from k8scourse.analysis.manifests.lineage import reference, title
 from k8scourse.analysis.policies.descriptions import describe_policy, summarize_policy
 from k8scourse.analysis.policies.linter import PolicyLinter
 from k8scourse.analysis.reasons.links import Finding
 from k8scourse.analysis.reasons.words import Severity, capitalized
-from k8scourse.analysis.tones import BAD, GOOD, PLAIN
-from k8scourse.cluster.origins import Reference
+from k8scourse.analysis.tones import BAD, GOOD
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import join_shortened, pluralize
@@ -27,49 +26,37 @@ if TYPE_CHECKING:
 _MAX_PODS = 5
 
 
-def explain_policy(
-    cluster: BaseCluster, obj: Object | None, ref: Reference, decisions: Sequence[Decision]
-) -> Explanation:
-    """Explain which pods a policy selects, what it allows, and any likely mistakes."""
-    if obj is None:
-        return explain_generic(cluster, obj, ref, decisions)
+def draft_policy(cluster: BaseCluster, obj: Object, _: Sequence[Decision]) -> Draft:
+    """Collect which pods a policy selects, what it allows, and any likely mistakes."""
     network = cluster.view.network
     policy = next(one for one in network.book.policies if one.source["metadata"]["uid"] == obj["metadata"]["uid"])
     selected = [
         str(end) for end in network.endpoints if end.is_selectable(network.behaviour) and policy.subject.match(end)
     ]
-    subject, now = title(reference(obj)), cluster.now - cluster.view.config.clock
-    headline, tone = f"{subject} selects {pluralize(len(selected), 'pod')}{_format_pods(selected)}.", GOOD
+    draft = Draft(title(reference(obj)), origin=cluster.view.origins.locate(reference(obj), ()))
+    selection = f"{draft.subject} selects {pluralize(len(selected), 'pod')}{_format_pods(selected)}."
     if not network.behaviour.enforces:
-        headline, tone = f"{subject} has no effect: this cluster's network plugin does not enforce policies.", BAD
-    elif not selected:
-        tone = PLAIN
+        draft.tone = BAD
+        draft.say(
+            Part.STATE, f"{draft.subject} has no effect: this cluster's network plugin does not enforce policies."
+        )
+    elif selected:
+        draft.tone = GOOD
+        draft.say(Part.STATE, summarize_policy(policy), selection)
     else:
-        headline = f"{summarize_policy(policy)} {headline}"
-    steps = [
-        ExplanationStep(now, "network plugin", "interprets it as", tuple(describe_policy(policy)), decides=not selected)
-    ]
-    found = [one for one in PolicyLinter(cluster).review([policy]) if one.rule != "plugin"]
-    texts = [(one.rule, f"{capitalized(one.text)}. {one.remedy}".rstrip()) for one in found]
-    warnings = tuple(text for rule, text in texts if rule != "elsewhere")
-    unchecked = tuple(
-        f"{text} They are assumed to be deployed separately." for rule, text in texts if rule == "elsewhere"
-    )
-    return Explanation(
-        subject,
-        headline,
-        tone,
-        cluster.view.origins.locate(reference(obj), ()),
-        tuple(steps),
-        notes=(*warnings, *unchecked),
-        warnings=warnings,
-        unchecked=unchecked,
-        findings=tuple(
-            Finding(Severity.WARNING, lead=f"In the {policy.kind} `{policy.name}`, {one.text}.", remedy=one.remedy)
-            for one in found
-            if one.rule != "elsewhere"
-        ),
-    )
+        draft.say(Part.STATE, selection)
+    now = cluster.now - cluster.view.config.clock
+    rules = tuple(describe_policy(policy))
+    draft.steps.append(ExplanationStep(now, "network plugin", "interprets it as", rules, decides=not selected))
+    for mistake in PolicyLinter(cluster).review([policy]):
+        text = f"{capitalized(mistake.text)}. {mistake.remedy}".rstrip()
+        if mistake.rule == "elsewhere":
+            draft.note(NoteKind.UNCHECKED, [f"{text} They are assumed to be deployed separately."])
+        elif mistake.rule != "plugin":
+            draft.note(NoteKind.WARNING, [text])
+            lead = f"In the {policy.kind} `{policy.name}`, {mistake.text}."
+            draft.findings.append(Finding(Severity.WARNING, lead=lead, remedy=mistake.remedy))
+    return draft
 
 
 def _format_pods(pods: list[str]) -> str:

@@ -15,8 +15,9 @@ from k8scourse.analysis.autoscaling.references import (
 )
 from k8scourse.analysis.autoscaling.what_if import what_if
 from k8scourse.analysis.clock import format_elapsed
-from k8scourse.analysis.explain.common import explain_generic, remedies_of
-from k8scourse.analysis.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explain.common import draft_generic
+from k8scourse.analysis.explain.draft import Draft, Part
+from k8scourse.analysis.explanation import ExplanationStep, NoteKind
 from k8scourse.analysis.manifests.lineage import lineage, pod_templates, reference, title
 from k8scourse.analysis.reasons.links import Finding, describe, open_findings
 from k8scourse.analysis.reasons.words import Severity, in_full
@@ -41,60 +42,46 @@ _MAX_RECENT_SYNCS = 5
 """The number of recent syncs or polls to show."""
 
 
-def explain_autoscaler(
-    cluster: BaseCluster, obj: Object | None, ref: Reference, decisions: Sequence[Decision]
-) -> Explanation:
-    """Explain the replica count that a HorizontalPodAutoscaler chose."""
-    if obj is None:
-        return explain_generic(cluster, obj, ref, decisions)
-    subject, status = title(reference(obj)), obj.get("status") or {}
-    reasons = cluster.view.journal.open_reasons(ref, cluster.now)
+def draft_autoscaler(cluster: BaseCluster, obj: Object, decisions: Sequence[Decision]) -> Draft:
+    """Collect why a HorizontalPodAutoscaler chose its replica count."""
+    ref = reference(obj)
+    status = obj.get("status") or {}
+    draft = Draft(title(ref), origin=cluster.view.origins.locate(ref, ()), steps=_sync_steps(cluster, decisions))
     findings = open_findings(cluster, ref)
+    if not (findings or status.get("conditions")):
+        findings = [Finding(Severity.WAITING, lead=f"{draft.subject} has not been reconciled yet.")]
+    draft.note(NoteKind.WARNING, _target_warnings(cluster, obj))
+    draft.note(NoteKind.WARNING, [*_overlap_warnings(cluster, obj), *_memory_warnings(obj)])
+    draft.note(NoteKind.BACKGROUND, _next_sync_notes(cluster, ref))
     if findings:
-        headline, tone = describe(findings), BAD if findings[0].severity is Severity.ERROR else PLAIN
-    elif not status.get("conditions"):
-        headline, tone = f"{subject} has not been reconciled yet.", PLAIN
-        findings = [Finding(Severity.WAITING, lead=headline)]
-    else:
-        held = "".join(f" {in_full(reason)}" for reason in reasons if reason.code == Code.HPA_HOLDS)
-        headline, tone = (
-            f"{subject} has a desired count of {pluralize(status.get('desiredReplicas', 0), 'pod')}.{held}",
-            GOOD,
-        )
-    warnings = (*_target_warnings(cluster, obj), *_overlap_warnings(cluster, obj), *_memory_warnings(obj))
-    unchecked: tuple[str, ...] = ()
-    background = _next_sync_notes(cluster, ref)
-    if tone == GOOD:
-        _, trials = what_if(cluster, ref[2], ref[1])
-        background += [f"{trial}." for trial in trials]
-        currents = ((one.get("resource") or {}).get("current") or {} for one in status.get("currentMetrics") or ())
-        if any(parse_quantity(one["averageValue"]).milli_value() in (0, IDLE_MEMORY * 1000) for one in currents if one):
-            unchecked = ("The pods are assumed to be idle. For load, run a Pod whose command is a loop of requests.",)
-    origin = cluster.view.origins.locate(reference(obj), ())
-    steps = _sync_steps(cluster, decisions)
-    if tone == BAD:
-        # A failed sync has no calculation, and that of an earlier one would be read as current.
-        steps = tuple(map(_with_dated_details, steps))
-    elif not findings:
-        steps = _decided_by_latest(steps)
-    notes = (*remedies_of(findings), *warnings, *background, *unchecked)
-    return Explanation(
-        subject,
-        headline,
-        tone,
-        origin,
-        steps,
-        notes,
-        warnings,
-        unchecked,
-        tuple(findings),
-        background=tuple(background),
-    )
+        _add_findings(draft, findings)
+        if draft.tone == BAD:
+            # A failed sync has no calculation, and that of an earlier one would be read as current.
+            draft.steps = list(map(_with_dated_details, draft.steps))
+        return draft
+    draft.tone = GOOD
+    draft.steps = _decided_by_latest(draft.steps)
+    desired = pluralize(status.get("desiredReplicas", 0), "pod")
+    holds = [reason for reason in cluster.view.journal.open_reasons(ref, cluster.now) if reason.code == Code.HPA_HOLDS]
+    draft.say(Part.STATE, f"{draft.subject} has a desired count of {desired}.", *map(draft.tell, holds))
+    draft.note(NoteKind.BACKGROUND, [f"{trial}." for trial in what_if(cluster, ref[2], ref[1])[1]])
+    currents = ((one.get("resource") or {}).get("current") or {} for one in status.get("currentMetrics") or ())
+    if any(parse_quantity(one["averageValue"]).milli_value() in (0, IDLE_MEMORY * 1000) for one in currents if one):
+        text = "The pods are assumed to be idle. For load, run a Pod whose command is a loop of requests."
+        draft.note(NoteKind.UNCHECKED, [text])
+    return draft
 
 
-def _decided_by_latest(steps: Sequence[ExplanationStep]) -> tuple[ExplanationStep, ...]:
+def _add_findings(draft: Draft, findings: Sequence[Finding]) -> None:
+    draft.findings += findings
+    draft.tone = BAD if findings[0].severity is Severity.ERROR else PLAIN
+    draft.say(Part.FINDINGS, describe(findings))
+    draft.note(NoteKind.REMEDY, [finding.remedy for finding in findings])
+
+
+def _decided_by_latest(steps: Sequence[ExplanationStep]) -> list[ExplanationStep]:
     """Mark the sync or the poll that is in force. Each one replaces the calculation of the one before it."""
-    return (*steps[:-1], *(replace(step, decides=True) for step in steps[-1:]))
+    return [*steps[:-1], *(replace(step, decides=True) for step in steps[-1:])]
 
 
 def _target_warnings(cluster: BaseCluster, scaler: Object) -> Iterator[str]:
@@ -150,60 +137,49 @@ def _with_dated_details(step: ExplanationStep) -> ExplanationStep:
     return replace(step, details=(f"as calculated earlier, at {format_elapsed(step.time)}:", *step.details))
 
 
-def _sync_steps(cluster: BaseCluster, decisions: Sequence[Decision]) -> tuple[ExplanationStep, ...]:
+def _sync_steps(cluster: BaseCluster, decisions: Sequence[Decision]) -> list[ExplanationStep]:
     start = cluster.view.config.clock
-    return tuple(
+    return [
         ExplanationStep(
             one.time - start, one.component, describe_sync(result), calculation_lines(result), rule=one.reason.code
         )
         for one in decisions
         if (result := one.reason.facts.get("result"))
-    )[-_MAX_RECENT_SYNCS:]
+    ][-_MAX_RECENT_SYNCS:]
 
 
-def explain_scaled_object(
-    cluster: BaseCluster, obj: Object | None, ref: Reference, decisions: Sequence[Decision]
-) -> Explanation:
-    """Explain whether KEDA or the HPA currently controls a ScaledObject's replica count, and how."""
-    if obj is None:
-        return explain_generic(cluster, obj, ref, decisions)
-    subject, start = title(reference(obj)), cluster.view.config.clock
-    polls = _poll_steps(decisions, start)
+def _draft_scaled_object(cluster: BaseCluster, obj: Object, decisions: Sequence[Decision], *, is_well: bool) -> Draft:
+    """Collect a ScaledObject's polls and syncs. If it *is_well*, say whether KEDA or the HPA controls the replicas."""
+    ref = reference(obj)
+    draft = Draft(title(ref), origin=cluster.view.origins.locate(ref, ()))
+    polls = _poll_steps(decisions, cluster.view.config.clock)
     name = autoscaler_name(obj)
     syncs = _sync_steps(cluster, cluster.view.journal.about(("HorizontalPodAutoscaler", ref[1], name)))
     conditions = {one["type"]: one for one in (obj.get("status") or {}).get("conditions") or ()}
     active = conditions.get("Active", {}).get("status") == "True"
-    findings = open_findings(cluster, ref)
-    notes = _schedule_notes(cluster, ref, name)
+    draft.note(NoteKind.BACKGROUND, _schedule_notes(cluster, ref, name))
     # With a nonzero minimum, KEDA never scales to zero, so activation has no effect.
     has_minimum = min_replicas(obj["spec"]) and obj["spec"].get("idleReplicaCount") is None
-    if findings:
-        headline, tone = describe(findings), BAD if findings[0].severity is Severity.ERROR else PLAIN
-    elif not polls:
-        headline, tone = f"{subject} has not been polled. Check that the KEDA operator is running.", BAD
-    elif active or has_minimum:
+    if is_well and not polls:
+        draft.tone = BAD
+        draft.say(Part.STATE, f"{draft.subject} has not been polled. Check that the KEDA operator is running.")
+    elif is_well and (active or has_minimum):
         state = "is active" if active else "is not active, but has a minReplicaCount"
-        headline, tone = f"{subject} {state}: {name} controls the replica count.", GOOD
+        draft.tone = GOOD
+        draft.say(Part.STATE, f"{draft.subject} {state}: {name} controls the replica count.")
         if not open_findings(cluster, ("HorizontalPodAutoscaler", ref[1], name)):
             syncs = _decided_by_latest(syncs)
         if cluster.view.informers.get(AUTOSCALERS, name, ref[1]) is not None:
-            notes += tuple(f"For its HPA {name}: {trial}." for trial in what_if(cluster, name, ref[1])[1])
-    else:
-        headline, tone = f"{subject} is not active: KEDA decides when to scale down.", PLAIN
+            _, trials = what_if(cluster, name, ref[1])
+            draft.note(NoteKind.BACKGROUND, [f"For its HPA {name}: {trial}." for trial in trials])
+    elif is_well:
+        draft.say(Part.STATE, f"{draft.subject} is not active: KEDA decides when to scale down.")
         polls = _decided_by_latest(polls)
-    return Explanation(
-        subject,
-        headline,
-        tone,
-        cluster.view.origins.locate(reference(obj), ()),
-        tuple(sorted((*polls, *syncs), key=lambda step: step.time)),
-        notes=notes,
-        background=notes,
-        findings=tuple(findings),
-    )
+    draft.steps = sorted((*polls, *syncs), key=lambda step: step.time)
+    return draft
 
 
-def _poll_steps(decisions: Sequence[Decision], start: int) -> tuple[ExplanationStep, ...]:
+def _poll_steps(decisions: Sequence[Decision], start: int) -> list[ExplanationStep]:
     """Return the latest polls, and the one that scaled the target down if it has stayed so ever since."""
     steps: list[ExplanationStep] = []
     deactivation = None
@@ -214,7 +190,7 @@ def _poll_steps(decisions: Sequence[Decision], start: int) -> tuple[ExplanationS
             if poll.is_active or poll.decided != poll.replicas:
                 deactivation = steps[-1] if code in (Code.DEACTIVATED, Code.NEVER_ACTIVE) else None
     recent = [step for step in steps[-_MAX_RECENT_SYNCS:] if step is not deactivation]
-    return (*([replace(deactivation, details=(), decides=True)] if deactivation else []), *recent)
+    return [replace(deactivation, details=(), decides=True), *recent] if deactivation else recent
 
 
 def _schedule_notes(cluster: BaseCluster, ref: Reference, name: str) -> tuple[str, ...]:
@@ -226,24 +202,21 @@ def _schedule_notes(cluster: BaseCluster, ref: Reference, name: str) -> tuple[st
     return tuple(f"{who} at {format_elapsed(time - cluster.view.config.clock)}." for time, who in sorted(found))
 
 
-def explain_scaled_job(
-    cluster: BaseCluster, obj: Object | None, ref: Reference, decisions: Sequence[Decision]
-) -> Explanation:
-    """Explain how many Jobs the recent polls of a ScaledJob created, with the calculation."""
+def _draft_scaled_job(cluster: BaseCluster, obj: Object, decisions: Sequence[Decision]) -> Draft:
+    """Collect how many Jobs the recent polls of a ScaledJob created, with the calculation."""
     polls = [(one, one.reason.facts["poll"]) for one in decisions if "poll" in one.reason.facts]
     # Each Job of one poll is a write with the same reason.
     polls = list({one.time: (one, poll) for one, poll in polls}.values())[-_MAX_RECENT_SYNCS:]
-    if obj is not None and is_paused(obj):
-        return Explanation(title(ref), f"{title(ref)} is paused: KEDA creates no Jobs.", PLAIN)
-    if findings := open_findings(cluster, ref):
-        return Explanation(title(ref), describe(findings), BAD, findings=tuple(findings))
-    if obj is None or not polls:
-        return explain_generic(cluster, obj, ref, decisions)
-    steps: list[ExplanationStep] = []
+    draft = Draft(title(reference(obj)), origin=cluster.view.origins.locate(reference(obj), ()))
+    if is_paused(obj):
+        draft.say(Part.STATE, f"{draft.subject} is paused: KEDA creates no Jobs.")
+        return draft
+    if not polls:
+        return draft_generic(cluster, obj, decisions)
     for one, poll in polls:
         made = poll.created.jobs if poll.demand.is_active else 0
         seen = f"queue length: {poll.demand.queue}, desired Jobs: {poll.demand.jobs}, unfinished: {poll.running}"
-        steps.append(
+        draft.steps.append(
             ExplanationStep(
                 one.time - cluster.view.config.clock,
                 one.component,
@@ -251,50 +224,52 @@ def explain_scaled_job(
                 (seen, in_full(one.reason)),
             )
         )
-    state = (
-        "is active: each poll creates the Jobs that are missing"
-        if polls[-1][1].demand.is_active
-        else "is waiting for work"
-    )
-    subject = title(reference(obj))
-    tone = GOOD
     for job in cluster.view.informers.controlled_by("jobs.batch", obj["metadata"]["uid"])[-1:]:
-        findings = [one for one in open_findings(cluster, reference(job)) if one.severity is Severity.ERROR]
-        if findings:
-            state, tone = f"created Job {job['metadata']['name']}. {describe(findings).rstrip('.')}", BAD
-    origin = cluster.view.origins.locate(reference(obj), ())
-    shown = _decided_by_latest(steps) if tone == GOOD else tuple(steps)
-    return Explanation(subject, f"{subject} {state}.", tone, origin, shown)
+        if errors := [one for one in open_findings(cluster, reference(job)) if one.severity is Severity.ERROR]:
+            draft.tone = BAD
+            draft.say(Part.STATE, f"{draft.subject} created Job {job['metadata']['name']}.", describe(errors))
+            return draft
+    is_active = polls[-1][1].demand.is_active
+    state = "is active: each poll creates the Jobs that are missing" if is_active else "is waiting for work"
+    draft.tone = GOOD
+    draft.say(Part.STATE, f"{draft.subject} {state}.")
+    draft.steps = _decided_by_latest(draft.steps)
+    return draft
 
 
-def explain_keda_object(
-    cluster: BaseCluster, obj: Object | None, ref: Reference, decisions: Sequence[Decision]
-) -> Explanation:
-    """Explain a ScaledObject or ScaledJob, including the objects that its triggers refer to."""
-    if obj is not None and cluster.view.find_component(ScaledObjectController) is None:
-        text = f"{title(ref)} was not checked: KEDA is simulated only as the keda addon or in its default installation."
-        return Explanation(title(ref), text, PLAIN, unchecked=(text,))
-    found = (explain_scaled_job if ref[0] == "ScaledJob" else explain_scaled_object)(cluster, obj, ref, decisions)
-    if obj is None:
-        return found
-    broken, stores = list(broken_references(cluster, obj)), external_stores(cluster, obj)
-    errors = [finding.chain[0] for finding in found.findings if finding.severity is Severity.ERROR]
-    unchecked = ""
-    if errors and all(NO_VALUE in reason.facts.get("error", "") for reason in errors):
-        unchecked = f"{title(ref)} is valid, but its scaling was not checked: {errors[0].facts['error']}."
+def draft_keda_object(cluster: BaseCluster, obj: Object, decisions: Sequence[Decision]) -> Draft:
+    """Collect the state of a ScaledObject or ScaledJob, including the objects that its triggers refer to."""
+    draft = Draft(title(reference(obj)))
+    if cluster.view.find_component(ScaledObjectController) is None:
+        limit = "KEDA is simulated only as the keda addon or in its default installation"
+        draft.say(Part.LIMIT, f"{draft.subject} was not checked: {limit}.", kind=NoteKind.UNCHECKED)
+        return draft
+    findings = open_findings(cluster, reference(obj))
+    if obj["kind"] == "ScaledObject":
+        draft = _draft_scaled_object(cluster, obj, decisions, is_well=not findings)
+    elif not findings:
+        draft = _draft_scaled_job(cluster, obj, decisions)
+    broken = list(broken_references(cluster, obj))
+    stores = external_stores(cluster, obj)
+    errors = [finding.chain[0].facts.get("error", "") for finding in findings if finding.severity is Severity.ERROR]
+    if errors and all(NO_VALUE in error for error in errors):
+        text = f"{draft.subject} is valid, but its scaling was not checked: {errors[0]}."
+        draft.say(Part.LIMIT, text, kind=NoteKind.UNCHECKED)
     elif errors and broken:
-        found = replace(found, headline=f"{title(ref)} is not ready: {'; '.join(broken)}.", notes=(found.headline,))
-        return replace(found, findings=(Finding(Severity.ERROR, lead=found.headline),))
-    elif stores and any("error parsing" in reason.facts.get("error", "") for reason in errors):
-        text = f"{title(ref)} was not checked: {stores[0]}."
-        return replace(found, headline=text, tone=PLAIN, notes=(found.headline,), unchecked=(text,), findings=())
-    if unchecked:
-        found = replace(found, headline=unchecked, tone=PLAIN, unchecked=(unchecked,), findings=())
+        _add_findings(draft, [Finding(Severity.ERROR, lead=f"{draft.subject} is not ready: {'; '.join(broken)}.")])
+        draft.note(NoteKind.REMARK, [describe(findings)])
+        return draft
+    elif stores and any("error parsing" in error for error in errors):
+        draft.say(Part.LIMIT, f"{draft.subject} was not checked: {stores[0]}.", kind=NoteKind.UNCHECKED)
+        draft.note(NoteKind.REMARK, [describe(findings)])
+        return draft
+    elif findings:
+        _add_findings(draft, findings)
     mistakes = (*broken, *_cron_warnings(obj), *misspelled_parameters(obj), *unreachable_hosts(cluster, obj))
-    warnings = tuple(f"{text[0].upper()}{text[1:]}." for text in mistakes)
-    if ref[0] == "ScaledObject":
-        warnings += (*_warnings_of_own_hpa(cluster, obj), *_target_warnings(cluster, obj))
-    return replace(found, notes=(*found.notes, *warnings), warnings=warnings)
+    draft.note(NoteKind.WARNING, [f"{text[0].upper()}{text[1:]}." for text in mistakes])
+    if obj["kind"] == "ScaledObject":
+        draft.note(NoteKind.WARNING, [*_warnings_of_own_hpa(cluster, obj), *_target_warnings(cluster, obj)])
+    return draft
 
 
 def _warnings_of_own_hpa(cluster: BaseCluster, scaled_object: Object) -> Iterator[str]:
@@ -316,11 +291,3 @@ def _cron_warnings(obj: Object) -> list[str]:
         for trigger in (obj.get("spec") or {}).get("triggers") or ()
         if trigger["type"] == "cron" and str(trigger["metadata"].get("desiredReplicas")) == "0"
     ]
-
-
-EXPLAINERS = {
-    AUTOSCALERS: explain_autoscaler,
-    "scaledobjects.keda.sh": explain_keda_object,
-    "scaledjobs.keda.sh": explain_keda_object,
-}
-"""The autoscaling explainers, keyed by resource."""

@@ -7,14 +7,15 @@ from dataclasses import replace
 from itertools import islice
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.explain.common import explain_generic
-from k8scourse.analysis.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explain.common import draft_generic
+from k8scourse.analysis.explain.draft import Draft, Part
+from k8scourse.analysis.explanation import ExplanationStep, NoteKind
 from k8scourse.analysis.manifests.lineage import location_in, reference
 from k8scourse.analysis.reasons.links import Finding, describe
 from k8scourse.analysis.reasons.volume_mismatches import describe_mismatch
-from k8scourse.analysis.reasons.words import Severity, in_full, statement, table
-from k8scourse.analysis.tones import BAD, GOOD, PLAIN
-from k8scourse.cluster.origins import Reference, SourceLocation
+from k8scourse.analysis.reasons.words import Severity, statement, table
+from k8scourse.analysis.tones import BAD, PLAIN
+from k8scourse.cluster.origins import SourceLocation
 from k8scourse.kube.component_helpers.node_affinity import required_node_affinity
 from k8scourse.kube.component_helpers.storage_classes import class_of
 from k8scourse.kube.controllers.csi_provisioner import CSIProvisioner
@@ -52,39 +53,31 @@ BINDER = "persistentvolume-controller"
 _EXPANSIONS = {NODE_PENDING: "expansion_awaits_mount", CONTROLLER_INFEASIBLE: "expansion_infeasible"}
 
 
-def explain_claim(
-    cluster: BaseCluster, claim: Object | None, ref: Reference, decisions: Sequence[Decision]
-) -> Explanation:
-    """Explain a PersistentVolumeClaim, with its events and the rule that each volume fails."""
-    generic = explain_generic(cluster, claim, ref, decisions)
-    if claim is None:
-        return generic
+def draft_claim(cluster: BaseCluster, claim: Object, decisions: Sequence[Decision]) -> Draft:
+    """Collect the state of a PersistentVolumeClaim, its events, and the rule that each volume fails."""
+    draft = draft_generic(cluster, claim, decisions)
     phase = (claim.get("status") or {}).get("phase", "Pending")
-    findings = [*generic.findings, *_unmet_requests(cluster, claim)]
-    tone = BAD if any(finding.severity is Severity.ERROR for finding in findings) else PLAIN if findings else GOOD
-    if "deletionTimestamp" in claim["metadata"]:
-        state = ""
-    elif phase == "Bound":
-        bindings = [in_full(decision.reason) for decision in decisions if decision.occasion is Occasion.WRITE]
-        state = f"{generic.subject} is bound to {claim['spec']['volumeName']}. {''.join(bindings[-1:])}".strip()
-    else:
-        state = f"{generic.subject} is {phase}."
-    steps = list(_event_steps(cluster, claim))
+    if "deletionTimestamp" not in claim["metadata"]:
+        if phase == "Bound":
+            binding = next((one.reason for one in reversed(decisions) if one.occasion is Occasion.WRITE), None)
+            draft.say(Part.STATE, f"{draft.subject} is bound to {claim['spec']['volumeName']}.", draft.tell(binding))
+        else:
+            draft.say(Part.STATE, f"{draft.subject} is {phase}.")
+    if unmet := list(_unmet_requests(cluster, claim)):
+        draft.say(Part.DETAIL, describe(unmet))
+        draft.findings += unmet
+        draft.tone = BAD if any(finding.severity is Severity.ERROR for finding in draft.findings) else PLAIN
+    draft.steps = list(_event_steps(cluster, claim))
     if phase == "Pending":
         storage_class = cluster.view.informers.get(CLASSES, class_of(claim)) or {}
         is_static = storage_class.get("provisioner") == NO_PROVISIONER
-        needs_existing_volume = is_static or any(finding.has(*_NO_MATCHING_VOLUME) for finding in findings)
-        steps.append(replace(_candidate_volumes_step(cluster, claim), decides=needs_existing_volume))
-    dropped = tuple(_dropped_source_warnings(cluster, claim))
-    return replace(
-        generic,
-        headline=f"{state} {describe(findings)}".strip(),
-        tone=tone,
-        steps=tuple(steps),
-        notes=(*generic.notes, *dropped, *_claim_notes(cluster, claim)),
-        warnings=(*generic.warnings, *dropped),
-        findings=(*findings, *(Finding(Severity.WARNING, lead=f"{generic.subject}: {text}.") for text in dropped)),
-    )
+        needs_existing_volume = is_static or any(finding.has(*_NO_MATCHING_VOLUME) for finding in draft.findings)
+        draft.steps.append(replace(_candidate_volumes_step(cluster, claim), decides=needs_existing_volume))
+    dropped = list(_dropped_source_warnings(cluster, claim))
+    draft.note(NoteKind.WARNING, dropped)
+    draft.findings += [Finding(Severity.WARNING, lead=f"{draft.subject}: {text}.") for text in dropped]
+    draft.note(NoteKind.REMARK, _claim_notes(cluster, claim))
+    return draft
 
 
 def _unmet_requests(cluster: BaseCluster, claim: Object) -> Iterator[Finding]:
@@ -223,32 +216,28 @@ def _claim_key(volume: Object) -> tuple[str, str]:
     return claim_reference.get("namespace", ""), claim_reference.get("name", "")
 
 
-def explain_volume(
-    cluster: BaseCluster, volume: Object | None, ref: Reference, decisions: Sequence[Decision]
-) -> Explanation:
-    """Explain a PersistentVolume: its claim, how it will be reclaimed, and why pending claims do not bind to it."""
-    generic = explain_generic(cluster, volume, ref, decisions)
-    if volume is None:
-        return generic
+def draft_volume(cluster: BaseCluster, volume: Object, decisions: Sequence[Decision]) -> Draft:
+    """Collect a PersistentVolume's claim, how it will be reclaimed, and why pending claims do not bind to it."""
+    draft = draft_generic(cluster, volume, decisions)
     phase = (volume.get("status") or {}).get("phase", "Pending")
     owner = "/".join(_claim_key(volume))
-    if generic.findings:
-        text = f". {generic.headline}"
+    if draft.findings or phase not in ("Bound", "Available"):
+        text = "."
     elif phase == "Bound":
         text = f": it belongs to claim {owner}; when that claim is deleted, {_describe_reclaim(cluster, volume)}."
-    elif phase == "Available":
+    else:
         is_reserved = volume["spec"].get("claimRef")
         text = f": it is reserved for claim {owner}." if is_reserved else ": any matching claim can bind to it."
-    else:
-        text = "."
-    steps = [*_event_steps(cluster, volume)]
+    draft.say(Part.STATE, f"{draft.subject} is {phase}{text}")
+    draft.steps = list(_event_steps(cluster, volume))
     waiting = [
         one for one in cluster.view.informers.list(CLAIMS) if (one.get("status") or {}).get("phase") == "Pending"
     ]
     if phase != "Bound" and waiting:
         lines = [f"{'/'.join(key_of(one))}: {_describe_match(cluster, volume, one)}" for one in waiting[:MAX_VOLUMES]]
-        steps.append(ExplanationStep(cluster.now - cluster.view.config.clock, BINDER, "pending claims", tuple(lines)))
-    return replace(generic, headline=f"{generic.subject} is {phase}{text}", steps=tuple(steps))
+        elapsed = cluster.now - cluster.view.config.clock
+        draft.steps.append(ExplanationStep(elapsed, BINDER, "pending claims", tuple(lines)))
+    return draft
 
 
 _RECLAIM_DESCRIPTIONS = {

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from k8scourse.analysis.explain.draft import Draft, Part
+from k8scourse.analysis.explain.sent_requests import printed_denial
+from k8scourse.analysis.explanation import NoteKind
 from k8scourse.analysis.manifests.lineage import owned_pods
-from k8scourse.analysis.reasons.links import Finding
 from k8scourse.analysis.reasons.words import Wording, warning
 from k8scourse.analysis.scheduling.node_filtering import fits_without
 from k8scourse.kube.controllers.deployment_rules import max_unavailable
@@ -22,15 +24,28 @@ if TYPE_CHECKING:
 _KEY_REFERENCES = {"configMapKeyRef": CONFIG_MAPS, "secretKeyRef": SECRETS}
 
 
-def closer_look(cluster: BaseCluster, findings: Sequence[Finding]) -> list[Wording]:
-    """Return further statements about *findings*, each with its remedy."""
-    reasons = {reason.code: reason for finding in reversed(findings) for reason in finding.chain}
+def add_deeper_causes(cluster: BaseCluster, draft: Draft) -> None:
+    """Add further statements about the findings of an object that fails, each with its remedy."""
+    _add_denial(cluster, draft)
+    reasons = {reason.code: reason for finding in reversed(draft.findings) for reason in finding.chain}
     statements = []
     if Code.CONTAINER_NOT_CREATED in reasons:
         statements += _existing_keys(cluster, reasons[Code.CONTAINER_NOT_CREATED])
     if Code.ROLLOUT_WAITS in reasons and Code.UNSCHEDULABLE in reasons:
         statements += _old_pods_in_the_way(cluster, reasons[Code.ROLLOUT_WAITS], reasons[Code.UNSCHEDULABLE])
-    return list(dict.fromkeys(statements))
+    for addition in dict.fromkeys(statements):
+        draft.say(Part.DETAIL, addition.cause)
+        draft.note(NoteKind.REMEDY, [addition.remedy])
+
+
+def _add_denial(cluster: BaseCluster, draft: Draft) -> None:
+    """Add the role or binding behind a Forbidden error with which a container fails. The kubelet cannot know it."""
+    for index, finding in enumerate(draft.findings):
+        if denial := printed_denial(cluster, finding):
+            draft.findings[index] = finding._replace(chain=(*finding.chain, *denial.chain))
+            draft.say(Part.DETAIL, denial.text)
+            draft.note(NoteKind.REMEDY, [denial.remedy])
+            return
 
 
 def _object_of(cluster: BaseCluster, resource: str, reason: Reason) -> Object | None:

@@ -2,7 +2,8 @@
 
 import pytest
 
-from k8scourse.analysis.explain.other_checks import check_binding, check_conditions, check_quota, check_role
+from k8scourse.analysis.explain.access_checks import check_binding, check_role
+from k8scourse.analysis.explain.status_checks import check_conditions, check_quota
 from k8scourse.api import Cluster
 
 

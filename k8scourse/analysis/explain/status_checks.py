@@ -1,4 +1,4 @@
-"""Checks of settings and of reported conditions, for nodes, quotas, RBAC and other kinds."""
+"""Checks of the state that an object reports: a cordon, a quota's usage, and the conditions of any kind."""
 
 from __future__ import annotations
 
@@ -27,42 +27,6 @@ def check_quota(_: BaseCluster, obj: Object) -> Iterator[Reason]:
     for name, most in (status.get("hard") or {}).items():
         if name in used and parse_quantity(used[name]) >= parse_quantity(most):
             yield reason_for(obj, "quota_used_up", resource=name, used=used[name], most=most)
-
-
-def check_binding(cluster: BaseCluster, obj: Object) -> Iterator[Reason]:
-    """Check that a binding has subjects and that its role and service accounts exist."""
-    ref, namespace = obj["roleRef"], obj["metadata"].get("namespace", "")
-    resource = f"{ref['kind'].lower()}s.rbac.authorization.k8s.io"
-    if cluster.view.informers.get(resource, ref["name"], namespace if ref["kind"] == "Role" else "") is None:
-        yield reason_for(obj, "binding_lacks_role", role=ref)
-    for subject in obj.get("subjects") or ():
-        if subject["kind"] == "ServiceAccount":
-            home = subject.get("namespace") or namespace
-            if cluster.view.informers.get("serviceaccounts", subject["name"], home) is None:
-                yield reason_for(obj, "account_missing", account=subject["name"], home=home)
-    if not obj.get("subjects"):
-        yield reason_for(obj, "binding_is_empty")
-
-
-def check_role(cluster: BaseCluster, obj: Object) -> Iterator[Reason]:
-    """Report a role that no binding references."""
-    kind, metadata = obj["kind"], obj["metadata"]
-    bindings = [
-        one
-        for resource in ("rolebindings", "clusterrolebindings")
-        for one in cluster.view.informers.list(f"{resource}.rbac.authorization.k8s.io")
-        if (one["roleRef"]["kind"], one["roleRef"]["name"]) == (kind, metadata["name"])
-        and (kind == "ClusterRole" or one["metadata"].get("namespace") == metadata.get("namespace"))
-    ]
-    if not bindings and not obj.get("aggregationRule"):
-        yield reason_for(obj, "role_unused")
-
-
-def check_governing_service(cluster: BaseCluster, stateful_set: Object) -> Iterator[Reason]:
-    """Check that the Service that a StatefulSet names exists."""
-    name = stateful_set["spec"].get("serviceName")
-    if name and cluster.view.informers.get("services", name, stateful_set["metadata"]["namespace"]) is None:
-        yield reason_for(stateful_set, "governing_service_missing", service=name)
 
 
 def check_conditions(obj: Object) -> Iterator[Reason]:

@@ -1,28 +1,23 @@
-"""Explains an object to someone who asks although nothing has crashed: what its settings amount to comes first.
-
-Check uses `explain_object` alone. It knows from its goals what is intended, and tests that.
-"""
+"""Adds what the settings of an object amount to, for someone who asks although nothing has crashed."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from http import HTTPStatus
 from itertools import islice
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.checks import refused_evictions
-from k8scourse.analysis.explain.closer_look import closer_look
+from k8scourse.analysis.explain.draft import Draft, Part
 from k8scourse.analysis.explain.grants import ACCESS_KINDS, describe_grants, latest_refusal
 from k8scourse.analysis.explain.network_checks import selected_pods
-from k8scourse.analysis.explain.object import explain_object
-from k8scourse.analysis.explain.sent_requests import printed_denial, refused_requests
-from k8scourse.analysis.explanation import Explanation
+from k8scourse.analysis.explain.sent_requests import refused_requests
+from k8scourse.analysis.explanation import NoteKind
 from k8scourse.analysis.manifests.lineage import owned_pods
 from k8scourse.analysis.reasons.links import Finding, describe, follow
 from k8scourse.analysis.reasons.words import enumeration, statement
 from k8scourse.analysis.storage.idle_claims import idle_claims
-from k8scourse.analysis.tones import BAD, GOOD, PLAIN
+from k8scourse.analysis.tones import PLAIN
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.component_helpers.tolerations import NO_SCHEDULE, untolerated_taints
@@ -38,58 +33,27 @@ if TYPE_CHECKING:
 _GROUPS = ("", "apps", "batch", "rbac.authorization.k8s.io")
 
 
-def explain_with_surprises(cluster: BaseCluster, resource: ResourceInfo, name: str, namespace: str) -> Explanation:
-    """Explain one object. Raises ApiError (404) if it never existed."""
-    explanation = explain_object(cluster, resource, name, namespace)
-    obj = cluster.view.informers.get(resource.group_resource, name, namespace)
-    if explanation.tone == BAD:
-        return _with_closer_look(cluster, _with_denial(cluster, explanation))
-    if obj is None or resource.group not in _GROUPS:
-        return explanation
-    refusals = []
-    verdict = explanation.headline
-    if obj["kind"] in ACCESS_KINDS:
-        sentences = [latest_refusal(cluster, obj), describe_grants(cluster, obj)]
-    else:
-        pods = [obj] if obj["kind"] == "Pod" else owned_pods(cluster, obj)
-        servers = selected_pods(cluster, obj) if obj["kind"] == "Service" else pods
-        refusals = [*refused_requests(cluster, obj, pods), *_missing_index_page(cluster, servers)]
-        # A drain that is refused has also tainted the node, which is not what holds it up.
-        obstacles = describe([*refusals, *_held_pods(cluster, pods)])
-        sentences = [obstacles or _untolerated_taints(cluster, pods)]
-        if obstacles and explanation.tone == GOOD and obj["kind"] not in ("Pod", "Service"):
-            verdict = ""  # It would say that nothing is wrong.
+def add_effects(cluster: BaseCluster, draft: Draft, resource: ResourceInfo, obj: Object) -> None:
+    """Add whom *obj* grants what, which of its requests are refused, and why its Pods are where they are."""
+    if resource.group not in _GROUPS:
+        return
     # A likely mistake matters more than a description.
-    sentences.insert(0 if explanation.warnings else len(sentences), verdict)
+    part = Part.DETAIL if any(note.kind is NoteKind.WARNING for note in draft.notes) else Part.EFFECT
+    if obj["kind"] in ACCESS_KINDS:
+        draft.say(part, latest_refusal(cluster, obj), describe_grants(cluster, obj))
+        return
+    pods = [obj] if obj["kind"] == "Pod" else owned_pods(cluster, obj)
+    servers = selected_pods(cluster, obj) if obj["kind"] == "Service" else pods
     mistakes = idle_claims(cluster, obj)
-    has_error_page = any(refusal.chain and refusal.chain[0].code == Code.PAGE_ERROR for refusal in refusals)
-    return replace(
-        explanation,
-        headline=" ".join(filter(None, (*mistakes, *sentences))),
-        tone=PLAIN if mistakes or has_error_page else explanation.tone,
-        warnings=(*explanation.warnings, *mistakes),
-        refusals=(*explanation.refusals, *refusals),
-    )
-
-
-def _with_denial(cluster: BaseCluster, explanation: Explanation) -> Explanation:
-    """Add the role or binding behind a Forbidden error with which a container fails. The kubelet cannot know it."""
-    findings = list(explanation.findings)
-    for index, finding in enumerate(findings):
-        if denial := printed_denial(cluster, finding):
-            findings[index] = finding._replace(chain=(*finding.chain, *denial.chain))
-            headline = f"{explanation.headline} {denial.text}"
-            notes = (denial.remedy, *explanation.notes) if denial.remedy else explanation.notes
-            return replace(explanation, headline=headline, findings=tuple(findings), notes=notes)
-    return explanation
-
-
-def _with_closer_look(cluster: BaseCluster, explanation: Explanation) -> Explanation:
-    for addition in closer_look(cluster, explanation.findings):
-        headline = f"{explanation.headline} {addition.cause}"
-        notes = tuple(dict.fromkeys((addition.remedy, *explanation.notes)))
-        explanation = replace(explanation, headline=headline, notes=notes)
-    return explanation
+    error_pages = list(_missing_index_page(cluster, servers))
+    refusals = [*refused_requests(cluster, obj, pods), *error_pages]
+    draft.refusals += refusals
+    draft.say(Part.EFFECT, *mistakes, kind=NoteKind.WARNING)
+    # A drain that is refused has also tainted the node, which is not what holds it up.
+    obstacles = describe([*refusals, *_held_pods(cluster, pods)])
+    draft.say(part, obstacles or _untolerated_taints(cluster, pods))
+    if mistakes or error_pages:
+        draft.tone = PLAIN
 
 
 def _missing_index_page(cluster: BaseCluster, pods: list[Object]) -> Iterator[Finding]:
