@@ -11,6 +11,7 @@ from playwright.sync_api import Page, expect
 from k8scourse.content.questions import course_predictions
 from k8scourse.course.transfer.download import pack_work
 from k8scourse.course.working_folder.progress import Progress
+from k8scourse.upgrades.stamp import STAMP
 from tests.support.browser import visit
 from tools.browser.lab import TOKEN, Lab
 
@@ -27,8 +28,10 @@ def test_a_missed_prediction_comes_back_and_a_right_answer_postpones_it(page: Pa
     while not (files := list(course_lab.work.glob("**/my-work/progress.json"))):
         page.evaluate("() => new Promise(requestAnimationFrame)")
     expect(prediction.locator("[data-chosen]")).to_have_count(1)
-    ((key, entry),) = json.loads(files[0].read_text()).items()
-    files[0].write_text(json.dumps({key: {**entry, "due": "2020-01-01"}}))
+    saved = json.loads(files[0].read_text())
+    [key] = saved.keys() - STAMP.keys()
+    saved[key]["due"] = "2020-01-01"
+    files[0].write_text(json.dumps(saved))
     page.get_by_role("button", name="Course", exact=True).click()
     row = page.get_by_role("navigation", name="Course").get_by_role("button", name="On call")
     expect(row).to_contain_text("1 due")
