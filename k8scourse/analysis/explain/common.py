@@ -30,6 +30,7 @@ from k8scourse.analysis.tones import BAD, GOOD, PLAIN
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.kinds.catalog import stored_only
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.simulation.journal import Decision, Occasion, Reason
 
 if TYPE_CHECKING:
@@ -179,8 +180,10 @@ def _leading(findings: Sequence[Finding]) -> tuple[list[Finding], str]:
         [finding for finding in findings if finding.severity is severity] for severity in reversed(Severity)
     )
     if errors:
+        # Removing a finalizer does not help as long as a controller also waits.
+        also_waiting = waits if any(error.has(Code.FINALIZERS_REMAIN) for error in errors) else []
         # A recorded warning can be a second fault.
-        return [*errors, *(warning for warning in warnings if warning.chain)], BAD
+        return [*also_waiting, *errors, *(warning for warning in warnings if warning.chain)], BAD
     if warnings or waits:
         return [*waits, *warnings[:_MAX_WARNINGS]], PLAIN
     return remarks, GOOD

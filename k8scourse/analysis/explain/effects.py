@@ -15,7 +15,7 @@ from k8scourse.analysis.explain.sent_requests import refused_requests
 from k8scourse.analysis.explanation import NoteKind
 from k8scourse.analysis.manifests.lineage import owned_pods
 from k8scourse.analysis.reasons.links import Finding, describe, follow
-from k8scourse.analysis.reasons.words import enumeration, statement
+from k8scourse.analysis.reasons.words import enumeration, plain, statement, word
 from k8scourse.analysis.storage.idle_claims import idle_claims
 from k8scourse.analysis.tones import PLAIN
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 _GROUPS = ("", "apps", "batch", "rbac.authorization.k8s.io")
+_MAX_PODS = 20
 
 
 def add_effects(cluster: BaseCluster, draft: Draft, resource: ResourceInfo, obj: Object) -> None:
@@ -40,7 +41,10 @@ def add_effects(cluster: BaseCluster, draft: Draft, resource: ResourceInfo, obj:
     # A likely mistake matters more than a description.
     part = Part.DETAIL if any(note.kind is NoteKind.WARNING for note in draft.notes) else Part.EFFECT
     if obj["kind"] in ACCESS_KINDS:
-        draft.say(part, latest_refusal(cluster, obj), describe_grants(cluster, obj))
+        if refusal := latest_refusal(cluster, obj):
+            draft.say(part, refusal.text)
+            draft.note(NoteKind.REMEDY, [refusal.remedy])
+        draft.say(part, describe_grants(cluster, obj))
         return
     pods = [obj] if obj["kind"] == "Pod" else owned_pods(cluster, obj)
     servers = selected_pods(cluster, obj) if obj["kind"] == "Service" else pods
@@ -48,10 +52,13 @@ def add_effects(cluster: BaseCluster, draft: Draft, resource: ResourceInfo, obj:
     error_pages = list(_missing_index_page(cluster, servers))
     refusals = [*refused_requests(cluster, obj, pods), *error_pages]
     draft.refusals += refusals
+    draft.note(NoteKind.REMEDY, [refusal.remedy for refusal in refusals])
     draft.say(Part.EFFECT, *mistakes, kind=NoteKind.WARNING)
     # A drain that is refused has also tainted the node, which is not what holds it up.
     obstacles = describe([*refusals, *_held_pods(cluster, pods)])
     draft.say(part, obstacles or _untolerated_taints(cluster, pods))
+    if obj["kind"] != "Pod" and not obstacles:
+        draft.say(Part.DETAIL, _effect_of_tolerations(cluster, pods))
     if mistakes or error_pages:
         draft.tone = PLAIN
 
@@ -78,6 +85,15 @@ def _held_pods(cluster: BaseCluster, pods: list[Object]) -> list[Finding]:
     cordoned = {node["metadata"]["name"] for node in nodes if node["spec"].get("unschedulable")}
     held = refused_evictions(cluster, [pod for pod in pods if pod["spec"].get("nodeName") in cordoned])
     return list(islice(held, 1))
+
+
+def _effect_of_tolerations(cluster: BaseCluster, pods: list[Object]) -> str:
+    """Return what the scheduler has said about the tolerations of the first Pod for which they mattered."""
+    for pod in pods[:_MAX_PODS]:
+        for decision in cluster.view.journal.about(subject_of(pod)):
+            if decision.reason.code == Code.SCHEDULED and (remark := plain(word(decision.reason).cause)):
+                return f"The Pod {pod['metadata']['name']} was scheduled to {decision.reason.facts['node']}. {remark}"
+    return ""
 
 
 def _untolerated_taints(cluster: BaseCluster, pods: list[Object]) -> str:

@@ -10,7 +10,8 @@ from k8scourse.analysis.access.matches import rule_text
 from k8scourse.analysis.access.request_attributes import describe_request
 from k8scourse.analysis.access.subjects import SERVICE_ACCOUNT, Subject, is_default, parse_subject, subject_of
 from k8scourse.analysis.manifests.lineage import reference, title
-from k8scourse.analysis.reasons.words import enumeration, in_full, statement
+from k8scourse.analysis.reasons.links import Finding, follow
+from k8scourse.analysis.reasons.words import enumeration, statement
 from k8scourse.kube.apiserver.authorization.policy import Grant
 from k8scourse.kube.apiserver.authorization.rules import Rule
 from k8scourse.kube.machinery.objects import Object
@@ -24,7 +25,7 @@ _AUTHORIZED_IN_A_NAMESPACE = ("namespaces", "clusterroles")
 """A RoleBinding can allow requests for its own Namespace, and the verb `bind` for a ClusterRole."""
 
 
-def latest_refusal(cluster: BaseCluster, obj: Object) -> str:
+def latest_refusal(cluster: BaseCluster, obj: Object) -> Finding | None:
     """Return the latest request of the subjects of *obj* that was refused and still would be, with the cause."""
     policy = cluster.view.policy
     for check in reversed(cluster.view.access_checks):
@@ -34,8 +35,9 @@ def latest_refusal(cluster: BaseCluster, obj: Object) -> str:
         reason = denial_reason(policy, check.user, check.info)
         is_named = reference(obj) in (reason.subject, (subject.kind, subject.namespace, subject.name))
         if is_named or any(_is_part_of(grant, obj) for grant in policy.grants(check.user)):
-            return f"The {subject} was refused permission to {describe_request(check.info)}. {in_full(reason)}"
-    return ""
+            lead = f"The {subject} was refused permission to {describe_request(check.info)}."
+            return follow(cluster, reason)._replace(lead=lead)
+    return None
 
 
 def describe_grants(cluster: BaseCluster, obj: Object) -> str:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.draft import Draft, Part
 from k8scourse.analysis.explanation import ExplanationStep
-from k8scourse.analysis.manifests.lineage import lineage
+from k8scourse.analysis.manifests.lineage import TEMPLATES, lineage
 from k8scourse.analysis.reasons.words import has_flag, in_full, table
 from k8scourse.analysis.tones import BAD
 from k8scourse.kube.component_helpers.pod_status import is_terminating
@@ -39,7 +39,7 @@ def add_history(cluster: BaseCluster, draft: Draft, obj: Object, pods: list[Obje
     if draft.tone == BAD or obj["kind"] == "ResourceQuota":
         return
     *earlier, changes = lives(cluster, subject_of(obj)) or [[]]
-    actions = [*_latest_change(cluster, changes), *_disruptions(cluster, obj, pods)]
+    actions = [*_latest_change(cluster, changes), *_disruptions(cluster, obj, pods), *_failed_hooks(cluster, obj)[-1:]]
     if obj["kind"] == "Node":
         removals = [one for one in cluster.view.journal.about(subject_of(obj)) if one.reason.code == Code.IMAGE_REMOVED]
         actions += [("freed space", removal) for removal in removals[-1:]]
@@ -139,6 +139,23 @@ def _disruptions(cluster: BaseCluster, obj: Object, pods: list[Object]) -> Itera
         elif is_replica and (reason.code == Code.EVICTED_BY_KUBELET or has_flag(reason, "deletes")):
             latest["ended a Pod"] = decision
     yield from latest.items()
+
+
+def _failed_hooks(cluster: BaseCluster, obj: Object) -> list[_Action]:
+    """Return the recent failures of `preStop` hooks in a Pod or a workload, including its earlier revisions."""
+    if obj["kind"] != "Pod" and obj["kind"] not in TEMPLATES:
+        return []
+    metadata = obj["metadata"]
+    replica_sets = cluster.view.informers.controlled_by("replicasets.apps", metadata["uid"])
+    owners = {(metadata["namespace"], owner["metadata"]["name"]) for owner in (obj, *replica_sets)}
+    since = max(cluster.now - _RECENT, parse_time(metadata["creationTimestamp"]))
+    actions = []
+    for decision in cluster.view.journal:
+        if decision.reason.code == Code.PRE_STOP_FAILED and decision.time >= since:
+            _, namespace, name = decision.reason.subject
+            if (namespace, name if obj["kind"] == "Pod" else name.rpartition("-")[0]) in owners:
+                actions.append(("stopped a container", decision))
+    return actions
 
 
 def _writes(cluster: BaseCluster, changes: Iterable[StoreChange], action: str) -> Iterator[_Action]:

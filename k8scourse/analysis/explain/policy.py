@@ -10,6 +10,7 @@ from k8scourse.analysis.explanation import ExplanationStep, NoteKind
 from k8scourse.analysis.manifests.lineage import reference, title
 from k8scourse.analysis.policies.descriptions import describe_policy, summarize_policy
 from k8scourse.analysis.policies.linter import PolicyLinter
+from k8scourse.analysis.policies.overrides import describe_overrides
 from k8scourse.analysis.reasons.links import Finding
 from k8scourse.analysis.reasons.words import Severity, capitalized
 from k8scourse.analysis.tones import BAD, GOOD
@@ -30,11 +31,9 @@ def draft_policy(cluster: BaseCluster, obj: Object, _: Sequence[Decision]) -> Dr
     """Collect which pods a policy selects, what it allows, and any likely mistakes."""
     network = cluster.view.network
     policy = next(one for one in network.book.policies if one.source["metadata"]["uid"] == obj["metadata"]["uid"])
-    selected = [
-        str(end) for end in network.endpoints if end.is_selectable(network.behaviour) and policy.subject.match(end)
-    ]
+    selected = [end for end in network.endpoints if end.is_selectable(network.behaviour) and policy.subject.match(end)]
     draft = Draft(title(reference(obj)), origin=cluster.view.origins.locate(reference(obj), ()))
-    selection = f"{draft.subject} selects {pluralize(len(selected), 'pod')}{_format_pods(selected)}."
+    selection = f"{draft.subject} selects {pluralize(len(selected), 'pod')}{_format_pods(list(map(str, selected)))}."
     if not network.behaviour.enforces:
         draft.tone = BAD
         draft.say(
@@ -43,6 +42,7 @@ def draft_policy(cluster: BaseCluster, obj: Object, _: Sequence[Decision]) -> Dr
     elif selected:
         draft.tone = GOOD
         draft.say(Part.STATE, summarize_policy(policy), selection)
+        draft.say(Part.DETAIL, *describe_overrides(policy, selected, network.book.policies))
     else:
         draft.say(Part.STATE, selection)
     now = cluster.now - cluster.view.config.clock

@@ -25,7 +25,6 @@ from k8scourse.analysis.tones import BAD, GOOD, PLAIN
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.addons.keda.scaled_object import autoscaler_name, is_paused, min_replicas
 from k8scourse.kube.addons.keda.scaled_objects import ScaledObjectController
-from k8scourse.kube.addons.keda.scalers import NO_VALUE
 from k8scourse.kube.autoscaling.horizontal_controller import AUTOSCALERS, HorizontalController
 from k8scourse.kube.kubelet.usage import IDLE_MEMORY
 from k8scourse.kube.machinery.labels import selector_from
@@ -251,15 +250,15 @@ def draft_keda_object(cluster: BaseCluster, obj: Object, decisions: Sequence[Dec
         draft = _draft_scaled_job(cluster, obj, decisions)
     broken = list(broken_references(cluster, obj))
     stores = external_stores(cluster, obj)
-    errors = [finding.chain[0].facts.get("error", "") for finding in findings if finding.severity is Severity.ERROR]
-    if errors and all(NO_VALUE in error for error in errors):
-        text = f"{draft.subject} is valid, but its scaling was not checked: {errors[0]}."
+    errors = [finding.chain[0].facts for finding in findings if finding.severity is Severity.ERROR]
+    if errors and all(facts.get("is_unsimulated") for facts in errors):
+        text = f"{draft.subject} is valid, but its scaling was not checked: {errors[0]['error']}."
         draft.say(Part.LIMIT, text, kind=NoteKind.UNCHECKED)
     elif errors and broken:
         _add_findings(draft, [Finding(Severity.ERROR, lead=f"{draft.subject} is not ready: {'; '.join(broken)}.")])
         draft.note(NoteKind.REMARK, [describe(findings)])
         return draft
-    elif stores and any("error parsing" in error for error in errors):
+    elif stores and any("error parsing" in facts.get("error", "") for facts in errors):
         draft.say(Part.LIMIT, f"{draft.subject} was not checked: {stores[0]}.", kind=NoteKind.UNCHECKED)
         draft.note(NoteKind.REMARK, [describe(findings)])
         return draft

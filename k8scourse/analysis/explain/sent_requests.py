@@ -13,6 +13,7 @@ from k8scourse.analysis.access.request_attributes import describe_request
 from k8scourse.analysis.access.subjects import SERVICE_ACCOUNT, Subject, parse_subject
 from k8scourse.analysis.reasons.links import Finding, follow
 from k8scourse.analysis.reasons.words import Severity, statement
+from k8scourse.kube.kubelet.failing_requests import side_queries
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.queries import SentRequest
 from k8scourse.kube.machinery.objects import Object
@@ -81,9 +82,13 @@ def _is_meant_for(cluster: BaseCluster, url: str, pod: Object, service: Object) 
 
 
 def _failures(cluster: BaseCluster, pod: Object, sent: Sequence[SentRequest]) -> Iterator[Finding]:
+    namespace = pod["metadata"]["namespace"]
+    side = side_queries([request.url for request in sent], namespace)
     for container, url, _ in reversed(sent[-_MAX_TRACED:]):
-        if not (typed := _as_typed(url, pod)):
+        if url in side or not url.startswith(_TRACED_SCHEMES):
             continue
+        # `nslookup` has added the search domain to the name that was typed.
+        typed = url.removesuffix(f".{namespace}.svc.{ZONE}.") if url.startswith("dns:") else url
         try:
             why = cluster.view.trace(typed, key_of(pod)).why
         except (ValueError, ApiError):  # The URL is invalid, or the Pod's status does not say yet that it runs.
@@ -91,19 +96,8 @@ def _failures(cluster: BaseCluster, pod: Object, sent: Sequence[SentRequest]) ->
         if why and why.code == Code.SERVICE_LACKS_PORT and typed.startswith("icmp:"):
             yield Finding(Severity.NORMAL, lead=statement("service_ignores_ping", service=why.subject[2]))
         elif why:
-            address = typed.removeprefix("dns://").partition("#")[0]
+            address = typed.removeprefix("dns://").partition("#")[0].rstrip(".")
             yield follow(cluster, reason_for(pod, Code.REQUEST_FAILS, why, container=container, url=address))
-
-
-def _as_typed(url: str, pod: Object) -> str:
-    """Return the URL that a learner has asked for, or "" if it cannot be traced.
-
-    `nslookup` tries each search domain, and most of those queries fail even if the name exists.
-    """
-    if url.startswith("dns:") and url.endswith(f".{ZONE}."):
-        first_domain = f".{pod['metadata']['namespace']}.svc.{ZONE}."
-        return url.removesuffix(first_domain) if url.endswith(first_domain) else ""
-    return url if url.startswith(_TRACED_SCHEMES) else ""
 
 
 def _denials(cluster: BaseCluster, pod: Object, sent: Sequence[SentRequest]) -> Iterator[Finding]:

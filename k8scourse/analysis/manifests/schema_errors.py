@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from base64 import b64decode
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -12,7 +12,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from k8scourse.analysis.manifests.custom_fields import find_custom_kind
 from k8scourse.analysis.manifests.fields import Field, Struct, find_field
 from k8scourse.analysis.values import as_code
-from k8scourse.kube.kinds.registry import Registry, UnknownResourceError
+from k8scourse.kube.addons.addon import addon_with_group
+from k8scourse.kube.kinds.registry import Registry, ResourceInfo, UnknownResourceError
 from k8scourse.kube.machinery.fieldpath import Path, get_path
 from k8scourse.kube.machinery.quantity import parse_quantity
 
@@ -83,13 +84,42 @@ def _unknown_kind(kinds: Registry, api_version: str, kind: str) -> FieldError | 
         kinds.kind(api_version, kind)
         return None
     text = f"{as_code(f'apiVersion: {api_version}')} has no kind {as_code(kind)}"
-    if homes := sorted({as_code(info.group_version) for info in kinds if info.kind == kind}):
+    group = api_version.rpartition("/")[0]
+    in_group = [info for info in kinds if info.group == group]
+    namesakes = [info for info in kinds if info.kind == kind]
+    # The group of a custom resource always has a dot.
+    if "." in group and not in_group and not _is_misspelled(group, namesakes):
+        return FieldError(("apiVersion",), f"{text}. {_missing_definition(group)}")
+    if homes := sorted({as_code(info.group_version) for info in namesakes}):
         return FieldError(("apiVersion",), f"{text}. It is in {' and '.join(homes)}")
-    is_served = kinds.has_group_version(api_version)
-    names = {info.kind.lower(): info.kind for info in kinds if info.group_version == api_version or not is_served}
-    for similar in get_close_matches(kind.lower(), names, 1):
-        text += f". Did you mean `{names[similar]}`?"
-    return FieldError(("kind" if is_served else "apiVersion",), text)
+    is_custom = any(info.columns for info in in_group)
+    in_version = [info for info in in_group if info.group_version == api_version]
+    suggestion = _similar_kind(kind, in_version or (in_group if is_custom else kinds), is_custom=is_custom)
+    return FieldError(("kind" if kinds.has_group_version(api_version) else "apiVersion",), text + suggestion)
+
+
+def _similar_kind(kind: str, candidates: Iterable[ResourceInfo], *, is_custom: bool) -> str:
+    """Return a further sentence about a kind that its API group lacks, or ""."""
+    names = {info.kind.lower(): info.kind for info in candidates}
+    # The kinds of one operator often resemble each other, and some may not be installed.
+    if similar := get_close_matches(kind.lower(), names, 1, 0.85 if is_custom else 0.6):
+        return f". Did you mean `{names[similar[0]]}`?"
+    return ". No CustomResourceDefinition in this cluster defines it" if is_custom else ""
+
+
+def _is_misspelled(group: str, namesakes: list[ResourceInfo]) -> bool:
+    """Return whether an unknown API group is probably meant to be that of a kind with the same name."""
+    groups = [info.group for info in namesakes]
+    return bool(groups and group.endswith(".k8s.io")) or bool(get_close_matches(group, groups, 1, 0.8))
+
+
+def _missing_definition(group: str) -> str:
+    addon = addon_with_group(group)
+    source = f"the addon `{addon}`" if addon else "its operator"
+    return (
+        f"This cluster has no API group {as_code(group)}. "
+        f"The kind needs a CustomResourceDefinition, which is installed with {source}"
+    )
 
 
 def _other_owner(cluster: BaseCluster, kind: str, path: Path) -> str:

@@ -30,7 +30,7 @@ def summarize_policy(policy: Policy) -> str:
                 f"{verb} everything, because an {direction} rule without peers and ports matches all traffic"
             )
         else:
-            allowed = "; or ".join(_rule_text(rule, direction) for rule in rules) or "nothing"
+            allowed = "; or ".join(rule_text(rule, direction) for rule in rules) or "nothing"
             clauses.append(f"{verb} {allowed}, unless another policy allows more")
     return f"{subject_text(policy)} {'. They '.join(clauses)}."
 
@@ -51,7 +51,7 @@ def _describe_namespaced_policy(policy: Policy) -> list[str]:
         elif any(not rule.peers and not rule.ports for rule in rules):
             lines.append(f"{pods} {verb} everything, regardless of other policies.")
         else:
-            expected = "; or ".join(_rule_text(rule, direction) for rule in rules)
+            expected = "; or ".join(rule_text(rule, direction) for rule in rules)
             lines.append(f"{pods} {verb} {expected}. Nothing else, unless another policy allows it; {rest}.")
     return lines
 
@@ -61,7 +61,7 @@ def _describe_cluster_policy(policy: Policy) -> list[str]:
     lines = [f"{when}, for {_pods_text(policy.subject, '')}, the first matching rule applies:"]
     for direction in (INGRESS, EGRESS):
         lines += [
-            f"{direction} {number}: {rule.action} {_rule_text(rule, direction)}"
+            f"{direction} {number}: {rule.action} {rule_text(rule, direction)}"
             for number, rule in enumerate(policy.rules[direction] or (), 1)
         ]
     return lines
@@ -77,7 +77,8 @@ def subject_text(policy: Policy) -> str:
     return f"Pods in namespace {policy.namespace} with {_labels_text(policy.subject.pods)}"
 
 
-def _rule_text(rule: Rule, direction: str) -> str:
+def rule_text(rule: Rule, direction: str) -> str:
+    """Describe the ports and peers of a rule."""
     ports = _join_words([port_text(entry) for entry in rule.ports], "and") or "every port"
     peers = _join_words([peer_text(peer) for peer in rule.peers], "or") or (
         "anybody" if direction == INGRESS else "anywhere"

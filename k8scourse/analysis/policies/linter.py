@@ -277,8 +277,8 @@ class PolicyLinter:
                         again
                         for again in other.rules[direction] or ()
                         if again is not rule
-                        and _covers(again, rule)
-                        and not (_covers(rule, again) and again.path > rule.path)
+                        and covers(again, rule)
+                        and not (covers(rule, again) and again.path > rule.path)
                     ),
                     None,
                 )
@@ -393,7 +393,7 @@ def _covers_ports(wide: Rule, narrow: Rule) -> bool:
     )
 
 
-def _covers(wide: Rule, narrow: Rule) -> bool:
+def covers(wide: Rule, narrow: Rule) -> bool:
     """Return whether *wide* allows everything that *narrow* does, comparing only the rules themselves."""
     if not _covers_ports(wide, narrow):
         return False

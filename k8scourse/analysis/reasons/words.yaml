@@ -302,6 +302,12 @@ RUNNING CONTAINERS: {lesson: concepts/pod-lifecycle, command: *logs}
 request_fails:
   symptom: A request from {subject} to `{url}` fails.
   severity: warning
+search_domains_fail:
+  cause: >-
+    The `nslookup` of BusyBox finds `{full_name}`. But it also tries the short name in every other search domain,
+    and exits with code 1 because those queries fail.
+  remedy: Look up the full name, `{full_name}`.
+  lesson: concepts/services
 settings_outdated:
   symptom: The container `{container}` of {subject} still has the old values from the {source_kind} **{source}**.
   cause:
@@ -374,6 +380,7 @@ pod_stopping:
   flags: [quiet]
 pre_stop_failed:
   symptom: The `preStop` hook of the container `{container}` in {subject} failed.
+  cause: ["It runs `{command}`.", "That command cannot be started: {start_error:clause}.", "It requests the path `{path}`."]
 grace_period_over: {cause: "The container `{container}` was still running at the end of its grace period, and was killed."}
 pod_stopped:
   cause:
@@ -717,6 +724,10 @@ volume_in_use:
   symptom: "{subject} stays `Terminating`."
   cause: The finalizer `kubernetes.io/pv-protection` keeps a volume for as long as it is bound, here to **{claim}**.
   severity: waiting
+attributes_class_in_use:
+  symptom: "{subject} stays `Terminating`."
+  cause: The finalizer `kubernetes.io/vac-protection` keeps a class for as long as a claim or a volume names it, here {users:names}.
+  severity: waiting
 claim_gone: {cause: "Its claim **{claim}** is gone."}
 volume_reclaimed: {cause: "Its reclaim policy is `Delete`, so the data is lost.", flags: [deletes]}
 volume_retained:
@@ -919,6 +930,7 @@ idle_at_zero: &idle
     - &idle_reading
       - *reading
       - "{window:if}The time is outside the cron trigger's window, from `{window[start]}` to `{window[end]}` ({window[timezone]})."
+      - A {resource_triggers:alternatives} trigger does not count as active, so it cannot keep a workload above zero, whatever the load.
     - No trigger is active, so `{floor}` applies.
   severity: waiting
   flags: [inconclusive, quiet, reveals]
@@ -1103,6 +1115,14 @@ old_pods_in_the_way:
     The new Pod would fit without the old Pods. But `maxUnavailable` amounts to {limit:count Pod},
     so the rollout may not remove an old Pod until a new one is available.
   remedy: Raise `maxUnavailable` (a percentage is rounded down), or make room for one more Pod.
+old_pod_keeps_disk:
+  cause: With the strategy `RollingUpdate`, the old Pod stays until the new one is available, so each waits for the other.
+  remedy: Use the strategy `Recreate`. The application is then down for a moment during each update.
+replicas_share_disk:
+  cause: "With `replicas: {replicas}`, several Pods need the same disk."
+  remedy: Run one replica, use a StatefulSet with a claim for each Pod, or use storage that supports `ReadWriteMany`.
+action_runs: {cause: "The `{field}` runs `{command}`."}
+action_requests: {cause: "The `{field}` requests the path `{path}` on port {port}."}
 service_ignores_ping: {cause: "The Service {service} does not answer `ping`. Its address is virtual, and forwards only its ports."}
 only_inside: {cause: "A ClusterIP Service is reachable only inside the cluster. From outside, use `kubectl port-forward`, a NodePort or an Ingress."}
 outside_by_node_port: {cause: "From outside the cluster, connect to the address of a node on port {node_port}, and not on {port}."}
@@ -1144,6 +1164,9 @@ program_has_spaces:
 argument_has_spaces:
   cause: "passes `{argument}` as a single argument, because no shell splits it at the spaces"
   remedy: Put each argument in a separate list item.
+nslookup_searches:
+  cause: "finds {full_name}, but the nslookup of BusyBox fails unless a short name exists in every search domain"
+  remedy: Look up the full name, `{full_name}`.
 directory_on_file:
   cause: "mounts a directory onto a file"
   remedy: To mount one file, set subPath to a key that the volume has.

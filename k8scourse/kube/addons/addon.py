@@ -90,6 +90,21 @@ def names() -> tuple[str, ...]:
     return tuple(sorted(one.name.replace("_", "-") for one in pkgutil.iter_modules(addons.__path__) if one.ispkg))
 
 
+@cache
+def _addons_by_group() -> Mapping[str, str]:
+    addons_by_group = {}
+    for name in names():
+        for manifest in find(name).manifests():
+            if manifest["kind"] == "CustomResourceDefinition":
+                addons_by_group[manifest["spec"]["group"]] = name
+    return addons_by_group
+
+
+def addon_with_group(group: str) -> str:
+    """Return the name of the addon that defines an API group, or ""."""
+    return _addons_by_group().get(group, "")
+
+
 def find(name: str) -> Addon:
     """Return the addon called *name*. Raises UnknownAddonError."""
     if name not in names():

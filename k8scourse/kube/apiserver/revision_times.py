@@ -5,7 +5,13 @@ from __future__ import annotations
 from k8scourse.kube.etcd.store import Store, StoreChange
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
-from k8scourse.kube.machinery.well_known import PV_PROTECTION_FINALIZER, PVC_PROTECTION_FINALIZER
+from k8scourse.kube.machinery.well_known import (
+    CRD_CLEANUP_FINALIZER,
+    JOB_TRACKING_FINALIZER,
+    PV_PROTECTION_FINALIZER,
+    PVC_PROTECTION_FINALIZER,
+    VAC_PROTECTION_FINALIZER,
+)
 from k8scourse.simulation.engine import Engine
 from k8scourse.simulation.journal import Decision, Occasion, Reason
 from k8scourse.simulation.shared_log import SharedLog
@@ -13,8 +19,16 @@ from k8scourse.simulation.shared_log import SharedLog
 MAX_REVISIONS = 200_000
 """Matches the store's history limit."""
 _API_SERVER = "kube-apiserver"
-_EXPLAINED = (PVC_PROTECTION_FINALIZER, PV_PROTECTION_FINALIZER, "foregroundDeletion")
-"""The finalizers whose controllers give their own reasons."""
+_EXPLAINED = (
+    PVC_PROTECTION_FINALIZER,
+    PV_PROTECTION_FINALIZER,
+    VAC_PROTECTION_FINALIZER,
+    JOB_TRACKING_FINALIZER,
+    CRD_CLEANUP_FINALIZER,
+    "foregroundDeletion",
+    "orphan",
+)
+"""The finalizers of built-in controllers. Whatever one of them waits for has its own reason."""
 _Entry = tuple[int, str, Reason | None]
 
 
@@ -45,10 +59,17 @@ class RevisionTimes:
         elif "deletionTimestamp" in new["metadata"]:
             listed = new["metadata"].get("finalizers") or []
             reasons = []
-            if finalizers := [name for name in listed if name not in _EXPLAINED]:
+            if finalizers := [name for name in listed if not self._is_attended(name, new)]:
                 position = listed.index(finalizers[0])
                 reasons.append(reason_for(new, Code.FINALIZERS_REMAIN, finalizers=finalizers, position=position))
             engine.set_open(_API_SERVER, subject_of(new), reasons)
+
+    def _is_attended(self, finalizer: str, obj: Object) -> bool:
+        """Return whether a controller in this cluster is going to remove *finalizer* when its wait is over."""
+        components = self._engine.components.values()
+        return finalizer in _EXPLAINED or any(
+            component.attends(finalizer, obj) for component in components if hasattr(component, "attends")
+        )
 
     def etcd_changed(self, change: StoreChange) -> None:
         """Record a write of another etcd client."""

@@ -181,6 +181,10 @@ class CSIProvisioner(CSISidecar):
             self.recorder = EventRecorder(self.client, self.engine, driver)
         return self.recorder
 
+    def attends(self, finalizer: str, obj: Object) -> bool:
+        """Return whether this provisioner removes *finalizer* from *obj* once the disk is deleted."""
+        return finalizer == PROVISIONER_FINALIZER and provisioner_of(obj) in self.drivers
+
     def _sync_volume(self, volume: Object) -> None:
         """Delete a released volume if its reclaim policy is Delete, and keep its finalizer in sync with the policy."""
         phase, deletes = (volume.get("status") or {}).get("phase"), _policy(volume) == "Delete"

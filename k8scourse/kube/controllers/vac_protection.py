@@ -13,6 +13,7 @@ from k8scourse.kube.controllers.pvc_protection import (
     with_finalizer,
     without_finalizer,
 )
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.machinery.well_known import VAC_PROTECTION_FINALIZER
 from k8scourse.kube.storage.well_known import CLAIMS, VOLUMES
 
@@ -25,6 +26,7 @@ class VolumeAttributesClassProtectionController(Controller):
     name = "volumeattributesclass-protection-controller"
     user = "system:serviceaccount:kube-system:volumeattributesclass-protection-controller"
     resource = ATTRIBUTES_CLASSES
+    kind = "VolumeAttributesClass"
 
     def start(self) -> None:
         """Watch classes, claims and volumes."""
@@ -54,7 +56,9 @@ class VolumeAttributesClassProtectionController(Controller):
         if is_deletion_candidate(found, VAC_PROTECTION_FINALIZER):
             users = (*self.informers.list(CLAIMS), *self.informers.list(VOLUMES))
             # This cluster-wide scan runs only when a class is being deleted.
-            if not any(key[1] in _classes_of(user) for user in users):
+            if names := [user["metadata"]["name"] for user in users if key[1] in _classes_of(user)]:
+                self.wait(reason_for(found, Code.ATTRIBUTES_CLASS_IN_USE, users=names))
+            else:
                 self.client.update(ATTRIBUTES_CLASSES, without_finalizer(found, VAC_PROTECTION_FINALIZER))
         elif needs_finalizer(found, VAC_PROTECTION_FINALIZER):
             self.client.update(ATTRIBUTES_CLASSES, with_finalizer(found, VAC_PROTECTION_FINALIZER))

@@ -44,6 +44,9 @@ def _known_errors(processes: Processes, target: Target, error: str) -> Iterator[
     if re.search(r'"[^"]* [^"]*": (executable file not found|stat )', error):
         yield "program_has_spaces", {}
     yield from _unsplit_arguments(spec, probes, error)
+    found = re.search(r"Name:\s+(([\w-]+)\.\S+)", error)
+    if found and f"can't find {found[2]}.svc." in error:
+        yield "nslookup_searches", {"full_name": found[1]}
     if "to rootfs at" in error:
         yield "directory_on_file", {}
     if "sysctl: error setting key" in error:

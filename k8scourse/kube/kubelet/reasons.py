@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 import re
+import shlex
 from collections.abc import Iterator
-from contextlib import suppress
 from typing import Any
 
 from k8scourse.kube.component_helpers.container_restart import container_should_restart
 from k8scourse.kube.component_helpers.pod_requests import is_sidecar
-from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.environment import missing_source
 from k8scourse.kube.kubelet.error_hints import error_hints
+from k8scourse.kube.kubelet.failing_requests import failing_request
 from k8scourse.kube.kubelet.restarts import BACK_OFF_RESET
 from k8scourse.kube.kubelet.runtime import (
     EPHEMERAL_CONTAINERS,
@@ -30,8 +30,7 @@ from k8scourse.kube.kubelet.written_files import pod_disk_prefix, writable_layer
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.shell.commands import ProcessExit
-from k8scourse.kube.shell.etcd_programs import SNAPSHOT
-from k8scourse.kube.shell.machine import FOREVER, OPEN
+from k8scourse.kube.shell.machine import FOREVER
 from k8scourse.simulation.journal import Reason
 
 _MAX_LINE_LENGTH = 160
@@ -87,10 +86,11 @@ def _hidden_obstacles(tools: Dependencies, pod: Object, reasons: list[Reason]) -
 def _of_running(tools: Dependencies, target: Target) -> Iterator[Reason]:
     pod, container, runtime, state = target
     name = container["name"]
-    request = _failing_request(tools, target)
+    is_init = state.place == INIT_CONTAINERS and not is_sidecar(container)
+    request = failing_request(tools, target, must_matter=is_init)
     if state.post_start is not None:
         yield reason_for(pod, Code.POST_START_RUNNING, container=name)
-    elif state.place == INIT_CONTAINERS and not is_sidecar(container):
+    elif is_init:
         is_endless = state.ending is None and not state.responses and tools.processes.servers.ports(container)
         yield reason_for(pod, Code.INIT_IS_SERVER if is_endless else Code.INIT_RUNNING, request, container=name)
         return
@@ -129,20 +129,6 @@ def _completed_container(pod: Object, runtime: PodRuntime) -> str:
     return ""
 
 
-def _failing_request(tools: Dependencies, target: Target) -> Reason | None:
-    """Return why the last of the failing requests of a container's process fails, if any does."""
-    pod, container, runtime, state = target
-    for url, replies in reversed(state.latest_replies.items()):
-        for attempt, reply in enumerate(replies):
-            if url.startswith(SNAPSHOT) or (reply.outcome == OPEN and (reply.code or 0) < 400):
-                continue
-            with suppress(ValueError):  # The URL is invalid.
-                if why := tools.processes.network(pod, runtime, state).trace(url, Turn(attempt)).why:
-                    address = url.removeprefix("dns://").partition("#")[0].rstrip(".")
-                    return reason_for(pod, Code.REQUEST_FAILS, why, container=container["name"], url=address)
-    return None
-
-
 def exit_reason(tools: Dependencies, target: Target, ending: ProcessExit) -> Reason | None:
     """Return why a container is not running after its process has ended by itself, or None if its work is done."""
     pod, container, _, state = target
@@ -172,7 +158,7 @@ def exit_reason(tools: Dependencies, target: Target, ending: ProcessExit) -> Rea
     facts = {"container": name, "log": log, "obstacle": tools.processes.startup_cause(*target)}
     if not ending.code:
         return reason_for(pod, Code.CONTAINER_FINISHED, **facts)
-    request = _failing_request(tools, target)
+    request = failing_request(tools, target, must_matter=True)
     hints = error_hints(tools.processes, target, f"code {ending.code}: {line}")
     return reason_for(pod, Code.CONTAINER_FAILED, request, exit_code=ending.code, hints=hints, **facts)
 
@@ -192,6 +178,18 @@ def probe_reason(tools: Dependencies, target: Target, probe: str, output: str, c
     code = Code.PROBE_TOO_EARLY if starts_later and not hints else Code.PROBE_FAILED
     facts = {"container": container["name"], "probe": probe, "error": error, "hints": hints}
     return reason_for(pod, code, cause, **facts)
+
+
+def hook_facts(tools: Dependencies, target: Target, hook: Object) -> dict[str, Any]:
+    """Return what a lifecycle hook that has failed does, and why its program could not be started, if so."""
+    command = (hook.get("exec") or {}).get("command") or []
+    error = tools.processes.missing_program(*target, command) or ""
+    path = (hook.get("httpGet") or {}).get("path", "")
+    return {
+        "command": shlex.join(command),
+        "start_error": start_error_text(error.removesuffix(": unknown")),
+        "path": path,
+    }
 
 
 def start_error_text(error: str) -> str:

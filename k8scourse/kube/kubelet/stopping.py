@@ -11,6 +11,7 @@ from k8scourse.kube.kubelet import messages
 from k8scourse.kube.kubelet.dependencies import KUBELET, SECOND, Dependencies
 from k8scourse.kube.kubelet.probe_actions import Prober
 from k8scourse.kube.kubelet.probing import ProbeManager
+from k8scourse.kube.kubelet.reasons import hook_facts
 from k8scourse.kube.kubelet.runtime import (
     RUNNING,
     TERMINATED,
@@ -155,7 +156,10 @@ class ContainerStopper:
         # A failed hook is reported but does not prevent termination.
         if not succeeds:
             self._tools.event(pod, container, state, "Warning", "FailedPreStopHook", messages.PRE_STOP_FAILED)
-            self._tools.engine.note(KUBELET, reason_for(pod, Code.PRE_STOP_FAILED, container=container["name"]))
+            facts = hook_facts(self._tools, (pod, container, runtime, state), hook)
+            self._tools.engine.note(
+                KUBELET, reason_for(pod, Code.PRE_STOP_FAILED, container=container["name"], **facts)
+            )
         return duration
 
     def _termination_message(

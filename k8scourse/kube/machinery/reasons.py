@@ -118,6 +118,7 @@ class Code(StrEnum):
     PROBE_TOO_EARLY = auto()
     KILLED_BY_PROBE = auto()
     REQUEST_FAILS = auto()
+    SEARCH_DOMAINS_FAIL = auto()
     SETTINGS_OUTDATED = auto()
     CONTAINER_OUTLIVES_TASK = auto()
 
@@ -253,6 +254,7 @@ class Code(StrEnum):
     ATTACHED_ELSEWHERE = auto()
     CLAIM_IN_USE = auto()
     VOLUME_IN_USE = auto()
+    ATTRIBUTES_CLASS_IN_USE = auto()
     CLAIM_GONE = auto()
     VOLUME_RECLAIMED = auto()
     VOLUME_RETAINED = auto()

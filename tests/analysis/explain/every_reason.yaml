@@ -177,6 +177,9 @@ reasons:
   failing-request:
     script: kubectl create deployment web --image=busybox -- sh -c 'while true; do wget -qO- api; sleep 5; done'; sleep 30
     ask: {deploy/web: [request_fails, name_not_resolved]}
+  short-lookup:
+    script: "web; pods 'initContainers: [{name: a, image: busybox, command: [sh, -c, \"until nslookup web; do sleep 4; done\"]}]'; sleep 20"
+    ask: {deploy/web: [init_running, search_domains_fail]}
   changed-setting:
     script: "web; kubectl create configmap a --from-literal=A=b; kubectl set env deployment/web --from=configmap/a; sleep 30; kubectl patch configmap a -p 'data: {A: c}'"
     ask: {deploy/web: [settings_outdated]}
@@ -362,6 +365,11 @@ reasons:
   used-storage:
     script: "volume 1Gi; claim 'storageClassName: manual'; mount; kubectl delete pvc/data pv/disk --wait=false"
     ask: {pvc/data: [claim_in_use], pv/disk: [volume_in_use]}
+  used-attributes-class:
+    script: |
+      add '{apiVersion: storage.k8s.io/v1, kind: VolumeAttributesClass, metadata: {name: fast}, driverName: a, parameters: {a: b}}'
+      claim 'volumeAttributesClassName: fast'; kubectl delete volumeattributesclass fast --wait=false
+    ask: {volumeattributesclass/fast: [attributes_class_in_use]}
   deleted-claim: {script: claim; sleep 20; VOLUME=$(first pv); kubectl delete pvc data; sleep 30, ask: {$VOLUME: [volume_reclaimed]}}
   retained-volume: {script: "volume 1Gi; claim 'storageClassName: manual'; kubectl delete pvc data", ask: {pv/disk: [claim_gone, volume_retained]}}
   undeletable-volume:

@@ -518,6 +518,7 @@ PREDICATES: dict[Code, Callable[[Moment], object]] = {
     Code.KILLED_BY_PROBE: lambda m: (
         container(m)[m["probe"]]["failureThreshold"] == m["failures"] and has_event(m, "Killing")
     ),
+    Code.SEARCH_DOMAINS_FAIL: lambda m: m.get("Service", m["service"]),
     Code.REQUEST_FAILS: lambda m: container(m) and m.reason.causes,
     Code.SETTINGS_OUTDATED: settings_differ,
     Code.CONTAINER_OUTLIVES_TASK: lambda m: any(
@@ -715,6 +716,13 @@ PREDICATES: dict[Code, Callable[[Moment], object]] = {
     ),
     Code.CLAIM_IN_USE: lambda m: is_deleted(m.obj) and all(m.get("Pod", name) for name in m["pods"]),
     Code.VOLUME_IN_USE: lambda m: is_deleted(m.obj) and m.field("status.phase") == "Bound",
+    Code.ATTRIBUTES_CLASS_IN_USE: lambda m: (
+        is_deleted(m.obj)
+        and any(
+            claim["spec"].get("volumeAttributesClassName") == m.reason.subject[2]
+            for claim in m.all("PersistentVolumeClaim")
+        )
+    ),
     Code.CLAIM_GONE: has_lost_claim,
     Code.VOLUME_RECLAIMED: reclaims_with("Delete"),
     Code.VOLUME_RETAINED: reclaims_with("Retain"),

@@ -25,6 +25,8 @@ class TriggerReading(NamedTuple):
     error: str = ""
     falls_back: bool = False
     """Whether *value* is the fallback for a failing metric."""
+    is_unsimulated: bool = False
+    """Whether *error* is only a limit of the simulator."""
 
 
 def is_configured(spec: Object) -> bool:

@@ -20,7 +20,7 @@ from k8scourse.kube.addons.keda.job_strategies import (
 )
 from k8scourse.kube.addons.keda.scaled_object import PAUSED, SCALED_JOBS, VERSION, owner_reference, with_condition
 from k8scourse.kube.addons.keda.scaled_objects import trigger_summary_fields
-from k8scourse.kube.addons.keda.scalers import ScalerError, read
+from k8scourse.kube.addons.keda.scalers import NoValueError, ScalerError, read
 from k8scourse.kube.addons.keda.scaling_controller import FINALIZER, CheckFailedError, ScalingController
 from k8scourse.kube.client.informers import Key
 from k8scourse.kube.component_helpers.queues import reading_facts, reads_queue
@@ -159,26 +159,31 @@ class ScaledJobController(ScalingController):
         if reason.code == Code.JOBS_FOR_QUEUE:
             with self.because(reason):
                 self._create(obj, count.jobs)
-        failures = [reason_for(obj, Code.TRIGGER_FAILS, error=error) for error in errors[:1]]
+        failures = [
+            reason_for(obj, Code.TRIGGER_FAILS, error=str(error), is_unsimulated=isinstance(error, NoValueError))
+            for error in errors[:1]
+        ]
         self.set_open(reason.subject, *failures, *([] if reason.code == Code.JOBS_FOR_QUEUE else [reason]))
         self._report(key, obj, desired, active, names, has_error=bool(errors))
         self._clean_up(key, obj)
 
-    def _read_triggers(self, key: Key, obj: Object) -> tuple[list[TriggerMetric], list[str], list[str], list[str]]:
+    def _read_triggers(
+        self, key: Key, obj: Object
+    ) -> tuple[list[TriggerMetric], list[str], list[str], list[ScalerError]]:
         """Return the trigger metrics, the active metric names, all metric names, and the errors of triggers."""
         try:
             scalers = [scaler for scaler in self.scalers_of(key, obj) if scaler.metric]
         except ScalerError as error:
-            return [], [], [], [str(error)]
+            return [], [], [], [error]
         metrics: list[TriggerMetric] = []
         active: list[str] = []
-        errors: list[str] = []
+        errors: list[ScalerError] = []
         for scaler in scalers:
             try:
                 value, is_active = read(scaler, (self.kind, *key), self.scaler_context)
             except ScalerError as error:
                 self.record_event(obj, "KEDAScalerFailed", str(error), warning=True)
-                errors.append(str(error))
+                errors.append(error)
                 continue
             metrics.append(TriggerMetric(value, scaler.target / 1000, is_active))
             active += [scaler.metric] if is_active else []

@@ -18,7 +18,7 @@ from k8scourse.kube.addons.keda import scaled_object as rules
 from k8scourse.kube.addons.keda.fallback import TriggerReading
 from k8scourse.kube.addons.keda.formula import FormulaError, evaluate
 from k8scourse.kube.addons.keda.scaled_object import COMPOSITE, OWNER, SCALED_OBJECTS, with_condition
-from k8scourse.kube.addons.keda.scalers import Scaler, ScalerError, format_quantity, read
+from k8scourse.kube.addons.keda.scalers import NoValueError, Scaler, ScalerError, format_quantity, read
 from k8scourse.kube.addons.keda.scaling_controller import (
     FINALIZER,
     CheckFailedError,
@@ -408,13 +408,15 @@ class ScaledObjectController(ScalingController):
     def _measure(self, key: Key, obj: Object, scaler: Scaler) -> TriggerReading:
         """Read a trigger's metric, counting failures if a fallback is configured (GetMetricsWithFallback)."""
         error, value, is_active = "", None, False
+        is_unsimulated = False
         try:
             value, is_active = read(scaler, (self.kind, *key), self.scaler_context)
         except ScalerError as problem:
             error = str(problem)
+            is_unsimulated = isinstance(problem, NoValueError)
         spec = obj["spec"]
         if not fallback.is_configured(spec):
-            return TriggerReading(scaler.metric, value, is_active, error)
+            return TriggerReading(scaler.metric, value, is_active, error, is_unsimulated=is_unsimulated)
         known = ((self.current(key) or obj).get("status") or {}).get("health") or {}
         health = fallback.update_health(known, scaler.metric, failed=bool(error))
         threshold = spec["fallback"]["failureThreshold"]
@@ -423,7 +425,7 @@ class ScaledObjectController(ScalingController):
         self.write_status(key, health=health)
         self._set_conditions(key, ("Fallback", "True" if is_over else "False", reason, message))
         if not error or not fallback.exceeds_threshold(health, threshold, scaler.metric):
-            return TriggerReading(scaler.metric, value, is_active, error)
+            return TriggerReading(scaler.metric, value, is_active, error, is_unsimulated=is_unsimulated)
         if spec["fallback"].get("behavior") == "scalingModifiers":
             return TriggerReading(scaler.metric, None)
         value = self._fallback_value(obj, scaler)
@@ -627,7 +629,18 @@ class _ScaleExecutor:
         reading = reading_facts(None if window else value, self._obj)
         field = "minReplicaCount" if self._spec.get("idleReplicaCount") is None else "idleReplicaCount"
         floor = f"{field}: {self._spec.get(field, 0)}"
-        return reason_for(self._obj, code, target=target, window=window, floor=floor, **reading, **facts)
+        types = [trigger["type"] for trigger in self._spec["triggers"]]
+        resource_triggers = [name for name in ("cpu", "memory") if name in types]
+        return reason_for(
+            self._obj,
+            code,
+            target=target,
+            window=window,
+            floor=floor,
+            resource_triggers=resource_triggers,
+            **reading,
+            **facts,
+        )
 
     def _closed_window(self) -> Object | None:
         """Return the settings of the first cron trigger that this poll has found inactive."""
@@ -638,7 +651,8 @@ class _ScaleExecutor:
         return None
 
     def _trigger_failure(self) -> Reason:
-        return self._reason(Code.TRIGGER_FAILS, error=next(one.error for one in self._state.measured if one.error))
+        failure = next(reading for reading in self._state.measured if reading.error)
+        return self._reason(Code.TRIGGER_FAILS, error=failure.error, is_unsimulated=failure.is_unsimulated)
 
     def _handle_active(self, replicas: int, *, is_forced: bool) -> Reason:
         self._set_condition("Active", "True", "ScalerActive", FORCED if is_forced else ACTIVE)

@@ -226,8 +226,8 @@ class ScalerContext:
     redis: RedisServers | None = None
 
 
-NO_VALUE = "has no simulated value"
-"""Marks a scaler error that is a limit of the simulator and not a problem with the trigger."""
+class NoValueError(ScalerError):
+    """A scaler's source is not simulated. That is a limit of the simulator, and no problem with the trigger."""
 
 
 def read(scaler: Scaler, owner: tuple[str, str, str], context: ScalerContext) -> tuple[float, bool]:
@@ -249,7 +249,7 @@ def read(scaler: Scaler, owner: tuple[str, str, str], context: ScalerContext) ->
     else:
         kind, _, name = owner
         how = f'cluster.set_metric(kind="{kind}", name="{name}", trigger={scaler.index}, value=...)'
-        raise ScalerError(f"the {scaler.type} scaler {NO_VALUE}; set one with {how}")
+        raise NoValueError(f"the {scaler.type} scaler has no simulated value; set one with {how}")
     return value, value > scaler.activation
 
 

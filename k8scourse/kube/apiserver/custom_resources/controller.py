@@ -16,10 +16,11 @@ from k8scourse.kube.apiserver.request import PROTOBUF, Request, Response, resour
 from k8scourse.kube.apiserver.server_state import ServerState
 from k8scourse.kube.kinds.registry import ResourceInfo
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.timestamps import format_time
+from k8scourse.kube.machinery.well_known import CRD_CLEANUP_FINALIZER
 
 # Added on deletion (deletion.py) and removed here after the last object is deleted.
-FINALIZER = "customresourcecleanup.apiextensions.k8s.io"
 USER, GROUPS = "system:apiserver", ("system:masters", "system:authenticated")
 
 
@@ -145,7 +146,7 @@ class CustomResourceController:
         """Delete the objects of a terminating CRD, then remove its finalizer."""
         metadata = definition["metadata"]
         # Already finalized. The CRD may still be waiting for other finalizers.
-        if FINALIZER not in (metadata.get("finalizers") or ()):
+        if CRD_CLEANUP_FINALIZER not in (metadata.get("finalizers") or ()):
             return
         storage, group_resource = self._server.storage, metadata["name"]
         objects = storage.list(group_resource)
@@ -164,9 +165,12 @@ class CustomResourceController:
             if "deletionTimestamp" not in obj["metadata"] and resources:
                 self._send("DELETE", resources[0], obj)
         # Objects with their own finalizers block the CRD. `changed` triggers another sync when they are removed.
-        if storage.list(group_resource):
+        remaining = [subject_of(obj) for obj in storage.list(group_resource)]
+        wait = reason_for(definition, Code.CONTENT_REMAINS, awaits=remaining, resource=group_resource)
+        self._server.engine.set_open(self.name, wait.subject, [wait] if remaining else [])
+        if remaining:
             return
-        finalizers = [one for one in metadata["finalizers"] if one != FINALIZER]
+        finalizers = [one for one in metadata["finalizers"] if one != CRD_CLEANUP_FINALIZER]
         # Read again, because the deletions above may have changed its status.
         current = storage.get(DEFINITIONS, "", group_resource)
         if current is not None:

@@ -6,11 +6,12 @@ Source: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresourcede
 from __future__ import annotations
 
 from k8scourse.kube.apiserver import rest, writing
-from k8scourse.kube.apiserver.custom_resources.controller import FINALIZER, with_condition
+from k8scourse.kube.apiserver.custom_resources.controller import with_condition
 from k8scourse.kube.apiserver.custom_resources.versions import DEFINITIONS
 from k8scourse.kube.apiserver.delete_options import read_delete_options
 from k8scourse.kube.apiserver.request_context import RequestContext
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.well_known import CRD_CLEANUP_FINALIZER
 
 
 def delete_definition(call: RequestContext) -> Object:
@@ -28,8 +29,8 @@ def delete_definition(call: RequestContext) -> Object:
     marked = rest.mark_deleted(definition, now, 0)
     finalizers = marked["metadata"].get("finalizers") or []
     # The finalizer is added on deletion rather than creation, so that every CRD gets it.
-    if FINALIZER not in finalizers:
-        marked["metadata"]["finalizers"] = [*finalizers, FINALIZER]
+    if CRD_CLEANUP_FINALIZER not in finalizers:
+        marked["metadata"]["finalizers"] = [*finalizers, CRD_CLEANUP_FINALIZER]
     found: Object = dict(marked.get("status") or {})
     text = "CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon"
     found["conditions"] = with_condition(
