@@ -12,6 +12,8 @@ from k8scourse._lazy import import_without_gc, lazy_exports
 
 if TYPE_CHECKING:
     from k8scourse.analysis.explanation import Explanation
+    from k8scourse.analysis.status.result import Status
+    from k8scourse.analysis.what_if.impact import Impact
     from k8scourse.api import Cluster
     from k8scourse.cluster.snapshot import ClusterSnapshot
     from k8scourse.errors import K8sCourseError
@@ -36,11 +38,13 @@ __all__ = [
     "Explanation",
     "ExportError",
     "HostWorkspace",
+    "Impact",
     "K8sCourseError",
     "ManifestError",
     "MemoryWorkspace",
     "Output",
     "RevisionCompactedError",
+    "Status",
     "StepLimitError",
     "Unknown",
     "UnknownResultError",
@@ -56,6 +60,7 @@ _EXPORTS = {
     "Explanation": "k8scourse.analysis.explanation",
     "ExportError": "k8scourse.host.export_files",
     "HostWorkspace": "k8scourse.host.workspace",
+    "Impact": "k8scourse.analysis.what_if.impact",
     "K8sCourseError": "k8scourse.errors",
     "ManifestEditor": "k8scourse.widgets.manifest_editor",
     "ManifestError": "k8scourse.kube.machinery.manifest_error",
@@ -63,6 +68,7 @@ _EXPORTS = {
     "Output": "k8scourse.kube.kubectl",
     "ClusterSnapshot": "k8scourse.cluster.snapshot",
     "RevisionCompactedError": "k8scourse.kube.etcd.store",
+    "Status": "k8scourse.analysis.status.result",
     "StepLimitError": "k8scourse.simulation.engine",
     "Unknown": "k8scourse.kube.machinery.unknown",
     "UnknownResultError": "k8scourse.kube.machinery.unknown",

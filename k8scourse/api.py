@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from functools import partial
+from collections import deque
+from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from k8scourse.cluster.base import BaseCluster
@@ -17,6 +18,8 @@ if TYPE_CHECKING:
     from k8scourse.analysis.explain.forbidden import DeniedRequest
     from k8scourse.analysis.explanation import Explanation
     from k8scourse.analysis.policies.connections import ConnectionCheck
+    from k8scourse.analysis.status.result import Status
+    from k8scourse.analysis.what_if.impact import Impact
     from k8scourse.kube.terminal.workstation import Program
     from k8scourse.views.drawing.picture import Picture
 
@@ -36,16 +39,71 @@ class Cluster(BaseCluster):
         <Cluster 2026-01-01T00:00:00Z nodes=3 pods=2 seed=0>
     """
 
+    @cached_property
+    def tried_changes(self) -> deque[Impact]:
+        """The result of the last `course what-if` in a shell of this cluster, until a workbench takes it to draw it."""
+        return deque(maxlen=1)
+
     def _extra_programs(self) -> dict[str, Program]:
         from k8scourse.cluster.power import POWER_OFF, power_off
+        from k8scourse.views.course_program import run_course
 
-        programs: dict[str, Program] = {POWER_OFF: partial(power_off, self)}
+        programs: dict[str, Program] = {
+            POWER_OFF: partial(power_off, self),
+            "course": partial(run_course, self, self.tried_changes.append),
+        }
         if self.view.consensus is not None:
             from k8scourse.views.consensus.commands import run_program
 
             name = "raft" if self.view.raft else "etcd"
             programs[name] = partial(run_program, self, name)
         return programs
+
+    def status(self, *, namespace: str | None = None) -> Status:
+        """Find out what works, as `course status` does. The cluster does not change.
+
+        Args:
+            namespace: A namespace, or None for the whole cluster with its nodes.
+
+        Returns:
+            The state of each workload, and each cause of a problem with what it affects. It is true if there is none.
+
+        Example:
+            >>> cluster = Cluster()
+            >>> _ = cluster.kubectl("create deployment web --image=nginx")
+            >>> bool(cluster.status())
+            True
+        """
+        from k8scourse.analysis.status.problems import status
+
+        return status(self.fork(), namespace or "")
+
+    def what_if(self, change: Manifest) -> Impact:
+        """Try a change on a fork, and compare it with a fork on which nothing is done. The cluster does not change.
+
+        The change is followed until no Pod has come or gone for ten virtual minutes, and for at most an hour.
+
+        Args:
+            change: A script for `shell`, such as "power-off n1 n2" or "kubectl drain n1", which stops at the first
+                command that fails. Or a manifest for `apply`: a file path, a YAML or JSON string, or objects.
+
+        Returns:
+            The workloads that go down or shrink, and the connections and permissions that close or open. It is true
+            only if there are none. Its `stays_up` is a weaker test, which allows fewer Pods.
+
+        Raises:
+            OSError: If the manifest's file cannot be read.
+
+        Example:
+            >>> cluster = Cluster()
+            >>> _ = cluster.kubectl("create deployment web --image=nginx")
+            >>> [(harm.workload.name, harm.goes_down) for harm in cluster.what_if("power-off n1 n2").harms]
+            [('web', True)]
+        """
+        import k8scourse.views.impact  # noqa: F401 - registers the HTML renderer
+        from k8scourse.analysis.what_if.trial import what_if
+
+        return what_if(self, change)
 
     def explain(self, target: Manifest | DeniedRequest, *, namespace: str = DEFAULT_NAMESPACE) -> Explanation:
         """Explain the state of an object, the effect of a manifest, or a Forbidden error.
@@ -107,8 +165,8 @@ class Cluster(BaseCluster):
         """Check whether NetworkPolicies allow a connection. Use `request` to also check that a server listens.
 
         Args:
-            from_: A Pod ("web-0" or "team/web-0"), one of a workload's Pods ("deployment/web"), a node ("node/n1"),
-                an IP address, or "outside".
+            from_: A Pod ("web-0" or "team/web-0"), one of a workload's Pods ("deployment/web" or
+                "deployment/team/web"), a node ("node/n1"), an IP address, or "outside".
             to: The destination, in the same notation or as a Service ("svc/team/web").
             port: The destination port.
             protocol: "TCP", "UDP" or "SCTP".

@@ -719,8 +719,8 @@ class BaseCluster:
         """Trace a simulated request through DNS, Ingress or Gateway, Service and container. No object is changed.
 
         Args:
-            from_: A Pod ("web-0" or "team/web-0"), one of a workload's Pods ("deployment/web"), a node ("node/n1"),
-                "outside", or "outside/203.0.113.7".
+            from_: A Pod ("web-0" or "team/web-0"), one of a workload's Pods ("deployment/web" or
+                "deployment/team/web"), a node ("node/n1"), "outside", or "outside/203.0.113.7".
             url: A URL such as "http://web.team:8080/cart". The tcp and udp schemes require a port.
             attempt: The number of the connection. Different numbers may reach different endpoints.
             headers: HTTP request headers, such as `{"Host": "shop.example"}`.

@@ -35,8 +35,10 @@ from k8scourse.kube.client.heartbeats import Heartbeats
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.client.measurements import Measurements, MetricKey, read_metric
 from k8scourse.kube.client.watches import Watches
+from k8scourse.kube.component_helpers.pod_status import pod_condition
 from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.control_plane_state import ControlPlaneState
+from k8scourse.kube.controllers.job import JobController
 from k8scourse.kube.etcd.service import Etcd
 from k8scourse.kube.etcd.store import Store
 from k8scourse.kube.etcd_backend import ClusterEtcd
@@ -48,7 +50,7 @@ from k8scourse.kube.machinery import unstructured
 from k8scourse.kube.machinery.duration import MINUTE
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.machinery.reasons import Code
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import ApiError, bad_request
 from k8scourse.kube.machinery.unknown import UnknownResultError
 from k8scourse.kube.machinery.yaml import Document
@@ -157,6 +159,7 @@ class ControlPlane:
             self.config.images.update(copy.images())
             progress("Starting the controllers", 0)
             self.settle()
+            self._restore_job_failures()
             self.mark_start()
             later = self.fork()
             later.run(_LOOK_AHEAD)
@@ -164,6 +167,15 @@ class ControlPlane:
         changes = tuple(changed_pods(copy, self.informers, later.informers))
         self.config = replace(self.config, copy=replace(copy, changes=changes))
         self._network = None
+
+    def _restore_job_failures(self) -> None:
+        """Give each Job that failed in the export the reason that its controller gave at the time."""
+        for job in self.informers.list("jobs.batch"):
+            if (condition := pod_condition(job, "Failed")) and condition["status"] == "True":
+                pods = self.informers.controlled_by("pods", job["metadata"]["uid"])
+                failed = [subject_of(pod) for pod in pods if pod["status"].get("phase") == "Failed"]
+                reason = reason_for(job, Code.JOB_FAILED, awaits=failed[-1:], error=condition.get("message", ""))
+                self.engine.set_open(JobController.name, subject_of(job), [reason])
 
     def make_export_authoritative(self) -> None:
         """Make a copy the cluster of a task: what the export lacks does not exist, and a changed container runs."""

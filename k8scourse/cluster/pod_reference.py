@@ -16,12 +16,12 @@ _WORKLOADS = ("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job")
 
 
 def pod_reference(view: ClusterView, text: str) -> str:
-    """Return the name of a Pod for KIND/NAME in the default namespace, and any other *text* as it is.
+    """Return the name of a Pod for KIND/NAMESPACE/NAME or KIND/NAME, and any other *text* as it is.
 
     A namespace that is called like a kind comes first. Raises ApiError if the workload is missing or has no Pod.
     """
     prefix, _, name = text.partition("/")
-    if not name or "/" in name or view.informers.get("namespaces", prefix):
+    if not name or ("/" not in name and view.informers.get("namespaces", prefix)):
         return text
     try:
         resource = view.registry.lookup(prefix)
@@ -29,11 +29,14 @@ def pod_reference(view: ClusterView, text: str) -> str:
         return text
     if resource.kind not in _WORKLOADS:
         return name if resource.kind == "Pod" else text
-    workload = view.informers.get(resource.group_resource, name, "default")
+    home, _, name = name.rpartition("/")
+    namespace = home or "default"
+    workload = view.informers.get(resource.group_resource, name, namespace)
     if workload is None:
         raise not_found(resource.group_resource, name)
     selector = selector_from(workload["spec"].get("selector"))
-    pods = [pod for pod in view.informers.list("pods", "default") if selector.matches(pod["metadata"].get("labels"))]
+    pods = [pod for pod in view.informers.list("pods", namespace) if selector.matches(pod["metadata"].get("labels"))]
     if not pods:
         raise bad_request(f"{text} has no Pods")
-    return max(pods, key=is_pod_ready)["metadata"]["name"]
+    chosen = max(pods, key=is_pod_ready)["metadata"]["name"]
+    return f"{home}/{chosen}" if home else chosen

@@ -18,14 +18,17 @@ _CONTROL_PLANE = (
 
 
 def power_off(cluster: BaseCluster, words: list[str]) -> ProgramResult:
-    """Stop the containers and the kubelet of the node that *words* names. A mistake gives the exit code 1."""
+    """Stop the containers and the kubelet of the nodes that *words* names. A mistake gives the exit code 1."""
     nodes = [node["metadata"]["name"] for node in cluster.list("nodes", allow_unknown=True)]
-    if len(words) != 1 or words[0] not in nodes:
-        return ProgramResult(1, errors=f"error: write `{POWER_OFF} NODE`; the nodes are {', '.join(nodes)}\n")
+    words = [word.removeprefix("node/") for word in words]  # As `kubectl get nodes -o name` prints them.
+    if not words or not set(words) <= set(nodes):
+        return ProgramResult(1, errors=f"error: write `{POWER_OFF} NODE...`; the nodes are {', '.join(nodes)}\n")
     has_kubeadm = any(addon.name == "kubeadm" for addon in cluster.internals.addons)
-    if has_kubeadm and CONTROL_PLANE_LABEL in cluster.get("node", words[0])["metadata"].get("labels", {}):
-        return ProgramResult(1, errors=_CONTROL_PLANE)
-    cut_power(cluster, words[0])
+    for node in words if has_kubeadm else ():
+        if CONTROL_PLANE_LABEL in cluster.get("node", node)["metadata"].get("labels", {}):
+            return ProgramResult(1, errors=_CONTROL_PLANE)
+    for node in words:
+        cut_power(cluster, node)
     return ProgramResult(0)
 
 

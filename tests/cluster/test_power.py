@@ -30,3 +30,10 @@ def test_a_control_plane_node_is_refused_because_its_etcd_member_would_keep_runn
     result = cluster.shell("power-off controlplane")
     assert not result.ok and "not simulated" in result.stderr
     assert cluster.shell("power-off node01").ok
+
+
+def test_several_nodes_fail_together_or_not_at_all() -> None:
+    cluster = Cluster()
+    assert not cluster.shell("power-off n3 n7").ok
+    assert cluster.shell("power-off n1 node/n2").ok
+    assert unreachable_nodes(cluster) == ["n1", "n2"]

@@ -38,13 +38,19 @@ RESULTS = (
     "k8scourse.cluster.interfaces.ClusterControl",
     "k8scourse.cluster.load.ClusterLoad",
     "k8scourse.analysis.policies.connections.ConnectionCheck",
+    "k8scourse.analysis.what_if.impact.ConnectionChange",
+    "k8scourse.analysis.what_if.impact.Harm",
     "k8scourse.kube.networking.request_trace.Hop",
     "k8scourse.views.storage.match_table.MatchTable",
     "k8scourse.analysis.access.queries.Permission",
+    "k8scourse.analysis.what_if.impact.PermissionChange",
+    "k8scourse.analysis.status.result.Problem",
     "k8scourse.kube.networking.request_trace.RequestTrace",
     "k8scourse.kube.http_server.service.ServedCluster",
+    "k8scourse.analysis.what_if.timeline.Span",
     "k8scourse.checking.result.TaskResult",
     "k8scourse.kube.terminal.session.TerminalSession",
+    "k8scourse.analysis.workloads.Workload",
 )
 """The classes that nobody imports, but whose members the callers of public functions use."""
 

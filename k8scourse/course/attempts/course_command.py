@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING, Protocol
 from k8scourse.course.help.goals import goals_of, problems_of, remedy_for_rule, summary_of
 from k8scourse.course.help.walkthrough import INTRODUCTION
 from k8scourse.course.project.project_files import UNPORTABLE, carried_files, export, project_of, unportable_files
-from k8scourse.course.sandbox.sandbox_cluster import EXPLAIN_USAGE, explain_command, status_of_copy
+from k8scourse.course.sandbox.sandbox_cluster import explain_command
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.simulation.engine import StepLimitError
+from k8scourse.views.course_program import EXPLAIN_USAGE, status_command
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -76,7 +77,8 @@ def run_course_command(attempt: OpenTask, words: list[str]) -> str:
         return _report(attempt)
     if attempt.task.policy.continues_project and words in (["import"], ["import", "--reference"]):
         return _import(attempt, is_reference=len(words) > 1)
-    if not attempt.task.policy.hides_faults and (status := status_of_copy(attempt.cluster, words)):
+    has_status = attempt.cluster.view.config.copy is not None and not attempt.task.policy.hides_faults
+    if has_status and (status := status_command(attempt.cluster, words)):
         return status
     if words[:1] not in (["check"], ["hint"], ["fix"], ["solution"], ["explain"]):
         return USAGE

@@ -8,7 +8,6 @@ from typing import Any
 from k8scourse.api import Cluster
 from k8scourse.content.loader import LessonStart, find_lesson_start
 from k8scourse.course.lessons.notebook import new_cluster
-from k8scourse.course.sandbox.sandbox_cluster import sandbox_terminal
 from k8scourse.course.working_folder.lesson_folder import LessonFolder
 from k8scourse.tasks.shop_stage import FIRST_VISITS, ShopStage, visitors_of
 
@@ -24,8 +23,6 @@ def lesson_cluster(folder: str, start: LessonStart) -> Cluster:
     cluster = new_cluster(folder, **{"start_delays": True, **settings})
     if isinstance(cluster.workspace, LessonFolder):
         cluster.workspace.begin_run({**start.stage.source, **start.stage.files})
-    if cluster.view.config.copy is not None:
-        sandbox_terminal(cluster).take_notes()  # This installs `course status`, with which people begin on a copy.
     if start.stage.commands:
         _open(start.stage, cluster)
     # What is assumed about the starting state is not about any cell. A click on a Pod still shows it.

@@ -6,12 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.analysis.explain.overview import Assessment, entries
+from k8scourse.analysis.status.result import Assessment
 from k8scourse.course.sandbox.added_files import AddFilesError, Upload
 from k8scourse.course.sandbox.saved_sandbox import add_files, open_sandbox
 from k8scourse.course.transfer.download import pack_work
 from k8scourse.course.transfer.restore import restore_work
 from k8scourse.session.actions import Action
+from tests.support.analysis.status import entries
 
 PROJECT = {
     "notes/Dockerfile": 'FROM eclipse-temurin:21\nCOPY target/*.jar /app.jar\nCOPY go /\nCMD ["/go"]\n',

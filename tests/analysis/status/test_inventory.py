@@ -7,9 +7,10 @@ import json
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.analysis.explain.overview import Assessment, Entry, entries
+from k8scourse.analysis.status.result import Assessment, Entry
 from k8scourse.course.sandbox.sandbox_cluster import SANDBOX_CLUSTER
 from k8scourse.views.policies.connection_graph import connection_graph
+from tests.support.analysis.status import entries
 
 WEB = "kubectl create deployment web --image=nginx:1.27; kubectl expose deployment web --port=80"
 REQUESTS = "kubectl set resources deployment web --requests=cpu=100m"

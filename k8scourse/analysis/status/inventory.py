@@ -2,23 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from enum import Enum
-from itertools import dropwhile
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Container, Iterator
+from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.object import draft_with_effects
 from k8scourse.analysis.explanation import Explanation
 from k8scourse.analysis.manifests.lineage import owned_pods
-from k8scourse.analysis.reasons.links import Finding, describe
-from k8scourse.analysis.reasons.words import Severity, table
+from k8scourse.analysis.reasons.causes import cause_of
+from k8scourse.analysis.reasons.words import Severity
+from k8scourse.analysis.status.result import Assessment, Entry
 from k8scourse.analysis.system_objects import HELM_RELEASE, is_system
 from k8scourse.analysis.tones import BAD, GOOD
+from k8scourse.analysis.workloads import target_of
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.kinds.catalog import is_stored_only
 from k8scourse.kube.kinds.registry import ResourceInfo
 from k8scourse.kube.machinery.objects import Object, controller_of
-from k8scourse.simulation.journal import Reason
+from k8scourse.kube.machinery.reasons import subject_of
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -32,61 +32,34 @@ _ACTIVE_KINDS = (
     *("HorizontalPodAutoscaler", "ScaledObject", "ScaledJob"),
 )
 """The kinds that can be seen to work. The others hold settings, whose purpose is not known."""
-_RESTRICTIONS = ("Node", "ResourceQuota", "PodDisruptionBudget")
-"""The kinds whose errors may be intended, as with a cordoned node."""
+_RESTRICTIONS = ("ResourceQuota", "PodDisruptionBudget")
+"""The kinds whose errors may be intended, as with a quota that is used up."""
 _RECORDS = ("Event", "Endpoints", "Lease", "IPAddress")
 
 
-class Assessment(Enum):
-    """What is known about an object. The value is its heading, and the order is that of the output."""
-
-    UNTESTED = "Exists; test whether it does what you intend"
-    RUNS = "Runs"
-    WORKS = "Works"
-    """Only for an object through which a request has succeeded."""
-    ASSUMED = "Assumed to work, because a part is not simulated"
-    WAITING = "Waiting"
-    DOUBTFUL = "May not work as intended"
-    BROKEN = "Broken"
-
-
-class Entry(NamedTuple):
-    """One object, named as `course explain` takes it, and the main thing to know about it."""
-
-    target: str
-    assessment: Assessment
-    remark: str = ""
-
-
-def entries(cluster: BaseCluster) -> list[Entry]:
-    """Explain each of the learner's objects that no other one controls, up to `MAX_OBJECTS`."""
-    explained = []
-    for resource, obj in list(_own_objects(cluster))[:MAX_OBJECTS]:
-        name, namespace = obj["metadata"]["name"], obj["metadata"].get("namespace", "")
-        target = f"{resource.kind.lower()}/{name}" + ("" if namespace in ("", "default") else f" -n {namespace}")
-        explanation = draft_with_effects(cluster, resource, name, namespace).finish()
-        assessment, remark = _assessment(resource, explanation)
-        if assessment is Assessment.RUNS:
-            remark = _why_idle(cluster, obj)
-        if (refusal := describe(explanation.refusals[:1])) not in remark:
-            remark = f"{remark} {refusal}".strip()
-        explained.append(Entry(target, assessment, remark))
-    return explained
-
-
-def overview(cluster: BaseCluster) -> str:
-    """Return `entries` as text, with the problems last, where a terminal still shows them."""
-    explained = entries(cluster)
-    if not explained:
-        return "There are no objects to list. Create some with `kubectl apply` or `helm install`."
-    lines = []
-    for assessment in Assessment:
-        group = [entry for entry in explained if entry.assessment is assessment]
-        lines += [f"{assessment.value}:"] if group else []
-        lines += [f"  {entry.target}: {entry.remark}".removesuffix(": ") for entry in group]
-    if len(explained) == MAX_OBJECTS:
-        lines.append(f"Only the first {MAX_OBJECTS} objects are listed.")
-    return "\n".join([*lines, "`course explain OBJECT` says more about each."])
+def inventory(cluster: BaseCluster, namespace: str, skipped: Container[str]) -> list[Entry]:
+    """Explain up to `MAX_OBJECTS` of the learner's objects that no other one controls, except the *skipped* targets."""
+    entries = []
+    own = [(resource, obj) for resource, obj in _own_objects(cluster) if namespace in ("", subject_of(obj)[1])]
+    for resource, obj in own[:MAX_OBJECTS]:
+        _, home, name = subject = subject_of(obj)
+        if (target := target_of(subject)) in skipped:
+            continue
+        explanation = draft_with_effects(cluster, resource, name, home).finish()
+        entry = Entry(target, *_assessment(resource, explanation))
+        errors = [finding for finding in explanation.findings if finding.severity is Severity.ERROR and finding.chain]
+        refusals = [finding for finding in explanation.refusals if finding.severity > Severity.WAITING]
+        if explanation.tone == BAD and errors:
+            entry = entry._replace(remark=cause_of(errors[0]).text, cause=cause_of(errors[0]))
+        elif explanation.tone != BAD and refusals:
+            # The learner may have meant to block this request, but its sender must not be listed as fine.
+            entry = Entry(target, Assessment.DOUBTFUL, cause_of(refusals[0]).text, cause_of(refusals[0]))
+        elif entry.assessment is Assessment.RUNS:
+            entry = entry._replace(remark=_why_idle(cluster, obj))
+        entries.append(entry)
+    if len(own) > MAX_OBJECTS:
+        entries.append(Entry(f"{len(own) - MAX_OBJECTS} more objects", Assessment.UNTESTED))
+    return entries
 
 
 def _own_objects(cluster: BaseCluster) -> Iterator[tuple[ResourceInfo, Object]]:
@@ -95,7 +68,7 @@ def _own_objects(cluster: BaseCluster) -> Iterator[tuple[ResourceInfo, Object]]:
     # Several API versions are views of the same objects.
     resources = {resource.group_resource: resource for resource in cluster.view.registry}
     for resource in sorted(resources.values(), key=lambda resource: resource.kind not in _ACTIVE_KINDS):
-        if resource.kind not in _RECORDS:
+        if resource.kind not in (*_RECORDS, "Node"):
             for obj in cluster.view.informers.list(resource.group_resource):
                 in_application = resource.namespaced and not is_system(obj)
                 is_touched = obj["metadata"]["uid"] in written and obj.get("type") != HELM_RELEASE
@@ -116,11 +89,7 @@ def _written_by_clients(cluster: BaseCluster) -> set[str]:
 
 def _assessment(resource: ResourceInfo, explanation: Explanation) -> tuple[Assessment, str]:
     if explanation.tone == BAD:
-        errors = [finding for finding in explanation.findings if finding.severity is Severity.ERROR and finding.chain]
-        # The steps between an owner and its Pod would bury the cause.
-        roots = [finding._replace(chain=_from_first_error(finding)) for finding in errors[:1]]
-        assessment = Assessment.DOUBTFUL if resource.kind in _RESTRICTIONS else Assessment.BROKEN
-        return assessment, describe(roots) or explanation.headline
+        return Assessment.DOUBTFUL if resource.kind in _RESTRICTIONS else Assessment.BROKEN, explanation.headline
     if explanation.warnings:
         return Assessment.DOUBTFUL, explanation.warnings[0]
     is_waiting = any(finding.severity is Severity.WAITING for finding in explanation.findings)
@@ -136,11 +105,6 @@ def _assessment(resource: ResourceInfo, explanation: Explanation) -> tuple[Asses
         return Assessment.RUNS, ""
     assessment = Assessment.WORKS if explanation.tone == GOOD else Assessment.UNTESTED
     return assessment, explanation.outcome or explanation.headline
-
-
-def _from_first_error(finding: Finding) -> tuple[Reason, ...]:
-    chain = tuple(dropwhile(lambda reason: table()[reason.code].severity < Severity.WARNING, finding.chain))
-    return chain or finding.chain
 
 
 def _why_idle(cluster: BaseCluster, obj: Object) -> str:

@@ -1,0 +1,1 @@
+"""What a change would break, for how long, and why: `Cluster.what_if`."""

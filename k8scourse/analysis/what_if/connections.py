@@ -1,0 +1,182 @@
+"""Compares who can connect to whom before and after a change."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Hashable, Iterator, Sequence
+from functools import cache, cached_property
+from typing import TYPE_CHECKING, NamedTuple
+
+from k8scourse.analysis.pod_names import pod_key
+from k8scourse.analysis.policies.ports import known_ports, verdict_on
+from k8scourse.analysis.reasons.causes import cause_of
+from k8scourse.analysis.reasons.links import follow
+from k8scourse.analysis.what_if.impact import DNS, INTERNET, ConnectionChange
+from k8scourse.analysis.workloads import Side, is_in_service
+from k8scourse.kube.component_helpers.pod_references import config_map_names
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.networking.connectivity import OUTSIDE_ADDRESS
+from k8scourse.kube.networking.name_server import name_servers
+from k8scourse.kube.networking.policies.endpoints import Endpoint, external_endpoint
+from k8scourse.kube.networking.policies.network import ClusterNetwork
+from k8scourse.kube.networking.policies.rules import DIRECTIONS, Block, Peer, Policy
+from k8scourse.kube.networking.url import DEFAULT_PORTS
+from k8scourse.simulation.journal import Reason, Subject
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+_ADDRESS = re.compile(
+    r"(?<![\w.-])(?:(?P<scheme>[a-z][a-z+]{0,20})://(?:[^@/\s]{0,200}@)?)?(?P<service>[a-z][a-z0-9-]*)"
+    r"(?:\.(?P<namespace>[a-z0-9-]+)(?:\.svc(?:\.cluster\.local\.?)?)?)?(?::(?P<port>\d{2,5}))?(?![\w.-])"
+)
+_ADDRESS_NAME = re.compile(r"(?i)addr|host|server|service|endpoint|url|uri|broker|backend|upstream")
+_SAME_EVERYWHERE = "kube-root-ca.crt"
+
+
+def broken_dependencies(before: Side, after: Side) -> Iterator[ConnectionChange]:
+    """Yield the Services that a workload's settings name, and that it no longer reaches."""
+    for subject, pods in after.pods.items():
+        client = next(filter(is_in_service, reversed(pods)), None)
+        if client is None:
+            continue
+        earlier = next(filter(is_in_service, before.pods.get(subject, ())), None)
+        had = dict(_dependencies(before.cluster, before.cluster, earlier)) if earlier else {}
+        for (service, port), setting in dict(_dependencies(before.cluster, after.cluster, client)).items():
+            why = _failure(after.cluster, client, service, port)
+            if why and not (earlier and (service, port) in had and _failure(before.cluster, earlier, service, port)):
+                cause = cause_of(follow(after.cluster, why)).text
+                yield ConnectionChange(subject, service, port, is_open=False, setting=setting, cause=cause)
+
+
+def _failure(cluster: BaseCluster, client: Object, service: Subject, port: int) -> Reason | None:
+    return cluster.view.trace(f"tcp://{service[2]}.{service[1]}:{port}", pod_key(client)).why
+
+
+def _dependencies(before: BaseCluster, after: BaseCluster, pod: Object) -> Iterator[tuple[tuple[Subject, int], str]]:
+    """Yield the Services of either cluster that a Pod's settings name, each with a port, and then with the setting."""
+    for setting, text, is_address in _settings(after, pod):
+        for address in _ADDRESS.finditer(text):
+            # A single word, such as the name of a database, may be that of a Service by chance.
+            if not (is_address or address["scheme"] or address["namespace"] or address["port"]):
+                continue
+            name, namespace = address["service"], address["namespace"] or pod["metadata"]["namespace"]
+            versions = (cluster.view.informers.get("services", name, namespace) for cluster in (before, after))
+            if (service := next(filter(None, versions), None)) is None:
+                continue
+            ports = [port["port"] for port in service["spec"].get("ports") or () if port["protocol"] == "TCP"]
+            if port := address["port"] or DEFAULT_PORTS.get(address["scheme"]) or next(iter(ports), None):
+                yield (("Service", namespace, name), int(port)), setting
+
+
+def _settings(cluster: BaseCluster, pod: Object) -> Iterator[tuple[str, str, bool]]:
+    """Yield the place and the text of each setting, and whether its name says that it is an address."""
+    for container in (*pod["spec"]["containers"], *(pod["spec"].get("initContainers") or ())):
+        for variable in container.get("env") or ():
+            yield f"`{variable['name']}`", variable.get("value") or "", bool(_ADDRESS_NAME.search(variable["name"]))
+        yield "its command", " ".join((*(container.get("command") or ()), *(container.get("args") or ()))), False
+    for name in sorted(set(config_map_names(pod)) - {_SAME_EVERYWHERE}):
+        config_map = cluster.view.informers.get("configmaps", name, pod["metadata"]["namespace"]) or {}
+        for key, text in (config_map.get("data") or {}).items():
+            is_address = " " not in text and bool(_ADDRESS_NAME.search(key))
+            yield f"`{key}` of the ConfigMap {name}", text, is_address
+
+
+class _Party(NamedTuple):
+    """A workload, DNS or the internet, with one endpoint on each side of the change."""
+
+    subject: Subject
+    ends: tuple[Endpoint, Endpoint]
+    pod: Object | None = None
+
+
+class PolicyComparison:
+    """Evaluates the connections of the workloads whose policies or labels have changed, with all others."""
+
+    def __init__(self, before: Side, after: Side) -> None:
+        self._cluster = after.cluster
+        self._networks = before.cluster.view.network, after.cluster.view.network
+        outside = external_endpoint(OUTSIDE_ADDRESS)
+        self._peers = [*self._workloads(before, after), _Party(INTERNET, (outside, outside))]
+        self._affected = [peer for peer in self._peers if self._is_affected(peer)]
+        self._ports = cache(self._find_ports)
+        self._classes = cache(self._find_class)
+
+    def _workloads(self, before: Side, after: Side) -> Iterator[_Party]:
+        old, new = self._networks
+        for subject, pods in after.pods.items():
+            first, last = _endpoint(old, before.pods.get(subject, ())), _endpoint(new, pods)
+            if first and last:
+                yield _Party(subject, (first, last), pods[-1])
+
+    def _is_affected(self, peer: _Party) -> bool:
+        old, new = peer.ends
+        if (old.labels, old.namespace_labels, old.ports) != (new.labels, new.namespace_labels, new.ports):
+            return True
+        earlier, later = ([policy.source["spec"] for policy in policies] for policies in self._policies_of(peer))
+        return earlier != later
+
+    def _policies_of(self, peer: _Party) -> Iterator[list[Policy]]:
+        """Yield the policies that select a peer before the change, and then those after it."""
+        for network, end in zip(self._networks, peer.ends, strict=True):
+            policies = [policy for direction in DIRECTIONS for policy in network.book.policies_for(end, direction)]
+            tiers = [policy for tier in network.book.tiers.values() for policy in tier]
+            yield [*policies, *(policy for policy in tiers if end.namespace and policy.subject.match(end))]
+
+    @cached_property
+    def _selectors(self) -> list[Peer]:
+        policies = {id(one): one for peer in self._affected for side in self._policies_of(peer) for one in side}
+        rules = [rule for policy in policies.values() for rules in policy.rules.values() for rule in rules or ()]
+        return [selector for rule in rules for selector in rule.peers]
+
+    def _find_class(self, index: int) -> Hashable:
+        """Return a value that is equal for the peers that no policy of an affected workload tells apart."""
+        peer = self._peers[index]
+        end = peer.ends[1]
+        if not end.namespace or end.host_network or self._is_affected(peer):
+            return peer.subject
+        matches = tuple(one.match(end.address if isinstance(one, Block) else end) for one in self._selectors)
+        return matches, end.ports, tuple(id(policy) for side in self._policies_of(peer) for policy in side)
+
+    def _find_ports(self, index: int) -> list[tuple[int | None, str]]:
+        if (pod := self._peers[index].pod) is None:
+            return [(443, "TCP")]
+        return list(dict.fromkeys(known_ports(self._cluster, pod))) or [(None, "TCP")]
+
+    def changes(self) -> Iterator[ConnectionChange]:
+        """Yield each connection that closes or opens."""
+        affected = {peer.subject for peer in self._affected}
+        everyone = range(len(self._peers))
+        chosen = [index for index in everyone if self._peers[index].subject in affected]
+        results: dict[Hashable, tuple[bool, ...]] = {}
+        for target in everyone if affected else ():
+            server = self._peers[target]
+            for source in everyone if server.subject in affected else chosen:
+                client = self._peers[source]
+                for port, protocol in self._ports(target) if source != target else ():
+                    key = self._classes(source), self._classes(target), port, protocol
+                    if key not in results:
+                        results[key] = self._results(client.ends, server.ends, port, protocol)
+                    was_open, is_open = results[key]
+                    if was_open != is_open:
+                        yield ConnectionChange(client.subject, server.subject, port, is_open)
+        yield from self._dns_changes()
+
+    def _dns_changes(self) -> Iterator[ConnectionChange]:
+        for server, port in name_servers(self._cluster.view.informers, self._networks[1])[:1]:
+            for client in self._affected:
+                was_open, is_open = self._results(client.ends, (server, server), port, "UDP")
+                if was_open != is_open:
+                    yield ConnectionChange(client.subject, DNS, port, is_open)
+
+    def _results(
+        self, clients: Sequence[Endpoint], servers: Sequence[Endpoint], port: int | None, protocol: str
+    ) -> tuple[bool, ...]:
+        sides = zip(self._networks, clients, servers, strict=True)
+        return tuple(verdict_on(network, client, server, port, protocol).allowed for network, client, server in sides)
+
+
+def _endpoint(network: ClusterNetwork, pods: Sequence[Object]) -> Endpoint | None:
+    """Return the endpoint of the newest Pod that has an address, which stands for its replicas."""
+    endpoints = (network.find(pod_key(pod)) for pod in reversed(pods))
+    return next((end for end in endpoints if end and end.namespace and end.addresses), None)

@@ -1,0 +1,151 @@
+"""What a change would do, as data."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from k8scourse.analysis.display import Displayable
+from k8scourse.analysis.what_if.timeline import Span
+from k8scourse.analysis.workloads import Workload
+from k8scourse.kube.machinery.unknown import Unknown, require_known
+from k8scourse.simulation.journal import Subject
+
+INTERNET: Subject = ("", "", "Internet")
+DNS: Subject = ("", "", "DNS")
+
+
+class Harm(NamedTuple):
+    """What a change does to one workload.
+
+    Attributes:
+        workload: Its state at the end.
+        needed: The number of Pods that it should have.
+        spans: When it has fewer Pods than without the change. If there are none, only its new Pods have a problem.
+        is_lasting: Whether it has not recovered at the end.
+        cause: Why, in words.
+    """
+
+    workload: Workload
+    needed: int
+    spans: tuple[Span, ...]
+    is_lasting: bool
+    cause: str
+
+    @property
+    def goes_down(self) -> bool:
+        """Whether there is a moment at which none of its Pods can serve."""
+        return any(span.serving == 0 for span in self.spans)
+
+    @property
+    def downtime(self) -> int:
+        """The seconds in which none of its Pods can serve. Real containers usually take longer to start."""
+        return sum(span.end - span.start for span in self.spans if span.serving == 0)
+
+
+class ConnectionChange(NamedTuple):
+    """A connection that closes or opens.
+
+    Attributes:
+        client: The kind, namespace and name of a workload. The internet has only a name.
+        server: The same for a workload, a Service, the internet or DNS.
+        port: The port, or None for a workload of which no port is known.
+        is_open: Whether it is open after the change.
+        setting: Where the client has the server's address, or "".
+        cause: Why the client no longer reaches that address, in words.
+    """
+
+    client: Subject
+    server: Subject
+    port: int | None
+    is_open: bool
+    setting: str = ""
+    cause: str = ""
+
+    @property
+    def is_needed(self) -> bool:
+        """Whether the client's settings name the server, or the server is DNS."""
+        return bool(self.setting) or self.server == DNS
+
+
+class PermissionChange(NamedTuple):
+    """Verbs on a resource that a user, a group or a service account loses or gains.
+
+    Attributes:
+        subject: Who it is, such as "service account shop/api".
+        verbs: The verbs.
+        resource: The resource with its API group, and after a slash the name of a single object.
+        namespace: Where it applies, or "" for the whole cluster.
+        is_granted: Whether it is allowed after the change.
+        workloads: The kind, namespace and name of each workload that runs as the subject.
+    """
+
+    subject: str
+    verbs: tuple[str, ...]
+    resource: str
+    namespace: str
+    is_granted: bool
+    workloads: tuple[Subject, ...]
+
+
+@dataclass(frozen=True, repr=False)
+class Impact(Displayable):
+    """What a change would break, for how long, and why. `str()` gives the report, and a notebook draws it.
+
+    It is true only if the change succeeds, no workload is harmed, and no connection or permission closes or opens.
+    If it is `unknown`, using it as a truth value or reading `stays_up` raises UnknownResultError.
+
+    Attributes:
+        change: The command, or the name of the manifest.
+        seconds: The virtual time for which the change was followed.
+        is_at_rest: Whether nothing was happening any more by then.
+        failure: What the command printed last if it failed, and why. The rest shows what it had done until then.
+        harms: The workloads that go down, shrink or get a new problem, the worst first.
+        connections: The connections that close or open, the needed ones first.
+        permissions: The permissions that close or open, those of workloads first.
+        broken_before: The workloads that had a problem already, and do not get worse.
+        unharmed: All other workloads.
+        notes: What was assumed.
+        unknown: On the copy of a real cluster, why the result may be different there. Otherwise None.
+
+    Example:
+        >>> cluster = Cluster()
+        >>> _ = cluster.kubectl("create deployment web --image=nginx --replicas=3")
+        >>> impact = cluster.what_if("power-off n1")
+        >>> bool(impact), impact.stays_up
+        (False, True)
+    """
+
+    change: str
+    seconds: int = 0
+    is_at_rest: bool = True
+    failure: str = ""
+    harms: tuple[Harm, ...] = ()
+    connections: tuple[ConnectionChange, ...] = ()
+    permissions: tuple[PermissionChange, ...] = ()
+    broken_before: tuple[Workload, ...] = ()
+    unharmed: tuple[Workload, ...] = ()
+    notes: tuple[str, ...] = ()
+    unknown: Unknown | None = None
+
+    @property
+    def cut_off(self) -> tuple[ConnectionChange, ...]:
+        """The needed connections that close."""
+        return tuple(change for change in self.connections if change.is_needed and not change.is_open)
+
+    @property
+    def stays_up(self) -> bool:
+        """Whether the change succeeds, every workload keeps a Pod at every moment, and no needed connection closes."""
+        require_known(self.unknown)
+        return not (self.failure or self.cut_off or any(harm.goes_down for harm in self.harms))
+
+    def __bool__(self) -> bool:
+        require_known(self.unknown)
+        return not (self.failure or self.harms or self.connections or self.permissions)
+
+    def __str__(self) -> str:
+        from k8scourse.analysis.what_if.report import report_text  # It words this class.
+
+        return report_text(self)
+
+    __repr__ = __str__

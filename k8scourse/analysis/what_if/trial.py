@@ -1,0 +1,207 @@
+"""Makes a change on a fork, and compares the fork with one on which nothing is done."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from pathlib import PurePath
+from typing import TYPE_CHECKING
+
+from k8scourse.analysis.reasons.links import follow
+from k8scourse.analysis.what_if.connections import PolicyComparison, broken_dependencies
+from k8scourse.analysis.what_if.harms import WorkloadComparison
+from k8scourse.analysis.what_if.impact import ConnectionChange, Harm, Impact
+from k8scourse.analysis.what_if.permissions import permission_changes
+from k8scourse.analysis.what_if.timeline import Timeline
+from k8scourse.analysis.workloads import (
+    Side,
+    lost_nodes,
+    pods_by_workload,
+    problems_of,
+)
+from k8scourse.cluster.manifests import MANIFEST_SUFFIXES, Manifest, as_text
+from k8scourse.kube.apiserver.authorization.policy import RESOURCES as RBAC_RESOURCES
+from k8scourse.kube.component_helpers.pod_status import is_terminating
+from k8scourse.kube.kubectl.output import CommandError, Output
+from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.machinery.duration import HOUR, MINUTE
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code, subject_of
+from k8scourse.kube.machinery.unknown import Unknown
+from k8scourse.kube.networking.objects import CLUSTER_POLICIES, POLICIES
+from k8scourse.simulation.engine import StepLimitError
+from k8scourse.simulation.journal import Subject
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+QUIET_TIME = 10 * MINUTE
+"""Longer than the waits for a dead node, for its volumes and for an autoscaler, and as long as a rollout's deadline."""
+TIME_LIMIT = HOUR
+_MANIFEST_START = re.compile(r"""(\s*#.*\n)*\s*(---|\{\s*["']?\w+["']?\s*:|["']?\w+["']?:\s)""")
+_NETWORK_RESOURCES = (POLICIES, CLUSTER_POLICIES, "services", "namespaces", "configmaps")
+_FAILURE_LINES = 3
+
+
+def what_if(cluster: BaseCluster, change: Manifest) -> Impact:
+    """Run a script or apply a manifest on a fork, and follow it until it is at rest. Raises OSError for a bad path."""
+    trial = Trial(cluster)
+    _take_time_to_start(trial.fork)
+    if isinstance(change, str) and change.endswith(MANIFEST_SUFFIXES) and len(change.split()) == 1:
+        change = PurePath(change)
+    if isinstance(change, str) and not _MANIFEST_START.match(change):
+        title, script, text = change.strip(), change, None
+    else:
+        text = as_text(change, cluster.workspace)
+        title = f"kubectl apply -f {shlex.quote(change.as_posix()) if isinstance(change, PurePath) else '-'}"
+        script = "kubectl apply -f -"
+    try:
+        output = _run(trial.fork, script, text)
+        is_at_rest = trial.run_until_at_rest()
+        impact = trial.impact(output.notes, is_at_rest=is_at_rest)
+    except StepLimitError as error:
+        return Impact(title, is_at_rest=False, failure=f"The trial was stopped, because {error}")
+    failure = "" if output.ok or output.unknown else trial.why_refused(output)
+    return replace(impact, change=title, failure=failure, unknown=output.unknown or impact.unknown)
+
+
+def _run(fork: BaseCluster, script: str, stdin: str | None) -> Output:
+    try:
+        return fork.shell(script, stdin, check=True)
+    except CommandError as error:
+        return error.output
+
+
+def _take_time_to_start(fork: BaseCluster) -> None:
+    """Otherwise a replacement would be ready before the next Pod of the same command stops, and hide an outage."""
+    if kubelet := fork.view.find_component(Kubelet):
+        kubelet.tools.start_delays = True
+
+
+class Trial:
+    """A fork on which to make a change, and the comparison of what follows.
+
+    Args:
+        cluster: The cluster without the change. It must stay as it is until `impact` has returned.
+    """
+
+    def __init__(self, cluster: BaseCluster) -> None:
+        self._cluster = cluster
+        self._lost = lost_nodes(cluster)
+        self.fork = cluster.fork()
+        self._timeline = Timeline(self.fork, self._lost)
+
+    def run_until_at_rest(self) -> bool:
+        """Advance the fork until its Pods have stopped coming and going. Return False if that takes too long."""
+        fork = self.fork
+        fork.control.set_visitors(None)
+        end_of_change = fork.now
+        while True:
+            self._timeline.read_journal()
+            remaining = max(end_of_change, self._timeline.last_news) + QUIET_TIME - fork.now
+            is_eviction_due = any(one.code == Code.EVICTION_SCHEDULED for one in fork.view.journal.all_open(fork.now))
+            if remaining <= 0 and not is_eviction_due:
+                return True
+            if (left := end_of_change + TIME_LIMIT - fork.now) <= 0:
+                return False
+            fork.control.run(min(remaining if remaining > 0 else QUIET_TIME, left))
+
+    def why_refused(self, output: Output) -> str:
+        """Return why a command has failed: the budget that refuses an eviction, or else its last errors."""
+        informers = self.fork.view.informers
+        for (_, namespace, name), refusal in self._timeline.refusals.items():
+            if (pod := informers.get("pods", name, namespace)) and not is_terminating(pod):
+                return follow(self.fork, refusal).text
+        lines = list(dict.fromkeys(output.stderr.splitlines()))[-_FAILURE_LINES:]
+        return "\n".join(lines) or f"It ended with the exit code {output.exit_code}."
+
+    def _run_without_change(self) -> tuple[Side, Timeline]:
+        """Let the same time pass on another fork, so that a crash loop or a CronJob is not blamed on the change."""
+        fork = self._cluster.fork()
+        fork.control.set_visitors(None)
+        kubelet = self.fork.view.find_component(Kubelet)
+        if kubelet and kubelet.tools.start_delays:
+            _take_time_to_start(fork)
+        timeline = Timeline(fork, self._lost)
+        fork.control.run(self.fork.now - fork.now)
+        return Side(fork, pods_by_workload(fork)), timeline
+
+    def impact(self, notes: Sequence[str] = (), *, is_at_rest: bool = False) -> Impact:
+        """Compare the fork as it is now. *notes* are what the commands have assumed."""
+        self._timeline.read_journal()
+        before, after = (Side(cluster, pods_by_workload(cluster)) for cluster in (self._cluster, self.fork))
+        harms, broken, unharmed = WorkloadComparison(before, after, self._timeline, self._run_without_change).sort()
+        permissions = []
+        if not self._timeline.written.isdisjoint(RBAC_RESOURCES):
+            permissions += permission_changes(self._cluster.view.policy, self.fork.view.policy, after.pods)
+        permissions.sort(key=lambda change: (not change.workloads, change.is_granted))
+        return Impact(
+            "",
+            self._timeline.seconds,
+            is_at_rest,
+            harms=tuple(harms),
+            connections=self._connections(before, after, harms),
+            permissions=tuple(permissions),
+            broken_before=tuple(broken),
+            unharmed=tuple(unharmed),
+            notes=tuple(dict.fromkeys((*notes, *self._caveats(harms, after)))),
+            unknown=next(filter(None, self._unknowns(after)), None),
+        )
+
+    def _is_new(self, obj: Object) -> bool:
+        return int(obj["metadata"]["resourceVersion"]) > self._cluster.revision
+
+    def _connections(self, before: Side, after: Side, harms: Sequence[Harm]) -> tuple[ConnectionChange, ...]:
+        changes = []
+        has_new_network = not self._timeline.written.isdisjoint(_NETWORK_RESOURCES)
+        has_new_pods = any(_differs(before.pods.get(subject), pods) for subject, pods in after.pods.items())
+        if has_new_network or has_new_pods or any(harm.goes_down and harm.is_lasting for harm in harms):
+            changes += broken_dependencies(before, after)
+        if (has_new_network or has_new_pods) and any(side.cluster.view.network.policies for side in (before, after)):
+            changes += PolicyComparison(before, after).changes()
+        return tuple(sorted(changes, key=lambda change: (change.is_open, not change.is_needed)))
+
+    def _caveats(self, harms: Sequence[Harm], after: Side) -> Iterator[str]:
+        if caveats := self.fork.view.caveats:
+            for harm in harms:
+                for pod in after.pods.get(harm.workload.subject, ())[-1:]:
+                    yield from caveats.of_object(pod, [])
+
+    def _unknowns(self, after: Side) -> Iterator[Unknown | None]:
+        """Yield what the export of a copy lacks, if the change depends on it."""
+        coverage = self.fork.view.coverage
+        if coverage is None:
+            return
+        yield coverage.unknown_in("", "pods")
+        if "nodes" in self._timeline.written:
+            # The node may also run Pods of the namespaces that the export lacks.
+            yield coverage.unknown_anywhere("pods")
+        for subject, pods in after.pods.items():
+            if new_pods := [pod for pod in pods if self._is_new(pod)]:
+                yield self._unknown_repair(subject, new_pods)
+            if new_pods and subject in self._timeline.steps:
+                yield coverage.unknown_in("", "nodes")
+        for namespace in self._namespaces_with_writes(POLICIES):
+            yield coverage.unknown_in(namespace, POLICIES)
+        yield from map(coverage.unknown_access, self._namespaces_with_writes(*RBAC_RESOURCES))
+
+    def _unknown_repair(self, subject: Subject, pods: Sequence[Object]) -> Unknown | None:
+        for finding in problems_of(self.fork, subject, pods):
+            for reason in finding.chain:
+                if reason.code == Code.REPAIR_UNKNOWN:
+                    return Unknown("changed container", namespace=subject[1], name=reason.facts["container"])
+        return None
+
+    def _namespaces_with_writes(self, *resources: str) -> list[str]:
+        objects = []
+        for resource in self._timeline.written.intersection(resources):
+            objects += filter(self._is_new, self.fork.view.informers.list(resource))
+            objects += self._timeline.deleted.get(resource, ())
+        return sorted({subject_of(obj)[1] for obj in objects})
+
+
+def _differs(before: Sequence[Object] | None, after: Sequence[Object]) -> bool:
+    """Return whether a workload is new, or its newest Pod has other labels. A changed template changes them too."""
+    return bool(after) and (not before or before[-1]["metadata"].get("labels") != after[-1]["metadata"].get("labels"))

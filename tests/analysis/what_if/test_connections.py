@@ -1,0 +1,106 @@
+"""`what_if` names the connections that close or open, and first those that a workload's settings need."""
+
+import random
+from itertools import permutations
+
+import pytest
+
+from k8scourse import Cluster
+
+
+def policy(app, **spec):
+    return {
+        "apiVersion": "networking.k8s.io/v1",
+        "kind": "NetworkPolicy",
+        "metadata": {"name": app, "namespace": "shop"},
+        "spec": {"podSelector": {"matchLabels": {"app": app}}, **spec},
+    }
+
+
+def peers(*apps):
+    return [{"podSelector": {"matchLabels": {"app": app}}} for app in apps]
+
+
+def shop(*commands, apps=("stock", "storefront", "invoicer")):
+    cluster = Cluster()
+    cluster.kubectl("create namespace shop")
+    for app in apps:
+        cluster.kubectl(f"create deployment {app} -n shop --image=registry.example/{app}:1 --port=7000", check=True)
+    cluster.shell("\n".join([f"kubectl expose deployment {apps[0]} -n shop", *commands, "sleep 60"]), check=True)
+    return cluster
+
+
+SET = "kubectl set env deployment/invoicer -n shop"
+ONLY_STOREFRONT = policy("stock", ingress=[{"from": peers("storefront")}])
+
+
+@pytest.mark.parametrize(
+    ("setting", "is_needed"),
+    [
+        (f"{SET} STOCK_ADDR=stock:7000", True),
+        (f"{SET} STOCK_HOST=stock", True),
+        (f"{SET} PEERS=a.example:1,stock.shop.svc.cluster.local:7000", True),
+        (f"{SET} DSN=postgres://ann:secret@stock.shop/orders", True),
+        (
+            f"kubectl create configmap env -n shop --from-literal=URL=stock:7000; {SET} --from=configmap/env",
+            True,
+        ),
+        (f"{SET} TABLE=stock", False),
+        (f"{SET} STOCK_ADDR=stock.example.com:7000", False),
+    ],
+)
+def test_a_connection_is_needed_if_a_setting_has_the_address(setting, is_needed):
+    impact = shop(setting).what_if(ONLY_STOREFRONT)
+    assert [change.client[2] for change in impact.cut_off] == ["invoicer"] * is_needed
+    assert impact.stays_up != is_needed
+    assert not impact
+    assert "shop/invoicer, Internet → shop/stock:7000" in str(impact)
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        policy("stock", ingress=[{"from": peers("invoicer"), "ports": [{"port": 7001}]}]),
+        policy("invoicer", policyTypes=["Egress"], egress=[{"to": peers("stock")}]),
+        "kubectl delete service stock -n shop",
+        "kubectl set selector service stock app=other -n shop",
+        "kubectl scale deployment stock --replicas=0 -n shop",
+        f"{SET} STOCK_ADDR=stock:7001",
+    ],
+    ids=["port", "dns", "deleted", "selector", "down", "address"],
+)
+def test_any_change_that_cuts_a_dependency_names_the_client_and_its_setting(change):
+    first = shop(f"{SET} STOCK_ADDR=stock:7000").what_if(change).connections[0]
+    assert (first.client[2], first.server[2], first.setting) == ("invoicer", "stock", "`STOCK_ADDR`")
+    assert first.cause
+
+
+def test_a_dependency_that_was_cut_before_is_not_blamed_on_the_change():
+    cluster = shop(f"{SET} STOCK_ADDR=stock:7000")
+    cluster.apply(ONLY_STOREFRONT)
+    assert cluster.what_if("kubectl create configmap other")
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_the_changes_among_many_workloads_are_those_that_connect_finds(seed):
+    rng = random.Random(seed)
+    apps = [f"app{number}" for number in range(16)]
+    cluster = shop(apps=apps)
+
+    def policies():
+        ingress = [policy(app, ingress=[{"from": peers(*rng.sample(apps, 3))}]) for app in rng.sample(apps, 3)]
+        egress = [{"to": peers(*rng.sample(apps, 5))}]
+        return [*ingress, policy(rng.choice(apps), policyTypes=["Egress"], egress=egress)]
+
+    def allowed():
+        pairs = permutations(apps, 2)
+        return {(a, b) for a, b in pairs if cluster.connect(f"deployment/shop/{a}", f"deploy/shop/{b}", 7000)}
+
+    cluster.apply(policies())
+    change = policies()
+    changes = [one for one in cluster.what_if(change).connections if one.client[0] and one.server[0]]
+    before = allowed()
+    cluster.apply(change)
+    after = allowed()
+    assert {(one.client[2], one.server[2]) for one in changes if one.is_open} == after - before
+    assert {(one.client[2], one.server[2]) for one in changes if not one.is_open} == before - after

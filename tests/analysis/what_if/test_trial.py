@@ -1,0 +1,164 @@
+"""`what_if` says what a change breaks, when, for how long and why, and never understates it."""
+
+import json
+import random
+from pathlib import Path
+
+import pytest
+
+from k8scourse import Cluster, UnknownResultError
+from k8scourse.kube.component_helpers.pod_status import is_pod_ready
+from tests.support.exports import load
+
+
+def cluster_after(script, nodes=3):
+    cluster = Cluster(nodes=nodes)
+    cluster.shell(f"{script}\nsleep 60", check=True)
+    return cluster
+
+
+def deploy(name, replicas=1):
+    return f"kubectl create deployment {name} --image=nginx --replicas={replicas}"
+
+
+def node_of(cluster):
+    return cluster.list("pods")[0]["spec"]["nodeName"]
+
+
+def harmed(impact):
+    return {harm.workload.name: harm for harm in impact.harms}
+
+
+def test_an_outage_counts_from_the_loss_of_power_although_the_workload_recovers():
+    cluster = cluster_after(deploy("web"))
+    impact = cluster.what_if(f"sleep 20; power-off {node_of(cluster)}; sleep 900")
+    (harm,) = impact.harms
+    assert harm.spans[0].start == 20
+    assert 340 <= harm.downtime <= 365
+    assert not harm.is_lasting
+    assert "powered off" in harm.cause
+    assert not impact.stays_up
+    assert "down after 20 s, for 5 min" in str(impact)
+
+
+def test_a_second_replica_keeps_it_up_but_the_report_is_still_false():
+    cluster = cluster_after(deploy("web", 3))
+    for node in ("n1", "n2", "n3"):
+        impact = cluster.what_if(f"power-off {node}")
+        assert impact.stays_up
+        assert not impact
+    assert not cluster.what_if("power-off n1 n2 n3").stays_up
+
+
+def test_looking_changes_nothing(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    cluster = cluster_after(deploy("web", 3))
+    state = cluster.now, cluster.revision, len(cluster.view.journal)
+    cluster.shell("course what-if 'echo hello > new.txt; power-off n1; kubectl delete deployment web; sleep 9'")
+    assert cluster.status()
+    assert (cluster.now, cluster.revision, len(cluster.view.journal)) == state
+    assert not Path("new.txt").exists()
+
+
+def test_replicas_that_a_drain_evicts_together_are_an_outage_even_if_containers_start_at_once():
+    cluster = cluster_after(f"kubectl cordon n2 n3; {deploy('web', 2)}; kubectl uncordon n2 n3")
+    assert harmed(cluster.what_if("kubectl drain n1"))["web"].goes_down
+    cluster.kubectl("create pdb web --selector=app=web --min-available=1", check=True)
+    assert cluster.what_if("kubectl drain n1").stays_up
+
+
+def test_a_refused_drain_names_the_budget_and_shows_how_far_it_got():
+    cluster = cluster_after(
+        f"{deploy('db')}; {deploy('web')}; kubectl create pdb db --selector=app=db --min-available=1", 1
+    )
+    impact = cluster.what_if("kubectl drain n1")
+    assert "PodDisruptionBudget db" in impact.failure
+    assert list(harmed(impact)) == ["web"]
+    assert not impact.stays_up
+
+
+@pytest.mark.parametrize("change", ["kubectl rollout restart deployment web", "kubectl scale deploy web --replicas=5"])
+def test_a_harmless_change_is_true_beside_an_old_crash_and_a_cron_job(change):
+    others = "kubectl run crash --image=busybox -- false; "
+    others += "kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true"
+    impact = cluster_after(f"{deploy('web', 2)}; {others}").what_if(change)
+    assert impact, impact
+    assert [workload.name for workload in impact.broken_before] == ["crash"]
+
+
+@pytest.mark.parametrize(
+    ("change", "words", "stays_up"),
+    [
+        ("kubectl scale deployment web --replicas=0", "falls to 0", False),
+        ("kubectl scale deployment web --replicas=1", "1 of 2 Pods, and stays so", True),
+        ("kubectl delete deployment web", "It is deleted", False),
+        ("kubectl set resources deployment web --requests=cpu=99", "at risk, with 2 Pods", True),
+        ("kubectl cordon n1 n2 n3; kubectl scale deployment web --replicas=4", "2 of 4 Pods", True),
+        ("kubectl create quota q --hard=pods=2; kubectl scale deployment web --replicas=4", "exceeded quota", True),
+        ("kubectl delete configmap settings", "lack the deleted ConfigMap settings", True),
+        ("kubectl delete nodes --all", "down, and stays so", False),
+        ("kubectl frobnicate", "unknown command", False),
+    ],
+)
+def test_each_kind_of_harm_is_reported_with_its_cause(change, words, stays_up):
+    settings = "kubectl create cm settings --from-literal=A=b; kubectl set env deploy/web --from=configmap/settings"
+    impact = cluster_after(f"{deploy('web', 2)}; {settings}").what_if(change)
+    assert words in str(impact)
+    assert not impact
+    assert impact.stays_up == stays_up
+
+
+@pytest.mark.parametrize(("seconds", "words"), [(1800, "down after 30 min"), (86400, "will then be evicted")])
+def test_an_eviction_that_a_toleration_delays_is_not_missed(seconds, words):
+    spec = {"tolerations": [{"key": "a", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": seconds}]}
+    cluster = cluster_after(f"kubectl run web --image=nginx --overrides='{json.dumps({'spec': spec})}'", 1)
+    assert words in str(cluster.what_if("kubectl taint node n1 a=b:NoExecute"))
+
+
+def test_a_manifest_can_be_a_text_a_file_or_an_object(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    cluster = cluster_after(deploy("web"))
+    text = "# No replicas\n" + cluster.kubectl(f"{deploy('web', 0)[8:]} --dry-run=client -o yaml").stdout
+    Path("web.yaml").write_text(text)
+    obj = json.loads(cluster.kubectl("create -f web.yaml --dry-run=client -o json").stdout)
+    for change in (text, "web.yaml", Path("web.yaml"), obj, json.dumps(obj), "kubectl apply -f web.yaml"):
+        assert harmed(cluster.what_if(change))["web"].goes_down
+    output = cluster.shell("course what-if web.yaml")
+    assert (output.exit_code, output.stdout) == (1, f"{cluster.what_if('web.yaml')}\n")
+
+
+@pytest.mark.parametrize(
+    ("kinds", "change"),
+    [
+        ("namespaces,nodes,all -A", "kubectl drain n1"),
+        ("namespaces,nodes,all -A", "kubectl create rolebinding ann --clusterrole=view --user=ann"),
+        ("namespaces,all -A", "kubectl scale deployment web --replicas=9"),
+        ("nodes,deployments,replicasets,pods", "power-off n3"),
+    ],
+)
+def test_what_depends_on_a_gap_in_the_export_is_neither_true_nor_false_nor_green(kinds, change):
+    copy = load(json.loads(cluster_after(deploy("web", 3)).kubectl(f"get {kinds} -o json").stdout)["items"])
+    impact = copy.what_if(change)
+    for question in (bool, lambda result: result.stays_up):
+        with pytest.raises(UnknownResultError):
+            question(impact)
+    assert 'class="k8s-status k8s-plain"' in impact._repr_html_()
+    assert copy.shell(f"course what-if {change}").exit_code == 2
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_a_workload_that_loses_a_ready_pod_to_the_real_change_was_reported(seed):
+    rng = random.Random(seed)
+    cluster = cluster_after("\n".join(deploy(f"app{number}", rng.randint(1, 3)) for number in range(5)))
+    node = rng.choice(["n1", "n2", "n3"])
+    change = [f"kubectl drain {node}", f"kubectl taint node {node} a=b:NoExecute", f"power-off {node}"][seed % 3]
+    impact = cluster.what_if(change)
+    before = cluster.list("pods")
+    cluster.shell(f"{change}; sleep 900", check=True)
+    remaining = {pod["metadata"]["name"] for pod in cluster.list("pods") if is_pod_ready(pod)}
+    hit, spared = (
+        {pod["metadata"]["labels"]["app"] for pod in before if (pod["metadata"]["name"] in remaining) == is_kept}
+        for is_kept in (False, True)
+    )
+    assert set(harmed(impact)) == hit
+    assert {name for name, harm in harmed(impact).items() if harm.goes_down} == hit - spared
