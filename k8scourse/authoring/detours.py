@@ -12,7 +12,8 @@ from k8scourse.analysis.reasons.words import Severity
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_log import actions_for, parse_answer
 from k8scourse.checking.answers import AnswerParseError
-from k8scourse.checking.checker import CheckedWork, EarlierChecks, best_work, check_session, finish
+from k8scourse.checking.checker import CheckedWork, EarlierChecks, best_work, check_session
+from k8scourse.checking.goal_runner import finish
 from k8scourse.checking.objects import WORKLOADS, as_manifest, is_gone, object_id, stored_objects
 from k8scourse.checking.result import TaskResult
 from k8scourse.checking.task_session import TaskSession
@@ -34,10 +35,13 @@ _MAX_OBJECTS = 3
 """The number of objects on which each detour is tried."""
 
 
-def check_now(session: TaskSession, checked: dict[Work, CheckedWork] | None = None) -> TaskResult:
+def check_now(
+    session: TaskSession, checked: dict[Work, CheckedWork] | None = None, *, diagnoses: bool = False
+) -> TaskResult:
     """Return what Check would show for a session. *checked* gets the evaluation of each checkpoint."""
     answers = all_answers(session.task, session.actions, file_answers(session.task, session.instance, session))
-    return finish(check_session(session, answers, EarlierChecks({} if checked is None else checked)))
+    earlier = EarlierChecks({} if checked is None else checked)
+    return finish(check_session(session, answers, earlier, diagnoses=diagnoses))
 
 
 class Rehearsal(EventSourcedSession):

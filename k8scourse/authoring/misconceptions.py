@@ -42,7 +42,7 @@ def misconceptions_of(
     Args:
         task: The task.
         variant: The learner's variant.
-        goals: The results of a check that `explains` them. A choice that has its own misconception is skipped.
+        goals: The results of a check that `compares` them. A choice that has its own misconception is skipped.
         notes: The notes of that check.
         cache: Shares the results of the wrong answers between processes.
     """
@@ -98,8 +98,8 @@ def _broken_rules(notes: Sequence[AnswerProblem], variant: Variant) -> set[str]:
 
 @lru_cache(maxsize=1024)
 def known_result(task: Task, seed: str, position: int, *, cache: ResultCache | None) -> TaskResult:
-    """Return the explained result of one of a task's wrong answers."""
+    """Return the result of one of a task's wrong answers, with its symptoms."""
     variant = task.variant(seed)
     wrong = (task.solution.wrong if task.solution else ())[position]
     answers = as_answers(task, wrong.answer, variant)
-    return check_answer(task, variant, answers, explains=True, cache=cache)
+    return check_answer(task, variant, answers, compares=True, cache=cache)

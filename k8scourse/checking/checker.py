@@ -14,19 +14,19 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from itertools import filterfalse, islice
-from typing import Any, TypeVar
+from typing import Any
 
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_log import ParsedAnswer, parse_answer
 from k8scourse.checking.answers import AnswerParseError
+from k8scourse.checking.diagnosis.explainer import Explainer
 from k8scourse.checking.diagnosis.observation import observation
 from k8scourse.checking.diagnosis.search import diagnose
 from k8scourse.checking.diagnosis.snapshot import Case, Snapshot
-from k8scourse.checking.diagnosis.symptoms import explained
 from k8scourse.checking.evaluation_cache import cached_evaluation
 from k8scourse.checking.exam_goals.runner import ExamRunner
 from k8scourse.checking.goal_forks import UncheckableError
-from k8scourse.checking.goal_runner import GoalRunner, Steps
+from k8scourse.checking.goal_runner import GoalRunner, Steps, finish
 from k8scourse.checking.locations import located_result, violation_note
 from k8scourse.checking.passed_tests import PassedTests
 from k8scourse.checking.phases import PHASES, PollingPhase
@@ -57,7 +57,6 @@ from k8scourse.tasks.handout import TOLERATED, Handout
 from k8scourse.tasks.model import DEFAULT_MAX_STEPS, Task, TaskInstance
 from k8scourse.tasks.variants import Variant
 
-T = TypeVar("T")
 _Diagnoses = dict[object, dict[str, Diagnosis]]
 """The diagnosis of each goal, under a key for the commands and files that it is about."""
 
@@ -99,6 +98,7 @@ def check_answer(
     phases: Sequence[PollingPhase] = PHASES,
     stops_at_failure: bool = False,
     diagnoses: bool = False,
+    compares: bool = False,
     explains: bool = False,
     cache: ResultCache | None = None,
 ) -> TaskResult:
@@ -113,7 +113,8 @@ def check_answer(
         phases: The timings of the autoscalers with which the answer must work.
         stops_at_failure: Skip the goals after a failed one. Then only `complete` is meaningful.
         diagnoses: Search for the mistake behind the first failed goal. This never changes the score.
-        explains: Give each failed goal the cause that needs no search. Nor does this change the score.
+        compares: Give each failed goal its symptom, with which other answers can be compared.
+        explains: Do that, and make the same search for each failed goal. Their diagnoses have no steps to follow.
         cache: Shares evaluations between processes and runs.
 
     Returns:
@@ -130,7 +131,7 @@ def check_answer(
     if sum(note.kind == "missing" for note in parsed.notes) == len(task.parts):
         return located_result(task, variant, answers, ParsedAnswer(), _unchecked(instance, None, "unanswered"))
     submitted = Submitted.of(task, variant, parsed)
-    effort = Effort(max_steps, tuple(phases), stops_at_failure, diagnoses, explains=explains)
+    effort = Effort(max_steps, tuple(phases), stops_at_failure, diagnoses, compares=compares, explains=explains)
     inputs = submitted.variant_digest, submitted.entries, effort
     evaluation = cached_evaluation(cache, task, inputs, lambda: _replay_and_evaluate(submitted, effort))
     return located_result(task, variant, answers, parsed, evaluation)
@@ -153,17 +154,6 @@ def check_session(
     return located_result(session.task, session.variant, answers, parsed, replace(evaluation, notes=notes))
 
 
-def finish(steps: Steps[T]) -> T:
-    """Run a computation to its end, and return its result."""
-    # Python's garbage collector would otherwise scan the short-lived forks again and again.
-    with gc_paused():
-        while True:
-            try:
-                next(steps)
-            except StopIteration as end:
-                return end.value
-
-
 # 1. Replay the answer
 
 
@@ -181,13 +171,23 @@ def log_of(task: Task, variant: Variant, answers: Mapping[str, str]) -> list[Act
 @lru_cache(maxsize=1024)
 @gc_paused()
 def _replay_and_evaluate(submitted: Submitted, effort: Effort) -> Evaluation:
+    replay, evaluation, checked = _played(submitted, effort._replace(compares=False, explains=False))
+    if checked and (effort.compares or effort.explains):
+        evaluation = _explained(replay.session, checked, effort)
+    notes = [replace(note, step=replay.entry_at.get(note.step)) for note in evaluation.notes]
+    return replace(evaluation, notes=(*notes, *replay.failures)) if checked else evaluation
+
+
+@lru_cache(maxsize=4)
+def _played(submitted: Submitted, effort: Effort) -> tuple[Replay, Evaluation, CheckedWork | None]:
+    """Keep the clusters of the latest answers, because the grader has one explained once it knows that it counts."""
     replay = Replay(submitted.task, submitted.variant, submitted.entries, effort)
     if replay.is_too_long:
         problem = AnswerProblem("too long", "the answer exceeds the limit on simulation steps")
-        return _unchecked(replay.session.instance, problem)
-    evaluation = finish(_evaluate(replay.session, effort, EarlierChecks()))
-    notes = [replace(note, step=replay.entry_at.get(note.step)) for note in evaluation.notes]
-    return replace(evaluation, notes=(*notes, *replay.failures))
+        return replay, _unchecked(replay.session.instance, problem), None
+    earlier = EarlierChecks()
+    evaluation = finish(_evaluate(replay.session, effort, earlier))
+    return replay, evaluation, best_work(earlier.works.values())
 
 
 # 2. Check the goals
@@ -217,15 +217,8 @@ def _evaluate(session: TaskSession, effort: Effort, earlier: EarlierChecks) -> S
             break
     best = best_work(checked)
     if snapshot is None:
-        return _explained(session, best) if effort.explains else best.evaluation
+        return best.evaluation
     return (yield from _diagnosed(snapshot, best, checked[0].diagnoses))
-
-
-def checked_work(session: TaskSession) -> CheckedWork:
-    """Check the goals of a session, without diagnoses, and return the checkpoint that counts."""
-    earlier = EarlierChecks()
-    finish(_evaluate(session, Effort(), earlier))
-    return best_work(earlier.works.values())
 
 
 def best_work(checked: Iterable[CheckedWork]) -> CheckedWork:
@@ -236,19 +229,26 @@ def best_work(checked: Iterable[CheckedWork]) -> CheckedWork:
     return works[-1] if works[-1].runner.undecided and not best.evaluation.is_solved else best
 
 
-def _explained(session: TaskSession, checked: CheckedWork) -> Evaluation:
+def explainer_of(session: TaskSession) -> Explainer:
+    """Check the goals of a session, and return what explains those that fail."""
+    earlier = EarlierChecks()
+    finish(_evaluate(session, Effort(), earlier))
+    return _explainer(session, best_work(earlier.works.values()))
+
+
+def _explainer(session: TaskSession, checked: CheckedWork) -> Explainer:
+    has_failed = any(result.verdict == "failed" and not result.is_choice for result in checked.evaluation.goals)
+    cases = list(_all_cases(Snapshot(session), checked)) if has_failed else []
+    return Explainer(session, checked.runner, checked.evaluation, cases)
+
+
+def _explained(session: TaskSession, checked: CheckedWork, effort: Effort) -> Evaluation:
     try:
-        results = explained(failed_cases(session, checked))
+        explainer = _explainer(session, checked)
+        return explainer.explained() if effort.explains else explainer.compared
     except Exception as error:  # noqa: BLE001 (An answer can contain anything, and its score must not depend on this.)
         warnings.warn(f"{session.task.id}: the explanation failed: {error!r}", RuntimeWarning, stacklevel=1)
         return checked.evaluation
-    return replace(checked.evaluation, goals=tuple(results.get(one.id, one) for one in checked.evaluation.goals))
-
-
-def failed_cases(session: TaskSession, checked: CheckedWork) -> list[Case]:
-    """Return all failed goals that are no questions."""
-    has_failed = any(result.verdict == "failed" and not result.is_choice for result in checked.evaluation.goals)
-    return list(_all_cases(Snapshot(session), checked)) if has_failed else []
 
 
 def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: _Diagnoses) -> Steps[Evaluation]:

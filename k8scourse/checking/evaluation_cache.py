@@ -13,6 +13,7 @@ from k8scourse.checking.result import (
     Diagnosis,
     Evaluation,
     GoalResult,
+    Grouping,
     RemedyStep,
     ResultCache,
     Symptom,
@@ -58,6 +59,9 @@ def _decode_diagnosis(data: Any) -> Diagnosis:
     fields = _with_tuples(data)
     remedy = tuple(RemedyStep(**step) for step in fields.pop("remedy"))
     fix = tuple(RemedyStep(**step) for step in fields.pop("fix"))
+    if fields["grouping"]:
+        kind, key, *others = fields["grouping"]
+        fields["grouping"] = Grouping(kind, tuple(key), *others)
     return Diagnosis(**fields, remedy=remedy, fix=fix)
 
 

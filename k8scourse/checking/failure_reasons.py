@@ -50,6 +50,7 @@ def wrong_choice(task: Task, goal: Goal, chosen: str, failures: Sequence[Failure
         misconception=options[chosen].misconception,
         labels=("you chose", "found") if task.has_terminal else ("you predicted", "actual"),
         is_choice=True,
+        chosen=chosen,
     )
 
 

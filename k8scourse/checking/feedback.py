@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from textwrap import indent
 
-from k8scourse.checking.result import AnswerProblem, Diagnosis, GoalResult, TaskResult
+from k8scourse.checking.result import AnswerProblem, Diagnosis, GoalResult, TaskResult, as_background
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import Child, Html, element, fragment, prose
 
@@ -91,8 +91,8 @@ def _goal(goal: GoalResult) -> str:
 def _goal_message(goal: GoalResult) -> str:
     if goal.verdict == "pending":
         return "Not checked yet. It depends on another goal, which must pass first."
-    if goal.diagnosis is not None:
-        return ""
+    if goal.verdict == "failed" and not goal.is_question:
+        return "" if goal.diagnosis or not goal.text else as_background(goal.sentence)
     return "No answer." if goal.verdict == "unanswered" else goal.sentence
 
 
@@ -149,14 +149,14 @@ def _html_goal(goal: GoalResult, *, has_details: bool) -> Html:
         element("strong", _STATUS_LABELS[goal.verdict]),
         f", {goal.earned} of {goal.points})",
         _html_diagnosis(goal.diagnosis) if goal.diagnosis else None,
-        element("div", prose(goal.sentence)) if is_failed and goal.text else None,
+        element("div", prose(_goal_message(goal))) if is_failed and goal.text else None,
         [_html_row(*row) for row in _rows(goal)] if is_failed and has_details else None,
         style=f"border-left: 4px solid {color}; padding: 2px 8px; margin: 4px 0",
     )
 
 
 def _html_diagnosis(diagnosis: Diagnosis) -> list[Html]:
-    parts = [element("div", prose(text)) for text in (diagnosis.cause, diagnosis.rule) if text]
+    parts = [element("div", prose(text)) for text in (diagnosis.summary, diagnosis.lesson) if text]
     if diagnosis.place:
         parts.append(element("div", prose(f"{diagnosis.place}: `{diagnosis.quoted}`")))
     for step in diagnosis.remedy:

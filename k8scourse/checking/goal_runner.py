@@ -31,7 +31,7 @@ from k8scourse.scenario.comparisons import is_same_value
 from k8scourse.scenario.findings import FieldValue
 from k8scourse.scenario.model import show_path
 from k8scourse.scenario.outcome import Failure
-from k8scourse.simulation.engine import StepLimitError
+from k8scourse.simulation.engine import StepLimitError, gc_paused
 from k8scourse.tasks.model import Goal, Task, TaskInstance
 
 T = TypeVar("T")
@@ -39,6 +39,17 @@ Steps = Generator[GoalResult | None, None, T]
 """A computation that pauses so that its caller can serve the terminal. After a goal, it yields that goal's result."""
 
 TIMING_NOTE = "This goal passes or fails depending on when KEDA and the HPA poll. It must pass with any timing."
+
+
+def finish(steps: Steps[T]) -> T:
+    """Run a computation to its end, and return its result."""
+    # Python's garbage collector would otherwise scan the short-lived forks again and again.
+    with gc_paused():
+        while True:
+            try:
+                next(steps)
+            except StopIteration as end:
+                return end.value
 
 
 @dataclass
@@ -162,7 +173,7 @@ class GoalRunner:
         options = {option.name: option for option in goal.options}
         if chosen in options and options[chosen].is_false:
             result = GoalResult(goal.id, "failed", goal.points, goal.feedback, options[chosen].text)
-            return replace(result, labels=("you chose", "found"), is_choice=True)
+            return replace(result, labels=("you chose", "found"), is_choice=True, chosen=chosen)
         failures = option_failures(self.task, self.instance, options[chosen]) if chosen in options else ()
         if failures or chosen not in options:
             return wrong_choice(self.task, goal, chosen, failures)

@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 from k8scourse import __version__
 from k8scourse.analysis.manifests.schema_errors import field_error
 from k8scourse.api import Cluster
-from k8scourse.checking.answer_log import ParsedAnswer, TypedManifest
+from k8scourse.checking.answer_log import ParsedAnswer, TypedCommand, TypedManifest
 from k8scourse.checking.objects import is_object, object_id
 from k8scourse.checking.result import AnswerProblem, Diagnosis, Evaluation, GoalResult, TaskResult
 from k8scourse.checking.rules.evidence import Violation
@@ -144,13 +144,26 @@ def _located_goal(parsed: ParsedAnswer, notes: Sequence[AnswerProblem], goal: Go
 
 
 def _located_diagnosis(task: Task, answers: Mapping[str, str], parsed: ParsedAnswer, diagnosis: Diagnosis) -> Diagnosis:
-    """Point to the text of a typed manifest, which was replayed without its comments and layout."""
+    """Point to the text of a typed manifest, which was replayed without its comments and layout, or of a script."""
+    if diagnosis.quoted and not diagnosis.file:
+        return replace(diagnosis, line=_command_line(parsed, diagnosis.quoted))
     if not any(part.file_name == diagnosis.file and part.name in parsed.documents for part in task.parts):
         return diagnosis
     if (place := _field_line(parsed, diagnosis.source, diagnosis.field)) is None:
         return replace(diagnosis, line=None, quoted="")
     part, line = place
     return replace(diagnosis, line=line, quoted=_line_text(answers[part], line))
+
+
+def _command_line(parsed: ParsedAnswer, quoted: str) -> int | None:
+    """Return the line of the command that begins with a quotation, if an answer's only script has exactly one."""
+    parts = set()
+    lines = []
+    for entry, (part, line) in zip(parsed.entries, parsed.origins, strict=True):
+        parts.add(part)
+        if isinstance(entry, TypedCommand) and " ".join(entry.text.split()).startswith(quoted.removesuffix("…")):
+            lines.append(line)
+    return lines[0] if len(lines) == len(parts) == 1 else None
 
 
 def _field_line(parsed: ParsedAnswer, source: str, field: str, fallback: str = "") -> tuple[str, int] | None:

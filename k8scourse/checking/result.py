@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import zip_longest
-from typing import Any, Literal, Protocol
+from typing import Any, Literal, NamedTuple, Protocol
 
 from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.checking.wording.listings import Listing, edit_listing, without_margin, without_trailing_context
@@ -20,7 +20,8 @@ only the instructor can check the goal."""
 _NOT_EVALUATED = {"pending": "Not checked.", "unanswered": "No answer."}
 """The messages of goals that were not checked, for which the task's failure message may be untrue."""
 
-_UNREPORTED = ("sentence", "cause", "source", "field", "diagnosis", "is_choice", "symptom")
+_UNREPORTED = ("sentence", "cause", "source", "field", "is_choice", "chosen", "symptom")
+_REPORTED_OF_DIAGNOSIS = ("observed", "cause", "is_cause_enough", "rule", "background", "file", "line", "quoted")
 
 ProblemKind = Literal[
     "unreadable", "missing", "rejected", "not built", "too long", "not simulated", "defect", "rule violation", "remark"
@@ -49,6 +50,8 @@ class AnswerProblem:
     fields: tuple[str, ...] = ()
     rule: str = ""
     """The name of the rule that a violation breaks."""
+    key: tuple[str, ...] = ()
+    """What the same problem has in common in any variant. Only a check that `compares` sets it."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return a JSON-serializable dict for reports."""
@@ -65,7 +68,7 @@ class RemedyStep:
     | `run` | Run the command `text` |
     | `undo` | Select Undo `count` times, which takes back the command `text` and the commands and edits after it |
 
-    `reverted` names the files whose edits an Undo takes back.
+    `reverted` names the files whose edits an Undo takes back, and `restores` the deleted object that it brings back.
     """
 
     kind: Literal["edit", "run", "undo"]
@@ -74,6 +77,7 @@ class RemedyStep:
     previous: str = ""
     count: int = 1
     reverted: tuple[str, ...] = ()
+    restores: str = ""
 
     @property
     def line(self) -> int:
@@ -102,6 +106,9 @@ class RemedyStep:
         if self.listing is not None:
             return str(self.listing)
         command = self.text.partition("\n")[0]
+        if self.restores:
+            way = f"select **Undo** until `{command}` is taken back"
+            return f"You have deleted the {self.restores}. To get it back, {way}."
         if self.count == 1:
             return f"Select **Undo** to take back `{command}`."
         text = f"Select **Undo** {self.count} times, to go back to before `{command}`."
@@ -111,15 +118,43 @@ class RemedyStep:
         return text
 
 
-@dataclass(frozen=True)
-class Diagnosis:
-    """Why a goal is not met. The texts are Markdown.
+class Grouping(NamedTuple):
+    """Where a failed goal belongs among those of a class. It hides nothing, so it is only for the teacher.
 
     Attributes:
-        cause: What was observed, and the reason for it.
+        kind: A mistake in a `goal`, a `slip` or a `refusal` of the API server. Work without a mistake that is known to
+            be the learner's is `not begun`, or else `other`.
+        key: What the same mistake has in common in any variant, and however it was typed. Teachers' comments are
+            stored under its digest, so it never has one of our sentences.
+        text: What was observed and why.
+        rule: The general statement behind it, or "".
+        step: The step of the test that fails, if that has to stand in for an unknown fix.
+        follows: The ID of an earlier goal whose fix also meets this one, or "".
+    """
+
+    kind: Literal["goal", "slip", "refusal", "not begun", "other"]
+    key: Sequence[str] = ()
+    text: str = ""
+    rule: str = ""
+    step: str | None = None
+    follows: str = ""
+
+
+@dataclass(frozen=True)
+class Diagnosis:
+    """The one explanation of a failed goal, which Check, reports and the class's page render. The texts are Markdown.
+
+    Apart from `grouping`, it has only what the task lets the learner know.
+
+    Attributes:
+        cause: What a recorded reason or a tested fix has shown to be wrong, or "".
+        observed: What the goal's test has measured.
+        is_cause_enough: Whether the cause begins with its own symptom, so that the summary needs no observation.
+        is_explained: Whether it has a cause or a place, or has observed the wrong setting itself.
         remedy: The steps that are shown at once: the edit for a slip, or an Undo that the learner cannot avoid.
         fix: All steps that have repaired the mistake on a fork, if the learner has to ask for them.
         rule: The general statement behind the cause, which would also be true in another cluster.
+        background: The goal's `feedback`, which may have nothing to do with this answer. A reason replaces it.
         evidence: What the test did, and the whole chain of reasons. It is shown on request.
         file: The file that has the mistake.
         line: The 1-based line in that file.
@@ -128,12 +163,17 @@ class Diagnosis:
         source: The object in the file, as Kind/namespace/name.
         field: The field of that object.
         hint: What a milestone leaves to the goal's last hint: the name of a missing field.
+        grouping: How it compares with the mistakes of others. Only a check that `explains` sets it.
     """
 
-    cause: str
+    cause: str = ""
+    observed: str = ""
+    is_cause_enough: bool = False
+    is_explained: bool = False
     remedy: tuple[RemedyStep, ...] = ()
     fix: tuple[RemedyStep, ...] = ()
     rule: str = ""
+    background: str = ""
     evidence: tuple[str, ...] = ()
     file: str = ""
     line: int | None = None
@@ -142,6 +182,21 @@ class Diagnosis:
     source: str = ""
     field: str = ""
     hint: str = ""
+    grouping: Grouping | None = None
+
+    @property
+    def summary(self) -> str:
+        """What was observed, and why."""
+        return self.cause if self.is_cause_enough else f"{self.observed} {self.cause}".strip()
+
+    @property
+    def lesson(self) -> str:
+        """The rule behind the cause, or else the background, with a label that keeps it from reading as the cause."""
+        return self.rule or as_background(self.background)
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the fields that a report may show."""
+        return {name: getattr(self, name) for name in _REPORTED_OF_DIAGNOSIS}
 
     def with_fix(self) -> Diagnosis:
         """Return what a learner sees after asking for the fix."""
@@ -171,7 +226,7 @@ class Diagnosis:
         return [*self.evidence, *([f"To see it, run `{self.command}`."] if self.command else [])]
 
     def __str__(self) -> str:
-        lines = [self.cause, self.rule] if self.rule else [self.cause]
+        lines = list(filter(None, [self.summary, self.lesson]))
         steps = list(self.remedy)
         if self.starts_with_diff and (diff := steps.pop(0).listing):
             lines.append(str(diff._replace(title=self.place)))
@@ -182,6 +237,11 @@ class Diagnosis:
                 lines.append("Run:" if step is self.remedy[0] else "Then run:")
             lines.append(str(step))
         return "\n".join(lines)
+
+
+def as_background(feedback: str) -> str:
+    """Return a goal's `feedback` with its label, or "" if there is none."""
+    return feedback and f"About this goal: {feedback}"
 
 
 @dataclass(frozen=True)
@@ -258,7 +318,7 @@ class GoalResult:
     text: str = ""
     """The requirement or the question."""
     diagnosis: Diagnosis | None = None
-    """Set for the first failed goal, if a diagnosis was asked for."""
+    """A check that `diagnoses` sets it for the first failed goal, and one that `explains` for each."""
     repaired: str = ""
     """Which faults of an exam's failed goal are repaired."""
     partial_points: int = 0
@@ -271,9 +331,15 @@ class GoalResult:
     points_if_accepted: int = 0
     is_choice: bool = False
     """Whether `expected` is the option that the learner chose."""
-    explanation: str = ""
-    """Why it failed, without any correction. Only a check that `explains` sets this and `symptom`."""
+    chosen: str = ""
+    """The name of that option."""
     symptom: Symptom | None = None
+    """Only a check that `compares` or `explains` sets it."""
+
+    @property
+    def is_question(self) -> bool:
+        """Whether it is the result of a wrong choice, whose feedback was written for exactly that case."""
+        return self.labels[0] != "expected"
 
     @property
     def earned(self) -> int:
@@ -284,6 +350,9 @@ class GoalResult:
         """Return a JSON-serializable dict for reports."""
         reported = {name: value for name, value in vars(self).items() if name not in _UNREPORTED}
         message = _NOT_EVALUATED.get(self.verdict, str(self.diagnosis or self.sentence))
+        if self.verdict == "failed" and not (self.diagnosis or self.is_question):
+            message = ""  # The feedback is about the goal, and may not be true of this answer.
+        reported["diagnosis"] = self.diagnosis and self.diagnosis.to_dict()
         lists = {"labels": list(self.labels), "doubts": list(self.doubts)}
         return {**reported, **lists, "earned": self.earned, "message": message}
 

@@ -36,5 +36,7 @@ class Effort(NamedTuple):
     diagnoses: bool = False
     records_requests: bool = True
     """Whether a recorded test counts the requests of visitors whom it has not started itself."""
+    compares: bool = False
+    """Whether each failed goal gets its symptom, which needs no search."""
     explains: bool = False
-    """Whether each failed goal gets what can be said without the search that `diagnoses` makes."""
+    """Whether each failed goal gets its symptom, and the diagnosis for graded work."""

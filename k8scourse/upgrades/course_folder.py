@@ -45,10 +45,19 @@ def upgraded_grade(grade: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def upgraded_result(result: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the present form of a stored result. A goal has had its `text` since 0.7.0, and its cause since 0.8.0."""
+    """Return the present form of a stored result."""
     if "goals" not in result:
         return dict(result)
-    return {**result, "goals": [{"text": "", "explanation": "", **goal} for goal in result["goals"]]}
+    return {**result, "goals": list(map(_upgraded_goal, result["goals"]))}
+
+
+def _upgraded_goal(goal: Mapping[str, Any]) -> dict[str, Any]:
+    """A goal has had its `text` since 0.7.0. In 0.8.0, one sentence stood in the place of its diagnosis."""
+    present = {"text": "", "diagnosis": None, **goal}
+    if sentence := present.pop("explanation", ""):
+        place = {"line": goal["line"], "quoted": goal["quoted"]} if goal.get("line") else {}
+        present["diagnosis"] = {"observed": sentence, **place}
+    return present
 
 
 def earlier_secret(text: str) -> str:

@@ -157,8 +157,8 @@ def _goal_message(goal: GoalView, revealed: Diagnosis | None) -> CardGoal:
         if revealed is not None and revealed.remedy == diagnosis.fix:
             diagnosis = diagnosis.with_fix()
         message["diagnosis"] = {
-            "cause": diagnosis.cause,
-            "rule": diagnosis.rule,
+            "cause": diagnosis.summary,
+            "rule": diagnosis.lesson,
             "place": diagnosis.place,
             "file": diagnosis.file,
             "line": diagnosis.line,

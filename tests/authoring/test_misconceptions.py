@@ -24,7 +24,7 @@ def shown(name: str, answer: str) -> tuple[str, ...]:
 
 
 def beliefs(task: Task, variant: Variant, answers: dict[str, str]) -> tuple[str, ...]:
-    result = check_answer(task, variant, answers, explains=True)
+    result = check_answer(task, variant, answers, compares=True)
     return tuple(match.wrong.misconception for match in misconceptions_of(task, variant, result.goals, result.notes))
 
 
@@ -162,7 +162,7 @@ def test_an_idle_answer_shows_no_belief_unless_the_wrong_answer_is_as_idle(name:
     variant = task.variant("self-study")
     idle_actions = tuple(filter(None, IDLE_ANSWERS.values()))
     for answer, action in IDLE_ANSWERS.items():
-        result = check_answer(task, variant, as_answers(task, answer, variant), explains=True)
+        result = check_answer(task, variant, as_answers(task, answer, variant), compares=True)
         for match in misconceptions_of(task, variant, result.goals, result.notes):
             failure = known_result(task, "self-study", match.position, cache=None).first_failure
             done = failure.symptom.done if failure and failure.symptom else ()

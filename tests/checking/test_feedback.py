@@ -60,7 +60,7 @@ def test_the_text_names_the_first_thing_that_fails() -> None:
         "taints/x: 3 of 6 points\n"
         "  ✔ 3/3 It lands.\n"
         "  ✘ 0/2 It stays.\n"
-        "      It leaves.\n"
+        "      About this goal: It leaves.\n"
         "  ○ 0/1 It is seen.\n"
         "      Not checked yet. It depends on another goal, which must pass first.\n"
         "\n"

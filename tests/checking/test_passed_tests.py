@@ -7,8 +7,8 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from k8scourse.checking.checker import EarlierChecks, check_session, finish
-from k8scourse.checking.goal_runner import GoalRunner
+from k8scourse.checking.checker import EarlierChecks, check_session
+from k8scourse.checking.goal_runner import GoalRunner, finish
 from k8scourse.course import Attempt
 from tests.support.effort import examples
 

@@ -34,7 +34,7 @@ def test_broken_rules_cost_one_share_of_the_earned_points_rounded_up(points, sha
 @pytest.mark.parametrize(
     ("verdict", "diagnosis", "message"),
     [
-        ("failed", None, "Tip."),
+        ("failed", None, ""),
         ("failed", Diagnosis("Cause."), "Cause."),
         ("pending", None, "Not checked."),
         ("unanswered", None, "No answer."),

@@ -73,6 +73,11 @@ goals:
   after: [reachable]
   field: spec.selector
   feedback: A selector matches every Pod that has its labels, and `pod-template-hash` changes with each rollout.
+  causes:
+  - when: [{field: {kind: Service, name: albums, path: spec.selector, equals: {app: albums}}}]
+    text: The Service selects every Pod labeled `app=albums`, and not all of them have the pictures.
+  - when: [{field: {kind: Service, name: albums, path: spec.selector.track, equals: preview}}]
+    text: The Service selects the Pod of the preview, which has no pictures.
   test: Roll out albums
   do:
   - shell: kubectl rollout restart deployment albums; sleep 60

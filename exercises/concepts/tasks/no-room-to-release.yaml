@@ -26,6 +26,9 @@ goals:
 - goal: All visitors get version 2.0.
   feedback: A rolling update adds a Pod only within `maxSurge`, and stops an old one only within `maxUnavailable`. The events say why a new Pod waits.
   feedback_fields: [strategy]
+  causes:
+  - when: [{field: {kind: Deployment, name: web, path: spec.strategy.rollingUpdate.maxUnavailable, equals: 0}}, {count: {kind: Pod, selector: app=web, where: {spec.nodeName: null}, equals: 1}}]
+    text: "No node has room for the new Pod of `web`, and with `maxUnavailable: 0`, no old Pod stops before a new one is ready."
   do: [{show: The rollout has had four minutes.}]
   expect: [{page: {contains: v2}}]
   hints:

@@ -45,6 +45,11 @@ goals:
   points: 5
   goal: In an hour with one class of $(plan.orders) orders, all workers together run for at most $(plan.minutes) minutes.
   feedback: Every worker costs until it is removed. The cooldown period delays the step to zero, and the stabilization window all others.
+  causes:
+  - when: [{field: {kind: ScaledObject, name: worker, path: spec.minReplicaCount, greater_than: 0}}]
+    text: "`minReplicaCount` keeps a worker running for the whole hour, even without orders."
+  - when: [{field: {kind: ScaledObject, name: worker, path: spec.cooldownPeriod, absent: true}}]
+    text: After the last order, the workers stay for KEDA's cooldown period, which is five minutes by default.
   do: [{order_prints: $(plan.orders)}]
   expect:
   - count: {kind: HorizontalPodAutoscaler, where: {spec.scaleTargetRef.name: worker}, equals: 1}

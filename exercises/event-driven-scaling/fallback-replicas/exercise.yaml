@@ -45,6 +45,9 @@ goals:
   goal: Five minutes into such an outage, 80 orders arrive at once. They are printed within $(plan.seconds) seconds.
   field: spec.fallback
   feedback: While a scaler fails, KEDA keeps the current number of replicas, unless the ScaledObject has a fallback.
+  causes:
+  - when: [{field: {kind: ScaledObject, name: worker, path: spec.fallback.failureThreshold, greater_than: 40}}]
+    text: "`failureThreshold` counts failed polls, and not seconds, so the fallback has not begun yet."
   test: Order during an outage
   do:
   - &outage {metric: {kind: ScaledObject, name: worker, trigger: 0, fails: true}}
@@ -60,6 +63,9 @@ goals:
   field: spec.fallback
   after: [fallback]
   feedback: The fallback's replicas run for the whole outage, whether or not there are orders.
+  causes:
+  - when: [{field: {kind: ScaledObject, name: worker, path: spec.fallback.replicas, greater_than: $(plan.safe)}}]
+    text: The fallback starts more workers than the deadline needs.
   do: [*outage, {run: 5m}]
   expect: [{replicas: {kind: Deployment, name: worker, equals: $(plan.safe)}}]
   hints: ["Divide the orders by $(plan.each), and round up."]
@@ -69,6 +75,9 @@ goals:
   field: spec
   after: [fallback]
   feedback: A minimum applies at all times, and a fallback only while the scaler fails.
+  causes:
+  - when: [{field: {kind: ScaledObject, name: worker, path: spec.minReplicaCount, greater_than: 0}}]
+    text: "`minReplicaCount` applies all the time, so workers run even while KEDA can read the queue and finds it empty."
   do:
   - check: [{replicas: {kind: Deployment, name: worker, equals: 0}}]
   - order_prints: 100

@@ -45,6 +45,9 @@ goals:
   goal: While the queue is long, $(rate.up) workers are added at once every minute, from one up to $(rate.most).
   field: spec.advanced
   feedback: A policy limits the change within its `periodSeconds`. With several policies, the HPA follows the one that allows the most.
+  causes:
+  - when: [{field: {kind: ScaledObject, name: worker, path: "spec.advanced.horizontalPodAutoscalerConfig.behavior.scaleUp.policies[1].type", one_of: [Pods, Percent]}}, {field: {kind: HorizontalPodAutoscaler, name: keda-hpa-worker, path: spec.behavior.scaleUp.selectPolicy, equals: Max}}]
+    text: You have several policies for scaling up, and the HPA follows the one that allows the largest change.
   test: Fill the queue
   do:
   # The test sets the queue's length itself, so it would not notice that KEDA cannot read it.

@@ -48,6 +48,9 @@ goals:
   goal: With $(batch.below) orders in the queue, no worker starts before minute $(round.minute).
   field: spec.triggers[0].metadata
   feedback: "`listLength` decides how many workers run, and another setting whether any does. A trigger is active when the queue is longer than that threshold."
+  causes:
+  - when: [{field: {kind: ScaledObject, name: worker, path: "spec.triggers[0].type", equals: redis}}, {field: {kind: ScaledObject, name: worker, path: "spec.triggers[0].metadata.activationListLength", absent: true}}]
+    text: A single order already activates the Redis trigger. `listLength` decides only how many workers run.
   do:
   - order_prints: $(batch.below)
   - run: $(round.before)m

@@ -57,6 +57,9 @@ goals:
   field: spec.failedJobsHistoryLimit
   after: [successes]
   feedback: Failed Jobs have a limit of their own, and a time to live applies to them too.
+  causes:
+  - when: [{field: {kind: CronJob, name: $(job), path: spec.failedJobsHistoryLimit, equals: 1}}]
+    text: The CronJob keeps only one failed Job, which is the default.
   test: Close the shop for three hours
   do:
   - kubectl: scale deployment web --replicas=0
@@ -70,6 +73,9 @@ goals:
   field: spec.jobTemplate.spec.ttlSecondsAfterFinished
   after: [successes]
   feedback: A history limit keeps its Jobs for any length of time.
+  causes:
+  - when: [{field: {kind: CronJob, name: $(job), path: spec.jobTemplate.spec.ttlSecondsAfterFinished, absent: true}}]
+    text: Nothing deletes a finished Job because of its age. A history limit only counts Jobs.
   do:
   - run: 35m
   - kubectl: patch cronjob $(job) --type=merge -p '{"spec":{"suspend":true}}'

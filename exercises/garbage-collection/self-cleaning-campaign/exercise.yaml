@@ -54,6 +54,13 @@ goals:
   points: 6
   goal: Ten minutes after the Job has finished, it is gone, and so is everything that only the campaign uses.
   feedback: The garbage collector deletes an object when its owner is deleted, and a finished Job is deleted only if it has a time to live.
+  causes:
+  - when: [{field: {kind: Job, name: $(name)-timer, path: spec.ttlSecondsAfterFinished, absent: true}}]
+    text: Nothing deletes the Job when it has finished, and its dependents stay for as long as it exists.
+  - when: [{field: {kind: Service, name: $(name), path: metadata.ownerReferences, absent: true}}]
+    text: The Service `$(name)` has no owner, so the garbage collector leaves it.
+  - when: [{field: {kind: ConfigMap, name: offers, path: metadata.ownerReferences, absent: true}}]
+    text: The ConfigMap `offers` has no owner, so the garbage collector leaves it.
   test: Let the campaign end
   do:
   - &ending {shell: "kubectl wait --for=condition=Complete job/$(name)-timer --timeout=4h || true; sleep 600"}

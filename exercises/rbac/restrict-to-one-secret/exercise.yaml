@@ -46,6 +46,9 @@ goals:
   goal: The ServiceAccount can get the Secret `$(secret)`.
   explanation: The application can read its Secret.
   feedback: Check the rule, and the kind, name and namespace of the binding's subject.
+  causes:
+  - when: [{count: {kind: RoleBinding, namespace: $(ns), equals: 0}}]
+    text: There is no RoleBinding in the namespace `$(ns)`, and a Role grants nothing until it is bound.
   expect:
   - can_request:
       user: system:serviceaccount:$(ns):$(app)

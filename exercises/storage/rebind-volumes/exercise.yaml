@@ -39,6 +39,9 @@ goals:
   points: 5
   goal: Visitors see the six pictures on their old disk.
   feedback: A `Released` volume still refers to its deleted claim, by name and by UID, and binds to no other. `kubectl get pv` shows the name.
+  causes:
+  - when: [{exists: {kind: PersistentVolumeClaim, name: pictures}}, {count: {kind: PersistentVolume, where: {spec.claimRef.name: pictures, status.phase: Released}, equals: 1}}]
+    text: The new claim `pictures` did not get the old volume. That volume is still `Released`, because it refers to the deleted claim.
   expect: [{gallery: 6}, {count: {kind: PersistentVolume, where: {spec.claimRef.name: pictures}, equals: 1}}]
   hints:
   - The column `CLAIM` of `kubectl get pv` says which disk was whose. Note it before you change anything.
@@ -47,6 +50,9 @@ goals:
   points: 5
   goal: Redis has its $(orders) printed orders, and no new disk has been created.
   feedback: A volume without a `claimRef` goes to whichever claim fits first. A claim that finds no available volume gets a new one.
+  causes:
+  - when: [{exists: {kind: PersistentVolumeClaim, name: orders}}, {count: {kind: PersistentVolume, where: {spec.claimRef.name: orders, status.phase: Released}, equals: 1}}]
+    text: The new claim `orders` did not get the old volume. That volume is still `Released`, because it refers to the deleted claim.
   expect: [{printed: $(orders)}, {count: {kind: PersistentVolume, equals: 2}}]
   hints: ["Free the volumes before you apply the claims. If a new disk exists already, select **Undo**."]
 takeaway: >-

@@ -39,6 +39,9 @@ goals:
   points: 4
   goal: All $(size.replicas) replicas of `web` run on other nodes, and `n1` accepts no new Pods.
   feedback: A drain cordons the node, and then evicts its Pods. If it stops with an error, the message names the flag that it needs.
+  causes:
+  - when: [{field: {kind: Node, name: n1, path: spec.unschedulable, equals: true}}, {count: {kind: Pod, selector: app=web, where: {spec.nodeName: n1}, equals: $(size.replicas)}}]
+    text: Cordoning a node keeps new Pods away, but does not evict those that already run there.
   do:
   - create:
       apiVersion: v1
@@ -55,6 +58,9 @@ goals:
   goal: No visitor's request failed, and at least $(size.least) replicas were ready at every moment.
   after: [drained]
   feedback: Without a PodDisruptionBudget, a drain evicts all Pods at once. Only evictions respect a budget.
+  causes:
+  - when: [{count: {kind: PodDisruptionBudget, equals: 0}}]
+    text: There is no PodDisruptionBudget, so nothing limits how many Pods a drain evicts at once.
   expect:
   - ready_pods: {selector: app=web, at_least: $(size.least)}
   - failed_requests: {at_most: 0}

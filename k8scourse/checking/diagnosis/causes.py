@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import chain
 
 from k8scourse.analysis.reasons.links import Finding, roots
@@ -47,9 +48,10 @@ def why(case: Case, mistake: LocatedMistake | None) -> Diagnosis:
         is_secret = _gives_away(case, finding, statement.root)
         cause = _in_brief(case, finding, statement.root, shows_causes=not is_secret) or statement.text
         evidence = _evidence(case, finding, cause, statement.root if mistake and mistake.edit else None)
-        rule = _rule_of_goal(case, mistake) if is_secret else _rule(case, statement.root, mistake)
-        return Diagnosis(shorten(cause, _MAX_LENGTH), rule=rule, evidence=evidence, command=command)
-    return Diagnosis("", rule=_rule_of_goal(case, mistake))
+        # Without its secret, a reason is only a symptom.
+        general = _feedback(case, mistake) if is_secret else Diagnosis(rule=_rule(case, statement.root, mistake))
+        return replace(general, cause=shorten(cause, _MAX_LENGTH), evidence=evidence, command=command)
+    return _feedback(case, mistake)
 
 
 def _evidence(case: Case, finding: Finding, cause: str, root: Reason | None) -> tuple[str, ...]:
@@ -82,16 +84,11 @@ def _causes(case: Case, mistake: LocatedMistake | None) -> Iterator[Statement]:
 
 
 def _rule(case: Case, root: Reason | None, mistake: LocatedMistake | None) -> str:
-    """Return the goal's rule for work that remains, and the reason's own for a problem that the learner has added."""
+    """Return the rule of a reason, or else the goal's feedback if the tested edit is in a field that it is about."""
     own_rule = _rule_of_reason(root, mistake) if root else ""
-    if own_rule and mistake and mistake.edit is None:
-        return own_rule  # No single edit tells whether the goal's rule applies.
-    if not (mistake.is_own if mistake else case.objects):
-        return _rule_of_goal(case, mistake) or own_rule
-    is_declared = mistake is not None and case.goal.feedback_fields is not None
-    if own_rule or not is_declared or (root and has_flag(root, "prevents_start")):
+    if own_rule or (root and has_flag(root, "prevents_start") and mistake and mistake.is_own):
         return own_rule
-    return _rule_of_goal(case, mistake)
+    return _feedback(case, mistake).rule
 
 
 def _rule_of_reason(root: Reason, mistake: LocatedMistake | None) -> str:
@@ -107,13 +104,15 @@ def _rule_of_reason(root: Reason, mistake: LocatedMistake | None) -> str:
     return ""
 
 
-def _rule_of_goal(case: Case, mistake: LocatedMistake | None) -> str:
-    """Return the goal's `feedback`, unless the edit is in other fields than it is about."""
+def _feedback(case: Case, mistake: LocatedMistake | None) -> Diagnosis:
+    """Return the goal's `feedback` as background. It is a rule if the tested edit is in its `feedback_fields`."""
     fields = case.goal.feedback_fields
-    if fields is not None and mistake is None and case.objects:
-        return ""  # The learner has written something, and no trial has shown which part of it is wrong.
     edited = {name for change in _changes_of(mistake) for name in _edited_names(change)}
-    return "" if fields is not None and edited and edited.isdisjoint(fields) else case.goal.feedback
+    if fields is not None and edited:
+        return Diagnosis(rule="" if edited.isdisjoint(fields) else case.goal.feedback)
+    if fields is not None and mistake is None and case.objects:
+        return Diagnosis()  # The learner has written something, and no trial has shown which part of it is wrong.
+    return Diagnosis(background=case.goal.feedback)
 
 
 def _changes_of(mistake: LocatedMistake | None) -> list[Change]:

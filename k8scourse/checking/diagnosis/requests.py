@@ -312,14 +312,15 @@ def _unapplied(case: Case, trials: Trials, path: str) -> Diagnosis | None:
 def _failed_commands(case: Case, trials: Trials) -> Iterator[Obstacle]:
     """Yield the commands that were meant to meet this goal and changed nothing, unless they would succeed by now."""
     commands = [command for command in case.answer.commands[-MAX_ENTRIES:] if not only_reads(command.text)]
-    rule = case.goal.feedback if case.answer.task.policy.shows_edits else ""
+    background = case.goal.feedback if case.answer.task.policy.shows_edits else ""
     for index, command in enumerate(commands):
         later = commands[index + 1 :]
         if _is_given_up(case, command, later) or not _is_about_the_task(case, command):
             continue
         if not command.has_failed:
             if cause := _ignored_part(case, command, is_last=not later):
-                yield Obstacle(replace(at_command(command, cause), rule=rule), is_latest=False, command=command)
+                diagnosis = replace(at_command(command, cause), background=background)
+                yield Obstacle(diagnosis, is_latest=False, command=command)
         elif cause := _waiting_deletion(case, command):
             yield Obstacle(at_command(command, cause), is_latest=not later, command=command)
         elif (repeated := trials.repeat(command) if later else command).has_failed:
@@ -328,7 +329,7 @@ def _failed_commands(case: Case, trials: Trials) -> Iterator[Obstacle]:
             diagnosis = at_command(command, _command_error(case, repeated, _error_text(repeated.result)))
             is_refused = get_path(repeated.result.status, "reason") in _REFUSALS
             refusal = _command_error(case, repeated, _error_text(repeated.result, with_advice=False))
-            yield Obstacle(replace(diagnosis, rule=rule if is_refused else ""), is_latest, command, refusal)
+            yield Obstacle(replace(diagnosis, background=background if is_refused else ""), is_latest, command, refusal)
 
 
 def _waiting_deletion(case: Case, command: CommandRecord) -> str:

@@ -14,12 +14,13 @@ from __future__ import annotations
 import warnings
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
 from k8scourse.checking.diagnosis.advice import advise, locate
 from k8scourse.checking.diagnosis.causes import blamed_values, why
 from k8scourse.checking.diagnosis.changes import CandidateEdit, Rank, Target
 from k8scourse.checking.diagnosis.command_lines import command_name, flag_and_value
-from k8scourse.checking.diagnosis.deleted_objects import way_back, way_back_for_goal
+from k8scourse.checking.diagnosis.deleted_objects import tested_way_back
 from k8scourse.checking.diagnosis.mistake_sentences import missing_field, state_at
 from k8scourse.checking.diagnosis.mistakes import (
     LocatedMistake,
@@ -42,56 +43,108 @@ from k8scourse.checking.diagnosis.strategies import (
 )
 from k8scourse.checking.diagnosis.text_differences import command_candidates, file_candidates
 from k8scourse.checking.diagnosis.trials import Fix, Trials
+from k8scourse.checking.diagnosis.wording import at_field, sentence
 from k8scourse.checking.goal_runner import Steps
 from k8scourse.checking.result import Diagnosis
+from k8scourse.checking.rules.diff import overlaps
 from k8scourse.checking.task_session import CommandRecord
 from k8scourse.checking.wording import permissions
+from k8scourse.kube.machinery.fieldpath import parse_path
 
 UNKNOWN = "This goal is not met yet."
 _MAX_WORDS = 30
 """A longer message leaves its observation to the evidence, because a reason begins with its own symptom."""
 
 
+class Search(NamedTuple):
+    """A diagnosis, with the mistake that a trial has shown, and the obstacle that it reports."""
+
+    diagnosis: Diagnosis
+    mistake: LocatedMistake | None = None
+    obstacle: Obstacle | None = None
+
+
 def diagnose(case: Case) -> Steps[Diagnosis]:
-    """Return why a goal is not met. This pauses before each trial, and changes nothing."""
+    """Return what Check says about a goal that is not met. This pauses before each trial, and changes nothing."""
     if case.answer.task.policy.is_from_pool:
-        # Finding the cause is the task, and a command that fails is how the learner reproduces the symptom.
-        return Diagnosis(observation(case) or UNKNOWN)
+        return only_observed(case)
+    trials = Trials(case)
     try:
-        return _with_way_back(case, (yield from _diagnose(case, Trials(case))))
+        diagnosis = (yield from search(case, trials)).diagnosis
+        step = None if diagnosis.remedy else tested_way_back(case, trials, diagnosis)
     except Exception as error:  # noqa: BLE001 (An answer can contain anything, and its score must not depend on this.)
         warnings.warn(f"{case.answer.task.id}: the diagnosis failed: {error!r}", RuntimeWarning, stacklevel=1)
-        return Diagnosis(UNKNOWN)
+        return Diagnosis(observed=UNKNOWN)
+    return replace(diagnosis, remedy=(step,)) if step else diagnosis
 
 
-def _diagnose(case: Case, trials: Trials) -> Steps[Diagnosis]:
+def only_observed(case: Case) -> Diagnosis:
+    """Return the diagnosis for an incident, in which finding the cause is the task."""
+    return Diagnosis(observed=observation(case) or UNKNOWN)
+
+
+def search(case: Case, trials: Trials, known: Fix | None = None, *, is_begun: bool = True) -> Steps[Search]:
+    """Search for the mistake behind a failed goal.
+
+    Args:
+        case: The goal.
+        trials: Runs the trials.
+        known: The fix of an earlier goal, if it meets this one too.
+        is_begun: Whether the learner has worked on the goal, so that there may be something to correct.
+    """
+    found = yield from _search(case, trials, known, is_begun=is_begun)
+    diagnosis = found.diagnosis
+    if not (diagnosis.quoted or diagnosis.remedy or found.obstacle):
+        diagnosis = _with_named_field(case, diagnosis, found.mistake)
+    if not diagnosis.observed:
+        seen = observation(case) or UNKNOWN
+        diagnosis = replace(diagnosis, observed=seen, is_cause_enough=bool(diagnosis.cause))
+    is_evident = explains_itself(case) and diagnosis.observed != UNKNOWN
+    is_explained = is_evident or case.answer.task.policy.plays_drills or diagnosis.cause or diagnosis.quoted
+    return found._replace(diagnosis=replace(diagnosis, is_explained=bool(is_explained or diagnosis.remedy)))
+
+
+def _search(case: Case, trials: Trials, fix: Fix | None, *, is_begun: bool) -> Steps[Search]:
     policy = case.answer.task.policy
-    # In an exam, a failed command may belong to any of the problems.
-    blocked = [] if policy.has_independent_goals else list(obstacles(case, trials))
+    # A failed command may belong to any problem of an exam, and is how a learner reproduces an incident's symptom.
+    blocked = [] if fix or policy.has_independent_goals or policy.is_from_pool else list(obstacles(case, trials))
     if policy.plays_drills:
         # A drill says what went wrong. The design is the learner's, and each trial would take seconds.
-        return blocked[0].diagnosis if blocked else Diagnosis(case.result.found)
+        drill = Search(Diagnosis(observed=case.result.found))
+        return Search(blocked[0].diagnosis, obstacle=blocked[0]) if blocked else drill
     obstacle = next((obstacle for obstacle in blocked if obstacle.is_latest), None)
     if obstacle and (diagnosis := (yield from _if_in_the_way(case, trials, obstacle))):
-        return diagnosis
-    fix = None
-    if case.has_work:
-        strategies = FOR_INDEPENDENT_GOALS if policy.has_independent_goals else STRATEGIES
-        fix = yield from first_fix(case, trials, strategies)
+        return Search(diagnosis, obstacle=obstacle)
+    if fix is None and is_begun and case.has_work:
+        fix = yield from _tested_fix(case, trials)
     mistake = None
-    advice = Diagnosis("")
+    advice = Diagnosis()
     if fix:
-        fix = (yield from _repetition(case, trials, fix)) or fix
         mistake = yield from one_mistake(case, trials, fix)
         advice = advise(case, mistake)
     if obstacle is None:
         obstacle = _earlier_obstacle(blocked, advice, mistake, fix)
         if obstacle and (diagnosis := (yield from _if_in_the_way(case, trials, obstacle))):
-            return diagnosis
+            return Search(diagnosis, obstacle=obstacle)
     diagnosis = yield from _with_reason(case, trials, advice, mistake)
-    if obstacle:
-        return _after_refusal(obstacle, diagnosis, fix)
-    return diagnosis if diagnosis.cause else replace(diagnosis, cause=diagnosis.rule or UNKNOWN, rule="")
+    return Search(_after_refusal(obstacle, diagnosis, fix) if obstacle else diagnosis, mistake, obstacle)
+
+
+def _with_named_field(case: Case, diagnosis: Diagnosis, mistake: LocatedMistake | None) -> Diagnosis:
+    """Point to the learner's own field that the test has refused, or else to the goal's `field`."""
+    result = case.result
+    written = case.objects.get(result.source)
+    if written is None or written.source is None or not (result.field or case.goal.field):
+        return diagnosis
+    path = parse_path(result.field or case.goal.field)
+    if result.field:
+        is_place = case.version(written.target).is_own(path)
+    else:
+        is_elsewhere = mistake is not None and not any(overlaps(one.path, path) for one in mistake.whole.changes)
+        is_place = not (case.hides_faults or is_elsewhere)
+    at = at_field(case.answer, written.source, path)
+    located = replace(diagnosis, file=at.file, line=at.line, quoted=at.quoted, source=at.source, field=at.field)
+    return located if is_place else diagnosis
 
 
 def _with_reason(case: Case, trials: Trials, advice: Diagnosis, mistake: LocatedMistake | None) -> Steps[Diagnosis]:
@@ -127,17 +180,14 @@ def _if_in_the_way(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diag
 
 
 def _after_refusal(obstacle: Obstacle, diagnosis: Diagnosis, fix: Fix | None) -> Diagnosis:
-    """State a refusal, and then why the goal is not met. A rule takes the place of a missing cause."""
+    """State a refusal, and then why the goal is not met."""
     refused = obstacle.diagnosis
     if not (diagnosis.quoted or diagnosis.remedy or diagnosis.fix or refused.file):
         diagnosis = replace(diagnosis, quoted=refused.quoted)
-    if diagnosis.cause:
-        explanation = diagnosis.cause
-        rule = diagnosis.rule or refused.rule
-    else:
-        explanation = diagnosis.rule
-        rule = "" if refused.rule == diagnosis.rule else refused.rule
-    return replace(diagnosis, cause=f"{_refusal_beside(obstacle, fix)} {explanation}".strip(), rule=rule)
+    if not (diagnosis.cause or diagnosis.lesson):
+        diagnosis = replace(diagnosis, background=refused.background)
+    seen = "" if diagnosis.is_cause_enough else diagnosis.observed
+    return replace(diagnosis, observed=f"{_refusal_beside(obstacle, fix)} {seen}".strip(), is_cause_enough=False)
 
 
 def _refusal_beside(obstacle: Obstacle, fix: Fix | None) -> str:
@@ -178,7 +228,9 @@ def _with_mistake(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagn
     advice = advise(case, mistake)
     if diagnosis.file or all(_corrects(candidate, obstacle.command) for candidate in mistake.fix.candidates):
         cause = f"{_refusal_beside(obstacle, fix)} {advice.cause}".strip()
-        return replace(advice if advice.quoted else diagnosis, cause=cause, remedy=advice.remedy, fix=advice.fix)
+        return replace(
+            advice if advice.quoted else diagnosis, background="", cause=cause, remedy=advice.remedy, fix=advice.fix
+        )
     return None
 
 
@@ -207,7 +259,13 @@ def _corrects(candidate: CandidateEdit, command: CommandRecord) -> bool:
 # Locating the mistake
 
 
-def first_fix(case: Case, trials: Trials, strategies: Sequence[Strategy]) -> Steps[Fix | None]:
+def _tested_fix(case: Case, trials: Trials) -> Steps[Fix | None]:
+    strategies = FOR_INDEPENDENT_GOALS if case.answer.task.policy.has_independent_goals else STRATEGIES
+    fix = yield from _first_fix(case, trials, strategies)
+    return fix and ((yield from _repetition(case, trials, fix)) or fix)
+
+
+def _first_fix(case: Case, trials: Trials, strategies: Sequence[Strategy]) -> Steps[Fix | None]:
     """Return the first fix of the learner's own work, or else the first that only continues it."""
     differences = Differences(case)
     unfinished = None
@@ -289,42 +347,45 @@ def _repetition(case: Case, trials: Trials, fix: Fix) -> Steps[Fix | None]:
 
 
 def _explained(case: Case, advice: Diagnosis, mistake: LocatedMistake | None, reason: Diagnosis) -> Diagnosis:
-    """Join the observation, the reason and the advice. The cause is "" if none of them has words."""
+    """Join the observation, the reason and the advice. Any of them may have no words."""
+    policy = case.answer.task.policy
     seen = observation(case, is_own_mistake=mistake is not None and mistake.fix.is_all_own)
+    if policy.has_independent_goals:
+        seen = seen or sentence(case.result.found)  # An exam has tests of its own, which word what they have found.
     what_is_wrong = advice.cause or _state(case, mistake, advice, reason, seen)
-    explanation = f"{reason.cause} {what_is_wrong}".strip()
-    cause = f"{seen} {explanation}".strip()
-    is_about_another = mistake is not None and not mistake.removes(observed(case))
-    is_too_long = len(cause.split()) > _MAX_WORDS and not explains_itself(case)
-    is_folded = bool(reason.cause) and (is_about_another or is_too_long)
+    cause = f"{reason.cause} {what_is_wrong}".strip()
+    is_folded = bool(reason.cause) and _is_needless(case, seen, cause, mistake)
     if is_folded or (reason.cause and not seen):
-        cause = _with_opening(where_observed(case), explanation)
+        cause = _with_opening(where_observed(case), cause)
     # A mistake that has a name, such as a slip, does not come from a misunderstood rule.
-    shows_rule = not cause or (case.answer.task.policy.shows_edits and not advice.cause)
+    shows_rule = not (seen or cause) or (policy.shows_edits and not advice.cause)
     command = permissions.review_command(case.expectation) or reason.command
     evidence = [*captions_of_test(case), seen if is_folded else "", *reason.evidence]
     return replace(
         advice,
         cause=cause,
+        observed=seen,
+        is_cause_enough=is_folded,
         rule=reason.rule if shows_rule else "",
+        background=reason.background if shows_rule else "",
         evidence=tuple(filter(None, evidence)),
         command="" if case.reveals(command) else command,
         hint=_left_to_hint(case, mistake),
     )
 
 
+def _is_needless(case: Case, seen: str, cause: str, mistake: LocatedMistake | None) -> bool:
+    """Return whether an observation would only distract from a cause that begins with a reason."""
+    is_about_another = mistake is not None and not mistake.removes(observed(case))
+    is_too_long = len(f"{seen} {cause}".split()) > _MAX_WORDS and not explains_itself(case)
+    # The author's own sentence says better what the output of their script means.
+    is_reworded = case.expectation.word == "output" and any(cause.startswith(one.text) for one in case.goal.causes)
+    return is_about_another or is_too_long or is_reworded
+
+
 def _left_to_hint(case: Case, mistake: LocatedMistake | None) -> str:
     """Name a missing field in a milestone, where choosing it is part of the work."""
     return missing_field(case, mistake.edit) if mistake and mistake.edit and case.answer.task.project else ""
-
-
-def _with_way_back(case: Case, diagnosis: Diagnosis) -> Diagnosis:
-    if diagnosis.remedy:
-        return diagnosis
-    way = way_back(case.answer.session, f"{diagnosis.cause} {diagnosis.rule}")
-    if not (way or diagnosis.fix):  # A fix has been tested without the object.
-        way = way_back_for_goal(case)
-    return replace(diagnosis, rule=f"{diagnosis.rule} {way}".strip())
 
 
 def _state(case: Case, mistake: LocatedMistake | None, advice: Diagnosis, reason: Diagnosis, seen: str) -> str:

@@ -18,10 +18,11 @@ from k8scourse.api import Cluster
 from k8scourse.checking.diagnosis.changes import field_names, scalars
 from k8scourse.checking.diagnosis.snapshot import Case
 from k8scourse.checking.diagnosis.trials import Fix
-from k8scourse.checking.diagnosis.wording import code, sentence
+from k8scourse.checking.diagnosis.wording import code, sentence, shorten, title
 from k8scourse.checking.effects.facts import OUTCOMES
 from k8scourse.checking.keywords.access_bounds import Counterexample
 from k8scourse.checking.keywords.effect_steps import differing_effect
+from k8scourse.checking.keywords.outcome_steps import logs_of
 from k8scourse.checking.objects import RBAC_KINDS, WORKLOADS, object_id, pod_spec, stored_objects
 from k8scourse.checking.starting_state import run_steps
 from k8scourse.checking.wording.permissions import describe_request
@@ -135,6 +136,7 @@ def recorded_causes(case: Case, fix: Fix | None) -> Iterator[Statement]:
         yield from _denials(case, fix, *request, "")
     if fix:
         yield from _decisions(case, fix, keys)
+        yield from _logged_errors(case, fix)
 
 
 def _statements(
@@ -360,6 +362,25 @@ def _decisions(case: Case, fix: Fix, keys: list[str]) -> Iterator[Statement]:
         finding = follow(case.end, reason)._replace(lead=_lead_of(case, reason))
         for root in _conclusive_roots(finding, fix)[:1]:
             yield Statement(partial(holds, reason), finding=finding, root=root)
+
+
+def _logged_errors(case: Case, fix: Fix) -> Iterator[Statement]:
+    """Yield the latest error in the log of each workload that a fix changes. A failed step may leave no other trace."""
+
+    def holds(key: str, error: str, run: Case) -> bool:
+        return any(_words(line) == _words(error) for line in _errors_of(run, key))
+
+    for key in dict.fromkeys(_corrected_objects(fix)) if fix.is_all_own or not case.hides_faults else ():
+        for error in _errors_of(case, key)[-1:]:
+            text = f'The {title(stored_objects(case.end)[key])} logged "{shorten(error)}".'
+            yield Statement(partial(holds, key, error), text)
+
+
+def _errors_of(run: Case, key: str) -> list[str]:
+    workload = stored_objects(run.end).get(key)
+    if workload is None or workload["kind"] not in (*WORKLOADS, "Pod"):
+        return []
+    return re.findall(r"\bERROR\b.*", "\n".join(islice(logs_of(run.end, workload), _MAX_OBJECTS)))
 
 
 def _is_telling(reason: Reason, *, is_edited: bool) -> bool:

@@ -1,4 +1,4 @@
-"""Describes a failed goal without the search for a fix: as a sentence for a report, and as data to compare answers."""
+"""Describes a failed goal as data with which answers are compared. This needs no search for a fix."""
 
 from __future__ import annotations
 
@@ -6,24 +6,19 @@ import math
 import re
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from itertools import chain
 from typing import Any
 
 from k8scourse.analysis.reasons.links import roots
-from k8scourse.checking.diagnosis.causes import why
 from k8scourse.checking.diagnosis.changes import CandidateEdit, Change, Target, compare, field_names, scalars
 from k8scourse.checking.diagnosis.command_lines import command_name, flag_and_value
 from k8scourse.checking.diagnosis.object_commands import is_restart
 from k8scourse.checking.diagnosis.object_differences import candidates_in_own_words
-from k8scourse.checking.diagnosis.observation import observation
-from k8scourse.checking.diagnosis.requests import Obstacle, obstacles
 from k8scourse.checking.diagnosis.snapshot import Case
 from k8scourse.checking.diagnosis.statements import Statement, explains_itself, recorded_causes, stated_causes
 from k8scourse.checking.diagnosis.strategies import Differences
-from k8scourse.checking.diagnosis.trials import Trials
 from k8scourse.checking.objects import as_manifest, is_gone
-from k8scourse.checking.result import Diagnosis, GoalResult, Symptom
+from k8scourse.checking.result import Symptom
 from k8scourse.checking.rules.writes import OPENING
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, format_path, get_path
 from k8scourse.kube.machinery.quantity import QuantityError, parse_quantity
@@ -37,35 +32,6 @@ _FREE_FIELDS = (*_LABEL_FIELDS, "mountPath", "nodePort")
 """One wrong value in these is the same mistake as another."""
 _UNIT_FACTOR = 500
 """A quantity that is this many times too large or too small has the wrong unit, which is another mistake."""
-
-
-def explained(cases: Sequence[Case]) -> dict[str, GoalResult]:
-    """Return the results of the failed goals of one answer by ID, each with its `explanation` and its `symptom`."""
-    if not cases:
-        return {}
-    task = cases[0].answer.task
-    obstacle = latest_obstacle(cases[0])
-    departures = departures_of(cases[0]) if task.solution and task.solution.wrong else []
-    results = {}
-    for case in cases:
-        # In an incident, even Check says only what was observed.
-        reason = Diagnosis("") if task.policy.is_from_pool else why(case, None)
-        # No trial has shown which of several reasons matters, so the whole chain is better than its first part.
-        sentences = [next(iter(reason.evidence), reason.cause) or observation(case)]
-        if obstacle and case is cases[0]:
-            sentences.insert(0, obstacle.refusal or obstacle.diagnosis.cause)
-        symptom = symptom_of(case, departures) if departures else None
-        results[case.goal.id] = replace(case.result, explanation=" ".join(sentences).strip(), symptom=symptom)
-    return results
-
-
-def latest_obstacle(case: Case) -> Obstacle | None:
-    """Return what has kept the learner's latest work from reaching the cluster."""
-    policy = case.answer.task.policy
-    # In an incident, a command that fails is how the learner reproduces the symptom.
-    if policy.is_from_pool or policy.has_independent_goals:
-        return None
-    return next((obstacle for obstacle in obstacles(case, Trials(case)) if obstacle.is_latest), None)
 
 
 def departures_of(case: Case) -> list[CandidateEdit]:

@@ -14,6 +14,7 @@ from k8scourse.checking.objects import (
     is_rolled_out,
     object_id,
     object_title,
+    pods_of,
     selects,
     stored_objects,
 )
@@ -61,7 +62,7 @@ def failing_workloads(evidence: Evidence) -> Iterator[Violation]:
         if obj["kind"] not in (*WORKLOADS, "Pod") or not _has_new_spec(comparison):
             continue
         if obj["kind"] != "Pod" and _keeps_failing(evidence, obj, is_rolled_out):
-            yield comparison.violation("lacks ready Pods")
+            yield _not_rolled_out(evidence, comparison)
         elif any("livenessProbe" in container or "startupProbe" in container for container in containers_of(obj)):
             later = evidence.later
             # Only an answer that postpones a probe makes the grader wait for it.
@@ -71,6 +72,18 @@ def failing_workloads(evidence: Evidence) -> Iterator[Violation]:
             # The restarts of earlier tries do not count.
             if _restarts(later, obj) > _restarts(evidence.after, obj):
                 yield comparison.violation("has a container that keeps restarting")
+
+
+def _not_rolled_out(evidence: Evidence, comparison: Comparison) -> Violation:
+    """Tell a stuck rollout from an outage. Both have one identity, because handouts contain its digest."""
+    violation = comparison.violation("lacks ready Pods")
+    later = stored_objects(evidence.later)[object_id(comparison.obj)]
+    if not is_ready(later):
+        return violation
+    is_pending = any(not pod["spec"].get("nodeName") for pod in pods_of(evidence.later, later))
+    obstacle = "stays Pending, because it fits on no node" if is_pending else "does not become ready"
+    text = f"the rollout of {object_title(later)} does not finish. A new Pod {obstacle}"
+    return violation._replace(text=text, ground="After your changes,")
 
 
 def missing_workloads(evidence: Evidence) -> Iterator[Violation]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from http import HTTPStatus
 
 from k8scourse.checking.wording import etcd, images, network, objects, permissions, responses
 from k8scourse.checking.wording.fields import Argument, field_name, listed, plain
@@ -153,6 +154,9 @@ def _observed_state(found: object, expected: FailedExpectation) -> str:
             return f"the {objects.title(argument)} is not `{argument['type']}`"
         case "watched", Observed(value=[]):
             return "a client's watch stays open, and receives nothing"
+        case "can_request", ActionResponse(code=int(code)) if argument["allowed"] or code < HTTPStatus.BAD_REQUEST:
+            outcome = permissions.can_request({**argument, "allowed": not argument["allowed"]}) or ""
+            return outcome.replace(" must not ", " may not ", 1)
         case "raft.same_log", Observed() as observed:
             return _describe_observed(observed, expected.word)
         case word, Observed() as observed if description := describe_expected(expected):

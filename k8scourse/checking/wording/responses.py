@@ -11,6 +11,7 @@ from k8scourse.scenario.findings import CommandOutput
 from k8scourse.scenario.response import ActionResponse
 
 _MAX_LINES = 4
+_MIN_WORDS = 3
 _ERROR_PREFIX = "error: "
 _URL = re.compile(r"https?://[^\s'\"]+")
 _OUTPUT_PHRASES = {
@@ -52,23 +53,35 @@ def describe_run(step: Argument, found: CommandOutput, expected: Argument, known
         heading = re.search(r"<title>(.*?)</title>", found.stdout)
         if not (heading or difference or found.exit_code):
             printed = " ".join(printed.split())  # The first line of a text may be only the name of the shop.
-        printed = (heading[1] if heading else printed.partition("\n")[0]).replace("`", "'")
+        lines = printed.split("\n")
+        # wget reports its progress before its error.
+        printed = (heading[1] if heading else lines[-1 if found.exit_code else 0]).replace("`", "'")
         if heading and "contains" in expected and not difference and not found.exit_code:
             return f"{subject} returns the page `{printed}`, which does not show what the goal asks for"
     elif found.exit_code and found.stderr and printed:
         return f"the error is `{printed.removeprefix(_ERROR_PREFIX)}`"
     else:
-        return f"the result is `{printed}`{difference}" if printed and difference else ""
+        return _describe_difference(command, printed, difference)
     if found.exit_code:
         return f"{subject} fails" + (f" with `{printed}`" if printed else "")
     return f"{subject} {verb} " + (f"`{printed}`{difference}" if printed else "nothing")
+
+
+def _describe_difference(command: str, printed: str, difference: str) -> str:
+    """Name a command that the learner has not seen, because its output alone would not tell what was measured."""
+    if not (printed and difference):
+        return ""
+    is_quoted = "\n" not in printed and f"`{printed}`" not in difference
+    return f"`{command}` prints {f'`{printed}`' if is_quoted else 'a text'}{difference}"
 
 
 def _describe_script(script: str, found: CommandOutput) -> str:
     """Quote the last line of a script that ends by saying in its author's words what it has found, or name its URLs."""
     line = found.stdout.rpartition("\n")[2]
     is_worded = "echo" in script and any(word.isalpha() and word in script for word in line.split())
-    return f"the result is: {plain(line)}" if is_worded else _several_requests(script)
+    # A word or two, such as "missing", do not tell what was measured.
+    is_phrase = len(line.split()) >= _MIN_WORDS
+    return f"the goal's script reports {plain(line)}" if is_worded and is_phrase else _several_requests(script)
 
 
 def _several_requests(script: str) -> str:

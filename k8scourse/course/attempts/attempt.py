@@ -22,12 +22,11 @@ from k8scourse.checking.checker import (
     Steps,
     best_work,
     check_session,
-    finish,
     log_of,
     observations,
 )
 from k8scourse.checking.diagnosis.deleted_objects import way_back
-from k8scourse.checking.goal_runner import GoalRunner
+from k8scourse.checking.goal_runner import GoalRunner, finish
 from k8scourse.checking.result import Diagnosis, Evaluation, TaskResult
 from k8scourse.checking.task_session import TaskSession
 from k8scourse.content.loader import find_task

@@ -114,8 +114,7 @@ def problems_of(task: Task, session: TaskSession, result: TaskResult) -> list[Pr
     left_out = ("missing", "remark") if has_mistake else ("missing",)
     for note in result.notes:
         if note.kind not in left_out and all(note.text != violation.sentence for violation in session.violations):
-            remedy = remedy_for_rule(session, None, note.source) if note.kind == "rule violation" else note.remedy
-            problems.append(_problem(NOTE_HEADINGS[note.kind], replace(note, remedy=remedy)))
+            problems.append(_problem(NOTE_HEADINGS[note.kind], replace(note, remedy=_remedy_for(session, note))))
     if task.project:
         return [*problems, *_milestone_problems(task, session, result)]
     if result.first_failure is None:
@@ -123,6 +122,15 @@ def problems_of(task: Task, session: TaskSession, result: TaskResult) -> list[Pr
     if extras := [object_title(obj) for obj in session.checkpoints()[-1].extras if obj["kind"] != "Pod"]:
         problems.append(Problem(f"The task does not ask for {', '.join(extras)}, so the goals ignore that."))
     return problems
+
+
+def _remedy_for(session: TaskSession, note: AnswerProblem) -> str:
+    if note.kind != "rule violation":
+        return note.remedy
+    # Health is judged by the final state alone, and Undo would also take back the work that meets the goals.
+    if note.rule == "health" and note.source in stored_objects(session.cluster):
+        return "To clear it, correct the setting that causes it."
+    return remedy_for_rule(session, None, note.source)
 
 
 def remedy_for_rule(session: TaskSession, step: int | None, source: str = "") -> str:
@@ -170,7 +178,8 @@ def _cluster_behind(session: TaskSession, result: TaskResult) -> Problem | None:
         for obj, command in deleted_objects(session):
             # Rebuilding from the files would not bring back what the task has provided.
             if not _stays_broken(session.cluster, manifests.values(), [json.dumps(as_manifest(obj)), *unapplied]):
-                return Problem(f"Your files are right, but your cluster does not work. {undo_offer(obj, command)}")
+                offer = undo_offer(session, obj, command)
+                return Problem(f"Your files are right, but your cluster does not work. {offer}")
         obstacle = "an earlier mistake has left objects there that do not recover"
     else:
         return None

@@ -6,7 +6,8 @@ import json
 from collections.abc import Iterator
 
 from k8scourse import __version__
-from k8scourse.checking.checker import EarlierChecks, check_session, finish
+from k8scourse.checking.checker import EarlierChecks, check_session
+from k8scourse.checking.goal_runner import finish
 from k8scourse.checking.task_session import TaskSession
 from k8scourse.content.current_outline import course_outline
 from k8scourse.content.loader import find_experiment, find_task

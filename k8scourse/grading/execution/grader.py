@@ -11,7 +11,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from k8scourse import __version__
 from k8scourse.checking.answers import MAX_ANSWER_LENGTH
@@ -135,14 +135,23 @@ class Grader:
         return variants
 
     def evaluate(
-        self, task: Task, variant: Variant, answers: Mapping[str, str], call: Callable[[WorkerRequest], Reply]
+        self,
+        task: Task,
+        variant: Variant,
+        answers: Mapping[str, str],
+        call: Callable[[WorkerRequest], Reply],
+        *,
+        explains: bool = False,
     ) -> Reply:
         """Check *answers* through *call*, caching the reply by variant and answers."""
-        key = digest([task.id, task.grading_digest, task.variant_digest(variant), dict(answers), self.max_steps])
+        answers = {part.name: answers[part.name] for part in task.parts if part.name in answers}
+        key = digest([task.id, task.grading_digest, task.variant_digest(variant), answers, self.max_steps, explains])
         try:
             reply = json.loads(self.results.get(key) or "")
         except ValueError:  # missing or corrupt
-            reply = call(make_check_request(task, variant.seed, answers, self.max_steps, self.memory))
+            reply = call(
+                make_check_request(task, variant.seed, answers, self.max_steps, self.memory, explains=explains)
+            )
             if "error" in reply:
                 return reply
             known = canonical_json(reply)
@@ -281,6 +290,7 @@ class _Grading:
             best_first.setdefault((grade.fingerprint, grade.upload or grade.at), (grade, attempt))
         *earlier, (grade, attempt) = reversed(best_first.values())
         self.answers[task.id] = attempt.answers
+        grade = self._explained(task, attempt, grade)
         for _, other in earlier:
             self.files.keep_excerpt(other.shown, "\n".join(other.answers.values()))
         # A plain file may be only a part of the answer, or a script may need the files beside it.
@@ -292,7 +302,38 @@ class _Grading:
             if grade.status == "unread":
                 grade = replace(grade, fingerprint=_short_digest(contents))
         # A doubtful repair comes last, so that deciding it cannot hide another reason for a pending grade.
-        return [decided_grade(one, {}) for one in (*(other for other, _ in earlier), grade)]
+        return [decided_grade(one, {}) for one in (*self._with_best_explained(task, earlier, grade), grade)]
+
+    def _with_best_explained(
+        self, task: Task, earlier: Sequence[tuple[Grade, SubmittedAttempt]], latest: Grade
+    ) -> list[Grade]:
+        """Return the grades of the earlier attempts. One that is better than the latest may count instead."""
+        most = max((grade.earned or 0 for grade, _ in earlier), default=0)
+        may_count = most > (latest.earned or 0)
+        return [
+            self._explained(task, attempt, grade) if may_count and grade.earned == most else grade
+            for grade, attempt in earlier
+        ]
+
+    def _explained(self, task: Task, attempt: SubmittedAttempt, grade: Grade) -> Grade:
+        """Add the diagnosis of each failed goal, and the mistakes. If that fails, the grade stands without them."""
+        scored = grade.result
+        if scored is None or scored["earned"] == scored["points"] or _is_undecided(scored):
+            return grade
+        checked = task if scored["version"] == task.version else at_version(task, scored["version"])
+        reply = self.grader.evaluate(checked, attempt.variant, attempt.answers, self._call, explains=True)
+        if "error" in reply:
+            return grade
+        goals = []
+        for goal, explained in zip(scored["goals"], reply["result"]["goals"], strict=True):
+            goals.append(explained if goal["verdict"] == "failed" else goal)  # The instructor may have waived it.
+        waived = {goal["id"] for goal in goals if "waived_points" in goal}
+        mistakes = [
+            [key, kind, goal, *rest] for key, kind, goal, *rest in reply["result"]["mistakes"] if goal not in waived
+        ]
+        result = {**scored, "goals": goals, "mistakes": mistakes}
+        reason = first_reason(result) if grade.reason == first_reason(scored) else grade.reason
+        return replace(grade, result=result, reason=reason, misconceptions=tuple(reply["misconceptions"]))
 
     def _real_attempts(self, task: Task) -> list[SubmittedAttempt]:
         """Return the latest attempts. Starter text and practice count only if there is nothing else."""
@@ -459,7 +500,7 @@ class _Grading:
             result = with_waived_goals(result, [goal for one in dropped for goal in task.goals_of(one)])
         is_untouched = attempt.is_unchanged(task)
         is_oversized = any(len(text) > MAX_ANSWER_LENGTH for text in answers.values())
-        is_pending = result["problem"] and (is_oversized or result["problem"]["kind"] in _PENDING_PROBLEMS)
+        is_pending = (result["problem"] and is_oversized) or _is_undecided(result)
         return replace(
             blank,
             earned=None if is_pending else result["earned"],
@@ -467,8 +508,11 @@ class _Grading:
             reason="the exercise was handed in without an answer" if is_untouched else first_reason(result),
             reason_code="untouched" if is_untouched else "",
             result=result,
-            misconceptions=tuple(reply["misconceptions"]),
         )
+
+
+def _is_undecided(result: Mapping[str, Any]) -> bool:
+    return bool(result["problem"]) and result["problem"]["kind"] in _PENDING_PROBLEMS
 
 
 def _may_be_better(other: Grade, grade: Grade) -> bool:

@@ -26,14 +26,21 @@ def make_read_log_request(path: Path, task: Task, seed: str) -> WorkerRequest:
 
 
 def make_check_request(
-    task: Task, seed: str, answers: Mapping[str, str], max_steps: int, memory: Path | None = None
+    task: Task,
+    seed: str,
+    answers: Mapping[str, str],
+    max_steps: int,
+    memory: Path | None = None,
+    *,
+    explains: bool = False,
 ) -> WorkerRequest:
     """Return a request that checks *answers*. The reply is {result, misconceptions} or {error}.
 
-    *memory* is the cache file in which the workers on one machine share simulation results.
+    *memory* is the cache file in which the workers on one machine share simulation results. Only a request that
+    *explains* gets the diagnoses, the `mistakes` and the misconceptions.
     """
     limits = {"max_steps": max_steps, "memory": str(memory or "")}
-    return {"do": "check", **_name(task, seed), "answers": dict(answers), **limits}
+    return {"do": "check", **_name(task, seed), "answers": dict(answers), "explains": explains, **limits}
 
 
 def make_replay_request(task: Task, seed: str, answers: Mapping[str, str]) -> WorkerRequest:

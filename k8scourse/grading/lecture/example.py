@@ -11,7 +11,6 @@ from typing import Literal, TypedDict
 
 from k8scourse.analysis.reasons.words import as_sentence
 from k8scourse.checking.checker import log_of
-from k8scourse.checking.diagnosis.causes import why
 from k8scourse.checking.diagnosis.command_lines import (
     command_name,
     flag_and_value,
@@ -19,12 +18,12 @@ from k8scourse.checking.diagnosis.command_lines import (
     only_reads,
     split_words,
 )
+from k8scourse.checking.diagnosis.object_changes import changed_objects
 from k8scourse.checking.net_change import yaml_lines
 from k8scourse.checking.objects import object_id, object_title
 from k8scourse.checking.task_session import CommandRecord, TaskSession
 from k8scourse.checking.wording.listings import Line, Listing, edit_listing, without_margin
-from k8scourse.grading.lecture.mistakes import Mistake, WorkState, describe, replayed
-from k8scourse.grading.lecture.object_changes import changed_objects
+from k8scourse.grading.lecture.mistakes import Mistake, WorkState, replayed
 from k8scourse.grading.lecture.pictures import pictures
 from k8scourse.messages.picture import StoryStep
 from k8scourse.session.actions import Action
@@ -110,12 +109,9 @@ def authors_example(task: Task, variant: Variant, position: int, *, has_pictures
     goal = _goal_of(wrong, "")
     example = _steps(wrong, fixed, goal, has_pictures=has_pictures)
     example["fix_source"], example["has_one_fix"] = "solution", True
-    if case := wrong.cases.get(goal.id):
-        # Only the slides have these sentences, so the list of mistakes is spared the search.
-        edit = wrong.tested_edit(goal.id) if has_pictures else None
-        example["text"], example["rule"] = describe(case, edit), why(case, edit).rule or goal.feedback
-        if known.outcome and example["rule"] == goal.feedback:
-            example["rule"] = ""  # The feedback is written for all mistakes of a goal at once.
+    if goal.id in wrong.cases:
+        if grouping := wrong.diagnosis(goal.id).grouping:
+            example["text"], example["rule"] = grouping.text, grouping.rule
     else:
         example["text"] = " ".join(note.text for note in wrong.evaluation.notes if note.kind == "rule violation")
     example["text"] = substitute_variables(known.outcome, variant.values) or example["text"]

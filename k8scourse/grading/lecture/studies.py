@@ -14,7 +14,7 @@ from k8scourse.checking.objects import stored_objects
 from k8scourse.grading.lecture.example import authors_example, build_example
 from k8scourse.grading.lecture.history import History, Log, read_history
 from k8scourse.grading.lecture.invented_names import InventedNames
-from k8scourse.grading.lecture.mistakes import TooLongError, WorkState, replayed
+from k8scourse.grading.lecture.mistakes import Mistake, TooLongError, WorkState, replayed
 from k8scourse.grading.lecture.names import NameFilter, given_text
 from k8scourse.session.actions import Action, ActionError
 from k8scourse.simulation.engine import gc_paused
@@ -69,11 +69,19 @@ def _mistakes(task: Task, variant: Variant, log: Sequence[Action], tentative_key
     mistakes = state.mistakes
     if tentative_key:
         mistakes = list(filter(None, (state.confirm(one) for one in mistakes if one.key == tentative_key)))
-    if any(one.text and not one.misconception for one in mistakes):  # Such a text becomes a headline.
-        invented = InventedNames(log, partial(_known_text, task, variant))
-        mistakes = [one if one.misconception else one._replace(text=invented.rename(one.text)) for one in mistakes]
+    mistakes = without_invented_names(task, variant, log, mistakes)
     met = [goal.id for goal in state.evaluation.goals if goal.verdict == "passed"]
-    return {"mistakes": mistakes, "met": met, "distance": len(state.departures)}
+    return {"mistakes": mistakes, "met": met, "distance": state.distance}
+
+
+def without_invented_names(
+    task: Task, variant: Variant, log: Sequence[Action], mistakes: Sequence[Mistake]
+) -> list[Mistake]:
+    """Replace the names that the learner has made up in the texts of their mistakes, which become headlines."""
+    if all(one.misconception or not one.text for one in mistakes):
+        return list(mistakes)
+    invented = InventedNames(log, partial(_known_text, task, variant))
+    return [one if one.misconception else one._replace(text=invented.rename(one.text)) for one in mistakes]
 
 
 def _without_names(

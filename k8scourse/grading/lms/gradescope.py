@@ -13,6 +13,7 @@ from typing import Any
 
 import yaml
 
+from k8scourse.checking.result import Diagnosis
 from k8scourse.grading import timestamps
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.lms.layout import GRADESCOPE_METADATA as METADATA
@@ -146,6 +147,8 @@ def _status(passed: bool) -> str:
 def _output(goal: Mapping[str, Any]) -> str:
     if goal["verdict"] not in ("passed", "failed"):
         return "no answer" if goal["verdict"] == "unanswered" else "not evaluated until the goals above pass"
+    if goal["verdict"] == "failed" and goal["diagnosis"]:
+        return printable("\n".join(filter(None, [str(Diagnosis(**goal["diagnosis"])), goal.get("repaired")])))
     where = f"line {goal['line']}: {goal['quoted']}" if goal["line"] is not None else ""
     found = goal["found"] and f"{goal['labels'][1].capitalize()}: {goal['found']}"
     return printable("\n".join(filter(None, (goal["message"], where, found, goal["why"]))))

@@ -8,11 +8,11 @@ from importlib import resources
 from typing import Any
 
 from k8scourse.analysis.reasons.words import as_sentence
-from k8scourse.checking.feedback import format_location
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.html import Html, document, element, prose, table
 from k8scourse.grading.reports.final_losses import Decisions, Loss, final_losses
+from k8scourse.grading.reports.goal_row import VERDICT_LABELS, VERDICT_SYMBOLS, goal_row, problem_block
 from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, task_text
 from k8scourse.grading.scores.final_grades import FinalGrades, points_text
 from k8scourse.grading.scores.grades import Grade, LearnerGrades, RejectedFile
@@ -23,17 +23,6 @@ from k8scourse.tasks.variants import SELF_STUDY, without_variables
 from k8scourse.views.drawing.style_sheets import minify
 
 _Goals = Sequence[Mapping[str, Any]]
-
-_VERDICT_SYMBOLS = {"passed": "✔", "partial": "◐", "failed": "✘", "pending": "○", "unanswered": "○", "doubted": "○"}
-_VERDICT_LABELS = {
-    "passed": "passed",
-    "partial": "partly met",
-    "failed": "failed",
-    "pending": "not checked",
-    "unanswered": "no answer",
-    "doubted": "the instructor decides",
-}
-_ROWS = (("repaired", "Repaired"), ("why", "Why"), ("misconception", "Misconception"))
 
 
 def report(
@@ -105,17 +94,17 @@ def _loss(loss: Loss, exercises: Mapping[str, GradedItem]) -> Iterator[Html]:
 
 def _causes(grade: Grade, result: Mapping[str, Any], item: GradedItem | None) -> Iterator[Html]:
     if result["problem"]:
-        yield _problem(result["problem"])
+        yield problem_block(result["problem"])
         return
     missed = [goal for goal in result["goals"] if goal["verdict"] in ("failed", "unanswered")]
-    rows = [_goal_row(goal, has_id=False, is_brief=True) for goal in missed]
+    rows = [goal_row(goal) for goal in missed]
     if waiting := [goal for goal in result["goals"] if goal["verdict"] == "pending"]:
         rows.append(_waiting_row(waiting, _awaited(missed, waiting, grade, item)))
     if rows:
         yield table("Goals that are not met", ("Goal", "Verdict", "Points"), rows)
     if result["penalty"]:
         yield element("p", f"A broken rule cost {pluralize(result['penalty'], 'point')}.")
-    yield from (_problem(note) for note in result["notes"] if note["kind"] != "remark")
+    yield from (problem_block(note) for note in result["notes"] if note["kind"] != "remark")
     yield from map(_misconception, grade.misconceptions)
 
 
@@ -133,7 +122,7 @@ def _waiting_row(waiting: _Goals, awaited: _Goals) -> Html:
     return element(
         "tr",
         element("td", f"{count} can be checked only after", names or " an earlier goal is met.", class_="goal"),
-        element("td", f"{_VERDICT_SYMBOLS['pending']} {_VERDICT_LABELS['pending']}", class_="short"),
+        element("td", f"{VERDICT_SYMBOLS['pending']} {VERDICT_LABELS['pending']}", class_="short"),
         element("td", f"0 of {sum(goal['points'] for goal in waiting)}", class_="number"),
     )
 
@@ -253,60 +242,7 @@ def _format_metadata(grade: Grade) -> str:
 def result_details(result: Mapping[str, Any], *, has_ids: bool = False) -> Iterator[Html]:
     """Render the problems of an answer, and its goals. An instructor needs their IDs for `course.yaml`."""
     for problem in [*filter(None, [result["problem"]]), *result["notes"]]:
-        yield _problem(problem)
+        yield problem_block(problem)
     if result["problem"]:
         return
-    yield table("Goals", ("Goal", "Verdict", "Points"), [_goal_row(goal, has_ids) for goal in result["goals"]])
-
-
-def _problem(problem: Mapping[str, Any]) -> Html:
-    where = _format_location(problem)
-    return element(
-        "div",
-        element("p", element("strong", f"{problem['kind'].capitalize()}{', ' if where else ''}", prose(where))),
-        element("pre", problem["text"]),
-        element("p", prose(problem["remedy"])) if problem["remedy"] else None,
-    )
-
-
-def _format_location(item: Mapping[str, Any]) -> str:
-    return "" if item["line"] is None else format_location(item["part"], item["line"], item.get("quoted", ""))
-
-
-def _goal_row(goal: Mapping[str, Any], has_id: bool, *, is_brief: bool = False) -> Html:
-    verdict = "partial" if goal["verdict"] == "failed" and goal["earned"] else goal["verdict"]
-    message = goal["message"] if goal["verdict"] in ("passed", "failed") else ""
-    if goal.get("case") and "is_accepted" not in goal:
-        verdict = "doubted"
-        message = "\n".join(goal["doubts"])
-    word = element(
-        "span",
-        f"{_VERDICT_SYMBOLS[verdict]} {_VERDICT_LABELS[verdict]}",
-        class_="passed" if verdict == "passed" else "failed",
-    )
-    text = goal["text"]
-    name = element("code", goal["id"], class_="facts") if has_id or not text else None
-    cause = goal["explanation"]
-    details: list[Html | None] = [element("p", element("b", "Why: "), prose(cause))] if cause else []
-    if goal["verdict"] == "failed" and not (cause and is_brief):
-        details.append(_failure_details(goal))
-    advice = [element("p", prose(line)) for line in message.splitlines() if message != text]
-    return element(
-        "tr",
-        element("td", element("div", prose(text), " ", name), details, advice, class_="goal"),
-        element("td", word, class_="short"),
-        element("td", f"{goal['earned']} of {goal['points']}", class_="number"),
-    )
-
-
-def _failure_details(goal: Mapping[str, Any]) -> Html | None:
-    labels = [label.capitalize() for label in goal.get("labels", ("expected", "found"))]
-    shown = [("Location", _format_location(goal)), *zip(labels, (goal["expected"], goal["found"]), strict=True)]
-    shown += [(label, goal.get(key)) for key, label in _ROWS]
-    terms = [[element("dt", label), element("dd", _render_text(text.rstrip()))] for label, text in shown if text]
-    return element("dl", terms) if terms else None
-
-
-def _render_text(text: str) -> Html:
-    """Render text, using a preformatted block if it has several lines or aligned columns."""
-    return element("pre", text) if "\n" in text or "  " in text else prose(text)
+    yield table("Goals", ("Goal", "Verdict", "Points"), [goal_row(goal, has_ids) for goal in result["goals"]])

@@ -7,7 +7,7 @@ from dataclasses import asdict, dataclass, field
 from typing import Any, Literal, NamedTuple
 
 from k8scourse.checking.feedback import format_location
-from k8scourse.checking.result import penalty_on
+from k8scourse.checking.result import Diagnosis, penalty_on
 from k8scourse.upgrades.course_folder import upgraded_grade
 
 Status = Literal[
@@ -211,6 +211,10 @@ def first_reason(result: Mapping[str, Any]) -> str:
     if all(goal["verdict"] == "unanswered" for goal in result["goals"]):
         return "the answer is empty"
     for goal in result["goals"]:
+        if goal["verdict"] == "failed" and goal.get("diagnosis"):
+            diagnosis = Diagnosis(**goal["diagnosis"])
+            place = _format_location({"part": "", "line": diagnosis.line})
+            return f"{goal['id']}{place}: {_single_line(diagnosis.summary)}"
         if goal["verdict"] == "failed":
             return f"{goal['id']}{_format_location(goal)}: {_single_line(goal['message'] or goal['found'])}"
         if goal["verdict"] == "unanswered":

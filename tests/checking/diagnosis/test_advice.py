@@ -49,7 +49,7 @@ def dead_end(attempt: Attempt) -> tuple[int, str]:
             return edits, ""
         diagnosis = goal.diagnosis.with_fix()
         if not diagnosis.remedy:
-            is_silent = diagnosis.cause == UNKNOWN and not diagnosis.place and not result.has_violation
+            is_silent = diagnosis.summary == UNKNOWN and not diagnosis.place and not result.has_violation
             return edits, f"{goal.id} has no cause" if is_silent and attempt.task.policy.shows_edits else ""
         follow(attempt, diagnosis)
         edits += sum(step.kind != "undo" for step in diagnosis.remedy)

@@ -65,7 +65,7 @@ def said(diagnosis: Diagnosis) -> str:
         for line in step.listing.lines
         if line.role != "plain"
     ]
-    return " ".join([diagnosis.cause, *edits])
+    return " ".join([diagnosis.summary, *edits])
 
 
 def solution_of(task: Task) -> str:
@@ -123,8 +123,8 @@ def test_the_pods_of_an_earlier_revision_are_not_blamed(
     attempt.write("web.yaml", attempt.run("cat web.yaml").stdout.replace("livenessProbe:", f"{added}livenessProbe:"))
     attempt.run("kubectl apply -f web.yaml; sleep 100")
     diagnosis = diagnosis_of(attempt.check(diagnoses=True))
-    assert probe in diagnosis.cause
-    assert "livenessProbe" not in diagnosis.cause
+    assert probe in diagnosis.summary
+    assert "livenessProbe" not in diagnosis.summary
     assert corrected in said(diagnosis)
 
 
@@ -155,7 +155,7 @@ def test_a_failed_command_is_not_replaced_by_that_of_the_solution() -> None:
 def test_the_binding_that_has_the_rule_is_blamed_for_its_namespace() -> None:
     task = find_task("rbac/wrong-namespace")
     answer = solution_of(task).replace("clusterrolebinding node-readers", "rolebinding watchers")
-    assert "watchers" in diagnose(task, answer).cause
+    assert "watchers" in diagnose(task, answer).summary
 
 
 def test_graded_work_gets_the_place_but_not_the_edit() -> None:
@@ -168,7 +168,7 @@ def test_graded_work_gets_the_place_but_not_the_edit() -> None:
 
 def test_a_step_that_is_to_be_found_gets_only_its_rule() -> None:
     diagnosis = diagnose(find_task("concepts/one-pod-does-the-work"), "kubectl label pod web-3 tier-")
-    assert diagnosis.rule and diagnosis.fix
+    assert diagnosis.lesson and diagnosis.fix
     assert "web-2" not in str(diagnosis)
 
 
@@ -284,7 +284,7 @@ def test_a_newline_at_the_end_of_a_secret_is_named() -> None:
 def test_a_command_is_not_blamed_for_a_value_that_it_has_not_set() -> None:
     script = "docker build -t my-shop:1.1 app\nkubectl set image deployment/web photo-shop=my-shop:1.1"
     diagnosis = diagnose(find_task("distroless-images/release-a-fixed-tag"), script)
-    assert "imagePullPolicy" in diagnosis.cause
+    assert "imagePullPolicy" in diagnosis.summary
     assert not diagnosis.place
 
 
@@ -316,12 +316,12 @@ def test_a_command_whose_effect_is_gone_is_not_blamed(name: str, abandoned: str,
 
 def test_an_output_is_compared_only_with_what_the_task_has_said() -> None:
     task = find_task("releasing/override-a-setting")
-    assert "`Testing EUR`" in diagnose(task, solution_of(task).replace("merge", "replace")).cause
+    assert "`Testing EUR`" in diagnose(task, solution_of(task).replace("merge", "replace")).summary
     assert "httpd" not in str(diagnose(find_task("garbage-collection/find-collectable-image"), "echo x > image.txt"))
 
 
 def test_an_authors_cause_is_shown_only_under_its_condition(own_task: Task) -> None:
-    assert "A ConfigMap runs nothing." in diagnose(own_task, "kubectl create configmap web").cause
+    assert "A ConfigMap runs nothing." in diagnose(own_task, "kubectl create configmap web").summary
     assert "runs nothing" not in str(diagnose(own_task, "kubectl create configmap other"))
 
 
@@ -340,14 +340,14 @@ def test_a_fault_that_the_learner_adds_to_a_planted_one_is_named() -> None:
 
 def test_a_permission_that_the_learner_grants_is_reported_in_place_of_the_planted_fault() -> None:
     script = "kubectl create rolebinding everyone --clusterrole=edit --group=system:serviceaccounts"
-    cause = diagnose(find_task("rbac/forbidden-release"), script).cause
+    cause = diagnose(find_task("rbac/forbidden-release"), script).summary
     assert "system:serviceaccounts" in cause
     assert "User" not in cause
 
 
 def test_an_eviction_is_the_cause_and_not_the_wait_that_followed_it() -> None:
     task = find_task("taints/shorter-outage")
-    assert "tolerationSeconds: 0" in diagnose(task, solution_of(task).replace("Seconds: 60", "Seconds: 0")).cause
+    assert "tolerationSeconds: 0" in diagnose(task, solution_of(task).replace("Seconds: 60", "Seconds: 0")).summary
 
 
 def test_saved_output_is_not_taken_for_a_file_to_apply() -> None:
@@ -410,9 +410,9 @@ def test_a_value_that_the_goal_plants_is_not_mentioned() -> None:
 def test_an_open_edit_is_named_until_it_ends(tmp_path: Path) -> None:
     attempt = Attempt.open("concepts/ready-but-refused", tmp_path)
     attempt.run("kubectl edit service web")
-    assert "Save" in diagnosis_of(attempt.check(diagnoses=True)).cause
+    assert "Save" in diagnosis_of(attempt.check(diagnoses=True)).summary
     attempt.do(Action("cancel"))
-    assert "Save" not in diagnosis_of(attempt.check(diagnoses=True)).cause
+    assert "Save" not in diagnosis_of(attempt.check(diagnoses=True)).summary
 
 
 def test_a_value_that_meets_another_goal_is_not_blamed() -> None:
@@ -441,17 +441,17 @@ def test_a_guess_is_not_shown_if_the_limit_prevents_its_trial(own_task: Task, mo
 def test_an_error_in_the_search_does_not_affect_the_result(own_task: Task, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(search, "obstacles", None)
     with pytest.warns(RuntimeWarning):
-        assert diagnose(own_task, "kubectl get nodes").cause == search.UNKNOWN
+        assert diagnose(own_task, "kubectl get nodes").summary == search.UNKNOWN
 
 
 def test_failed_requests_are_explained_by_their_most_frequent_reason(tmp_path: Path) -> None:
     result = Attempt.open("project/safe-updates", tmp_path).check(diagnoses=True)
-    assert "500" in diagnosis_of(result).cause
+    assert "500" in diagnosis_of(result).summary
 
 
 def test_a_step_of_the_test_that_fails_is_explained_by_its_request() -> None:
     task = find_task("network-policies/protect-the-orders")
-    assert "drops requests to `redis`" in diagnose(task, solution_of(task).replace("port: 6379", "port: 80")).cause
+    assert "drops requests to `redis`" in diagnose(task, solution_of(task).replace("port: 6379", "port: 80")).summary
 
 
 def test_a_release_is_corrected_with_helm_and_not_by_editing_its_objects() -> None:
@@ -462,4 +462,4 @@ def test_a_release_is_corrected_with_helm_and_not_by_editing_its_objects() -> No
 def test_what_the_test_has_done_is_evidence() -> None:
     diagnosis = diagnose(find_task("concepts/one-pod-does-the-work"), "kubectl label pod web-3 tier-")
     assert "web-1" in diagnosis.evidence[0]
-    assert "web-1" not in diagnosis.cause
+    assert "web-1" not in diagnosis.summary

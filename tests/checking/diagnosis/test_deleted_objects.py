@@ -42,7 +42,7 @@ def test_check_offers_undo_if_the_solution_would_fail_without_a_deleted_object(
 ) -> None:
     attempt = Attempt.open("concepts/shop-in-the-wrong-place", tmp_path)
     attempt.run(f"kubectl delete {deleted}")
-    assert ("**Undo**" in advice_for(attempt).rule) == is_needed
+    assert ("**Undo**" in str(advice_for(attempt))) == is_needed
 
 
 def test_a_milestone_offers_undo_and_no_rebuild_for_a_deleted_object_that_no_file_has(tmp_path: Path) -> None:
@@ -53,3 +53,12 @@ def test_a_milestone_offers_undo_and_no_rebuild_for_a_deleted_object_that_no_fil
     text = attempt.run("course check").stdout
     assert "You have deleted the Secret `passwords`" in text
     assert "rebuild" not in text
+
+
+@pytest.mark.parametrize("other_work", ["", "kubectl create clusterrole reader --verb=get --resource=pods"])
+def test_check_does_not_offer_back_an_object_that_the_solution_replaces(tmp_path: Path, other_work: str) -> None:
+    attempt = Attempt.open("rbac/close-escalation-path", tmp_path)
+    attempt.run(f"kubectl delete clusterrolebinding {attempt.variant.values['installer']}\n{other_work}")
+    text = attempt.run("course check").stdout
+    assert "No rule allows" in text
+    assert "Undo" not in text

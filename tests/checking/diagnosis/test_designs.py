@@ -80,7 +80,7 @@ def test_a_broken_field_that_a_later_goal_may_need_is_not_deleted(tmp_path: Path
 def test_if_two_designs_pass_check_names_the_mismatch_and_prefers_neither(tmp_path: Path, choice: str) -> None:
     attempt = with_selector(TWO_DESIGNS, "disk: ssd", tmp_path)
     diagnosis = attempt.check(diagnoses=True).goals[0].diagnosis
-    assert diagnosis and "disk=ssd" in diagnosis.cause
+    assert diagnosis and "disk=ssd" in diagnosis.summary
     assert not diagnosis.remedy
     attempt.run(choice)
     assert attempt.check().complete

@@ -43,7 +43,9 @@ def test_each_line_comes_with_its_own_cause(
     attempt = with_mistakes(name, tmp_path, mistakes)
     for _ in mistakes:
         advice = advice_for(attempt)
-        assert [line for line, word in words_by_line.items() if word in advice.cause + advice.rule] == [advice.quoted]
+        assert [line for line, word in words_by_line.items() if word in advice.summary + advice.lesson] == [
+            advice.quoted
+        ]
         follow(attempt, advice)
     assert attempt.check().goals[0].verdict == "passed"
 
@@ -53,7 +55,7 @@ def test_the_rule_of_a_goal_is_shown_only_for_its_fields(
     tmp_path: Path, mistake: dict[str, str], applies: bool
 ) -> None:
     attempt = with_mistakes("project/routing", tmp_path, mistake)
-    assert (advice_for(attempt).rule == attempt.instance.goals[0].feedback) == applies
+    assert (attempt.instance.goals[0].feedback in advice_for(attempt).lesson) == applies
 
 
 def test_a_fix_keeps_a_correct_block_that_the_solution_lacks(tmp_path: Path) -> None:
@@ -67,7 +69,7 @@ def test_a_fix_keeps_a_correct_block_that_the_solution_lacks(tmp_path: Path) -> 
 def test_a_deletion_that_waits_names_what_it_waits_for(tmp_path: Path) -> None:
     attempt = Attempt.open("storage/empty-gallery", tmp_path)
     attempt.run("kubectl delete pvc pictures")
-    assert "albums-" in advice_for(attempt).cause
+    assert "albums-" in advice_for(attempt).summary
 
 
 def test_a_rejected_file_gets_no_line_of_another_file(tmp_path: Path) -> None:
@@ -76,14 +78,14 @@ def test_a_rejected_file_gets_no_line_of_another_file(tmp_path: Path) -> None:
     attempt.write("orders.yaml", attempt.session.files.texts()["orders.yaml"].replace("default", "standard"))
     attempt.run("kubectl apply -f .")
     advice = advice_for(attempt)
-    assert "immutable" in advice.cause
+    assert "immutable" in advice.summary
     assert (advice.file, advice.quoted) == ("orders.yaml", "storageClassName: standard")
 
 
 def test_a_cause_has_no_remedy_that_the_task_rules_out(tmp_path: Path) -> None:
     attempt = with_mistakes("storage/mount-a-configmap", tmp_path, {"nginx/html": "nginx/html/index.html"})
     advice = advice_for(attempt)
-    assert "onto a file" in advice.cause
+    assert "onto a file" in advice.summary
     assert "subPath" not in " ".join([str(advice), *advice.evidence])
 
 
@@ -117,7 +119,7 @@ def test_an_entry_is_blamed_on_the_command_that_wrote_it(tmp_path: Path) -> None
     attempt.run("kubectl taint node rented cost=high:PreferNoSchedule --overwrite")
     advice = advice_for(attempt)
     assert advice.quoted == "kubectl taint node rented cost=high:NoSchedule"
-    assert "spec.taints" in advice.cause
+    assert "spec.taints" in advice.summary
 
 
 def test_a_hyphen_is_a_mistake_apart_from_the_value_behind_it(tmp_path: Path) -> None:
@@ -129,13 +131,13 @@ def test_a_hyphen_is_a_mistake_apart_from_the_value_behind_it(tmp_path: Path) ->
 
 def test_the_rule_of_a_reason_is_shown_only_for_its_fields(tmp_path: Path) -> None:
     attempt = with_mistakes("event-driven-scaling/scale-before-lunch", tmp_path, {"55 11": "11 55"})
-    assert advice_for(attempt).rule == attempt.instance.goals[0].feedback
+    assert attempt.instance.goals[0].feedback in advice_for(attempt).lesson
 
 
 def test_a_container_that_never_starts_does_not_get_the_rule_of_the_goal(tmp_path: Path) -> None:
     advice = advice_for(with_mistakes("project/cleanup", tmp_path, {r"\[curl,": "[bash,"}))
-    assert "bash" in advice.cause
-    assert not advice.rule
+    assert "bash" in advice.summary
+    assert not advice.lesson
 
 
 def test_replacing_is_offered_although_a_second_mistake_remains(tmp_path: Path) -> None:
@@ -155,13 +157,13 @@ def test_replacing_is_offered_although_a_second_mistake_remains(tmp_path: Path) 
 def test_a_rejected_patch_is_told_that_it_adds_an_entry(tmp_path: Path, patch: str, adds: bool) -> None:
     attempt = Attempt.open("concepts/ready-but-refused", tmp_path)
     attempt.run(f"kubectl patch {patch}")
-    assert ("entry" in advice_for(attempt).cause) is adds
+    assert ("entry" in advice_for(attempt).summary) is adds
 
 
 def test_the_rule_for_a_field_is_not_shown_if_no_edit_has_been_found(tmp_path: Path) -> None:
     attempt = with_mistakes("rbac/wrong-namespace", tmp_path, {})
     attempt.run("kubectl delete clusterrole view")  # The role `edit` gets its rules for reading from this one.
-    assert advice_for(attempt).rule != attempt.instance.goals[0].feedback
+    assert attempt.instance.goals[0].feedback not in advice_for(attempt).lesson
 
 
 def with_misplaced_field_and_wrong_order(folder: Path) -> Attempt:
@@ -175,7 +177,7 @@ def with_misplaced_field_and_wrong_order(folder: Path) -> Attempt:
 
 def test_a_misplaced_field_is_not_blamed_for_the_order_of_commands(tmp_path: Path) -> None:
     advice = advice_for(with_misplaced_field_and_wrong_order(tmp_path))
-    assert "owner" not in advice.cause + advice.quoted
+    assert "owner" not in advice.summary + advice.quoted
     assert "rollout restart" in advice.quoted
     assert [(step.kind, step.count) for step in advice.remedy] == [("undo", 3)]
 
@@ -207,7 +209,7 @@ def test_a_harmless_field_is_not_blamed_if_two_requests_had_to_be_one(tmp_path: 
     attempt.run("kubectl rollout restart deployment web")
     attempt.run("""kubectl patch deployment web -p '{"spec": {"template": {"metadata": {"labels": {"a": "b"}}}}}'""")
     advice = advice_for(attempt)
-    assert "nobody" not in advice.cause + advice.quoted
+    assert "nobody" not in advice.summary + advice.quoted
 
 
 @pytest.mark.parametrize("command", ['["curl -fsS -m 3 http://web"]', "[curl, -fsS, http://shop]"])
@@ -215,7 +217,7 @@ def test_an_object_that_only_a_later_step_of_the_test_touches_is_not_blamed(tmp_
     mistakes = {r"\[curl, .*": command, "Finished: 300": "Finished: 5"}
     advice = advice_for(with_mistakes("project/cleanup", tmp_path, mistakes))
     assert advice.quoted == f"command: {command}"
-    assert "albums" not in " ".join([advice.cause, *advice.evidence])
+    assert "albums" not in " ".join([advice.summary, *advice.evidence])
 
 
 def test_a_value_that_solves_the_task_is_not_blamed_for_another_change(tmp_path: Path) -> None:
@@ -242,6 +244,6 @@ def test_only_the_clause_that_matters_is_repeated_from_a_long_error(
 ) -> None:
     attempt = Attempt.open(name, tmp_path)
     assert left_out in attempt.run(command).stdout
-    cause = advice_for(attempt).cause
+    cause = advice_for(attempt).summary
     assert all(words in cause for words in kept)
     assert left_out not in cause

@@ -1,4 +1,4 @@
-"""What a report may say about a failed goal, without the search for a fix."""
+"""What a report may say about a failed goal."""
 
 import pytest
 
@@ -15,4 +15,4 @@ def test_the_cause_is_told_for_the_right_number_in_the_wrong_field_but_not_for_t
     answer = f"kubectl patch service web --type=merge -p 'spec: {{ports: [{{port: {port}, targetPort: 8080}}]}}'"
     [goal] = check_answer(task, task.variant(SELF_STUDY), {"": answer}, explains=True).goals
     assert goal.verdict == "failed"
-    assert ("9000" in goal.explanation) == is_told
+    assert ("9000" in str(goal.diagnosis)) == is_told

@@ -172,7 +172,7 @@ def test_a_wrong_setting_is_corrected_in_place_and_an_overcome_failure_is_forgot
         attempt.run(command)
     diagnosis = advice_for(attempt)
     assert not needs_undo(diagnosis)
-    assert "failed" not in diagnosis.cause
+    assert "failed" not in diagnosis.summary
     follow(attempt, diagnosis)
     assert attempt.check().complete
 
@@ -253,7 +253,7 @@ def test_a_wait_that_ended_before_the_check_is_not_its_reason(tmp_path: Path) ->
     for verb in ("delete", "apply"):
         attempt.run(f"kubectl {verb} -f albums.yaml -f pictures.yaml; sleep 30")
     assert attempt.cluster.get("pvc", "pictures")["status"]["phase"] == "Bound"
-    assert "found no volume" not in advice_for(attempt).cause
+    assert "found no volume" not in advice_for(attempt).summary
 
 
 OWN_DOCKERFILE = """\
@@ -322,7 +322,7 @@ def test_trying_the_work_as_the_task_says_does_not_hide_the_mistake(tmp_path: Pa
     attempt.run("kubectl rollout undo deployment/web --as=ben")
     assert advice_for(attempt).remedy == untried.remedy != ()
     apply_solution(attempt, "verbs: [list]", "verbs: [list, patch]")
-    assert "patch replicasets" in advice_for(attempt).cause
+    assert "patch replicasets" in advice_for(attempt).summary
 
 
 def test_an_apply_that_does_not_help_is_not_advised_for_a_refused_file(tmp_path: Path) -> None:
@@ -338,5 +338,5 @@ def test_a_correct_command_is_not_undone_to_make_room_for_the_solution(tmp_path:
     attempt.run("etcdutl snapshot restore /var/backups/monday.db --data-dir=/var/lib/etcd-monday")
     attempt.run("sed -i 's|dir=/var/lib/etcd|dir=/var/lib/etcd-monday|' /etc/kubernetes/manifests/etcd.yaml; sleep 90")
     diagnosis = advice_for(attempt)
-    assert "hostPath" in diagnosis.cause
+    assert "hostPath" in diagnosis.summary
     assert not needs_undo(diagnosis)

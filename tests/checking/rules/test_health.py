@@ -23,6 +23,7 @@ kubectl create namespace full
 kubectl create quota given --hard=pods=0 -n full
 """
 NOT_READY = "Deployment web lacks ready Pods"
+STUCK = "the rollout of Deployment web does not finish. A new Pod stays Pending, because it fits on no node"
 RESTARTS = "Deployment web has a container that keeps restarting"
 MANIFESTS = "/etc/kubernetes/manifests"
 
@@ -54,7 +55,7 @@ def test_an_outage_is_a_side_effect_on_something_that_worked(script: str, expect
 @pytest.mark.parametrize(
     ("script", "expected"),
     [
-        (patch_pod("nodeSelector: {disk: slow}"), [NOT_READY]),
+        (patch_pod("nodeSelector: {disk: slow}"), [STUCK]),
         (patch_container("readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 300}"), []),
         (patch_container("livenessProbe: {tcpSocket: {port: 80}}"), []),
         (patch_container("command: [sleep, '60']"), []),

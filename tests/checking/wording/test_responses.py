@@ -30,7 +30,12 @@ def test_missing_output_is_named_only_if_all_its_words_are_known(expected, claus
         ({"kubectl": "logs b"}, (0, "hi", ""), ""),
         ({"kubectl": "logs b"}, (1, "", "error: no"), "the error is `no`"),
         ({"shell": "curl http://a"}, (0, "<html>\n<title>Hi</title>", ""), "a request for `http://a` returns `Hi`"),
-        ({"shell": "count=2; echo $count lost"}, (0, "noise\n2 lost", ""), "the result is: `2 lost`"),
+        (
+            {"shell": "n=2; echo $n lost orders"},
+            (0, "x\n2 lost orders", ""),
+            "the goal's script reports `2 lost orders`",
+        ),
+        ({"shell": "count=2; echo $count lost"}, (0, "2 lost", ""), ""),
         ({"shell": "count=2; echo $count"}, (0, "2", ""), ""),
     ],
 )

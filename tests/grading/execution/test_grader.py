@@ -63,7 +63,7 @@ def test_what_fails_first_is_the_reason_with_its_line(tmp_path, root, here) -> N
     entry = submit(tmp_path, answer(PLACE_ID, pod(place(root).variant("self-study").values["app"], selector="")))
     grade = grade_of(grader(root).grade(entry, here))
     assert (grade.earned, grade.points) == (1, 3)
-    assert grade.reason.startswith("place (line 4): ") and grade.reason.endswith("It is on another node.")
+    assert grade.reason.startswith("place (line 4): ") and grade.reason.endswith("is on the node `n1`.")
 
 
 def test_the_variant_is_the_rosters_and_never_the_submissions(tmp_path, root, here) -> None:

@@ -70,7 +70,7 @@ def test_each_check_is_a_test_and_the_score_is_their_sum(tmp_path, root, here) -
         ("1.2", "Put the pod on its node: place", "failed", 2),
         ("2.1", "Which node: node", "failed", 1),
     ]
-    assert "It is on another node." in data["tests"][1]["output"]
+    assert "The Pod `green` is on the node `n1`." in data["tests"][1]["output"]
     assert {data["output_format"], data["test_output_format"], data["test_name_format"]} == {"text"}
     assert "b.png" in data["output"]
 

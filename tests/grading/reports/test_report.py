@@ -109,7 +109,7 @@ def opening(name: str, old: str, new: str) -> str:
     task = find_task(name)
     variant = task.variant(SELF_STUDY)
     answers = as_answers(task, task.correct_answers(variant)[0].replace(old, new), variant)
-    reply = handle_request(make_check_request(task, SELF_STUDY, answers, DEFAULT_MAX_STEPS))
+    reply = handle_request(make_check_request(task, SELF_STUDY, answers, DEFAULT_MAX_STEPS, explains=True))
     result = reply["result"]
     grade = Grade(task.id, "v", SELF_STUDY, result["points"], result["earned"], "graded", result=result)
     grade = replace(grade, misconceptions=tuple(reply["misconceptions"]))

@@ -30,7 +30,7 @@ def scored(a: int = 4, b: int = 6, *, penalty: int = 0, **fields: Any) -> Grade:
     goals = []
     for name, earned, points in (("a", a, 4), ("b", b, 6)):
         texts = {"message": "", "expected": "one", "found": "none", "misconception": "", "line": None}
-        wording = {"text": "", "explanation": ""}
+        wording = {"text": "", "diagnosis": None}
         verdict = "passed" if earned == points else "failed"
         goals.append({"id": name, "earned": earned, "points": points, "verdict": verdict, **texts, **wording})
     origin = {"exercise": TASK.id, "version": "v", "variant": "s", "values": {}, "simulator": "1"}

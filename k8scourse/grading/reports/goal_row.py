@@ -1,0 +1,83 @@
+"""Renders one goal or problem of a stored result. It only shows what the check has found, and explains nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from k8scourse.checking.feedback import format_location
+from k8scourse.checking.result import Diagnosis
+from k8scourse.grading.html import Html, element, prose
+
+VERDICT_SYMBOLS = {"passed": "✔", "partial": "◐", "failed": "✘", "pending": "○", "unanswered": "○", "doubted": "○"}
+VERDICT_LABELS = {
+    "passed": "passed",
+    "partial": "partly met",
+    "failed": "failed",
+    "pending": "not checked",
+    "unanswered": "no answer",
+    "doubted": "the instructor decides",
+}
+
+
+def problem_block(problem: Mapping[str, Any]) -> Html:
+    """Render a note about an answer, or the reason that it was not checked."""
+    where = _format_location(problem)
+    return element(
+        "div",
+        element("p", element("strong", f"{problem['kind'].capitalize()}{', ' if where else ''}", prose(where))),
+        element("pre", problem["text"]),
+        element("p", prose(problem["remedy"])) if problem["remedy"] else None,
+    )
+
+
+def _format_location(item: Mapping[str, Any]) -> str:
+    return "" if item["line"] is None else format_location(item["part"], item["line"], item.get("quoted", ""))
+
+
+def goal_row(goal: Mapping[str, Any], has_id: bool = False) -> Html:
+    """Render a goal as a table row. One that *has_id* is for the instructor, who also gets the test's raw values."""
+    verdict = "partial" if goal["verdict"] == "failed" and goal["earned"] else goal["verdict"]
+    diagnosis = Diagnosis(**goal["diagnosis"]) if goal["diagnosis"] and goal["verdict"] == "failed" else None
+    message = goal["message"] if goal["verdict"] in ("passed", "failed") and not diagnosis else ""
+    if goal.get("case") and "is_accepted" not in goal:
+        verdict = "doubted"
+        message = "\n".join(goal["doubts"])
+    word = element(
+        "span",
+        f"{VERDICT_SYMBOLS[verdict]} {VERDICT_LABELS[verdict]}",
+        class_="passed" if verdict == "passed" else "failed",
+    )
+    text = goal["text"]
+    name = element("code", goal["id"], class_="facts") if has_id or not text else None
+    details = _diagnosis(diagnosis) if diagnosis else []
+    if goal["verdict"] == "failed":
+        details.append(_failure_details(goal, has_values=has_id or not diagnosis))
+    advice = [element("p", prose(line)) for line in message.splitlines() if message != text]
+    return element(
+        "tr",
+        element("td", element("div", prose(text), " ", name), details, advice, class_="goal"),
+        element("td", word, class_="short"),
+        element("td", f"{goal['earned']} of {goal['points']}", class_="number"),
+    )
+
+
+def _diagnosis(diagnosis: Diagnosis) -> list[Html | None]:
+    place = diagnosis.place and f"{diagnosis.place}: `{diagnosis.quoted}`"
+    return [element("p", prose(text)) for text in (diagnosis.summary, diagnosis.lesson, place) if text]
+
+
+def _failure_details(goal: Mapping[str, Any], *, has_values: bool) -> Html | None:
+    shown = [("Repaired", goal.get("repaired"))]
+    if has_values:
+        labels = [label.capitalize() for label in goal.get("labels", ("expected", "found"))]
+        shown.append(("Location", "" if goal["diagnosis"] else _format_location(goal)))
+        shown += zip(labels, (goal["expected"], goal["found"]), strict=True)
+        shown += [("Why", goal.get("why")), ("Misconception", goal.get("misconception"))]
+    terms = [[element("dt", label), element("dd", _render_text(text.rstrip()))] for label, text in shown if text]
+    return element("dl", terms) if terms else None
+
+
+def _render_text(text: str) -> Html:
+    """Render text, using a preformatted block if it has several lines or aligned columns."""
+    return element("pre", text) if "\n" in text or "  " in text else prose(text)
