@@ -21,6 +21,7 @@ from nbval.plugin import IPyNbCell, IPyNbFile
 
 _TASK_TEST = "--k8scourse-task-test"
 _KERNEL = pytest.StashKey[RunningKernel]()
+_NOTES = pytest.StashKey[list[str]]()
 _TOP_LEVEL_KEY = re.compile(rb"^(\w+):", re.MULTILINE)
 _TASK_KEYS = {b"title", b"type", b"task", b"goals"}
 
@@ -52,6 +53,12 @@ def pytest_collectstart(collector: pytest.Collector) -> None:
         environment.setenv(SCRATCH_VARIABLE, folder.name)
         collector.config.add_cleanup(folder.cleanup)
         collector.config.add_cleanup(environment.undo)
+
+
+def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
+    """List the wrong answers that get no cause. They fail no test, so pytest would not show them."""
+    for line in config.stash.get(_NOTES, ()):
+        terminalreporter.write_line(line)
 
 
 def _mentions_us(path: Path) -> bool:
@@ -124,6 +131,9 @@ class Submission(IPyNbCell):
         for number, cell in enumerate(self.cells):
             self.cell_num, self.cell = number, cell
             super().runtest()
+            if cell.metadata.get("shows_notes"):
+                printed = "".join(output.get("text", "") for output in self.test_outputs or ())
+                self.config.stash.setdefault(_NOTES, []).extend(printed.splitlines())
 
     def reportinfo(self) -> tuple[Any, Literal[0], str]:
         return self.path, 0, self.nodeid

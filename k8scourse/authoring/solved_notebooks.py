@@ -10,6 +10,7 @@ from typing import Any
 
 from IPython.core.getipython import get_ipython
 
+from k8scourse.authoring.feedback_validation import review_feedback
 from k8scourse.checking.checker import check_answer
 from k8scourse.checking.result import TaskResult
 from k8scourse.content.loader import EXERCISE_FILE, TaskNotFoundError, find_task, is_built_in, load_solution, load_task
@@ -69,7 +70,13 @@ def _solution_notebook(task: Task) -> dict[str, Any]:
     solution = "\n".join(fault.fix for fault in task.faults(variant)) if is_exam else load_solution(task).solution
     answers = {task.parts[0].name: str(solution)} if is_exam else as_answers(task, solution, variant)
     cells = [answer_source(task, part, text) for part, text in answers.items()]
-    return _notebook([*_opening(task, SELF_STUDY), *cells, _ASSERTION])
+    notebook = _notebook([*_opening(task, SELF_STUDY), *cells, _ASSERTION])
+    # The package's own tests read the feedback of the built-in tasks.
+    if not (is_exam or is_built_in(task)):
+        review = _notebook([f"solved_notebooks.assert_harmless_advice({_path_of(task)!r})"])["cells"][-1]
+        review["metadata"]["shows_notes"] = True
+        notebook["cells"].append(review)
+    return notebook
 
 
 def _code(notebook: Mapping[str, Any]) -> list[str]:
@@ -86,9 +93,12 @@ def _handout(notebook: Mapping[str, Any]) -> str:
     return next((line.removeprefix("%handout ") for line in lines if line.startswith("%handout ")), "")
 
 
+def _path_of(task: Task) -> str:
+    return str((task.folder if task.policy.has_notebook else Path(task.file.name)).absolute())
+
+
 def _opening(task: Task, seed: str) -> list[str]:
-    path = task.folder if task.policy.has_notebook else Path(task.file.name)
-    loading = [] if is_built_in(task) else [f"solved_notebooks.open_unsolved(course, {str(path.absolute())!r})"]
+    loading = [] if is_built_in(task) else [f"solved_notebooks.open_unsolved(course, {_path_of(task)!r})"]
     return [*loading, f"course.select({f'{task.id} {seed}'!r})"]
 
 
@@ -115,6 +125,16 @@ def open_unsolved(course: CourseMagics, path: str) -> None:
     variant = task.variant(SELF_STUDY)
     if check_answer(task, variant, starting_answers(task, task.instance(variant))).complete:
         raise AssertionError(f"{task.id} gives full points for no work; add a goal that is not met at the start")
+
+
+def assert_harmless_advice(path: str) -> None:
+    """Print the wrong answers of a task that get no cause. Raises AssertionError if the advice for one does harm."""
+    task = load_task(Path(path))
+    review = review_feedback(task, task.variant(SELF_STUDY), load_solution(task).wrong)
+    for note in review.notes:
+        print(f"{task.id}: {note}")
+    if review.errors:
+        raise AssertionError("\n".join(review.errors))
 
 
 def assert_full_points() -> None:

@@ -11,6 +11,7 @@ from typing import Any
 from k8scourse.api import Cluster
 from k8scourse.authoring.breakage import breakages, final_cluster
 from k8scourse.authoring.detours import detour_errors
+from k8scourse.authoring.feedback_validation import review_feedback
 from k8scourse.authoring.harmful_mutants import harmful_mutants
 from k8scourse.authoring.help_validation import (
     cause_errors,
@@ -128,8 +129,8 @@ def validate_task(
     An instructor's own exercise (*is_own*) needs no alternatives and wrong answers, and surviving mutants are notes
     unless they break the application.
 
-    *mutated* is the number of variants (None for all) that also get the slow checks: mutation testing, and evaluation
-    in every polling phase. *every*=3 tests every third mutant.
+    *mutated* is the number of variants (None for all) that also get the slow checks: mutation testing, evaluation in
+    every polling phase, and in the first, following Check's advice. *every*=3 tests every third mutant and reply.
     """
     validator = _Validator(task, solution, variants, variants if mutated is None else mutated, every, is_own)
     return validator.run()
@@ -226,6 +227,10 @@ class _Validator:
             self.report.errors += detour_errors(self.task, variant, self.solution, is_thorough=is_thorough)
         self._check_listed_answers(variant)
         if self._includes_mutants:
+            if self.is_thorough and self.report.variants == 1 and not self.report.errors:
+                review = review_feedback(self.task, variant, self.solution.wrong[:: self.every])
+                self.report.errors += review.errors
+                self.report.notes += review.notes
             if self.task.policy.has_notebook:
                 self._check_rewrites(variant)
             self._check_designs(variant)
