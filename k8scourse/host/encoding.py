@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import webencodings
-
 from k8scourse.errors import K8sCourseError
 
 
@@ -36,6 +34,8 @@ def decode_text(content: bytes, errors: str = "strict") -> str:
     Raises:
         UnicodeDecodeError: If `content` is neither.
     """
+    import webencodings  # A cluster that reads no file starts without it.
+
     return webencodings.decode(content, webencodings.UTF8, errors)[0]
 
 
