@@ -41,7 +41,7 @@ class Cluster(BaseCluster):
 
     @cached_property
     def tried_changes(self) -> deque[Impact]:
-        """The result of the last `course what-if` in a shell of this cluster, until a workbench takes it to draw it."""
+        """The result of the last `course what-if` in a shell of this cluster, which a workbench draws."""
         return deque(maxlen=1)
 
     def _extra_programs(self) -> dict[str, Program]:

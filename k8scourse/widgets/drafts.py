@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.manifests.dry_run import MAX_STEPS, diagnostic, dry_run
 from k8scourse.analysis.unmatched_selectors import unmatched_selectors
+from k8scourse.analysis.what_if.trial import Trial
 from k8scourse.messages.editor import Diagnostic
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.views.live.preview import Preview, preview_of
@@ -63,7 +64,15 @@ class Previewer:
         self.is_outdated = False
         if draft is None:
             return
-        run = dry_run(self._with_companions(cluster, draft), draft.text, draft.path)
+        base = self._with_companions(cluster, draft)
+        trials: list[Trial] = []
+
+        def follow(fork: BaseCluster) -> None:
+            # Whom an edit would harm or help could give away the fault that the learner is to find.
+            if has_preview and not self._hides_causes:
+                trials.append(Trial(base, fork, cluster))
+
+        run = dry_run(base, draft.text, draft.path, follow)
         self.diagnostics += run.errors
         if not self._hides_causes:
             self.diagnostics += run.refusals
@@ -74,7 +83,7 @@ class Previewer:
             for place, sentence in unmatched_selectors(run.fork, run.written):
                 self.diagnostics.append(diagnostic(draft.text, place.line, place.column, sentence, "warning"))
         if has_preview:
-            self.preview = preview_of(cluster, run.fork, draft.text, run.written, run.notes)
+            self.preview = preview_of(cluster, run.fork, draft.text, run.written, run.notes, *trials)
 
     def _with_companions(self, cluster: BaseCluster, draft: Draft) -> BaseCluster:
         if not draft.companions:

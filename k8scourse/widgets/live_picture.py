@@ -35,7 +35,7 @@ from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_t
 from k8scourse.views.live.metadata import MetadataSceneBuilder
 from k8scourse.views.live.object_keys import Objects
 from k8scourse.views.live.owners import OwnerSceneBuilder
-from k8scourse.views.live.preview import Preview, connection_lists, preview_caption
+from k8scourse.views.live.preview import Preview, change_lists, preview_caption
 from k8scourse.views.live.roles import RoleSceneBuilder
 from k8scourse.views.live.scene import Caption, Scene
 from k8scourse.views.live.scene_builder import SceneBuilder
@@ -346,13 +346,12 @@ class LivePicture(CourseWidget):
         frame: PreviewFrame = {
             "traffic": self._shown_traffic(scene, traffic),
             "scene": Drawing(is_interactive=True, previewed={*affected, *written}).html(scene),
-            "caption": caption_html(preview_caption(self.cluster, preview, self._scene, scene)),
+            "caption": caption_html(preview_caption(self.cluster, preview)),
             "is_outdated": False,
         }
         if self.namespace:
             caveats = list(dict.fromkeys([*preview.notes, *builder.caveats(fork)]))
-            changes = connection_lists(self._scene, scene)
-            frame["heading"] = copy_heading(namespace_choices(fork), self.namespace, caveats, changes)
+            frame["heading"] = copy_heading(namespace_choices(fork), self.namespace, caveats, change_lists(preview))
         return frame
 
     def _new_story(self) -> list[StoryStep]:

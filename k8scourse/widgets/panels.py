@@ -7,6 +7,8 @@ from dataclasses import dataclass, replace
 from pkgutil import resolve_name
 from typing import TYPE_CHECKING
 
+from k8scourse.analysis.manifests.dry_run import diagnostic
+from k8scourse.analysis.reasons.words import plain
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.apiserver.users import AUTHENTICATED_GROUP
@@ -17,13 +19,15 @@ from k8scourse.messages.editor import Diagnostic
 from k8scourse.messages.workbench import PanelStatus
 from k8scourse.views.autoscaling.manifest_forecast import SCALERS, describes_load, forecast_html
 from k8scourse.views.drawing.markup import Html, element
-from k8scourse.views.live.preview import Preview
+from k8scourse.views.impact import impact_html
+from k8scourse.views.live.preview import Preview, harm_sentences
 from k8scourse.widgets.base import CourseWidget, Synced, ViewWidget
 from k8scourse.widgets.drafts import Draft, Previewer
 from k8scourse.widgets.frames import Marks
 from k8scourse.widgets.live_picture import LivePicture, check_fields, unstored_state
 
 if TYPE_CHECKING:
+    from k8scourse.analysis.what_if.impact import Impact
     from k8scourse.api import Cluster
     from k8scourse.checking.task_session import TaskSession
     from k8scourse.cluster.base import BaseCluster
@@ -31,6 +35,7 @@ if TYPE_CHECKING:
 Panel = Callable[["Cluster"], CourseWidget]
 """Creates the picture for a cluster."""
 
+_WHAT_IF = "What if"
 PANELS_FOR_KIND: Mapping[str, tuple[str, ...]] = {
     "NetworkPolicy": ("Connections",),
     **dict.fromkeys(("Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding"), ("Roles", "Permissions")),
@@ -109,6 +114,7 @@ class PanelTabs:
         self._previewed: object = None
         self._card: _PreviewCard | None = None
         self._card_title = ""
+        self._impact_card: _PreviewCard | None = None
         self._forecast_for: Preview | None = None
         self.previewer = Previewer(hides_causes=hides_causes)
         self.draft: Draft | None = None
@@ -117,7 +123,7 @@ class PanelTabs:
     @property
     def shown(self) -> CourseWidget | None:
         """The widget that is on the screen."""
-        return self._card if self._card_title else self.widget
+        return self._impact_card or (self._card if self._card_title else self.widget)
 
     @property
     def live(self) -> LivePicture | None:
@@ -137,11 +143,21 @@ class PanelTabs:
             self.select(titles[0], cluster)
         self._card_title = ""
 
+    def show_impact(self, cluster: Cluster, impact: Impact | None) -> None:
+        """Show the result of `course what-if` in a tab of its own, or close that tab."""
+        if self._impact_card:
+            self._impact_card.close()
+            self._impact_card = None
+        if impact is not None and self._panels:
+            self._impact_card = _PreviewCard(cluster)
+            self._impact_card.content = impact_html(impact)
+            self._impact_card.show("The cluster has not changed.", is_outdated=False)
+
     def describe(self, cluster: Cluster) -> PanelStatus:
         """Return the titles, the selected one, and the model ID of its widget."""
-        selected = self._card_title or self._selected
+        selected = _WHAT_IF if self._impact_card else self._card_title or self._selected
         return {
-            "titles": list(self._panels),
+            "titles": [*self._panels, _WHAT_IF] if self._impact_card else list(self._panels),
             "selected": selected,
             "id": self.shown.model_id if self.shown else None,
             "is_stale": self.is_stale(cluster),
@@ -156,6 +172,7 @@ class PanelTabs:
         """Show another picture. Until the next command, a preview does not change to one that fits it better."""
         if title not in self._panels:
             return
+        self.show_impact(cluster, None)
         self._is_chosen = self.draft is not None
         if title != self._selected:
             self._selected = title
@@ -196,9 +213,18 @@ class PanelTabs:
 
     def diagnose_draft(self, cluster: Cluster) -> list[Diagnostic]:
         """Return the editor's marks for the draft, and preview it if that is wanted."""
+        self.show_impact(cluster, None)
         self.update_preview(cluster)
         self.previewer.update(cluster, self.draft, has_preview=self.shows_preview)
-        return self.previewer.diagnostics
+        preview = self.previewer.preview
+        has_caption = self.live is not None and self.live.preview is not None
+        if has_caption or not (preview and self.shows_preview) or self.previewer.is_outdated:
+            return self.previewer.diagnostics
+        # This picture has no preview, so the editor says whom the edit would harm.
+        marks = [
+            diagnostic(preview.text, 1, 1, f"After Apply, {plain(text)}", "warning") for text in harm_sentences(preview)
+        ]
+        return [*self.previewer.diagnostics, *marks]
 
     def _fitting_title(self, preview: Preview) -> str:
         """Return the picture that shows the effect of the edited kinds, preferring the selected one."""
@@ -283,10 +309,11 @@ class PanelTabs:
     def close(self) -> None:
         """Close the widgets."""
         self._remember_namespace()
-        for widget in filter(None, (self.widget, self._card)):
+        for widget in filter(None, (self.widget, self._card, self._impact_card)):
             widget.close()
         self.widget = None
         self._card = None
+        self._impact_card = None
         self._forecast_for = None
         self._drawn = None
 

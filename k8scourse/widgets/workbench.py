@@ -226,7 +226,12 @@ class BaseWorkbench(CourseWidget):
 
     def _act(self, message: ActRequest) -> TerminalOutput:
         self._typed = None
-        return {"output": self.model.do(Action.from_json(message["action"]))}
+        action = Action.from_json(message["action"])
+        self.cluster.tried_changes.clear()
+        output = self.model.do(action)
+        if action.kind != "wait":
+            self.panels.show_impact(self.cluster, next(iter(self.cluster.tried_changes), None))
+        return {"output": output}
 
     def _save_edit(self, message: EditRequest) -> ErrorStatus:
         self._typed = None

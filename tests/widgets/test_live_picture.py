@@ -291,3 +291,20 @@ def test_a_preview_follows_the_text_and_ends_if_that_changes_nothing(picture):
         previewer.update(picture.cluster, Draft("a.yaml", f"---\n{SERVICE.replace('web', name)}"))
         picture.show_preview(previewer.preview)
         assert (f"Service/default/{name}" in (picture.preview or {}).get("scene", "")) == (name != "web")
+
+
+def test_the_workbench_draws_a_tried_change_until_the_next_command(cluster):
+    cluster.shell("kubectl create deployment web --image=nginx; sleep 10", check=True)
+    workbench = Workbench(cluster)
+    act = workbench.message_handlers()["act"]
+    assert act({"action": ["line", "course what-if power-off n1"]})["panels"]["selected"] == "What if"
+    assert 'data-state="down"' in workbench.panels.shown.html
+    assert act({"action": ["line", "kubectl get pods"]})["panels"]["titles"] == ["Cluster"]
+
+
+def test_the_editor_names_the_harm_if_the_picture_has_no_preview(cluster):
+    cluster.shell("kubectl create deployment web --image=nginx; sleep 10", check=True)
+    text = cluster.kubectl("create deployment web --image=nginx --replicas=0 --dry-run=client -o yaml").stdout
+    cluster.workspace.write_text("web.yaml", text)
+    (mark,) = Workbench(cluster, "web.yaml", panels=["Metadata"]).preview("web.yaml", text)["diagnostics"]
+    assert mark["message"] == "After Apply, web would go down."

@@ -23,8 +23,11 @@ from k8scourse.analysis.explanation import (
 from k8scourse.analysis.manifests.dry_run import apply_document
 from k8scourse.analysis.manifests.errors import rejection_errors
 from k8scourse.analysis.reasons.links import open_findings
-from k8scourse.analysis.reasons.words import Severity
+from k8scourse.analysis.reasons.words import Severity, enumeration
 from k8scourse.analysis.tones import BAD, PLAIN
+from k8scourse.analysis.what_if import report
+from k8scourse.analysis.what_if.impact import Impact
+from k8scourse.analysis.what_if.trial import Trial
 from k8scourse.cluster.manifests import Manifest, as_path, as_text, objects_in
 from k8scourse.cluster.origins import Reference, SourceLocation
 from k8scourse.host.workspace import Workspace
@@ -65,7 +68,8 @@ def explain_manifest(cluster: BaseCluster, target: Manifest) -> Explanation:
         return Explanation(error.source, f"Not a manifest: {error}", BAD, place)
     if not documents:
         return Explanation("manifest", "The manifest contains no objects.", PLAIN)
-    fork = cluster.fork()
+    trial = Trial(cluster)
+    fork = trial.fork
     applied: list[Reference] = []
     for document in documents:
         try:
@@ -75,8 +79,29 @@ def explain_manifest(cluster: BaseCluster, target: Manifest) -> Explanation:
     _wait_for_pods(fork)
     explanations = map(partial(explain_applied, fork), documents, applied)
     shown, *others = sorted(explanations, key=lambda explanation: _WORST_FIRST.index(explanation.result))
-    shown = replace(shown, headline=f"The API server would accept it. Then: {shown.headline}")
+    shown = _with_impact(shown, trial.impact())
     return _with_others(shown, others, fork.now - fork.view.config.clock) if others else shown
+
+
+def _with_impact(shown: Explanation, impact: Impact) -> Explanation:
+    """Add what the manifest does to other workloads. The worst of that comes before the object's own state."""
+    outages = [harm for harm in impact.harms if harm.goes_down and not harm.is_new]
+    warnings = [f"{report.name_of(harm.workload.subject)} would go down. {harm.cause}" for harm in outages]
+    warnings += map(report.cut_off_text, impact.cut_off)
+    notes = [Note(NoteKind.WARNING, text, is_in_headline=not index) for index, text in enumerate(warnings)]
+    closed = [change for change in impact.connections if not (change.is_open or change.is_needed)]
+    if closed:
+        pairs = dict.fromkeys(f"{report.name_of(one.client)} → {report.name_of(one.server)}" for one in closed)
+        notes.append(Note(NoteKind.REMARK, f"It would block {enumeration(list(pairs))}."))
+    if impact.unknown and str(impact.unknown) not in shown.notes:
+        notes.append(Note(NoteKind.CAVEAT, str(impact.unknown)))
+    is_bad = shown.tone == BAD or impact.cut_off or any(harm.is_lasting for harm in outages)
+    return replace(
+        shown,
+        headline=" ".join(["The API server would accept it. Then:", *warnings[:1], shown.headline]),
+        tone=BAD if is_bad else PLAIN if warnings or impact.unknown else shown.tone,
+        typed_notes=(*shown.typed_notes, *notes),
+    )
 
 
 def _with_others(shown: Explanation, others: list[Explanation], elapsed: int) -> Explanation:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import islice
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
@@ -47,8 +47,13 @@ class DryRun(NamedTuple):
     notes: Sequence[str] = ()
 
 
-def dry_run(cluster: BaseCluster, text: str, source: str = "<text>") -> DryRun:
-    """Apply the file *source* with the content *text* to a fork of *cluster*. No text raises an exception."""
+def dry_run(
+    cluster: BaseCluster, text: str, source: str = "<text>", on_fork: Callable[[BaseCluster], None] | None = None
+) -> DryRun:
+    """Apply the file *source* with the content *text* to a fork of *cluster*. No text raises an exception.
+
+    *on_fork* is called with the fork before anything is applied to it.
+    """
     try:
         documents = objects_in(read_documents(text, source))
     except ManifestError as error:
@@ -56,6 +61,8 @@ def dry_run(cluster: BaseCluster, text: str, source: str = "<text>") -> DryRun:
         return DryRun([_mark_line(text, line, remedy or error.message, "error")])
     fork = cluster.fork()
     fork.limit_steps(MAX_STEPS)
+    if on_fork:
+        on_fork(fork)
     errors: list[Diagnostic] = []
     refusals: list[Diagnostic] = []
     written: list[Reference] = []

@@ -86,7 +86,14 @@ class WorkloadComparison:
             cause = "It is deleted, and nothing replaces it."
         else:
             cause = self._cause(last, problems if is_lasting else new_problems, is_lasting=is_lasting)
-        return Harm(last, needed, tuple(spans), is_lasting or bool(new_problems) or is_removed, cause)
+        return Harm(
+            last,
+            needed,
+            tuple(spans),
+            is_lasting or bool(new_problems) or is_removed,
+            cause,
+            not first.desired and not is_removed,
+        )
 
     def _cause(self, last: Workload, problems: Sequence[Finding], *, is_lasting: bool) -> str:
         if is_lasting and last.serving >= last.desired and last.kind not in _ON_EACH_NODE:

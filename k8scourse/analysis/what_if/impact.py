@@ -24,6 +24,7 @@ class Harm(NamedTuple):
         spans: When it has fewer Pods than without the change. If there are none, only its new Pods have a problem.
         is_lasting: Whether it has not recovered at the end.
         cause: Why, in words.
+        is_new: Whether the change has created or started it, so that it had no Pods to lose.
     """
 
     workload: Workload
@@ -31,6 +32,7 @@ class Harm(NamedTuple):
     spans: tuple[Span, ...]
     is_lasting: bool
     cause: str
+    is_new: bool
 
     @property
     def goes_down(self) -> bool:

@@ -62,6 +62,8 @@ def extent(impact: Impact, harm: Harm) -> str:
     serving = harm.workload.serving
     if harm.workload.state == "unknown":
         return "unknown"
+    if harm.is_new and not serving:
+        return "does not start"
     if not harm.spans:
         return f"at risk, with {pluralize(serving, 'Pod')} for now" if harm.workload.desired else "no longer runs"
     lowest = min(span.serving for span in harm.spans)
@@ -91,17 +93,22 @@ def _address(change: ConnectionChange) -> str:
     return name_of(change.server) + (f":{change.port}" if change.port else "")
 
 
-def sections(impact: Impact) -> Iterator[Section]:
-    """Yield everything apart from the harms, the most important first."""
+def changes(impact: Impact) -> Iterator[Section]:
+    """Yield the connections and permissions that close or open, the most important first."""
     if impact.cut_off:
         yield Section("Needed connections that would close", list(map(cut_off_text, impact.cut_off)), is_urgent=True)
     for verb, is_open in (("close", False), ("open", True)):
-        changes = [one for one in impact.connections if one.is_open == is_open and (is_open or not one.is_needed)]
-        if changes:
-            yield Section(f"{pluralize(len(changes), 'connection')} would {verb}", list(_by_server(changes)))
+        others = [one for one in impact.connections if one.is_open == is_open and (is_open or not one.is_needed)]
+        if others:
+            yield Section(f"{pluralize(len(others), 'connection')} would {verb}", list(_by_server(others)))
     if impact.permissions:
         lines = list(permission_lines(impact.permissions))
         yield Section("Permissions that would change", lines, is_urgent=bool(impact.permissions[0].workloads))
+
+
+def sections(impact: Impact) -> Iterator[Section]:
+    """Yield everything apart from the harms."""
+    yield from changes(impact)
     if broken := [name_of(workload.subject) for workload in impact.broken_before]:
         yield Section(f"{pluralize(len(broken), 'workload')} had a problem before", [", ".join(broken)])
     has_recovery = any(harm.spans and not harm.is_lasting for harm in impact.harms)
@@ -109,15 +116,15 @@ def sections(impact: Impact) -> Iterator[Section]:
         yield Section("What was assumed", notes)
 
 
-def _by_server(changes: Iterable[ConnectionChange]) -> Iterator[str]:
-    for address, group in groupby(sorted(changes, key=_address), key=_address):
+def _by_server(connections: Iterable[ConnectionChange]) -> Iterator[str]:
+    for address, group in groupby(sorted(connections, key=_address), key=_address):
         yield f"{', '.join(name_of(change.client) for change in group)} → {address}"
 
 
-def permission_lines(changes: Iterable[PermissionChange]) -> Iterator[str]:
+def permission_lines(permissions: Iterable[PermissionChange]) -> Iterator[str]:
     """Yield what each subject loses or gains, with one line for the resources that have the same verbs."""
     resources: dict[PermissionChange, list[str]] = {}
-    for change in changes:
+    for change in permissions:
         resources.setdefault(change._replace(resource=""), []).append(change.resource)
     for change, names in resources.items():
         users = f" (used by {enumeration(list(map(name_of, change.workloads)))})" if change.workloads else ""

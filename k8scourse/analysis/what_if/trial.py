@@ -85,12 +85,17 @@ class Trial:
 
     Args:
         cluster: The cluster without the change. It must stay as it is until `impact` has returned.
+        fork: A new fork of it, if there is one already.
+        earlier: The cluster with which to compare connections, if *cluster* has a part of the change already.
     """
 
-    def __init__(self, cluster: BaseCluster) -> None:
+    def __init__(
+        self, cluster: BaseCluster, fork: BaseCluster | None = None, earlier: BaseCluster | None = None
+    ) -> None:
         self._cluster = cluster
         self._lost = lost_nodes(cluster)
-        self.fork = cluster.fork()
+        self._earlier = earlier or cluster
+        self.fork = fork or cluster.fork()
         self._timeline = Timeline(self.fork, self._lost)
 
     def run_until_at_rest(self) -> bool:
@@ -156,10 +161,13 @@ class Trial:
     def _connections(self, before: Side, after: Side, harms: Sequence[Harm]) -> tuple[ConnectionChange, ...]:
         changes = []
         has_new_network = not self._timeline.written.isdisjoint(_NETWORK_RESOURCES)
+        if self._earlier is not self._cluster:
+            before = Side(self._earlier, pods_by_workload(self._earlier))
+            has_new_network = True
         has_new_pods = any(_differs(before.pods.get(subject), pods) for subject, pods in after.pods.items())
         if has_new_network or has_new_pods or any(harm.goes_down and harm.is_lasting for harm in harms):
             changes += broken_dependencies(before, after)
-        if (has_new_network or has_new_pods) and any(side.cluster.view.network.policies for side in (before, after)):
+        if (has_new_network or has_new_pods) and (_has_policies(before.cluster) or _has_policies(after.cluster)):
             changes += PolicyComparison(before, after).changes()
         return tuple(sorted(changes, key=lambda change: (change.is_open, not change.is_needed)))
 
@@ -200,6 +208,10 @@ class Trial:
             objects += filter(self._is_new, self.fork.view.informers.list(resource))
             objects += self._timeline.deleted.get(resource, ())
         return sorted({subject_of(obj)[1] for obj in objects})
+
+
+def _has_policies(cluster: BaseCluster) -> bool:
+    return cluster.view.informers.has(POLICIES) or cluster.view.informers.has(CLUSTER_POLICIES)
 
 
 def _differs(before: Sequence[Object] | None, after: Sequence[Object]) -> bool:

@@ -11,23 +11,27 @@ from typing import TYPE_CHECKING
 from k8scourse.analysis.manifests.dry_run import MAX_STEPS
 from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.analysis.system_objects import is_system
+from k8scourse.analysis.what_if import report
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.kubelet.observations import OUTCOME_UNKNOWN
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.views.drawing.markup import Html, element, fragment
+from k8scourse.views.impact import section_html
 from k8scourse.views.live.cards import pod_state, pod_status_text
 from k8scourse.views.live.object_keys import key_of
-from k8scourse.views.live.scene import UNKNOWN_EFFECT, Scene
+from k8scourse.views.live.scene import UNKNOWN_EFFECT
 from k8scourse.views.live.story import Write, writes_since
 
 if TYPE_CHECKING:
+    from k8scourse.analysis.what_if.impact import Impact
+    from k8scourse.analysis.what_if.trial import Trial
     from k8scourse.cluster.base import BaseCluster
 
 _STEP_SECONDS = 10
 _MAX_SECONDS = 60
-_MAX_NAMED_CONNECTIONS = 3
+_MAX_NAMED_HARMS = 2
 _MAX_NAMED_NODES = 6
 
 
@@ -42,6 +46,7 @@ class Preview:
         writes: What has changed on the fork.
         seconds: The virtual time that has passed on the fork.
         notes: What kubectl has said is assumed or not simulated.
+        impact: Whom it would harm, or None if that is not to be shown.
     """
 
     cluster: BaseCluster
@@ -50,6 +55,7 @@ class Preview:
     writes: Sequence[Write]
     seconds: int
     notes: Sequence[str] = ()
+    impact: Impact | None = None
 
     @property
     def edits(self) -> list[Write]:
@@ -58,7 +64,12 @@ class Preview:
 
 
 def preview_of(
-    before: BaseCluster, fork: BaseCluster, text: str, objects: Sequence[Reference], notes: Sequence[str] = ()
+    before: BaseCluster,
+    fork: BaseCluster,
+    text: str,
+    objects: Sequence[Reference],
+    notes: Sequence[str] = (),
+    trial: Trial | None = None,
 ) -> Preview:
     """Let the Pods settle that a manifest has started or stopped on *fork*, for at most a virtual minute."""
     seconds = 0
@@ -67,16 +78,17 @@ def preview_of(
         while seconds < _MAX_SECONDS and any(map(_is_changing, _changed_pods(before, fork))):
             fork.run(f"{_STEP_SECONDS}s")
             seconds += _STEP_SECONDS
-    return Preview(fork, text, objects, list(writes_since(fork, before.revision)), seconds, notes)
+    impact = trial.impact() if trial else None
+    return Preview(fork, text, objects, list(writes_since(fork, before.revision)), seconds, notes, impact)
 
 
-def preview_caption(before: BaseCluster, preview: Preview, present: Scene, scene: Scene) -> str:
-    """Say what Apply would write, and what that does to Pods and to the connections that the scenes show."""
+def preview_caption(before: BaseCluster, preview: Preview) -> str:
+    """Say what Apply would write, whom that would harm, and what it does to connections and Pods."""
     edits = []
     for write in preview.edits:
         kind, _, name = write.key.split("/", 2)
         edits.append(f"{'change' if write.old else 'create'} the {kind} **{name}**")
-    sentences = [f"**Apply** would {enumeration(edits)}.", *_connection_changes(present, scene)]
+    sentences = [f"**Apply** would {enumeration(edits)}.", *harm_sentences(preview), *_connection_changes(preview)]
     if placements := _placements(_changed_pods(before, preview.cluster)):
         sentences.append(f"{f'After {preview.seconds} seconds' if preview.seconds else 'Then'}, {placements}.")
     return " ".join(sentences)
@@ -114,38 +126,44 @@ def _placements(pods: Sequence[Object]) -> str:
     return enumeration(clauses) if clauses else ""
 
 
-def _changed_connections(present: Scene, scene: Scene) -> Iterator[tuple[str, list[tuple[str, str]]]]:
-    """Yield "block" and "allow", each with the connections to which a preview does that, if there are any."""
-    changed = [
-        pair for pair, is_allowed in scene.connections.items() if present.connections.get(pair, True) != is_allowed
-    ]
-    for verb, is_allowed in (("block", False), ("allow", True)):
-        if pairs := [pair for pair in changed if scene.connections[pair] == is_allowed]:
-            yield verb, pairs
+def harm_sentences(preview: Preview) -> list[str]:
+    """Return which running workloads would go down or lose a connection that they need."""
+    if preview.impact is None:
+        return []
+    sentences = []
+    had_pods = [harm for harm in preview.impact.harms if harm.goes_down and not harm.is_new]
+    for is_lasting, ending in ((True, ""), (False, " for a while")):
+        if names := [f"**{harm.workload.name}**" for harm in had_pods if harm.is_lasting == is_lasting]:
+            sentences.append(f"{enumeration(names)} would go down{ending}.")
+    cut_off = [change for change in preview.impact.cut_off if change.setting]
+    for change in cut_off[:_MAX_NAMED_HARMS]:
+        address = f"**{change.server[2]}:{change.port}**"
+        sentences.append(f"**{change.client[2]}** would not reach {address}, whose address it has in {change.setting}.")
+    if rest := cut_off[_MAX_NAMED_HARMS:]:
+        sentences.append(f"{pluralize(len(rest), 'other needed connection')} would close too.")
+    return sentences
 
 
-def _connection_changes(present: Scene, scene: Scene) -> Iterator[str]:
-    is_unknown = False
-    for verb, pairs in _changed_connections(present, scene):
-        names = enumeration([f"**{' → '.join(pair)}**" for pair in pairs])
-        is_unknown |= not scene.unknown_connections.isdisjoint(pairs)
-        yield f"In the copy, that would {verb} {names}." if is_unknown else f"That would {verb} {names}."
-    if is_unknown:
+def _connection_changes(preview: Preview) -> Iterator[str]:
+    if preview.impact is None:
+        return
+    changes = [change for change in preview.impact.connections if not change.setting]
+    if preview.cluster.view.config.copy is None:
+        changes = [one for one in changes if not any(end[1].startswith("kube-") for end in (one.client, one.server))]
+    ends = {end for change in changes for end in (change.client, change.server)}
+    counts = Counter(name for _, _, name in ends)
+    names = {end: end[2] if counts[end[2]] == 1 else report.name_of(end) for end in ends}
+    lead = "In the copy, that" if preview.impact.unknown else "That"
+    for verb, is_open in (("block", False), ("allow", True)):
+        pairs = [f"**{names[one.client]} → {names[one.server]}**" for one in changes if one.is_open == is_open]
+        if pairs:
+            yield f"{lead} would {verb} {enumeration(list(dict.fromkeys(pairs)))}."
+    if changes and preview.impact.unknown:
         yield UNKNOWN_EFFECT
 
 
-def connection_lists(present: Scene, scene: Scene) -> Html:
-    """Render the complete list of the connections of which the caption of a preview names only the first."""
-    lists = []
-    for verb, pairs in _changed_connections(present, scene):
-        if len(pairs) <= _MAX_NAMED_CONNECTIONS:
-            continue
-        clients: dict[str, list[str]] = {}
-        for client, server in pairs:
-            clients.setdefault(server, []).append(client)
-        items = [
-            element("li", f"{', '.join(names)} → ", element("strong", server)) for server, names in clients.items()
-        ]
-        summary = element("summary", f"The {len(pairs)} connections that Apply would {verb}")
-        lists.append(element("details", summary, element("ul", items), class_="k8s-lp-changes"))
-    return fragment(lists)
+def change_lists(preview: Preview) -> Html:
+    """Render the complete lists of the connections and permissions, of which a caption names only the first."""
+    sections = report.changes(preview.impact) if preview.impact else ()
+    lists = [section_html(section._replace(is_urgent=False)) for section in sections]
+    return element("div", lists, class_="k8s-lp-changes") if lists else fragment()

@@ -104,3 +104,9 @@ def test_the_changes_among_many_workloads_are_those_that_connect_finds(seed):
     after = allowed()
     assert {(one.client[2], one.server[2]) for one in changes if one.is_open} == after - before
     assert {(one.client[2], one.server[2]) for one in changes if not one.is_open} == before - after
+
+
+def test_explaining_a_policy_begins_with_the_client_that_it_cuts_off():
+    explanation = shop(f"{SET} STOCK_ADDR=stock:7000").explain(ONLY_STOREFRONT)
+    assert explanation.tone == "bad"
+    assert "Then: shop/invoicer would not reach shop/stock:7000" in explanation.headline

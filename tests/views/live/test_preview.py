@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.views.live.preview import preview_caption, preview_of
-from k8scourse.views.live.scene import Scene
+from k8scourse.widgets.drafts import Draft, Previewer
 from tests.support.views.building import (
     cluster_after,
     container,
@@ -16,11 +16,11 @@ HOMELESS = {"containers": [container()], "nodeSelector": {"disk": "ssd"}}
 WITH_CLAIM = {"containers": [container()], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "a"}}]}
 
 
-def caption_for(script: str, present: Scene, later: Scene) -> str:
+def caption_for(script: str) -> str:
     cluster = cluster_after("kubectl create deployment web --image=nginx; sleep 10", start_delays=True)
     fork = cluster.fork()
     fork.shell(script)
-    return unmarked(preview_caption(cluster, preview_of(cluster, fork, "", []), present, later))
+    return unmarked(preview_caption(cluster, preview_of(cluster, fork, "", [])))
 
 
 @pytest.mark.parametrize(
@@ -38,13 +38,39 @@ def caption_for(script: str, present: Scene, later: Scene) -> str:
     ],
 )
 def test_a_preview_waits_up_to_a_minute_and_counts_only_the_pods_that_change(script, effect):
-    assert caption_for(script, Scene(), Scene()) == f"Apply would {effect}"
+    assert caption_for(script) == f"Apply would {effect}"
 
 
-def test_only_connections_with_another_result_are_named_and_a_new_one_counts_as_open():
-    present = Scene(connections={("a", "db"): True, ("b", "db"): False, ("c", "db"): False})
-    later = Scene(connections={(name, "db"): name in "be" for name in "abcde"})
-    assert (
-        caption_for("kubectl create configmap x", present, later)
-        == "Apply would create the ConfigMap x. That would block a → db and d → db. That would allow b → db."
+POLICY = """apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: db}
+spec:
+  podSelector: {matchLabels: {run: db}}
+  ingress: [{from: [{podSelector: {matchLabels: {run: CLIENT}}}]}]
+"""
+
+
+def caption_of_draft(cluster, text, *, hides_causes=False):
+    previewer = Previewer(hides_causes=hides_causes)
+    previewer.update(cluster, Draft("draft.yaml", text))
+    return unmarked(preview_caption(cluster, previewer.preview))
+
+
+def test_a_needed_connection_comes_first_unless_the_learner_is_to_find_a_fault():
+    clients = "for name in a b c; do kubectl run $name --image=nginx --env=DB_HOST=$(echo $name | sed s/a/db/); done"
+    cluster = cluster_after(f"kubectl run db --image=nginx --port=80 --expose; {clients}; sleep 10")
+    cluster.apply(POLICY.replace("CLIENT", "a"))
+    assert caption_of_draft(cluster, POLICY.replace("CLIENT", "b")) == (
+        "Apply would change the NetworkPolicy db. a would not reach db:80, whose address it has in DB_HOST. "
+        "That would block a → db. That would allow b → db."
     )
+    hidden = caption_of_draft(cluster, POLICY.replace("CLIENT", "b"), hides_causes=True)
+    assert hidden == "Apply would change the NetworkPolicy db."
+
+
+def test_an_edit_that_stops_every_pod_says_so():
+    cluster = cluster_after("kubectl create deployment web --image=nginx; sleep 10", start_delays=True)
+    text = cluster.kubectl("create deployment web --image=nginx:1.27 --dry-run=client -o yaml").stdout
+    assert "go down" not in caption_of_draft(cluster, text)
+    recreate = text.replace("strategy: {}", "strategy: {type: Recreate, rollingUpdate: null}")
+    assert "web would go down for a while." in caption_of_draft(cluster, recreate)
