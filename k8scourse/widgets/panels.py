@@ -150,7 +150,7 @@ class PanelTabs:
             self._impact_card = None
         if impact is not None and self._panels:
             self._impact_card = _PreviewCard(cluster)
-            self._impact_card.content = impact_html(impact)
+            self._impact_card.content = Html(impact_html(impact))
             self._impact_card.show("The cluster has not changed.", is_outdated=False)
 
     def describe(self, cluster: Cluster) -> PanelStatus:
@@ -222,7 +222,7 @@ class PanelTabs:
             return self.previewer.diagnostics
         # This picture has no preview, so the editor says whom the edit would harm.
         marks = [
-            diagnostic(preview.text, 1, 1, f"After Apply, {plain(text)}", "warning") for text in harm_sentences(preview)
+            diagnostic(preview.text, 1, 1, f"After Apply: {plain(text)}", "warning") for text in harm_sentences(preview)
         ]
         return [*self.previewer.diagnostics, *marks]
 

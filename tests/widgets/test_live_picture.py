@@ -307,4 +307,4 @@ def test_the_editor_names_the_harm_if_the_picture_has_no_preview(cluster):
     text = cluster.kubectl("create deployment web --image=nginx --replicas=0 --dry-run=client -o yaml").stdout
     cluster.workspace.write_text("web.yaml", text)
     (mark,) = Workbench(cluster, "web.yaml", panels=["Metadata"]).preview("web.yaml", text)["diagnostics"]
-    assert mark["message"] == "After Apply, web would go down."
+    assert mark["message"] == "After Apply: web would go down."

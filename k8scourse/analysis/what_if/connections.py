@@ -15,6 +15,7 @@ from k8scourse.analysis.what_if.impact import DNS, INTERNET, ConnectionChange
 from k8scourse.analysis.workloads import Side, is_in_service
 from k8scourse.kube.component_helpers.pod_references import config_map_names
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.networking.connectivity import OUTSIDE_ADDRESS
 from k8scourse.kube.networking.name_server import name_servers
 from k8scourse.kube.networking.policies.endpoints import Endpoint, external_endpoint
@@ -50,7 +51,9 @@ def broken_dependencies(before: Side, after: Side) -> Iterator[ConnectionChange]
 
 
 def _failure(cluster: BaseCluster, client: Object, service: Subject, port: int) -> Reason | None:
-    return cluster.view.trace(f"tcp://{service[2]}.{service[1]}:{port}", pod_key(client)).why
+    why = cluster.view.trace(f"tcp://{service[2]}.{service[1]}:{port}", pod_key(client)).why
+    # A preview may end in the moment in which the proxies still have a Pod that has just stopped.
+    return None if why and why.code == Code.ENDPOINT_STALE else why
 
 
 def _dependencies(before: BaseCluster, after: BaseCluster, pod: Object) -> Iterator[tuple[tuple[Subject, int], str]]:
@@ -135,7 +138,7 @@ class PolicyComparison:
         end = peer.ends[1]
         if not end.namespace or end.host_network or self._is_affected(peer):
             return peer.subject
-        matches = tuple(one.match(end.address if isinstance(one, Block) else end) for one in self._selectors)
+        matches = tuple(one.match(end.address) if isinstance(one, Block) else one.match(end) for one in self._selectors)
         return matches, end.ports, tuple(id(policy) for side in self._policies_of(peer) for policy in side)
 
     def _find_ports(self, index: int) -> list[tuple[int | None, str]]:

@@ -82,20 +82,13 @@ class WorkloadComparison:
         new_problems = [one for one in problems if not one.chain or cause_of(one).chain[0].code not in old_codes]
         if not (spans or new_problems or is_removed):
             return None
-        if is_removed and subject[0] != STATIC_POD:
-            cause = "It is deleted, and nothing replaces it."
-        else:
-            cause = self._cause(last, problems if is_lasting else new_problems, is_lasting=is_lasting)
-        return Harm(
-            last,
-            needed,
-            tuple(spans),
-            is_lasting or bool(new_problems) or is_removed,
-            cause,
-            not first.desired and not is_removed,
-        )
+        cause = self._cause(last, problems if is_lasting else new_problems, is_lasting=is_lasting)
+        is_new = not (first.desired or is_removed)
+        return Harm(last, needed, tuple(spans), is_lasting or bool(new_problems) or is_removed, cause, is_new)
 
     def _cause(self, last: Workload, problems: Sequence[Finding], *, is_lasting: bool) -> str:
+        if last.subject not in self._after.pods and last.kind != STATIC_POD:
+            return "It is deleted, and nothing replaces it."
         if is_lasting and last.serving >= last.desired and last.kind not in _ON_EACH_NODE:
             return f"Its desired number of Pods falls to {last.desired}."
         if problems:

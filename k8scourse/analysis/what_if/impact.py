@@ -12,6 +12,8 @@ from k8scourse.kube.machinery.unknown import Unknown, require_known
 from k8scourse.simulation.journal import Subject
 
 INTERNET: Subject = ("", "", "Internet")
+CLIENTS: Subject = ("", "", "clients")
+"""Whoever uses a Service, an Ingress or a route."""
 DNS: Subject = ("", "", "DNS")
 
 
@@ -49,8 +51,8 @@ class ConnectionChange(NamedTuple):
     """A connection that closes or opens.
 
     Attributes:
-        client: The kind, namespace and name of a workload. The internet has only a name.
-        server: The same for a workload, a Service, the internet or DNS.
+        client: The kind, namespace and name of a workload. The internet and "clients" have only a name.
+        server: The same for a workload, a Service, an Ingress, a route, the internet or DNS.
         port: The port, or None for a workload of which no port is known.
         is_open: Whether it is open after the change.
         setting: Where the client has the server's address, or "".
@@ -66,8 +68,8 @@ class ConnectionChange(NamedTuple):
 
     @property
     def is_needed(self) -> bool:
-        """Whether the client's settings name the server, or the server is DNS."""
-        return bool(self.setting) or self.server == DNS
+        """Whether the client's settings name the server, or the server is DNS or stops answering at all."""
+        return bool(self.setting) or self.server == DNS or self.client == CLIENTS
 
 
 class PermissionChange(NamedTuple):

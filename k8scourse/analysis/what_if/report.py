@@ -7,7 +7,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from k8scourse.analysis.reasons.words import enumeration
-from k8scourse.analysis.what_if.impact import ConnectionChange, Harm, Impact, PermissionChange
+from k8scourse.analysis.what_if.impact import CLIENTS, ConnectionChange, Harm, Impact, PermissionChange
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.journal import Subject
 
@@ -32,7 +32,7 @@ def name_of(subject: Subject) -> str:
 def duration(seconds: int) -> str:
     """Return a time such as "5 min 50 s"."""
     minutes, rest = divmod(seconds, 60)
-    return " ".join(filter(None, (minutes and f"{minutes} min", rest and f"{rest} s"))) or "a moment"
+    return " ".join(f"{count} {unit}" for count, unit in ((minutes, "min"), (rest, "s")) if count) or "a moment"
 
 
 def headline(impact: Impact) -> str:
@@ -83,6 +83,8 @@ def _size(serving: int, needed: int) -> str:
 def cut_off_text(change: ConnectionChange) -> str:
     """Return which needed connection closes, how the need is known, and why it closes."""
     client = name_of(change.client)
+    if change.client == CLIENTS:
+        return f"The {change.server[0]} {_address(change)} would no longer answer. {change.cause}"
     if not change.setting:
         return f"{client} would no longer reach DNS, and could not look up any name."
     need = f"{client} would not reach {_address(change)}, whose address it has in {change.setting}."

@@ -9,10 +9,13 @@ from k8scourse.analysis.clock import SECOND
 from k8scourse.analysis.workloads import is_in_service, owner_of
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, reason_for
+from k8scourse.kube.networking.objects import GATEWAYS, HTTP_ROUTES, INGRESSES
 from k8scourse.simulation.journal import Occasion, Reason, Subject
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
+
+_ROUTING = ("services", INGRESSES, HTTP_ROUTES, GATEWAYS)
 
 
 class Span(NamedTuple):
@@ -61,6 +64,8 @@ class Timeline:
         """When a Pod last began or ceased to serve for the first time. Crash loops and Jobs never end."""
         self.written: set[str] = set()
         """The resources that have changed."""
+        self.rerouted: set[str] = set()
+        """The namespaces in which a Service, an Ingress or a route has changed."""
         self.deleted: dict[str, list[Object]] = {}
         fork.control.add_listener(self)
 
@@ -73,6 +78,8 @@ class Timeline:
         """Take note of a write."""
         self.written.add(resource)
         self.read_journal(old if resource == "pods" else None)
+        if resource in _ROUTING and old is not None and old["spec"] != (new or {}).get("spec"):
+            self.rerouted.add(old["metadata"]["namespace"])
         if old is not None and new is None:
             self.deleted.setdefault(resource, []).append(old)
             if resource == "nodes":

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from k8scourse.analysis.reasons.links import follow
 from k8scourse.analysis.what_if.connections import PolicyComparison, broken_dependencies
+from k8scourse.analysis.what_if.entrances import closed_entrances
 from k8scourse.analysis.what_if.harms import WorkloadComparison
 from k8scourse.analysis.what_if.impact import ConnectionChange, Harm, Impact
 from k8scourse.analysis.what_if.permissions import permission_changes
@@ -164,10 +165,14 @@ class Trial:
         if self._earlier is not self._cluster:
             before = Side(self._earlier, pods_by_workload(self._earlier))
             has_new_network = True
-        has_new_pods = any(_differs(before.pods.get(subject), pods) for subject, pods in after.pods.items())
-        if has_new_network or has_new_pods or any(harm.goes_down and harm.is_lasting for harm in harms):
+        differing = [subject for subject, pods in after.pods.items() if _differs(before.pods.get(subject), pods)]
+        relabeled = {subject[1] for subject in differing if before.pods.get(subject)}
+        if has_new_network or differing or any(harm.goes_down and harm.is_lasting for harm in harms):
             changes += broken_dependencies(before, after)
-        if (has_new_network or has_new_pods) and (_has_policies(before.cluster) or _has_policies(after.cluster)):
+        named = {(change.server, change.port) for change in changes}
+        closed = closed_entrances(before.cluster, self.fork, self._timeline.rerouted | relabeled)
+        changes += dict.fromkeys(change for change in closed if (change.server, change.port) not in named)
+        if (has_new_network or relabeled) and (_has_policies(before.cluster) or _has_policies(after.cluster)):
             changes += PolicyComparison(before, after).changes()
         return tuple(sorted(changes, key=lambda change: (change.is_open, not change.is_needed)))
 

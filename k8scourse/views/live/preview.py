@@ -12,6 +12,7 @@ from k8scourse.analysis.manifests.dry_run import MAX_STEPS
 from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.analysis.what_if import report
+from k8scourse.analysis.what_if.impact import CLIENTS, Impact
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.kubelet.observations import OUTCOME_UNKNOWN
 from k8scourse.kube.machinery.objects import Object
@@ -25,7 +26,6 @@ from k8scourse.views.live.scene import UNKNOWN_EFFECT
 from k8scourse.views.live.story import Write, writes_since
 
 if TYPE_CHECKING:
-    from k8scourse.analysis.what_if.impact import Impact
     from k8scourse.analysis.what_if.trial import Trial
     from k8scourse.cluster.base import BaseCluster
 
@@ -139,6 +139,9 @@ def harm_sentences(preview: Preview) -> list[str]:
     for change in cut_off[:_MAX_NAMED_HARMS]:
         address = f"**{change.server[2]}:{change.port}**"
         sentences.append(f"**{change.client[2]}** would not reach {address}, whose address it has in {change.setting}.")
+    closed = [f"the {one.server[0]} **{one.server[2]}**" for one in preview.impact.cut_off if one.client == CLIENTS]
+    if closed:
+        sentences.append(f"Requests that now reach {enumeration(list(dict.fromkeys(closed)))} would fail.")
     if rest := cut_off[_MAX_NAMED_HARMS:]:
         sentences.append(f"{pluralize(len(rest), 'other needed connection')} would close too.")
     return sentences
@@ -147,7 +150,7 @@ def harm_sentences(preview: Preview) -> list[str]:
 def _connection_changes(preview: Preview) -> Iterator[str]:
     if preview.impact is None:
         return
-    changes = [change for change in preview.impact.connections if not change.setting]
+    changes = [change for change in preview.impact.connections if not change.cause]
     if preview.cluster.view.config.copy is None:
         changes = [one for one in changes if not any(end[1].startswith("kube-") for end in (one.client, one.server))]
     ends = {end for change in changes for end in (change.client, change.server)}

@@ -110,3 +110,21 @@ def test_explaining_a_policy_begins_with_the_client_that_it_cuts_off():
     explanation = shop(f"{SET} STOCK_ADDR=stock:7000").explain(ONLY_STOREFRONT)
     assert explanation.tone == "bad"
     assert "Then: shop/invoicer would not reach shop/stock:7000" in explanation.headline
+
+
+@pytest.mark.parametrize(
+    ("change", "kinds"),
+    [
+        ("kubectl delete service web", ["Service", "Ingress"]),
+        ("kubectl set selector service web app=other", ["Service", "Ingress"]),
+        ("kubectl delete ingress web", ["Ingress"]),
+        ("kubectl annotate service web owner=ann; kubectl rollout restart deployment web", []),
+    ],
+)
+def test_an_entrance_that_stops_answering_counts_although_no_workload_names_it(change, kinds):
+    cluster = Cluster(addons="ingress-nginx")
+    cluster.shell("kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80", check=True)
+    cluster.shell("kubectl create ingress web --class=nginx --rule='shop.test/*=web:80'; sleep 60", check=True)
+    impact = cluster.what_if(change)
+    assert [closed.server[0] for closed in impact.cut_off] == kinds
+    assert impact.stays_up == (not kinds)

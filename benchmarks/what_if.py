@@ -1,0 +1,70 @@
+"""What `what_if` costs beyond the simulation. Run: python -m benchmarks.what_if [PODS], by default with 2,000 Pods.
+
+`benchmarks.editor cpu` compares the preview of a lesson with that of the previous release.
+"""
+
+from __future__ import annotations
+
+import sys
+import tempfile
+import time
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+
+from benchmarks.export import write_export
+from benchmarks.measure import Measurement, report
+from k8scourse.api import Cluster
+from k8scourse.kube.kubelet.kubelet import Kubelet
+
+PODS_PER_NODE = 33
+REPETITIONS = 3
+POLICY = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed}, spec: {podSelector: {}}}"
+CHANGES = {
+    "a drain": "kubectl drain n1",
+    "a dead node": "power-off n1",
+    "a policy": f"kubectl apply -n team-0 -f - <<< '{POLICY}'",
+}
+
+
+def copy_with(pods: int) -> Cluster:
+    """Return the copy of a cluster with this many Pods."""
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder, "export.yaml")
+        write_export(path, pods, max(pods // PODS_PER_NODE, 3))
+        return Cluster.from_export(path, progress=lambda *_: None)
+
+
+def cpu_seconds(work: Callable[[], object]) -> float:
+    """Return the shortest of a few runs. The first one also imports modules."""
+    times = []
+    for _ in range(REPETITIONS):
+        start = time.process_time()
+        work()
+        times.append(time.process_time() - start)
+    return min(times)
+
+
+def simulate(cluster: Cluster, script: str, seconds: int) -> None:
+    """Make the same change as `what_if` does, and let the same time pass, without looking at anything."""
+    fork = cluster.fork()
+    fork.view.component(Kubelet).tools.start_delays = True
+    fork.shell(script)
+    fork.run(f"{seconds - (fork.time - cluster.time).seconds}s")
+
+
+def main(pods: int = 2000) -> int:
+    """Run the benchmarks and return 1 if a limit is exceeded."""
+    small, large = copy_with(pods // 10), copy_with(pods)
+    results = []
+    for name, script in CHANGES.items():
+        bare = cpu_seconds(partial(simulate, large, script, large.what_if(script).seconds))
+        tenth, seconds = (cpu_seconds(partial(cluster.what_if, script)) for cluster in (small, large))
+        title = f"what if: {name}, {pods} Pods"
+        results.append(Measurement(title, seconds, 2, "the bare simulation", bare, limit=2))
+        results.append(Measurement(title, seconds, 15, "a tenth of the workloads", tenth, limit=15))
+    return report(results)
+
+
+if __name__ == "__main__":
+    sys.exit(main(*map(int, sys.argv[1:])))
