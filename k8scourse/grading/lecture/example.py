@@ -51,12 +51,11 @@ class Example(TypedDict):
         situation: How the task begins.
         goal: What the learner was to achieve, or the question.
         done: Their files and commands.
-        text: The sentence of the mistake.
-        rule: The general statement behind it, or "".
+        text: The sentence of the mistake, for the class's page.
+        observed: What happened, for the slide: the author's words, or else what the test has measured.
         fix: How the corrected work differs. It is empty if nobody has corrected it and no edit was found.
         fix_source: Whether the fix is a `tested edit`, the learner's `own correction`, or the author's `solution`.
         has_one_fix: Whether the fix corrects nothing but this mistake.
-        removes: The keys of the mistakes that a tested edit ends, before they are confirmed.
         frames: What the live picture plays for the mistake.
         fixed_frames: The same after the fix.
     """
@@ -65,11 +64,10 @@ class Example(TypedDict):
     goal: str
     done: list[Listing]
     text: str
-    rule: str
+    observed: str
     fix: list[Listing]
     fix_source: Literal["tested edit", "own correction", "solution", ""]
     has_one_fix: bool
-    removes: list[str]
     frames: list[StoryStep]
     fixed_frames: list[StoryStep]
 
@@ -91,12 +89,13 @@ def build_example(
         edit = wrong.tested_edit(goal.id)
         example["fix_source"] = "tested edit"
         example["has_one_fix"] = bool(edit and len(edit.whole.edits) == 1)
-        example["removes"] = sorted({one.key for one in wrong.mistakes} - {one.key for one in fixed.mistakes})
     else:
         fixed = WorkState(replayed(task, variant, later)) if later else None
         example = _steps(wrong, fixed, goal, has_pictures=has_pictures)
         example["fix_source"] = "own correction" if fixed else ""
-    example["text"], example["rule"] = mistake.text, mistake.rule
+    example["text"] = mistake.text
+    is_measured = mistake.kind == "goal" and goal.id in wrong.cases
+    example["observed"] = wrong.diagnosis(goal.id).observed if is_measured else mistake.text
     return _about_choice(example, wrong, goal) if mistake.kind == "choice" else example
 
 
@@ -109,12 +108,12 @@ def authors_example(task: Task, variant: Variant, position: int, *, has_pictures
     goal = _goal_of(wrong, "")
     example = _steps(wrong, fixed, goal, has_pictures=has_pictures)
     example["fix_source"], example["has_one_fix"] = "solution", True
-    if goal.id in wrong.cases:
-        if grouping := wrong.diagnosis(goal.id).grouping:
-            example["text"], example["rule"] = grouping.text, grouping.rule
+    if known.outcome:
+        example["observed"] = substitute_variables(known.outcome, variant.values)
+    elif goal.id not in wrong.cases:
+        example["observed"] = " ".join(note.text for note in wrong.evaluation.notes if note.kind == "rule violation")
     else:
-        example["text"] = " ".join(note.text for note in wrong.evaluation.notes if note.kind == "rule violation")
-    example["text"] = substitute_variables(known.outcome, variant.values) or example["text"]
+        example["observed"] = wrong.diagnosis(goal.id).observed
     return example
 
 
@@ -126,11 +125,10 @@ def _steps(wrong: WorkState, fixed: WorkState | None, goal: Goal, *, has_picture
         "goal": goal.question or goal.text,
         "done": [*_written_files(wrong.session, fixed and fixed.session), *_commands(wrong.session)],
         "text": "",
-        "rule": "",
+        "observed": "",
         "fix": list(_difference(wrong.session, fixed.session)) if fixed else [],
         "fix_source": "",
         "has_one_fix": False,
-        "removes": [],
         "frames": frames,
         "fixed_frames": fixed_frames,
     }
@@ -173,7 +171,7 @@ def _about_choice(example: Example, wrong: WorkState, goal: Goal) -> Example:
     return {
         **example,
         "done": [*example["done"], Listing("edit", "The answer", [chosen._replace(role="plain")])],
-        "text": as_sentence(result.found) if result.found else goal.feedback,
+        "observed": as_sentence(result.found or "this is not the right option"),
         "fix": [Listing("edit", "The answer", [chosen, *(Line("added", option.text) for option in right)])],
         "fix_source": "tested edit",
         "has_one_fix": True,

@@ -9,19 +9,29 @@ from collections.abc import Container, Iterable, Sequence
 from k8scourse.checking.wording.listings import Line, Listing
 from k8scourse.content.questions import Prediction, Question
 from k8scourse.grading.gradebook.comments_file import GroupComment, GroupComments
-from k8scourse.grading.html import Html, element, prose
+from k8scourse.grading.html import Html, element, prose, table
 from k8scourse.grading.reports.class_scores import MEAN_NOTE, ExerciseStatistics
 from k8scourse.grading.review.assignment import AssignmentReview, Place
 from k8scourse.grading.review.class_study import ClassResults
+from k8scourse.grading.review.goal_accounts import GoalAccount, GoalPlace, lacks_explanation
 from k8scourse.grading.review.layout import Site, display_name
 from k8scourse.grading.review.overview import grade_button
 from k8scourse.grading.review.survey import Group, Story
 from k8scourse.grading.scores.grades import Grade
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.tasks.model import Task
 from k8scourse.views.drawing.markup import Child, fragment
 
 TITLE = "What the class found hard"
 
+_NO_GROUP = "No mistake was recognized in the work of more than one learner."
+_PLACES: dict[GoalPlace, str] = {
+    "met": "Met",
+    "group": "A mistake above",
+    "other": "Other",
+    "not begun": "Not begun",
+    "not checked": "Not checked",
+}
 _MAX_DOTS = 60
 _MAX_FIX_LINES = 6
 _GAP = Line("gap", "...")
@@ -88,7 +98,7 @@ def _mistakes(site: Site, review: AssignmentReview, results: ClassResults) -> Ht
         items = [_group(site, results, group, comments, earlier.get(group, "")) for group in groups]
         return element("ol", items, class_="mistakes")
 
-    content: list[Child] = [entries(ranked) if ranked else element("p", "No two learners made the same mistake.")]
+    content: list[Child] = [entries(ranked) if ranked else element("p", _NO_GROUP)]
     if folded:
         summary = element("summary", element("b", f"{len(folded)} more:"), " rarer mistakes and typing errors")
         content.append(element("details", summary, entries(folded), class_="folded"))
@@ -98,6 +108,10 @@ def _mistakes(site: Site, review: AssignmentReview, results: ClassResults) -> Ht
             f"The history of {pluralize(damaged, 'answer')} could not be replayed in full, so a count may be too low."
         )
         content.append(element("p", text, class_="warning"))
+    if unexplained := sum(lacks_explanation(story.work.grade) for story in stories):
+        text = f"The grades have no explanation for {pluralize(unexplained, 'answer')}, counted under Other below."
+        content.append(element("p", f"{text} If an earlier release wrote them, grade again.", class_="warning"))
+    content.append(_goals(results, comments))
     return element("section", element("h2", "Mistakes, including those that were corrected"), content, tabindex="0")
 
 
@@ -120,7 +134,9 @@ def _earlier_comments(site: Site, comments: GroupComments, rows: Container[tuple
     for (task, mistake), comment in comments.items():
         if comment.text and (task, mistake) not in rows:
             action = site.url("statistics", task=task, mistake=mistake, earlier=1)
-            title = element("h3", prose(comment.headline or comment.about or task))
+            title = element(
+                "h3", element("span", "About "), element("q", prose(comment.headline or comment.about or task))
+            )
             items.append(element("li", title, _comment_form(action, comment.learners, comment)))
     summary = element("summary", element("b", pluralize(len(items), "earlier comment")), ", still in the reports")
     return element("details", summary, element("ol", items, class_="mistakes"), class_="folded") if items else None
@@ -129,14 +145,10 @@ def _earlier_comments(site: Site, comments: GroupComments, rows: Container[tuple
 def _group(site: Site, results: ClassResults, group: Group, comments: GroupComments, earlier_key: str) -> Html:
     comment = comments.get((group.task.id, group.mistake.key), GroupComment())
     count, unsolved = len(group.learners), len(group.unsolved)
-    is_belief = group.mistake.misconception and not comment.headline
     is_lower_bound = any(map(group.may_be_hidden_in, results.findings.stories))
-    headline = prose(comment.headline or results.headline(group))
-    if is_belief:
-        headline = [element("span", "They may believe: "), element("q", headline)]
-    elif count > 1 and group.mistake.kind != "choice" and not comment.headline:
-        headline = [element("span", "For example: "), headline]  # A draft has one learner's values.
-    question = [" · ", prose(group.mistake.text)] if is_belief and group.mistake.kind == "choice" else None
+    question = (
+        [" · ", prose(group.mistake.text)] if group.mistake.misconception and group.mistake.kind == "choice" else None
+    )
     dots = [element("i", class_="corrected")] * (count - unsolved) + [element("i")] * unsolved
     tally = element(
         "div",
@@ -154,13 +166,23 @@ def _group(site: Site, results: ClassResults, group: Group, comments: GroupComme
     form = _comment_form(site.url("statistics", **address), group.learners, comment)
     return element(
         "li",
-        element("h3", headline),
+        element("h3", _headline(results, group, comments)),
         element("p", group.task.title, question, class_="context"),
         tally,
         _fix_in_brief(group.example["fix"]) if group.example else None,
         element("div", show, form, class_="actions"),
         id=group.anchor,
     )
+
+
+def _headline(results: ClassResults, group: Group, comments: GroupComments) -> Child:
+    own = comments.get((group.task.id, group.mistake.key), GroupComment()).headline
+    headline = prose(own or results.headline(group))
+    if group.mistake.misconception:
+        return [element("span", "False belief: "), element("q", headline)]
+    if len(group.learners) > 1 and group.mistake.kind != "choice" and not own:
+        return [element("span", "For example: "), headline]  # A draft has one learner's values.
+    return headline
 
 
 def _progress(group: Group) -> list[str]:
@@ -208,6 +230,40 @@ def _comment_form(action: str, learners: Sequence[str], comment: GroupComment) -
     )
     form = element("form", text, buttons, method="post", action=action)
     return element("details", element("summary", label, class_="secondary"), form, class_="comment")
+
+
+# Goals
+
+
+def _goals(results: ClassResults, comments: GroupComments) -> Html | None:
+    """Render a table for each task, in which every row adds up to the learners who had that goal."""
+    groups = {(one.task.id, one.mistake.key): one for one in (*results.findings.ranked, *results.findings.folded)}
+    rows: defaultdict[Task, list[Html]] = defaultdict(list)
+    for goal in results.graded.goals:
+        keys = Counter(one.mistake.key for one in goal.outcomes.values() if one.mistake and one.place == "group")
+        reasons: list[Child] = []
+        for key, count in keys.most_common():
+            group = groups[goal.task.id, key]
+            link = element("a", _headline(results, group, comments), href=f"#{group.anchor}")
+            reasons.append(element("li", element("b", count), " ", link))
+        for text, count in results.observations(goal).most_common():
+            reasons.append(element("li", element("b", count), " Other: ", prose(text)))
+        rows[goal.task].append(_goal_row(goal, reasons))
+    tables = [table(task.title, ("Goal", *_PLACES.values()), own) for task, own in rows.items()]
+    note = (
+        "Everyone who has handed in is counted once for each goal, whose text has one learner's values. "
+        "A goal is not checked if it waits for an earlier one, or if the answer could not be graded."
+    )
+    heading = element("h2", "Each goal in the latest answers")
+    return element("div", heading, element("p", note, class_="facts"), tables, class_="goals") if rows else None
+
+
+def _goal_row(goal: GoalAccount, reasons: Sequence[Child]) -> Html:
+    text: Child = prose(goal.text)
+    if reasons:
+        text = element("details", element("summary", text), element("ul", reasons))
+    counts = [element("td", len(goal.learners(place))) for place in _PLACES]
+    return element("tr", element("th", text, scope="row"), counts)
 
 
 # The rest of the preparation
@@ -304,6 +360,6 @@ def _scores(statistics: Sequence[ExerciseStatistics]) -> Html:
         ]
         counts = {"answered": item.answered, "missing": item.missing, "pending": item.pending}
         facts = [f"Mean {item.mean_text}", *(f"{count} {what}" for what, count in counts.items() if count)]
-        table = element("table", element("caption", item.exercise.title), rows)
-        tables.append(element("div", fragment(table, element("p", " · ".join(facts), class_="facts"))))
+        bars = element("table", element("caption", item.exercise.title), rows)
+        tables.append(element("div", fragment(bars, element("p", " · ".join(facts), class_="facts"))))
     return element("section", element("h2", "Scores"), tables, element("p", MEAN_NOTE, class_="facts"))

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import closing, suppress
 from dataclasses import dataclass, field
+from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple, TypeVar
 
@@ -20,6 +21,7 @@ from k8scourse.grading.gradebook import history
 from k8scourse.grading.lecture.example import Example
 from k8scourse.grading.lecture.names import NameFilter, given_text, name_words, names_in
 from k8scourse.grading.review.assignment import AssignmentReview, ReviewSettings, UnknownAnswerError
+from k8scourse.grading.review.goal_accounts import GoalAccount, account_for_goals
 from k8scourse.grading.review.survey import Findings, GradedWork, Group, Survey
 from k8scourse.grading.scores.grades import Grade
 from k8scourse.grading.submissions.discovery import Submission, read_file
@@ -45,6 +47,7 @@ class GradedClass(NamedTuple):
         may_continue: For each task, the number of learners who lack points, and whose deadline has not passed.
         losses: The grades that lack points, by learner, including those of work that was never begun.
         examples: The learner whose work the teacher has chosen to show, by task and key of the mistake.
+        goals: How those who have handed in anything stand at each goal.
     """
 
     signature: object
@@ -56,6 +59,7 @@ class GradedClass(NamedTuple):
     may_continue: Counter[str]
     losses: Mapping[str, Sequence[Grade]] = {}
     examples: Mapping[tuple[str, str], str] = {}
+    goals: Sequence[GoalAccount] = ()
 
 
 def graded_class(review: AssignmentReview) -> GradedClass:
@@ -82,7 +86,15 @@ def graded_class(review: AssignmentReview) -> GradedClass:
                 works.append(GradedWork(person.id, task, grade, record.answers[task.id], None))
     examples = {key: comment.example for key, comment in review.group_comments().items()}
     counts = len(expected), len(submitters), may_continue
-    return GradedClass(review.signature, review.settings, dict(review.people), works, *counts, losses, examples)
+    goals = account_for_goals(_task_grades(review, sorted(submitters)))
+    return GradedClass(review.signature, review.settings, dict(review.people), works, *counts, losses, examples, goals)
+
+
+def _task_grades(review: AssignmentReview, learners: Sequence[str]) -> Iterator[tuple[str, Task, Grade]]:
+    for learner in learners:
+        for grade in review.record(learner).grades:
+            if isinstance(task := review.items[grade.exercise], Task):
+                yield learner, task, grade
 
 
 @dataclass
@@ -117,10 +129,27 @@ class ClassResults:
             return mistake.misconception or mistake.text
         if group.example:
             return group.example["text"]  # It comes from work whose names were replaced before the replay.
-        variant = group.task.variant(group.occurrences[0].story.work.grade.variant)
-        typed = json.dumps([one.state.log for one in group.occurrences], ensure_ascii=False)
-        names = names_in(typed, name_words(self.graded.people.values()))
-        return NameFilter(names, given_text(group.task, variant)).hide(mistake.text)
+        first = group.occurrences[0].story.work
+        typed = [(one.state.log, one.story.work.answers) for one in group.occurrences]
+        return self._without_names(mistake.text, first, typed)
+
+    def observations(self, goal: GoalAccount) -> Counter[str]:
+        """Count what was observed, without names, in the work that fails a goal and belongs to no group."""
+        texts: Counter[str] = Counter()
+        for work in self.graded.works:
+            outcome = goal.outcomes.get(work.learner) if work.task.id == goal.task.id else None
+            if outcome and outcome.place == "other" and outcome.mistake and outcome.mistake.text:
+                texts[self._without_names(outcome.mistake.text, work, work.answers)] += 1
+        return texts
+
+    @cached_property
+    def _name_words(self) -> set[str]:
+        return name_words(self.graded.people.values())
+
+    def _without_names(self, text: str, work: GradedWork, typed: object) -> str:
+        """Hide the names of the class that are in what learners have *typed*. Any other is an ordinary word."""
+        names = names_in(json.dumps(typed, ensure_ascii=False), self._name_words)
+        return NameFilter(names, given_text(work.task, work.task.variant(work.grade.variant))).hide(text)
 
 
 class ClassStudy:

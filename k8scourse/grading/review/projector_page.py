@@ -45,14 +45,23 @@ def projector_page(site: Site, results: ClassResults, group: Group, own_headline
     )
     done = _done(results, group, example)
     steps = element("div", done, _happened(group, example, own_headline), _fixed(example), class_="steps")
-    editor = _editor(group, own_headline or results.headline(group))
+    editor = _editor(group, own_headline or default_headline(group))
     buttons = [element("button", text, data_move=move) for text, move in (("‹ Previous", "-1"), ("Next ›", "1"))]
     controls = element("nav", element("button", "Exit", id="exit"), buttons, aria_label="Steps", class_="presenter")
     return site.page("Show the class", bar, _open_work(results, group), editor, steps, controls, assets=_ASSETS)
 
 
+def default_headline(group: Group) -> str:
+    """Return what the second step begins with, until the teacher edits it."""
+    return group.mistake.misconception or (group.example["observed"] if group.example else "")
+
+
 def _editor(group: Group, headline: str) -> Html:
-    field = element("label", "Headline", element("input", name="headline", value=headline))
+    field = element(
+        "label",
+        "False belief" if group.mistake.misconception else "Headline",
+        element("input", name="headline", value=headline),
+    )
     save = element("button", "Save", class_="secondary")
     return element("form", field, save, _another_example(group), method="post", class_="editor")
 
@@ -101,10 +110,10 @@ def _done(results: ClassResults, group: Group, example: Example) -> Html:
 
 
 def _happened(group: Group, example: Example, own_headline: str) -> Html:
-    cause = prose(example["text"])
     belief = group.mistake.misconception
-    headline = prose(own_headline) if own_headline else ["Not true: ", element("q", prose(belief))] if belief else cause
-    sentences = element("p", headline, class_="cause"), element("p", cause) if belief else None
+    headline = prose(own_headline or default_headline(group))
+    marked = ["Not true: ", element("q", headline)] if belief else headline
+    sentences = element("p", marked, class_="cause"), element("p", prose(example["observed"])) if belief else None
     return _step(2, "What happened", element("div", sentences, class_="words"), _picture(example["frames"]))
 
 
@@ -113,8 +122,7 @@ def _fixed(example: Example) -> Html:
         text = element("p", "No tested fix is known for this example. What would you change?")
         return _step(3, "What would fix it?", element("div", text, class_="words"))
     source = element("p", _SOURCES[example["fix_source"]], class_="facts")
-    rule = element("p", prose(example["rule"].replace("**", ""))) if example["rule"] else None
-    words = element("div", _listings(example["fix"]), rule, source, class_="words")
+    words = element("div", _listings(example["fix"]), source, class_="words")
     return _step(3, "What fixed it", words, _picture(example["fixed_frames"]))
 
 

@@ -36,7 +36,7 @@ from k8scourse.grading.review.class_study import ClassResults, ClassStudies, gra
 from k8scourse.grading.review.grade_form import parse_deduction, parse_form, parse_percent
 from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.overview import GRADE_FILES, overview_page
-from k8scourse.grading.review.projector_page import projector_page
+from k8scourse.grading.review.projector_page import default_headline, projector_page
 from k8scourse.grading.review.survey import Group
 from k8scourse.grading.sanitize import printable
 from k8scourse.tasks.model import Task
@@ -281,7 +281,7 @@ class _Projector(_AboutMistakes):
         fields = {}
         if "headline" in self.request.body_arguments:
             headline = printable(self.get_body_argument("headline")).replace("\n", " ")
-            fields["headline"] = "" if headline.split() == results.headline(group).split() else headline
+            fields["headline"] = "" if headline.split() == default_headline(group).split() else headline
         if "another" in self.request.body_arguments:
             following = self.server.studies.next_example(results, group, saved.example)
             fields["example"] = await asyncio.wrap_future(following)

@@ -1,4 +1,4 @@
-"""Has the workers study the hand-ins of a class, and groups the mistakes that they find."""
+"""Groups the mistakes of a class: those that the grader has stored, and those that workers find at earlier Checks."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ from k8scourse.grading.lecture.example import Example
 from k8scourse.grading.lecture.history import Log
 from k8scourse.grading.lecture.mistakes import Mistake
 from k8scourse.grading.lecture.names import names_in
+from k8scourse.grading.review.goal_accounts import stored_mistakes
 from k8scourse.grading.sanitize import digest
 from k8scourse.grading.scores.grades import Grade
 from k8scourse.host.build import build_id
@@ -30,8 +31,8 @@ MAX_RANKED = 5
 """The number of groups that the page shows. The others are folded away."""
 MAX_SECONDS = 6.0
 """The CPU time after which no more of one learner's work on one task is replayed."""
-_MAX_EXAMPLES = 2 * MAX_RANKED
-"""The number of groups that get an example at once, which may show that one group only follows from another."""
+_MAX_EXAMPLES = 10
+"""The number of learners among whom another example is sought."""
 _MAX_CANDIDATES = 3
 
 
@@ -46,12 +47,19 @@ class GradedWork(NamedTuple):
 
 
 class State(NamedTuple):
-    """The work at one Check. Its `distance` is the number of places in which it differs from the solution."""
+    """The work at one Check, or as it was graded, with the goals that it has `met`."""
 
     log: Log
     mistakes: list[Mistake]
     met: list[str]
-    distance: int
+
+    @property
+    def distinct_mistakes(self) -> list[Mistake]:
+        """The mistakes that have a key. One that fails several goals belongs to the first of them."""
+        by_key: dict[str, Mistake] = {}
+        for mistake in self.mistakes:
+            by_key.setdefault(mistake.key, mistake)
+        return [mistake for key, mistake in by_key.items() if key]
 
 
 @dataclass(eq=False)
@@ -72,11 +80,10 @@ class Story:
 
 
 class Occurrence(NamedTuple):
-    """A mistake in one of a story's states, with the `key` that it had before any confirmation."""
+    """A mistake in one of a story's states."""
 
     story: Story
     position: int
-    key: str
 
     @property
     def state(self) -> State:
@@ -84,9 +91,9 @@ class Occurrence(NamedTuple):
 
     @property
     def size(self) -> tuple[int, int, int, str]:
-        """Sorts the clearest example first: the one that is closest to the solution, and then the shortest."""
+        """Sorts the clearest example first: the one with the least that is wrong, and then the shortest."""
         text = json.dumps([action for action in self.state.log if action[0] != "wait"])
-        return len(self.state.mistakes), self.state.distance, len(text), text
+        return len(self.state.mistakes), -len(self.state.met), len(text), text
 
 
 @dataclass(eq=False)
@@ -131,10 +138,6 @@ class Group:
             by_learner.setdefault(one.story, one)
         return list(by_learner.values())
 
-    @property
-    def states(self) -> set[tuple[Story, int]]:
-        return {(one.story, one.position) for one in self.occurrences}
-
     def may_be_hidden_in(self, story: Story) -> bool:
         """Return whether someone who is not counted may have made this mistake behind another one."""
         if story.work.task.id != self.task.id or any(one.story is story for one in self.occurrences):
@@ -153,7 +156,7 @@ class Group:
 
 
 class Findings(NamedTuple):
-    """The groups of a class, the largest first. Slips, single cases and all but the first few are `folded`."""
+    """The groups of a class, the largest first and slips last. Single cases and all but a few others are `folded`."""
 
     stories: list[Story]
     ranked: list[Group]
@@ -197,13 +200,10 @@ class Survey:
 
         stories = self._each("Replaying the learners' Checks", self._story, works)
         groups = self._groups(stories)
-        common = [group for group in groups if len(group.learners) > 1 and group.mistake.kind != "slip"]
-        largest = common[:_MAX_EXAMPLES]
-        for group, example in zip(largest, self._each("Choosing examples", example_of, largest), strict=True):
+        ranked = [group for group in groups if len(group.learners) > 1][:MAX_RANKED]
+        for group, example in zip(ranked, self._each("Choosing examples", example_of, ranked), strict=True):
             group.example = example
-        causes = _without_consequences(groups)
-        ranked = [group for group in causes if group in common][:MAX_RANKED]
-        return Findings(stories, ranked, [group for group in causes if group not in ranked])
+        return Findings(stories, ranked, [group for group in groups if group not in ranked])
 
     def example(self, group: Group, learner: str, *, has_pictures: bool = False) -> Example | None:
         """Return the author's example, or else that of the chosen *learner*, or else the one with the smallest fix."""
@@ -293,12 +293,17 @@ class Survey:
         if "checked" not in history and not is_solved:
             history = self._ask(task, grade.variant, {"answers": dict(work.answers)})
         story.solved, story.help = history.get("solved"), history.get("help", "")
-        for log in history.get("checked", ()):
+        logs = list(history.get("checked", ()))
+        final_log = logs.pop() if logs and not is_solved else []
+        for log in logs:
             reply = self._ask_about(story, {"log": log})
             if "error" in reply:
                 break  # The next state probably begins with the same actions.
-            mistakes = [Mistake(*mistake) for mistake in reply["mistakes"]]
-            story.states.append(State(log, mistakes, reply["met"], reply["distance"]))
+            story.states.append(State(log, [Mistake(*mistake) for mistake in reply["mistakes"]], reply["met"]))
+        mistakes = [one for one in stored_mistakes(grade) if one.kind != "not begun"]
+        if grade.result and (mistakes or not is_solved):
+            met = [goal["id"] for goal in grade.result["goals"] if goal["verdict"] == "passed"]
+            story.states.append(State(final_log, mistakes, met))
         return story
 
     def _groups(self, stories: Sequence[Story]) -> list[Group]:
@@ -306,9 +311,9 @@ class Survey:
         for story in stories:
             task = story.work.task
             for position, state in enumerate(story.states):
-                for mistake in state.mistakes:
+                for mistake in state.distinct_mistakes:
                     group = alike.setdefault((task.id, mistake.key), Group(task, mistake))
-                    group.occurrences.append(Occurrence(story, position, mistake.key))
+                    group.occurrences.append(Occurrence(story, position))
         largest_first = sorted(alike.values(), key=lambda group: -len(group.learners))
         confirmed = self._each("Finding the causes", self._confirmed, largest_first)
         groups: dict[tuple[str, str], Group] = {}
@@ -316,7 +321,8 @@ class Survey:
             if mistake:
                 group = groups.setdefault((tentative.task.id, mistake.key), Group(tentative.task, mistake))
                 group.occurrences += tentative.occurrences
-        return sorted(groups.values(), key=lambda group: (-len(group.learners), -len(group.unsolved)))
+        by_size = sorted(groups.values(), key=lambda group: (-len(group.learners), -len(group.unsolved)))
+        return sorted(by_size, key=lambda group: group.mistake.kind == "slip")
 
     def _confirmed(self, group: Group) -> Mistake | None:
         if not group.mistake.is_tentative:
@@ -324,24 +330,3 @@ class Survey:
         clearest = min(group.occurrences, key=lambda one: (one.story.seconds >= MAX_SECONDS, one.size))
         reply = self._ask_about(clearest.story, {"log": clearest.state.log, "confirm": group.mistake.key})
         return next((Mistake(*mistake) for mistake in reply.get("mistakes", ())), None)
-
-
-def _without_consequences(groups: Sequence[Group]) -> list[Group]:
-    """Leave out each group that is only another goal's view of a larger one, and would go away with the same fix."""
-    causes: list[Group] = []
-    for group in groups:
-        if not any(_is_consequence(group, other) for other in causes if other.task is group.task):
-            causes.append(group)
-    return causes
-
-
-def _is_consequence(group: Group, cause: Group) -> bool:
-    if group.mistake.misconception:
-        return False
-    # At an early Check, unfinished work may hide the cause, so one common state of each learner is enough.
-    with_both = {story.work.learner for story, _ in group.states & cause.states}
-    if group.mistake.kind != "goal" or cause.mistake.kind != "goal" or with_both != set(group.learners):
-        return False
-    if cause.example is None or cause.example["fix_source"] != "tested edit":
-        return group.states == cause.states
-    return any(one.key in cause.example["removes"] for one in group.occurrences)

@@ -2,12 +2,13 @@
 
 import json
 import re
+from importlib import resources
 
 import pytest
 
 from k8scourse.checking.checker import log_of
 from k8scourse.content.current_outline import course_outline
-from k8scourse.content.loader import find_task, load_solution
+from k8scourse.content.loader import find_task, load_solution, load_task
 from k8scourse.grading.lecture.example import Example, authors_example, build_example
 from k8scourse.grading.lecture.mistakes import Mistake, WorkState, replayed
 from k8scourse.tasks.answer_cells import as_answers
@@ -51,9 +52,15 @@ def test_the_picture_shows_the_request_that_is_wrongly_allowed() -> None:
     name = "rbac/restrict-to-one-secret"
     task = find_task(name)
     example = authors_example(task, task.variant(SELF_STUDY), 0, has_pictures=True)
-    assert "resourceNames" in example["text"]
+    assert "can also get secrets" in example["observed"] and "resourceNames" in str(example["fix"])
     assert "Allowed, but should not be" in example["frames"][-1].get("text", "")
     assert "Forbidden, as it should be" in example["fixed_frames"][-1].get("text", "")
+
+
+def test_a_slide_without_the_authors_words_says_only_what_was_measured() -> None:
+    task = load_task(resources.files("k8scourse.grading.classroom") / "template/exercises/deployments/scale-out")
+    example = authors_example(task, task.variant(SELF_STUDY), 1, has_pictures=True)
+    assert re.fullmatch(r"There is 1 Pod labeled `app=\S+`\.", example["observed"])
 
 
 def test_the_picture_of_a_fix_does_not_show_what_the_test_breaks_afterwards() -> None:
@@ -131,7 +138,7 @@ def test_each_of_the_authors_slides_has_one_mistake_and_a_fix_that_works(name: s
             continue
         assert found == [position], wrong.misconception
         example = authors_example(task, variant, position, has_pictures=False)
-        assert example["done"] and example["fix"] and example["text"], wrong.misconception
+        assert example["done"] and example["fix"] and example["observed"], wrong.misconception
 
 
 def test_a_long_patch_is_shown_as_the_lines_that_it_adds() -> None:

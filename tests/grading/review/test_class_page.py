@@ -189,6 +189,14 @@ def test_a_draft_shows_the_smallest_fix_and_keeps_the_teachers_headline_and_exam
     assert '"cause">A tag selects the &lt;version&gt;.' in slides and "name: c3-name1" in slides
 
 
+def test_an_edited_belief_stays_marked_as_false(handed_in) -> None:
+    with reviewing(handed_in) as client:
+        address = first_link(client, r'href="([^"]+/show\?[^"]+)"')
+        client.request(address, {"headline": "Any label will do."})
+        assert "Not true: <q>Any label will do.</q>" in client.request(address).text
+        assert "False belief: Any label will do." in plain(client.request(client.site.url("statistics")).text)
+
+
 def test_explanations_are_folded_and_merged_and_the_empty_ones_come_last(with_draft) -> None:
     with reviewing(with_draft) as client:
         page = client.request(client.site.url("statistics")).text
@@ -238,7 +246,7 @@ def test_a_history_that_has_used_up_its_time_costs_only_its_own_entry(handed_in,
     with reviewing(handed_in) as client:
         text = plain(client.request(client.site.url("statistics")).text)
     assert "4 of 4" in text and "The history of 1 answer could not be replayed" in text
-    others = 4 + 4 + 1  # The histories, the three other learners' Checks, and the example.
+    others = 4 + 3 + 1  # The histories, the three other learners' earlier Checks, and the example.
     assert len(requests) == others + survey.MAX_SECONDS
 
 
@@ -246,8 +254,8 @@ def test_a_name_on_the_roster_does_not_erase_a_word_that_no_learner_typed() -> N
     task = find_task("etcd/quorum")
     mistake = Mistake("key", "rule", "", "Members can fail, but not `can-of-kim`.")
     work = survey.GradedWork("s1", task, SimpleNamespace(variant=SELF_STUDY), {}, None)
-    story = survey.Story(work, [survey.State([["line", "kubectl run of-kim"]], [mistake], [], 1)])
-    group = survey.Group(task, mistake, [survey.Occurrence(story, 0, mistake.key)])
+    story = survey.Story(work, [survey.State([["line", "kubectl run of-kim"]], [mistake], [])])
+    group = survey.Group(task, mistake, [survey.Occurrence(story, 0)])
     graded = class_study.GradedClass(None, None, {"s2": Learner("s2", "Can Kim")}, [], 1, 1, Counter())
     assert class_study.ClassResults(graded, None).headline(group) == "Members can fail, but not `can-of-…`."
 

@@ -8,17 +8,18 @@ import pytest
 
 from k8scourse.content.loader import load_task
 from k8scourse.grading.execution.cache import SqliteResultCache
+from k8scourse.grading.execution.grader import Grader
 from k8scourse.grading.lecture.mistakes import Mistake
-from k8scourse.grading.review.survey import GradedWork, Group, Occurrence, State, Story, Survey, _without_consequences
-from k8scourse.tasks.variants import SELF_STUDY
-from tests.support.grading.in_process import HereWorkers
+from k8scourse.grading.review.survey import GradedWork, Group, Occurrence, State, Story, Survey
+from tests.support.grading.classes import answer
+from tests.support.grading.in_process import HereWorkers, InProcess, submit
 
 TASK = SimpleNamespace(id="apps/lab")
 
 
 def story(learner: str, *keys_by_state: str) -> Story:
     """Return a story that meets no goal. Each letter of a state is the key of a mistake, and the ID of its goal."""
-    states = [State([], [Mistake(key, "goal", key, "") for key in keys], [], 0) for keys in keys_by_state]
+    states = [State([], [Mistake(key, "goal", key, "") for key in keys], []) for keys in keys_by_state]
     return Story(SimpleNamespace(learner=learner), states)
 
 
@@ -27,7 +28,7 @@ def group(key: str, stories: list[Story]) -> Group:
     occurrences = []
     for one in stories:
         positions = [position for position, state in enumerate(one.states) if mistake in state.mistakes]
-        occurrences += [Occurrence(one, position, key) for position in positions]
+        occurrences += [Occurrence(one, position) for position in positions]
     return Group(TASK, mistake, occurrences)
 
 
@@ -35,14 +36,6 @@ def test_someone_who_has_replaced_a_mistake_with_another_is_not_said_to_have_it(
     row = group("a", [story("ada", "a", "b"), story("bob", "b", "a")])
     assert row.unsolved == {"ada", "bob"}
     assert row.uncorrected == {"bob"}
-
-
-@pytest.mark.parametrize(("states", "rows"), [(("b", "ab"), 1), (("b", "a"), 2)])
-def test_one_mistake_that_fails_two_goals_is_one_row_even_after_an_early_check(states: tuple[str], rows: int) -> None:
-    stories = [story("ada", "ab"), story("bob", *states)]
-    cause, consequence = group("a", stories), group("b", stories)
-    cause.example = {"fix_source": "tested edit", "removes": ["a", "b"]}
-    assert len(_without_consequences([cause, consequence])) == rows
 
 
 def test_another_example_passes_over_work_that_looks_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -98,8 +91,11 @@ def test_what_a_corrected_file_leaves_behind_is_another_mistake_and_shows_the_ea
     wrong, right = (APPLY_IN.replace("PLACE", namespace) for namespace in ("default", "shop"))
     scripts = {"ada": wrong, "bob": wrong, "cyd": wrong + right, "dan": wrong + right}
     task = load_task(folder)
-    grade = SimpleNamespace(earned=0, points=1, log_checksum="", variant=SELF_STUDY)
-    works = [GradedWork(learner, task, grade, {"": script}, None) for learner, script in scripts.items()]
+    works = []
+    for learner, script in scripts.items():
+        entry = submit(tmp_path / "class", answer(task.id, script), learner=learner)
+        [grade] = Grader([task], [task.id]).grade(entry, InProcess()).grades
+        works.append(GradedWork(learner, task, grade, {"": script}, None))
     with closing(SqliteResultCache(tmp_path / "cache.db")) as cache:
         rows = Survey(HereWorkers(1), 1, cache, ()).run(works, {}).ranked
     assert sorted(row.learners for row in rows) == [["ada", "bob"], ["cyd", "dan"]]
