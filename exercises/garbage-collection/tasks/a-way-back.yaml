@@ -44,6 +44,9 @@ goals:
 - goal: However many releases follow, there are at most $(limit.sets) ReplicaSets.
   after: [1, 2]
   feedback: The current ReplicaSet exists in addition to those that the limit counts.
+  causes:
+  - when: [{field: {kind: Deployment, name: web, path: spec.revisionHistoryLimit, equals: $(limit.sets)}}]
+    text: "`revisionHistoryLimit` keeps $(limit.sets) old ReplicaSets, and the current one exists in addition to them."
   test: Release eight times
   do: [{shell: "for n in $(seq 8); do kubectl set env deployment/web RELEASE=$n; sleep 15; done"}, {shell: "kubectl get replicasets -o name | wc -l"}]
   expect: [{output: {matches: "[1-$(limit.sets)]"}}]

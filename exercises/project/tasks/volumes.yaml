@@ -67,6 +67,9 @@ goals:
 - goal: That disk would survive the deletion of its claim.
   after: [4]
   feedback: A volume gets its reclaim policy from its class, and the default is to delete the disk with the claim.
+  causes:
+  - when: [{count: {kind: PersistentVolume, where: {spec.claimRef.name: orders, spec.persistentVolumeReclaimPolicy: Delete}, equals: 1}}]
+    text: The volume of the claim `orders` has the reclaim policy `Delete`, which it got from its class.
   do:
   - shell: kubectl get pv $(kubectl get pvc -n shop orders -o jsonpath='{.spec.volumeName}') -o jsonpath='{.spec.persistentVolumeReclaimPolicy}'
   expect: [{output: {stdout: Retain}}]
