@@ -218,7 +218,7 @@ class Diagnosis:
     @property
     def starts_with_diff(self) -> bool:
         """Whether the remedy begins with a diff at the place, which makes the quoted line unnecessary."""
-        return bool(self.remedy and self.line and self.remedy[0].file == self.file)
+        return bool(self.remedy and self.line and self.file and self.remedy[0].file == self.file)
 
     @property
     def details(self) -> list[str]:

@@ -148,7 +148,8 @@ def _output(goal: Mapping[str, Any]) -> str:
     if goal["verdict"] not in ("passed", "failed"):
         return "no answer" if goal["verdict"] == "unanswered" else "not evaluated until the goals above pass"
     if goal["verdict"] == "failed" and goal["diagnosis"]:
-        return printable("\n".join(filter(None, [str(Diagnosis(**goal["diagnosis"])), goal.get("repaired")])))
+        decision = goal["message"] if "is_accepted" in goal else ""
+        return printable("\n".join(filter(None, [str(Diagnosis(**goal["diagnosis"])), goal["repaired"], decision])))
     where = f"line {goal['line']}: {goal['quoted']}" if goal["line"] is not None else ""
     found = goal["found"] and f"{goal['labels'][1].capitalize()}: {goal['found']}"
     return printable("\n".join(filter(None, (goal["message"], where, found, goal["why"]))))

@@ -39,7 +39,9 @@ def goal_row(goal: Mapping[str, Any], has_id: bool = False) -> Html:
     """Render a goal as a table row. One that *has_id* is for the instructor, who also gets the test's raw values."""
     verdict = "partial" if goal["verdict"] == "failed" and goal["earned"] else goal["verdict"]
     diagnosis = Diagnosis(**goal["diagnosis"]) if goal["diagnosis"] and goal["verdict"] == "failed" else None
-    message = goal["message"] if goal["verdict"] in ("passed", "failed") and not diagnosis else ""
+    # A diagnosis stands in for the message, unless that tells what the instructor has decided about a repair.
+    has_message = goal["verdict"] in ("passed", "failed") and (not diagnosis or "is_accepted" in goal)
+    message = goal["message"] if has_message else ""
     if goal.get("case") and "is_accepted" not in goal:
         verdict = "doubted"
         message = "\n".join(goal["doubts"])
