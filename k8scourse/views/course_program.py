@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 EXPLAIN_USAGE = """\
   course explain OBJECT [-n NAMESPACE]   Explain the state of an object, such as pod/web
                  [--verbose]             Also list every decision that led to it"""
-_USAGE = f"""Usage:
+USAGE = f"""Usage:
   course status [-n NAMESPACE]           List what runs, what is only assumed to run, and what is broken
   course what-if [--verbose] COMMAND     Try a command or a manifest file on a fork, and say what would break
 {EXPLAIN_USAGE}"""
@@ -40,7 +40,7 @@ def run_course(
     if words[:1] == ["explain"]:
         text = (explain or explanation_text)(cluster, words[1:])
     text = text or status_command(cluster, words)
-    return ProgramResult(output=f"{text}\n") if text else ProgramResult(2, errors=f"{_USAGE}\n")
+    return ProgramResult(output=f"{text}\n") if text else ProgramResult(2, errors=f"{USAGE}\n")
 
 
 def _what_if(cluster: BaseCluster, show: Callable[[Impact], None], words: list[str]) -> ProgramResult:
@@ -51,7 +51,7 @@ def _what_if(cluster: BaseCluster, show: Callable[[Impact], None], words: list[s
     is_verbose = words[:1] == ["--verbose"]
     words = words[1:] if is_verbose else words
     if not words or words[0].startswith("-"):
-        return ProgramResult(2, errors=f"{_USAGE}\n")
+        return ProgramResult(2, errors=f"{USAGE}\n")
     if len(words) == 1 and words[0].endswith(MANIFEST_SUFFIXES) and " " not in words[0]:
         words = ["kubectl", "apply", "-f", words[0]]  # This finds the file in the shell's directory.
     # A single argument is a script in quotes.

@@ -62,7 +62,7 @@ def _timelines(impact: Impact, groups: list[list[Harm]]) -> Html:
     # The quiet time at the end would make a short outage invisible.
     moments = [time for harm in impact.harms for span in harm.spans for time in span[:2] if time < impact.seconds]
     length = min(impact.seconds, (int(max(moments, default=0) * _AXIS_MARGIN) // 60 + 1) * 60) or 1
-    axis = element("div", element("span", "now"), element("span", report.duration(length)), class_="k8s-axis")
+    axis = element("div", element("span", "now"), element("span", report.duration(length)), class_="k8s-impact-axis")
     headers = [
         element("th", "Workload", scope="col"),
         element("th", axis, aria_hidden="true"),
@@ -70,7 +70,7 @@ def _timelines(impact: Impact, groups: list[list[Harm]]) -> Html:
     ]
     bodies = []
     for harms in groups:
-        cause = element("tr", element("td", prose(harms[0].cause), colspan=3, class_="k8s-cause"))
+        cause = element("tr", element("td", prose(harms[0].cause), colspan=3, class_="k8s-impact-cause"))
         bodies.append(element("tbody", [_row(impact, harm, length) for harm in harms], cause))
     return groups_table(headers, bodies, caption="The affected workloads, each group with its cause")
 
@@ -81,7 +81,7 @@ def _row(impact: Impact, harm: Harm, length: int) -> Html:
         place = f"left:{100 * start / length:.1f}%;width:{100 * (min(end, length) - start) / length:.1f}%"
         parts.append(element("span", style=place, data_state="reduced" if serving else "down"))
     is_unknown = impact.unknown is not None or not harm.spans
-    bar = element("div", parts, class_="k8s-bar", data_state="unknown" if is_unknown else "up")
+    bar = element("div", parts, class_="k8s-impact-bar", data_state="unknown" if is_unknown else "up")
     return element(
         "tr",
         element("th", breakable(report.name_of(harm.workload.subject)), scope="row"),

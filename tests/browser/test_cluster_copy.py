@@ -145,3 +145,13 @@ def test_on_binder_a_project_is_added_and_an_export_never_leaves_the_browser(pag
         with zipfile.ZipFile(second.value.path()) as archive:
             assert archive.read("photos.zip") == b"my photos"
         page.goto("about:blank")
+
+
+def test_a_tried_change_is_drawn_as_a_timeline(page: Page, course_lab: Lab) -> None:
+    page.goto(f"{course_lab.url}/lab/tree/notebooks/sandbox.ipynb?token={TOKEN}")
+    expect(page.locator(".k8s-dock .xterm-rows")).to_contain_text("$")
+    type_in_terminal(page, "kubectl create deployment web --image=nginx --replicas=3; kubectl run db --image=redis\n")
+    type_in_terminal(page, "sleep 20; course what-if power-off n1 n2\n")
+    picture = page.locator(".k8s-dock .k8s-impact")
+    expect(picture.get_by_role("row", name="web 1 of 3 Pods")).to_be_visible()
+    assert axe_findings(page, picture) == []

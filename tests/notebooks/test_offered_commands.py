@@ -13,6 +13,7 @@ from k8scourse import Cluster
 from k8scourse.content.notebook_files import course_notebooks
 from k8scourse.course.attempts.course_command import USAGE
 from k8scourse.course.sandbox.saved_sandbox import open_sandbox, sandbox_session
+from k8scourse.views import course_program
 from tests.support.offered_commands import ROOT, cells, inline_commands, offered_commands, shell_blocks
 from tools.parity.transfer import run_python
 
@@ -75,8 +76,9 @@ def problem_of(command: str, cluster: Cluster) -> str:
     """Return why a command would fail even with the objects and files of its own page, or ""."""
     if command.startswith("course "):
         _, verb, *words = command.split()
-        is_known = f"course {verb} " in f"{USAGE} course status "
-        return "" if is_known and all(word in USAGE for word in words if word[0] == "-") else "not in the usage"
+        usage = f"{USAGE}\n{course_program.USAGE}"
+        is_known = f"course {verb} " in usage
+        return "" if is_known and all(word in usage for word in words if word[0] == "-") else "not in the usage"
     output = cluster.fork().shell(filled_in(command))
     return output.stderr if output.missing or MALFORMED.search(output.stderr) else ""
 

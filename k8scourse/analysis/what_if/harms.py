@@ -19,6 +19,11 @@ from k8scourse.simulation.journal import Subject
 
 _FINE = ("up", "idle")
 _WARNINGS = (Code.EVICTION_SCHEDULED, Code.REQUEST_FAILS)
+_CONTROL_PLANE = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")
+_NO_CONTROL_PLANE = (
+    "The control plane would stop, but the simulated one keeps running. "
+    "On a real cluster, no workload would recover until it is back."
+)
 _ON_EACH_NODE = ("DaemonSet", STATIC_POD)
 
 
@@ -87,6 +92,8 @@ class WorkloadComparison:
         return Harm(last, needed, tuple(spans), is_lasting or bool(new_problems) or is_removed, cause, is_new)
 
     def _cause(self, last: Workload, problems: Sequence[Finding], *, is_lasting: bool) -> str:
+        if last.kind == STATIC_POD and last.name in _CONTROL_PLANE and not last.serving:
+            return _NO_CONTROL_PLANE
         if last.subject not in self._after.pods and last.kind != STATIC_POD:
             return "It is deleted, and nothing replaces it."
         if is_lasting and last.serving >= last.desired and last.kind not in _ON_EACH_NODE:

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse import Cluster, UnknownResultError
+from k8scourse.course.sandbox.sandbox_cluster import SANDBOX_CLUSTER
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from tests.support.exports import load
 
@@ -162,3 +163,8 @@ def test_a_workload_that_loses_a_ready_pod_to_the_real_change_was_reported(seed)
     )
     assert set(harmed(impact)) == hit
     assert {name for name, harm in harmed(impact).items() if harm.goes_down} == hit - spared
+
+
+def test_recovery_is_not_promised_if_the_control_plane_is_on_the_dead_node():
+    cluster = Cluster.from_config(SANDBOX_CLUSTER)
+    assert "no workload would recover" in harmed(cluster.what_if("power-off n1"))["kube-apiserver"].cause
