@@ -2,7 +2,7 @@
 VENV ?= .venv
 # The first Python that the course supports. If there is none, start.py says which to install.
 ifndef PYTHON
-PYTHON := $(or $(shell for python in python3 python3.15 python3.14 python3.13 python3.12 python3.11; do \
+PYTHON := $(or $(shell for python in python3 python3.15 python3.14; do \
 	$$python -c 'import start; start.check_python()' 2>/dev/null && echo $$python && break; done),python3)
 endif
 START = $(PYTHON) start.py --venv $(VENV)

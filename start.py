@@ -65,9 +65,8 @@ def supported_pythons(computer: Computer) -> range:
     """Return the minor versions of Python 3 for which all locked packages have wheels. `make lock` checks this."""
     if computer.system not in OLDEST_RELEASES or computer.release < OLDEST_RELEASES[computer.system]:
         return range(0)
-    oldest = 12 if computer == Computer("Windows", "arm64") else 11
     newest = 14 if computer.system == "macOS" and computer.release < (15,) else 15
-    return range(oldest, newest + 1)
+    return range(14, newest + 1)
 
 
 def check_python() -> None:
@@ -80,8 +79,9 @@ def check_python() -> None:
         )
     is_standard = sys.implementation.name == "cpython" and not sysconfig.get_config_var("Py_GIL_DISABLED")
     if sys.version_info[1] not in minors or sys.maxsize < 2**32 or not is_standard:
+        versions = " or ".join(f"3.{minor}" for minor in reversed(minors))
         raise SetupError(
-            f"This computer needs a standard 64-bit Python from 3.{minors[0]} to 3.{minors[-1]}, but this one is "
+            f"This computer needs a standard 64-bit Python {versions}, but this one is "
             f"{sys.version}. Install one from python.org, and run start.py with it."
         )
 
@@ -232,11 +232,6 @@ def install_course(venv: Path, installer: list[str | Path], *, keep_build_tools:
         shutil.rmtree(ROOT / "js/node_modules", ignore_errors=True)
     if not is_built:
         raise SetupError(f"The course could not be built. {RETRY}")
-    if venv.resolve().is_relative_to(ROOT):
-        # On Windows, Python 3.11 reads this file in the local code page, which garbles a user name such as José.
-        for file in installed(venv.resolve(), "*k8scourse.pth"):
-            file.unlink()  # It may be a hard link into the installer's cache.
-            file.write_text(os.path.relpath(ROOT, file.parent), "ascii")
 
 
 def install(venv: Path, extras: list[str]) -> None:

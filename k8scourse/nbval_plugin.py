@@ -32,7 +32,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 @pytest.hookimpl(hookwrapper=True)  # The newer form would stop the notebook tests of anyone with pytest 7.0.
-def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> Generator[None, Any, None]:
+def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> Generator[None, Any]:
     """Replace nbval's collector of an exercise's notebook, and add one for each task that has no notebook."""
     outcome = yield
     is_named = parent.session.isinitpath(file_path)
@@ -90,7 +90,7 @@ def _is_task(path: Path, *, is_named: bool) -> bool:
 class TaskFile(IPyNbFile):
     """A task's file or an exercise's notebook. Its tests are the solution, and the notebook's answer if it has one."""
 
-    def collect(self) -> Generator[IPyNbCell, None, None]:
+    def collect(self) -> Generator[IPyNbCell]:
         from k8scourse.authoring.solved_notebooks import notebooks_for
         from k8scourse.errors import K8sCourseError
 

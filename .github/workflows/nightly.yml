@@ -25,7 +25,7 @@ jobs:
           update-environment: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.13"
+          python-version: "3.15"
       - uses: mamba-org/setup-micromamba@v2
       - run: bash .ci/run release-check ${{ matrix.options }}
         env:

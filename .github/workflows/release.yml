@@ -29,7 +29,7 @@ jobs:
             { echo "::error::Run this workflow on the tag $tag, or on one such as $tag-spring."; exit 1; }
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.13"
+          python-version: "3.15"
       - uses: mamba-org/setup-micromamba@v2
       - run: bash .ci/run test
 
@@ -44,7 +44,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.13"
+          python-version: "3.15"
       - run: make wheel
       - run: .venv/bin/python -m pytest tests/packaging/test_wheel.py
       - name: Attach the wheel to the release
@@ -72,7 +72,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.13"
+          python-version: "3.15"
       - run: bash .ci/run dev
       - run: make lite
       - run: K8SCOURSE_SITE="$PWD/dist/lite" .venv/bin/python -m pytest tests/browser/test_site.py tests/browser/test_book.py
@@ -95,7 +95,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.13"
+          python-version: "3.15"
       - run: make dev
       - run: .venv/bin/k8scourse course experiments ${SITE_URL:+--site-url "$SITE_URL"}
         env:

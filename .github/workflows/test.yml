@@ -14,10 +14,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include: # The whole suite runs once, and the other versions run `make test`.
-          - {python: "3.11", targets: test ci}
+        include: # The whole suite runs once, and the older version runs `make test`.
+          - {python: "3.15", targets: test ci}
           - {python: "3.14", targets: test}
-          - {python: "3.15", targets: test}
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
@@ -38,7 +37,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.13"
+          python-version: "3.15"
       - run: python start.py --install test
       - run: ${{ matrix.python }} -m pytest tests/test_public_api.py tests/conformance tests/grading/execution/test_grader.py
       - name: Test saving and the grader's workers, where the systems differ

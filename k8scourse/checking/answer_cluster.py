@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Any, NamedTuple, Self, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
 from k8scourse.analysis.explain.checks import CHECKED_RESOURCES
 from k8scourse.analysis.explain.health import describe_object, describe_pod
@@ -33,7 +33,6 @@ if TYPE_CHECKING:
     from k8scourse.scenario.context import ScenarioContext
 
 UNKNOWN_RESPONSE = "the response of a server whose program or configuration the simulator does not know"
-_Result = TypeVar("_Result", Visit, RequestTrace)
 
 
 class Moment(NamedTuple):
@@ -205,7 +204,7 @@ class _HelperGuard:
         return run()
 
 
-def simulated(results: Sequence[_Result]) -> Sequence[_Result]:
+def simulated[Result: (Visit, RequestTrace)](results: Sequence[Result]) -> Sequence[Result]:
     """Return the results of requests for a goal to judge. Raises NotSimulatedError if a response is not known."""
     if any(result.is_assumed for result in results):
         raise NotSimulatedError(UNKNOWN_RESPONSE)

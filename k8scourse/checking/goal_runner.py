@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Generator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import TypeVar
 
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import AnswerBackend
@@ -34,14 +33,13 @@ from k8scourse.scenario.outcome import Failure
 from k8scourse.simulation.engine import StepLimitError, gc_paused
 from k8scourse.tasks.model import Goal, Task, TaskInstance
 
-T = TypeVar("T")
-Steps = Generator[GoalResult | None, None, T]
+type Steps[T] = Generator[GoalResult | None, None, T]
 """A computation that pauses so that its caller can serve the terminal. After a goal, it yields that goal's result."""
 
 TIMING_NOTE = "This goal passes or fails depending on when KEDA and the HPA poll. It must pass with any timing."
 
 
-def finish(steps: Steps[T]) -> T:
+def finish[T](steps: Steps[T]) -> T:
     """Run a computation to its end, and return its result."""
     # Python's garbage collector would otherwise scan the short-lived forks again and again.
     with gc_paused():

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 from k8scourse import __version__
 from k8scourse.analysis.manifests.schema_errors import field_error
@@ -33,7 +33,6 @@ MAX_QUOTE_LENGTH = 120
 
 _PATCH_LISTING = re.compile(r'error when applying patch:\n.*\nto:\n.*\n.*\nfor: "[^"]*": ')
 """kubectl prints the whole patch before the reason for which it was rejected."""
-_Located = TypeVar("_Located", AnswerProblem, GoalResult)
 
 
 def violation_note(violation: Violation) -> AnswerProblem:
@@ -105,7 +104,7 @@ def _main_problem(parsed: ParsedAnswer, evaluation: Evaluation, notes: Sequence[
     return None
 
 
-def _quoting(answers: Mapping[str, str], located: _Located) -> _Located:
+def _quoting[Located: (AnswerProblem, GoalResult)](answers: Mapping[str, str], located: Located) -> Located:
     if located.line is None:
         return located
     return replace(located, quoted=_line_text(answers.get(located.part, ""), located.line))

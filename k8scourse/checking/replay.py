@@ -62,7 +62,7 @@ class Replay:
         try:
             for index, entry in enumerate(entries):
                 self._perform(index, entry)
-        except (StepLimitError, ActionError):
+        except StepLimitError, ActionError:
             self.is_too_long = True
 
     def _perform(self, index: int, entry: Entry) -> None:

@@ -39,12 +39,12 @@ _ZIP_UNIX = 3
 
 SETUP = """\
 #!/usr/bin/env bash
-# Runs once, while Gradescope builds the image: installs Python 3.11 or later and the dependencies.
+# Runs once, while Gradescope builds the image: installs Python 3.14 or later and the dependencies.
 set -euo pipefail
 cd /autograder/source
 find_python() {
-	for name in python3.13 python3.12 python3.11 python3; do
-		if "$name" -c 'import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then
+	for name in python3.15 python3.14 python3; do
+		if "$name" -c 'import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 14))' 2>/dev/null; then
 			command -v "$name"
 			return
 		fi
@@ -56,9 +56,9 @@ if ! find_python >/dev/null; then
 	apt-get update
 	apt-get install -y python3-venv software-properties-common
 fi
-if ! find_python >/dev/null; then # Ubuntu 22.04 and older have no Python 3.11
+if ! find_python >/dev/null; then # Ubuntu 24.04 and older have no Python 3.14
 	add-apt-repository -y ppa:deadsnakes/ppa
-	apt-get install -y python3.12 python3.12-venv
+	apt-get install -y python3.14 python3.14-venv
 fi
 "$(find_python)" -m venv /autograder/venv
 /autograder/venv/bin/pip install --quiet -r requirements.txt

@@ -364,7 +364,7 @@ def _graded_before(job: GradingJob) -> bool:
     """Return whether the output folder has final grades for one of the job's exercises."""
     try:
         columns = read_table(job.out / FINAL_GRADES_FILE).header
-    except (OSError, UnreadableTableError):
+    except OSError, UnreadableTableError:
         return False
     return any(exercise.id in columns for exercise in job.grader.exercises)
 

@@ -3,10 +3,9 @@
 import argparse
 import textwrap
 from collections.abc import Mapping
-from typing import TypeAlias
 
 # Quoted because the class is generic only for type checkers.
-SubParsers: TypeAlias = "argparse._SubParsersAction[argparse.ArgumentParser]"
+type SubParsers = "argparse._SubParsersAction[argparse.ArgumentParser]"
 _WIDTH = 100
 
 

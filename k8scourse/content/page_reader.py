@@ -70,7 +70,7 @@ def _read_notebook(path: Path) -> dict[str, Any]:
         cell_text(notebook, "code")
     except json.JSONDecodeError as error:
         raise OutlineError(f"{path}:{error.lineno}: is not a notebook ({error.msg}); {remedy}") from None
-    except (ValueError, LookupError, TypeError, AttributeError):
+    except ValueError, LookupError, TypeError, AttributeError:
         raise OutlineError(f"{path}:1: is not a notebook; {remedy}") from None
     return notebook
 

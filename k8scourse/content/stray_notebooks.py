@@ -80,7 +80,7 @@ def _opening(path: Path) -> tuple[str, str] | None:
     """Return a notebook's title and the name in its first `%lesson` or `%experiment`, if it has both."""
     try:
         text = "\n".join("".join(cell["source"]) for cell in json.loads(path.read_bytes())["cells"])
-    except (OSError, ValueError, LookupError, TypeError):  # The outline reports a lesson that cannot be read.
+    except OSError, ValueError, LookupError, TypeError:  # The outline reports a lesson that cannot be read.
         return None
     title = re.search(r"^# +(.+)", text, re.M)
     name = re.search(r"^%(?:lesson|experiment) +(\S+)", text, re.M)

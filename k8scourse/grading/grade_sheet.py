@@ -189,5 +189,5 @@ class GradeSheet:
 def _read_export(path: Path) -> moodle.Worksheet | None:
     try:
         return moodle.Worksheet.read(read_table(path))
-    except (FileNotFoundError, UnreadableTableError):
+    except FileNotFoundError, UnreadableTableError:
         return None

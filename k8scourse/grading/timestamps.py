@@ -44,7 +44,7 @@ def normalize_timestamp(value: Any, zone: tzinfo = UTC) -> str:
     try:
         moment = parse_time(str(value), zone)
         return format_timestamp(moment) if 1 < moment.year < 9999 else ""  # Other years overflow in some zones.
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return ""
 
 

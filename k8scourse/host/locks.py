@@ -5,11 +5,8 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing, contextmanager, suppress
 from pathlib import Path
-from typing import TypeVar
 
 from k8scourse.errors import K8sCourseError
-
-T = TypeVar("T")
 
 _PAUSES_SECONDS = (0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4)
 _LOCK_TIMEOUT_SECONDS = 60
@@ -54,7 +51,7 @@ def exclusive_lock(
         yield
 
 
-def retry_if_locked(operation: Callable[[], T]) -> T:
+def retry_if_locked[T](operation: Callable[[], T]) -> T:
     """Repeat a file operation for about a second, while access is denied.
 
     This applies on every system, because a container or WSL can have a Windows folder mounted.

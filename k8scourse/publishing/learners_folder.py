@@ -19,7 +19,7 @@ ARCHIVE = "public.zip"
 _README = """\
 # {title}
 
-You need Python 3.11 to 3.15. In this folder, run:
+You need Python 3.15 or 3.14. In this folder, run:
 
 ```sh
 python3 start.py     # on Windows: py start.py

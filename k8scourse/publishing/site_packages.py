@@ -15,6 +15,7 @@ import subprocess
 import tempfile
 import zipfile
 from collections.abc import Iterable, Mapping
+from compression import zstd
 from dataclasses import dataclass, replace
 from pathlib import Path, PurePosixPath
 
@@ -60,10 +61,7 @@ NOT_PRECOMPILED = ("prompt-toolkit", "pygments", "wcwidth")
 """Packages that are not precompiled because most of their modules are never imported."""
 _COMPILED = (".so", ".pyd", ".dylib", ".pyc")
 _INSTALLER_METADATA = ("RECORD", "INSTALLER", "REQUESTED", "direct_url.json")
-_COMPRESS = """
-const params = { [zlib.constants.ZSTD_c_compressionLevel]: 18 };
-process.stdin.pipe(zlib.createZstdCompress({ params })).pipe(process.stdout);
-"""
+_ZSTD_LEVEL = 18
 
 
 @dataclass(frozen=True, slots=True)
@@ -194,17 +192,15 @@ def _bytecode_files(wheel: Wheel, jobs: Mapping[tuple[str, str], str], cache: Pa
     return files
 
 
-def packed(wheel: Wheel, node: str) -> Wheel:
+def packed(wheel: Wheel) -> Wheel:
     """Return *wheel* with all of its files in one Zstandard archive, which the package page_shell unpacks.
 
     This saves a third, because a wheel compresses each file alone. Pyodide is slow to unpack a tar file.
     """
     archive = io.BytesIO()
     _zip(wheel.files, archive, zipfile.ZIP_STORED)
-    # Python has Zstandard only from version 3.14.
-    done = subprocess.run([node, "-e", _COMPRESS], input=archive.getvalue(), stdout=subprocess.PIPE, check=True)
     metadata = {path: data for path, data in wheel.files.items() if ".dist-info/" in path}
-    return replace(wheel, files={**metadata, f"{wheel.name}.zip.zst": done.stdout})
+    return replace(wheel, files={**metadata, f"{wheel.name}.zip.zst": zstd.compress(archive.getvalue(), _ZSTD_LEVEL)})
 
 
 def write_wheels(wheels: Iterable[Wheel], lock: Path, folder: str) -> None:

@@ -117,7 +117,7 @@ def write_site(
         frame = pool.submit(build_jupyterlite, folder, folder / "work", target, [wheel.name for wheel in sources])
         library = standard_library(lite / "node_modules" / "pyodide" / LIBRARY)
         library, simulator, *wheels = with_byte_code([library, *sources], node, lite, cache / "byte-code")
-        wheels.append(packed(simulator, node))
+        wheels.append(packed(simulator))
         frame.result()
         add_python(target / PYODIDE, lite, library, wheels)
         with using_course(published_course(folder)):

@@ -106,7 +106,7 @@ def response(context: ScenarioContext, argument: Argument) -> UnmetExpectation |
 def watched(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     events = context.response(argument).events
     expected = argument["equals"]
-    if len(events) == len(expected) and all(map(_event_matches, events, expected)):
+    if len(events) == len(expected) and all(map(_event_matches, events, expected, strict=False)):
         return None
     return UnmetExpectation(Observed([_summarize_event(event) for event in events]))
 

@@ -445,7 +445,7 @@ def _differs(found: Any, expected: Any) -> bool:
     if isinstance(expected, Mapping) and isinstance(found, Mapping):
         return any(name not in found or _differs(found[name], value) for name, value in expected.items())
     if isinstance(expected, list) and isinstance(found, list):
-        return len(expected) != len(found) or any(map(_differs, found, expected))
+        return len(expected) != len(found) or any(map(_differs, found, expected, strict=False))
     return not matches_subset(found, expected)
 
 

@@ -173,7 +173,7 @@ class ActionLog:
                     self._count = min(int(number), self._count + self.damaged) + 1
                     if watch:
                         watch(record, self)
-            except (ValueError, TypeError, LookupError, RecursionError, OverflowError):
+            except ValueError, TypeError, LookupError, RecursionError, OverflowError:
                 self.damaged += 1
                 fragments.append(line)
             else:

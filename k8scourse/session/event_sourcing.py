@@ -119,7 +119,7 @@ class EventSourcedSession:
                 return note(f"This attempt is full: {error}. Select Start over; the attempt is kept.")
             try:
                 output = self.session.apply(action)
-            except (StepLimitError, ActionError):
+            except StepLimitError, ActionError:
                 self._replay()
                 return note("That is more work than the simulator can do, so it was undone.")
             except BaseException:
@@ -191,7 +191,7 @@ class EventSourcedSession:
         try:
             for action in actions:
                 self.session.apply(action)
-        except (StepLimitError, ActionError):
+        except StepLimitError, ActionError:
             self._replay()
 
     def _change(self, record: Record) -> None:

@@ -9,9 +9,7 @@ from __future__ import annotations
 import threading
 from functools import wraps
 from types import FunctionType
-from typing import Any, TypeVar
-
-Class = TypeVar("Class", bound=type)
+from typing import Any
 
 _YIELD_SECONDS = 0.001
 """Seconds to yield the lock, long enough for a waiting thread to acquire it."""
@@ -56,7 +54,7 @@ class YieldingLock:
             self._condition.wait(_YIELD_SECONDS)
 
 
-def synchronized(cls: Class) -> Class:
+def synchronized[Class: type](cls: Class) -> Class:
     """Make every public method of *cls* hold the instance's `_lock`.
 
     Properties are not wrapped because they read a single value, nor are class methods, whose new instance is not yet

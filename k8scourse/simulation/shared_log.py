@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Generic, TypeVar
-
-Item = TypeVar("Item")
 
 
-class SharedLog(Generic[Item]):
+class SharedLog[Item]:
     """An append-only, copy-on-write list whose oldest entries can be discarded.
 
     Entries are numbered from `first` (the oldest retained) to `end` (exclusive). Forks share storage until they

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Generic, NamedTuple, TypeVar
+from typing import NamedTuple
 
 from k8scourse.simulation.shared_log import SharedLog
 
-Value = TypeVar("Value")
 MAX_STATES = 100
 
 
@@ -25,7 +24,7 @@ class Moment(NamedTuple):
     decisions: int = -1
 
 
-class StateLog(Generic[Value]):
+class StateLog[Value]:
     """Keeps at least the last `MAX_STATES` values, which must never be modified."""
 
     __slots__ = ("_log",)

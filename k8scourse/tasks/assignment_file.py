@@ -214,7 +214,7 @@ def read_manifest(content: bytes | None) -> LearnerAssignment | None:
     """Return the assignment in a manifest, or None if that is missing or damaged."""
     try:
         return parse_assignment(json.loads(content or b""))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
 
 

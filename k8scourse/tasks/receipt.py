@@ -81,7 +81,7 @@ def read_receipt(content: bytes) -> Receipt | None:
         for item in assignment.items:
             if item.due:
                 datetime.fromisoformat(item.due)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
     items = {item.id: replace(item, content="") for item in assignment.items}
     claims = {}

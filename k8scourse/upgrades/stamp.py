@@ -25,7 +25,7 @@ def parse_stamped(content: bytes) -> dict[str, Any]:
     """Return the content of the file that has a stamp, which may be hostile. A damaged file counts as empty."""
     try:
         data = json.loads(content)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return {}
     return data if isinstance(data, dict) else {}
 

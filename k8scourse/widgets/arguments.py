@@ -7,14 +7,11 @@ import reprlib
 from collections.abc import Callable, Collection, Sequence
 from functools import cache, wraps
 from types import NoneType, UnionType
-from typing import Any, ParamSpec, TypedDict, TypeVar, get_args, get_origin, get_type_hints
+from typing import Any, TypedDict, get_args, get_origin, get_type_hints
 
 from ipywidgets import Layout
 
 from k8scourse.api import Cluster
-
-_Parameters = ParamSpec("_Parameters")
-_Result = TypeVar("_Result")
 
 
 class WidgetOptions(TypedDict, total=False):
@@ -25,12 +22,12 @@ class WidgetOptions(TypedDict, total=False):
     tabbable: bool | None
 
 
-def checked(method: Callable[_Parameters, _Result]) -> Callable[_Parameters, _Result]:
+def checked[**Parameters, Result](method: Callable[Parameters, Result]) -> Callable[Parameters, Result]:
     """Make a method raise a TypeError that names a wrong argument. Its `**options` must be `WidgetOptions`."""
     signature = inspect.signature(method)
 
     @wraps(method)
-    def call(*args: _Parameters.args, **kwargs: _Parameters.kwargs) -> _Result:
+    def call(*args: Parameters.args, **kwargs: Parameters.kwargs) -> Result:
         owner = type(args[0]).__name__
         hints = _hints(method)
         try:
@@ -66,7 +63,9 @@ def _fits(value: Any, hint: Any) -> bool:
     if origin is UnionType:
         return any(_fits(value, part) for part in parts)
     if origin is tuple:
-        return isinstance(value, tuple | list) and len(value) == len(parts) and all(map(_fits, value, parts))
+        return (
+            isinstance(value, tuple | list) and len(value) == len(parts) and all(map(_fits, value, parts, strict=False))
+        )
     if origin in (Sequence, Collection):
         return isinstance(value, origin) and not isinstance(value, str) and all(_fits(item, parts[0]) for item in value)
     return isinstance(value, origin or hint)

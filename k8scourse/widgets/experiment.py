@@ -132,7 +132,7 @@ class ExperimentWidget(CourseWidget):
     def _play(self, message: PlainText) -> TryResult:
         text = str(message["text"])
         result = self.experiment.play(text)
-        outcomes = list(map(self._describe_outcome, result.outcomes, self._panel_names))
+        outcomes = list(map(self._describe_outcome, result.outcomes, self._panel_names, strict=False))
         return {"text": text, "problem": result.problem, "outcomes": outcomes}
 
     def _describe_outcome(self, outcome: Outcome, panel_name: str) -> GoalOutcome:

@@ -42,7 +42,7 @@ def test_the_runtime_is_a_python_that_the_image_and_the_project_have() -> None:
     found = re.fullmatch(r"python-(\d+\.\d+)", runtime)
     assert found is not None
     assert found[1] in PYTHONS
-    assert found[1] >= "3.11"
+    assert found[1] >= "3.14"
 
 
 def test_every_requirement_is_pinned() -> None:

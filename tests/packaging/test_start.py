@@ -42,12 +42,11 @@ def test_removal_keeps_files_that_the_user_added(tmp_path):
 @pytest.mark.parametrize(
     ("computer", "minor", "remedy"),
     [
-        (start.Computer("glibc", "x86_64", (2, 36)), 9, "3.11 to 3.15"),
-        (start.Computer("Windows", "amd64"), 16, "3.11 to 3.15"),
-        (start.Computer("Windows", "arm64"), 11, "3.12 to 3.15"),
-        (start.Computer("macOS", "arm64", (14, 7, 1)), 15, "3.11 to 3.14"),
-        (start.Computer("macOS", "x86_64", (12, 7)), 12, "docs/hosting.md"),
-        (start.Computer("", "x86_64"), 12, "docs/hosting.md"),
+        (start.Computer("glibc", "x86_64", (2, 36)), 13, "3.15 or 3.14,"),
+        (start.Computer("Windows", "amd64"), 16, "3.15 or 3.14,"),
+        (start.Computer("macOS", "arm64", (14, 7, 1)), 15, "Python 3.14,"),
+        (start.Computer("macOS", "x86_64", (12, 7)), 14, "docs/hosting.md"),
+        (start.Computer("", "x86_64"), 14, "docs/hosting.md"),
     ],
 )
 def test_a_python_without_wheels_is_reported_before_anything_is_created(tmp_path, monkeypatch, computer, minor, remedy):
@@ -109,7 +108,6 @@ def install(clone, python=sys.executable, **variables):
 @pytest.mark.timeout(900)
 def test_running_again_repairs_a_damaged_environment_and_leaves_a_good_one(clone):
     install(clone)
-    assert all(file.read_bytes().isascii() for file in start.installed(clone / ".venv", "*.pth"))
     assert not install(clone)
     start.installed(clone / ".venv", "yaml/parser.py")[0].unlink()
     install(clone, python=start.python_of(clone / ".venv"))

@@ -129,12 +129,7 @@ def test_the_core_needs_no_jupyter(installed: dict[str, object]) -> None:
     [
         ("", [], CORE),
         ("[notebook]", [], LEARNER),
-        # Jupyter needs `overrides` only with a Python that is older than Binder's.
-        (
-            "",
-            ["--no-deps", "overrides; python_version < '3.12'", "--requirements", ROOT / "binder" / "requirements.txt"],
-            LEARNER,
-        ),
+        ("", ["--no-deps", "--requirements", ROOT / "binder" / "requirements.txt"], LEARNER),
         ("[grading]", [], "grading.classroom grading.lms"),
     ],
     ids=["core", "notebook", "Binder", "grading"],

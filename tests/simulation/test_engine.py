@@ -27,7 +27,7 @@ class Recorder:
     def forever(self) -> None:
         self.engine.call_soon("recorder", "forever")
 
-    def fork(self, engine: Engine) -> "Recorder":
+    def fork(self, engine: Engine) -> Recorder:
         twin = Recorder(engine)
         twin.seen = self.seen.copy()
         engine.components["recorder"] = twin

@@ -13,8 +13,7 @@ from pathlib import Path
 
 from tools.browser.lab import ROOT
 
-PYTHON_VERSION = "3.11"
-"""Later versions ask for system information that Wine 8 cannot give."""
+PYTHON_VERSION = "3.14"
 PYTHON = ("wine", "C:\\python\\python.exe")
 
 
@@ -41,6 +40,7 @@ def install(prefix: Path) -> None:
     subprocess.run([*create, "--prefix", python, f"python={PYTHON_VERSION}"], check=True)
     # A Linux micromamba puts pure packages here, and Wine would take this folder for Lib.
     shutil.rmtree(python / "lib", ignore_errors=True)
+    (python / "DLLs/_wmi.pyd").unlink()  # Wine 8 cannot answer its queries, and `platform` works without it.
     packages = python / "Lib/site-packages"
     platform = ["--python-platform=x86_64-pc-windows-msvc", f"--python-version={PYTHON_VERSION}"]
     course = ["--constraints=constraints.txt", "--reinstall-package=k8scourse", ".[notebook,grading]"]

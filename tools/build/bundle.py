@@ -15,7 +15,8 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-MIN_NODE_VERSION = 20
+MIN_NODE_VERSION = 24
+"""The latest that PyPI has. A learner who has only Python builds with that."""
 HASH_FILE = "sources.sha256"
 
 

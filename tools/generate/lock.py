@@ -50,7 +50,7 @@ def missing_wheels() -> Iterator[str]:
 
 def main() -> int:
     everything = ("--all-extras", "--group=build", "--group=binder")
-    write(start.LOCK, *everything, "--universal", "--python-version=3.11", *sys.argv[1:])
+    write(start.LOCK, *everything, "--universal", "--python-version=3.14", *sys.argv[1:])
     python = (ROOT / "binder/runtime.txt").read_text("ascii").strip().removeprefix("python-")
     binder = ("--python-platform=x86_64-manylinux_2_35", f"--python-version={python}")
     write("binder/requirements.txt", "--extra=notebook", "--group=binder", f"--constraints={start.LOCK}", *binder)

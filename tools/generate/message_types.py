@@ -13,7 +13,6 @@ import pkgutil
 import re
 import subprocess
 import sys
-import typing
 from collections.abc import Collection, Iterator, Mapping
 from importlib import import_module
 from typing import Any, get_args, get_type_hints
@@ -164,8 +163,6 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--check", action="store_true", help="write nothing, and also look for undeclared keys")
     arguments = parser.parse_args()
-    # Before Python 3.12, Pydantic needs this class, on which the package itself should not depend.
-    typing.TypedDict = TypedDict
     declared = declarations()
     try:
         derived = typescript(declared)

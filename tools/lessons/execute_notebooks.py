@@ -54,7 +54,7 @@ def read_notebook(path: Path) -> Any:
     except nbformat.ValidationError as error:
         field = ".".join(map(str, error.absolute_path))
         raise LessonError(f"{path}: {field}: {error.message}. Compare it with another notebook.") from None
-    except (KeyError, TypeError, AttributeError):
+    except KeyError, TypeError, AttributeError:
         raise LessonError(f"{path} has no list of cells. Start from a copy of another notebook.") from None
     return nbformat.v4.to_notebook(document)
 

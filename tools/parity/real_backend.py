@@ -219,7 +219,7 @@ class RealBackend:
         found = [one for one in self._registry if one.kind == kind]
         try:
             return self._registry.kind(api_version, kind) if api_version else found[0]
-        except (UnknownResourceError, IndexError):
+        except UnknownResourceError, IndexError:
             raise SimulatorOnlyError(f"{kind}, a kind that is not built in") from None
 
     def why(self, kind: str, namespace: str, name: str) -> str:

@@ -58,7 +58,7 @@ def _looks_the_same(path: Path, content: bytes) -> bool:
         with Image.open(path) as stored, Image.open(io.BytesIO(content)) as new:
             if stored.size != new.size or getattr(stored, "n_frames", 1) != getattr(new, "n_frames", 1):
                 return False
-            return all(map(_is_same_frame, ImageSequence.Iterator(stored), ImageSequence.Iterator(new)))
+            return all(map(_is_same_frame, ImageSequence.Iterator(stored), ImageSequence.Iterator(new), strict=False))
     except OSError:  # The stored file is missing or damaged.
         return False
 

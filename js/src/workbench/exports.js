@@ -54,7 +54,7 @@ async function headsIn(archive) {
   while (tail.getUint32(end, true) !== 0x06054b50) end--;
   const directory = await view(tail.getUint32(end + 16, true));
   const heads = [];
-  for (let at = 0; directory.getUint32(at, true) === 0x02014b50 && heads.length < MAX_EXAMINED; ) {
+  for (let at = 0; directory.getUint32(at, true) === 0x02014b50 && heads.length < MAX_EXAMINED;) {
     const nameLength = directory.getUint16(at + 28, true);
     const name = new TextDecoder().decode(directory.buffer.slice(at + 46, at + 46 + nameLength));
     if (DATA_FILE.test(name) && !name.startsWith("__MACOSX/")) {

@@ -77,7 +77,7 @@ def explain_manifest(cluster: BaseCluster, target: Manifest) -> Explanation:
         except ApiError as error:
             return explain_rejected(fork, document, error)
     _wait_for_pods(fork)
-    explanations = map(partial(explain_applied, fork), documents, applied)
+    explanations = map(partial(explain_applied, fork), documents, applied, strict=False)
     shown, *others = sorted(explanations, key=lambda explanation: _WORST_FIRST.index(explanation.result))
     shown = _with_impact(shown, trial.impact())
     return _with_others(shown, others, fork.now - fork.view.config.clock) if others else shown

@@ -105,7 +105,7 @@ def _scheduled_details(cluster: BaseCluster, reason: Reason) -> Iterator[str]:
     _, namespace, name = reason.subject
     try:
         scores = cluster.view.scheduling(name, namespace=namespace).scores
-    except (LookupError, RevisionCompactedError):
+    except LookupError, RevisionCompactedError:
         return
     totals = {node: sum(points.values()) for node, points in scores.items()}
     order = sorted(totals, key=lambda node: (node != detail["node"], -totals[node], node))

@@ -91,7 +91,7 @@ def _failures(cluster: BaseCluster, pod: Object, sent: Sequence[SentRequest]) ->
         typed = url.removesuffix(f".{namespace}.svc.{ZONE}.") if url.startswith("dns:") else url
         try:
             why = cluster.view.trace(typed, key_of(pod)).why
-        except (ValueError, ApiError):  # The URL is invalid, or the Pod's status does not say yet that it runs.
+        except ValueError, ApiError:  # The URL is invalid, or the Pod's status does not say yet that it runs.
             continue
         if why and why.code == Code.SERVICE_LACKS_PORT and typed.startswith("icmp:"):
             yield Finding(Severity.NORMAL, lead=statement("service_ignores_ping", service=why.subject[2]))

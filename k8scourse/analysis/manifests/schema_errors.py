@@ -205,7 +205,7 @@ def _scalar_problem(expected: str | None, value: Any) -> str:
 def _is_base64(value: Any) -> bool:
     try:
         b64decode(re.sub("[\r\n]", "", value), validate=True)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return False
     return True
 

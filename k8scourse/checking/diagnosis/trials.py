@@ -360,7 +360,7 @@ class Trials:
                 fix = self._results[key] = Fix(self._case, candidates, trial)
                 start = trial.session.first_step if trial.undone else self._case.answer.cluster.view.steps
                 self._steps += max(0, fix.run.end.view.steps - start)
-            except (K8sCourseError, OSError):
+            except K8sCourseError, OSError:
                 # The edit does not fit the learner's file, the API server rejects it, or it exceeds a limit.
                 self._results[key] = None
         if fix := self._results.get(key):

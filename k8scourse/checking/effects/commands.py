@@ -34,7 +34,7 @@ def command_form(line: str) -> tuple[Any, ...]:
         words = shlex.split(line)
         if len(words) == 3 and _program(words[0]) in _SHELLS and words[1] == "-c":
             return _sequence(parse(words[2]))
-    except (ValueError, UnsupportedScriptError, RecursionError):
+    except ValueError, UnsupportedScriptError, RecursionError:
         return (line,)
     return (_simple(words, ()),) if words else ()
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from http import HTTPStatus
-from typing import TypeVar
 
 from k8scourse.analysis.reasons.links import follow, open_findings
 from k8scourse.api import Cluster
@@ -27,7 +26,6 @@ NAMESPACE = "default"
 WORKLOADS = ("deployments", "statefulsets", "daemonsets")
 _SAMPLE = 6
 _STEP_SECONDS = 10
-_AnyReason = TypeVar("_AnyReason", bound=Reason)
 
 
 class Launch(Drill):
@@ -161,7 +159,7 @@ def _page(trace: RequestTrace) -> str:
     return trace.response.body if trace.response else ""
 
 
-def _without(reason: _AnyReason, value: str) -> _AnyReason:
+def _without[AnyReason: Reason](reason: AnyReason, value: str) -> AnyReason:
     """Remove the facts that contain a value, and with them the sentences that need those facts."""
     facts = {name: None if re.search(rf"\b{value}\b", str(fact)) else fact for name, fact in reason.facts.items()}
     return reason._replace(facts=facts, causes=tuple(_without(cause, value) for cause in reason.causes))

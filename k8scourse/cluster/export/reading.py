@@ -157,7 +157,7 @@ def _documents(name: str, text: str, progress: Progress) -> Iterator[_Document]:
     except _AppendedError as error:
         remedy = "Put a line with `---` before each `apiVersion:` that is not indented, or load several files."
         raise ExportError(f"{name}:{error}: A second export has been appended to the first. {remedy}") from None
-    except (RecursionError, ValueError):
+    except RecursionError, ValueError:
         raise ExportError(f"{name}: A value is too long or too deeply nested. {REMEDY}") from None
 
 

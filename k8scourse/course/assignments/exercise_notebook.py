@@ -75,7 +75,7 @@ def is_exercise_notebook(content: bytes) -> bool:
     """Return whether a file has the metadata of a generated exercise notebook."""
     try:
         return "exercise" in json.loads(content)["metadata"]["k8scourse"]
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return False
 
 

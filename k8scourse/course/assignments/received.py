@@ -11,7 +11,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any, Literal, NamedTuple, TypeVar
+from typing import Any, Literal, NamedTuple
 
 from k8scourse.content.loader import find_task
 from k8scourse.course.assignments.exercise_notebook import handout_notebook, page_notebook
@@ -38,7 +38,6 @@ from k8scourse.tasks.receipt import Check, Claim, log_checksum
 from k8scourse.tasks.variants import SELF_STUDY
 from k8scourse.upgrades.replaced_tasks import replaced_tasks
 
-T = TypeVar("T")
 Reader = Callable[[str], bytes | None]
 """Returns a file of the working folder, or None if it does not exist."""
 
@@ -241,7 +240,7 @@ def _check_again(item: Item, log: bytes) -> Check | None:
     return _replayed(item, log, lambda attempt: check_of(attempt.check()))
 
 
-def _replayed(item: Item, log: bytes, look: Callable[[Attempt], T]) -> T | None:
+def _replayed[T](item: Item, log: bytes, look: Callable[[Attempt], T]) -> T | None:
     """Return what *look* finds in a temporary replay of a log, or None if that fails."""
     with TemporaryDirectory() as folder:
         path = Path(folder, log_name(item))

@@ -53,7 +53,7 @@ class ControlledFile:
         """Return the setting that is written as "2,0", or () for "". Raises ValueError if there is no such setting."""
         words = text.replace(",", " ").split()
         known = [[str(option) for option in range(len(control.labels))] for control in self._controls]
-        if words and (len(words) != len(known) or not all(map(contains, known, words))):
+        if words and (len(words) != len(known) or not all(map(contains, known, words, strict=False))):
             highest = ",".join(options[-1] for options in known)
             raise ValueError(f"the setting is invalid; expected an option for each control, from 0 up to {highest}")
         return tuple(map(int, words))

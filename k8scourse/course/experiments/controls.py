@@ -112,7 +112,7 @@ class Control:
         try:
             document = next(filter(self._is_subject, read_documents(text)), None)
             return self._bind_field(text.split("\n"), document) if document else None
-        except (ManifestError, FieldPathError):
+        except ManifestError, FieldPathError:
             return None
 
     def require_binding(self, text: str) -> Binding:

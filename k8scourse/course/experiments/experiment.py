@@ -66,7 +66,9 @@ class Experiment:
         [(self.path, self.text)] = self.instance.files.items()
         self.controls = [Control(**control) for control in task.raw["controls"]]
         self.file = ControlledFile(self.path, self.text, self.controls)
-        self.questions = list(map(ExperimentQuestion, self.instance.goals, task.definition(self._variant)["goals"]))
+        self.questions = list(
+            map(ExperimentQuestion, self.instance.goals, task.definition(self._variant)["goals"], strict=False)
+        )
         # While someone types in one line, the texts to compare with stay the same.
         self._answers_with = lru_cache(maxsize=64)(self._answers)
 

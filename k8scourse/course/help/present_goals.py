@@ -135,5 +135,5 @@ def _holds(
     backend.cluster.limit_steps(MAX_ACTION_STEPS)
     try:
         return not run_steps(session.task, session.instance, backend, do=do, expect=expect)
-    except (NotSimulatedError, StepLimitError):
+    except NotSimulatedError, StepLimitError:
         return False

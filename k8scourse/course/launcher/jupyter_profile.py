@@ -57,6 +57,6 @@ def _is_usable(folder: Path) -> bool:
         # Jupyter refuses a folder that ignores permissions, such as a network drive.
         with TemporaryDirectory(dir=folder) as trial, secure_write(str(Path(trial, "secret"))):
             pass
-    except (OSError, RuntimeError):
+    except OSError, RuntimeError:
         return False
     return all(os.access(path, os.R_OK | os.W_OK) for path in paths)

@@ -59,7 +59,7 @@ def explanations(read: ReadFile, questions: Iterable[Question]) -> dict[str, Own
 def _progress(read: ReadFile) -> dict[str, Entry]:
     try:
         return valid_entries(json.loads(read(f"{FOLDER}/{FILE}") or b"{}"))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return {}
 
 

@@ -100,7 +100,7 @@ def _parse_actions(log: str, lines_before: int) -> list[Action]:
 def _decode(encoded: str) -> dict[str, Any]:
     try:
         spoilers = json.loads(base64.b64decode(encoded)) if encoded else {}
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         spoilers = None
     if not isinstance(spoilers, dict):
         raise ReportError("the encoded part at the end is damaged; ask for the file as it was saved")

@@ -28,7 +28,7 @@ def read_files(path: Path) -> dict[str, str]:
     """Return an attempt's saved files, which may be hostile, or none if they are missing or corrupt."""
     try:
         return valid_files(json.loads(path.read_text("utf-8")))
-    except (OSError, ValueError, RecursionError):
+    except OSError, ValueError, RecursionError:
         return {}
 
 

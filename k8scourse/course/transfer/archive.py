@@ -186,6 +186,6 @@ def validated(name: str, content: bytes) -> bytes:
             raise ValueError
         if kind in ("preferences", "progress", "attempt files") and not isinstance(json.loads(content), dict):
             raise TypeError
-    except (ValueError, TypeError, LookupError, AttributeError, RecursionError):
+    except ValueError, TypeError, LookupError, AttributeError, RecursionError:
         raise ArchiveError(f"{name} is damaged") from None
     return content

@@ -159,7 +159,7 @@ def cell_sources(content: bytes) -> list[tuple[str, str]] | None:
     """Return the type and text of each cell that is not empty, or None if *content* is not a notebook."""
     try:
         cells = [(cell["cell_type"], "".join(cell["source"])) for cell in json.loads(content)["cells"]]
-    except (ValueError, LookupError, TypeError):
+    except ValueError, LookupError, TypeError:
         return None
     return [(kind, text) for kind, text in cells if text.strip()]
 
@@ -203,7 +203,7 @@ def copied_version(notebook: bytes) -> str:
     """Return the fingerprint of the course's notebook with which the learner's lesson began, or else ""."""
     try:
         return str(json.loads(notebook)["metadata"][VERSION_KEY])
-    except (ValueError, LookupError, TypeError):
+    except ValueError, LookupError, TypeError:
         return ""
 
 

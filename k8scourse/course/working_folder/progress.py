@@ -74,7 +74,7 @@ class Progress:
         """The name of the route that the learner has chosen, which may be hostile, or None."""
         try:
             return json.loads(self._preferences.read_bytes())["path"]
-        except (OSError, ValueError, LookupError, TypeError, RecursionError):
+        except OSError, ValueError, LookupError, TypeError, RecursionError:
             return None
 
     def read(self) -> dict[str, Entry]:

@@ -103,7 +103,7 @@ def grade_class(
     jobs: int,
     *,
     keep: bool = False,
-) -> Generator[GradingEntry, None, None]:
+) -> Generator[GradingEntry]:
     """Grade *entries* with *jobs* workers, write the grade log, and yield each finished entry.
 
     Entries already in the grade log are yielded first. The workers are stopped when the generator is closed early,

@@ -108,5 +108,5 @@ def _parse_entry(line: bytes) -> tuple[LearnerGrades, str] | None:
         entry = json.loads(line)
         is_ours = entry["grades"]["format"] == FORMAT and isinstance(entry["key"], str)
         return (_parse_grades(entry), entry["key"]) if is_ours else None
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return None

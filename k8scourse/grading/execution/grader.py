@@ -169,7 +169,7 @@ class Grader:
             return LearnerGrades(entry.learner.id, (), (rejected,))
         try:
             record = _Grading(self, entry, performer).grades()
-        except (WorkerClosedError, WorkerStartError):
+        except WorkerClosedError, WorkerStartError:
             raise
         except Exception as error:  # noqa: BLE001 - whatever one learner's files cause affects only that learner
             reason = f"internal error in k8scourse: {type(error).__name__}"

@@ -18,9 +18,7 @@ from errno import EACCES
 from functools import cache
 from importlib.util import find_spec
 from pathlib import Path
-from typing import Any, TypeVar
-
-T = TypeVar("T")
+from typing import Any
 
 _PACKAGE = Path(__file__).resolve().parents[2]
 _READABLE_FOLDERS = ("analysis", "cluster", "kube", "scenario", "shop", "views", "widgets")
@@ -44,7 +42,7 @@ _WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC | os.O_APPEND
 _active: ContextVar[bool] = ContextVar("sandbox_active", default=False)
 
 
-def run_sandboxed(function: Callable[[], T]) -> T:
+def run_sandboxed[T](function: Callable[[], T]) -> T:
     """Call a function that may import modules and read package data, but has no other access to the host.
 
     Other threads (the simulator starts none) and files that are already open are not affected.

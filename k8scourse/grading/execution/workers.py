@@ -166,7 +166,7 @@ def _start(perform: RequestHandler | None) -> tuple[Connection, BaseProcess]:
 def _is_ready(connection: Connection) -> bool:
     try:
         return connection.poll(_STARTUP_TIMEOUT_SECONDS) and connection.recv_bytes() == _READY
-    except (EOFError, OSError):
+    except EOFError, OSError:
         return False
 
 

@@ -76,5 +76,5 @@ def current_author(name: str | None, why: str) -> Author:
     """Return an author named *name*, defaulting to the current user."""
     try:
         return Author(name or getpass.getuser(), why)
-    except (OSError, KeyError):  # a container's user may have no name
+    except OSError, KeyError:  # a container's user may have no name
         return Author("unknown", why)

@@ -89,7 +89,7 @@ class MoodleEdits:
 def _read_record(path: Path) -> dict[str, _Sent]:
     try:
         return {number: _Sent(*fields) for number, fields in json.loads(path.read_bytes()).items()}
-    except (FileNotFoundError, ValueError, TypeError, AttributeError):
+    except FileNotFoundError, ValueError, TypeError, AttributeError:
         return {}
 
 

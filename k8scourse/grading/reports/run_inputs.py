@@ -77,7 +77,7 @@ def why_outdated(out: Path, inputs: Inputs) -> str:
     """Return a sentence that says why the grade files in *out* do not follow from *inputs*, or ""."""
     try:
         recorded = dict(json.loads((out / RUN_INPUTS).read_bytes()))
-    except (OSError, ValueError, TypeError):
+    except OSError, ValueError, TypeError:
         return "The grade files may be out of date."
     changed = [name for name in inputs if recorded.get(name) != inputs[name]]
     return f"The grade files are older than a change to {' and '.join(changed)}." if changed else ""

@@ -121,7 +121,7 @@ def _find_match(
     for found in candidates[:MAX_CANDIDATES]:
         try:
             reply = evaluate(task, task.variant(seeds[found.other]), answers)
-        except (WorkerTimeoutError, WorkerDiedError):
+        except WorkerTimeoutError, WorkerDiedError:
             continue
         if reply.get("result", {}).get("earned") == task.points:
             return found

@@ -461,5 +461,5 @@ class AssignmentReview:
 def _read_attention(path: Path) -> Attention:
     try:
         return json.loads(path.read_text("utf-8"))
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return {"the ATTENTION items of the latest run are not available": ["grade the assignment again"]}

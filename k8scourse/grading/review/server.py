@@ -15,7 +15,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import lru_cache, partial
 from importlib import resources
-from typing import Any, TypeVar
+from typing import Any
 
 from tornado.httpserver import HTTPServer
 from tornado.iostream import StreamClosedError
@@ -41,8 +41,6 @@ from k8scourse.grading.review.survey import Group
 from k8scourse.grading.sanitize import printable
 from k8scourse.tasks.model import Task
 from k8scourse.widgets.bundle import picture_styles, read_chunk
-
-T = TypeVar("T")
 
 MAX_BODY_BYTES = 256 * 1024
 _PROGRESS_SECONDS = 0.5
@@ -111,7 +109,7 @@ class ReviewServer:
         for review in self.reviews.values():
             review.close()
 
-    async def with_state(self, function: Callable[[], T]) -> T:
+    async def with_state[T](self, function: Callable[[], T]) -> T:
         """Call a function that uses a review."""
         return await asyncio.wrap_future(self._state_thread.submit(function))
 
@@ -122,7 +120,7 @@ class ReviewServer:
     def _run_replay(self, task: Task, seed: str, answers: tuple[tuple[str, str], ...]) -> Reply:
         try:
             return self._worker.call(make_replay_request(task, seed, dict(answers)))
-        except (WorkerTimeoutError, WorkerDiedError):
+        except WorkerTimeoutError, WorkerDiedError:
             return {"error": "it exceeds the limit on time or memory"}
 
 
@@ -188,7 +186,7 @@ class _Page(_Handler):
     def parameter(self, name: str) -> str:
         return self.get_query_argument(name, "", strip=False)
 
-    async def attempt(self, function: Callable[[], T]) -> T | None:
+    async def attempt[T](self, function: Callable[[], T]) -> T | None:
         """Call a function on the up-to-date review. If it fails, respond with the error and return None."""
 
         def run() -> T:

@@ -82,7 +82,7 @@ def member_names(archive: Path) -> list[str]:
     try:
         with open_zip(archive, MAX_MEMBERS) as members:
             return [member.name for member in members]
-    except (OSError, ZipError):
+    except OSError, ZipError:
         return []
 
 

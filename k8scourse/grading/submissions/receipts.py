@@ -42,7 +42,7 @@ def load_hand_ins(path: Path) -> dict[str, list[HandedIn]]:
     """Return what `save_hand_ins` wrote, or nothing if the file is missing or damaged."""
     try:
         return {learner: list(_parse(entries)) for learner, entries in json.loads(path.read_bytes()).items()}
-    except (OSError, ValueError, LookupError, TypeError):
+    except OSError, ValueError, LookupError, TypeError:
         return {}
 
 

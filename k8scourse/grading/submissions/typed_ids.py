@@ -22,7 +22,7 @@ def id_in_archive(path: Path) -> str:
         with open_zip(path, MAX_MEMBERS) as members:
             manifests = [member for member in members if _is_manifest(PurePath(member.name))]
             return _only_id(member.read(MAX_BYTES) for member in manifests[:_MAX_MANIFESTS])
-    except (ZipError, OSError):  # Unpacking the file reports what is wrong with it.
+    except ZipError, OSError:  # Unpacking the file reports what is wrong with it.
         return ""
 
 

@@ -35,7 +35,7 @@ def _resolve(path: Path) -> Path:
     try:
         # Without `strict`, links are silently left unresolved once the result exceeds PATH_MAX.
         return Path(os.path.realpath(path, strict=True))
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return Path(os.path.realpath(path))
 
 

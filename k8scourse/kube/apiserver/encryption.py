@@ -91,7 +91,7 @@ def _keys(providers: Sequence[Mapping[str, Any]], path: str, errors: list[FieldE
 def _secret(text: str, path: str, lengths: tuple[int, ...], errors: list[FieldError]) -> bytes:
     try:
         secret = b64decode(text, validate=True)
-    except (NoBase64, ValueError):
+    except NoBase64, ValueError:
         errors.append(field.invalid(path, "REDACTED", "secrets must be base64 encoded"))
         return b""
     if len(secret) not in lengths:

@@ -75,7 +75,7 @@ def requested_managers(call: RequestContext, obj: Object) -> Managers | None:
     try:
         return decode(entries) or None
     # Invalid managedFields are ignored and must not fail the write.
-    except (ValueError, AttributeError, TypeError):
+    except ValueError, AttributeError, TypeError:
         return None
 
 

@@ -162,7 +162,7 @@ def decode_continue(text: str, prefix: str) -> tuple[str, int]:
         data = base64.urlsafe_b64decode(text + "=" * (-len(text) % 4))
         token: Any = json.loads(data)
         version, revision, start = token["v"], int(token["rv"]), str(token["start"])
-    except (ValueError, KeyError, TypeError, binascii.Error):
+    except ValueError, KeyError, TypeError, binascii.Error:
         raise status.bad_request("continue key is not valid: encoded continue token is malformed") from None
     if version != _TOKEN_VERSION:
         text = f"continue key is not valid: server does not recognize this encoded version {version}"

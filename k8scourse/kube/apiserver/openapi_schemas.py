@@ -191,5 +191,5 @@ def _leaf_description(definition: str) -> str:
 def _field_description(field: FieldSchema) -> str:
     try:
         return field.description
-    except (DescriptionsMissingError, KeyError):
+    except DescriptionsMissingError, KeyError:
         return ""

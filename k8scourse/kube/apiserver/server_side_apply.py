@@ -143,7 +143,7 @@ def _last_applied_fields(call: RequestContext, kind: KindSchema, live: Object) -
         # Exclude fields that have changed since then.
         return field_set(last, kind.shape) - change.modified - change.added - change.removed
     # The annotation may contain arbitrary text.
-    except (ValueError, AttributeError):
+    except ValueError, AttributeError:
         return EMPTY
 
 

@@ -5,7 +5,6 @@ PersistentVolumeClaimHasClass.
 """
 
 from collections.abc import Callable, Iterable
-from typing import TypeVar
 
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.well_known import STORAGE_CLASS_ANNOTATION
@@ -14,8 +13,6 @@ DEFAULT_ANNOTATIONS = (
     "storageclass.kubernetes.io/is-default-class",
     "storageclass.beta.kubernetes.io/is-default-class",
 )
-
-Item = TypeVar("Item", bound=Object)
 
 
 def has_class(claim: Object) -> bool:
@@ -41,7 +38,9 @@ def is_default_class(storage_class: Object) -> bool:
     return any(annotation_of(storage_class, name) == "true" for name in DEFAULT_ANNOTATIONS)
 
 
-def default_class(classes: Iterable[Item], read: Callable[[Item, str], str | None] = annotation_of) -> str | None:
+def default_class[Item: Object](
+    classes: Iterable[Item], read: Callable[[Item, str], str | None] = annotation_of
+) -> str | None:
     """Return the name of the default StorageClass, or None. If there are several, pick the newest, then by name.
 
     *read* returns the value of a class's annotation and may record the access.

@@ -58,7 +58,7 @@ class CronJobController(Controller):
             return
         try:
             timetable = _zoned_schedule(cron_job)
-        except (CronError, TimeZoneError):
+        except CronError, TimeZoneError:
             # Some unparseable schedules pass validation, so this event is the only report.
             self._record_event(cron_job, "Warning", messages.UNPARSEABLE_CHANGE, schedule=cron_job["spec"]["schedule"])
             return

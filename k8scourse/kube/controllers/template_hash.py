@@ -85,5 +85,5 @@ def _equal_ignoring_empty(left: object, right: object) -> bool:
         return all(_equal_ignoring_empty(left.get(name), right.get(name)) for name in left | right)
     if isinstance(left, list | None) and isinstance(right, list | None):
         left, right = left or [], right or []
-        return len(left) == len(right) and all(map(_equal_ignoring_empty, left, right))
+        return len(left) == len(right) and all(map(_equal_ignoring_empty, left, right, strict=False))
     return False

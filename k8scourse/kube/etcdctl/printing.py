@@ -51,7 +51,7 @@ def table(header: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
         left = -(-(width - len(name)) // 2)
         return f" {' ' * left}{name}{' ' * (width - len(name) - left)} "
 
-    lines = [border, "|" + "|".join(map(centered, names, widths)) + "|", border]
+    lines = [border, "|" + "|".join(map(centered, names, widths, strict=False)) + "|", border]
     lines += [
         "|" + "|".join(f" {cell:>{width}} " for cell, width in zip(row, widths, strict=True)) + "|" for row in rows
     ]

@@ -158,7 +158,7 @@ def _from_yaml_array(text: str) -> Any:
 def _from_json(expected: type, text: str) -> Any:
     try:
         value = json.loads(text, parse_int=float)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         value = ""
     if isinstance(value, expected) or value is None:
         return value or expected()

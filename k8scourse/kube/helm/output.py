@@ -29,4 +29,4 @@ def print_rows(session: Session, headers: Sequence[str], rows: list[dict[str, An
         lines += zip_longest(*(str(cell).split("\n") for cell in row.values()), fillvalue="")
     widths = [max(map(len, column)) for column in zip(*lines, strict=True)]
     for line in lines:
-        session.terminal.line("\t".join(map(str.ljust, line, widths)))
+        session.terminal.line("\t".join(map(str.ljust, line, widths, strict=False)))

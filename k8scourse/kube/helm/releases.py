@@ -154,5 +154,5 @@ def _decode(session: Session, secret: Object) -> Release | None:
             hooks=[{**hook, "events": list(map(str, hook["events"]))} for hook in record.get("hooks") or []],
             is_server_side=record.get("apply_method") == "ssa",
         )
-    except (KeyError, TypeError, ValueError, AttributeError, OverflowError, RecursionError, zlib.error):
+    except KeyError, TypeError, ValueError, AttributeError, OverflowError, RecursionError, zlib.error:
         return None

@@ -63,5 +63,5 @@ def _is_ours(content: bytes) -> bool:
     try:
         found = yaml.safe_load(content)
         return all([entry["name"] for entry in found[key]] == [NAME] for key in ("clusters", "users", "contexts"))
-    except (yaml.YAMLError, KeyError, TypeError):
+    except yaml.YAMLError, KeyError, TypeError:
         return False

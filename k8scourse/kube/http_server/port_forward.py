@@ -77,7 +77,7 @@ class PortForwardHandler(ExecHandler):
             for frame in self._codec.read(message.encode() if isinstance(message, str) else message):
                 if response := await self._respond(frame):
                     await self.write_message(response, binary=True)
-        except (ValueError, KeyError, WebSocketClosedError):
+        except ValueError, KeyError, WebSocketClosedError:
             self.close(NORMAL_CLOSURE)
 
     async def _respond(self, frame: spdy.Frame) -> bytes:

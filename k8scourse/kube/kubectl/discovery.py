@@ -147,7 +147,7 @@ class Discovery:
         try:
             return find(self.mapper(api))
         # A CRD may have been created since the cache was filled.
-        except (UnknownResourceTypeError, NoKindMatchError):
+        except UnknownResourceTypeError, NoKindMatchError:
             self._mapper = None
             return find(self.mapper(api))
 

@@ -69,7 +69,7 @@ class ContainerHost:
         """Return the text of a file."""
         try:
             return self.machine.read_file(self.machine.path(path))
-        except (UnsupportedScriptError, ScriptLimitError):
+        except UnsupportedScriptError, ScriptLimitError:
             raise file_error("reading this file is not simulated", path) from None
 
     def write_file(self, path: str, text: str) -> None:
@@ -78,7 +78,7 @@ class ContainerHost:
         self._require_directory(dirname(path))
         try:
             self.machine.write_file(path, text)
-        except (UnsupportedScriptError, ScriptLimitError):
+        except UnsupportedScriptError, ScriptLimitError:
             raise file_error("writing this file is not simulated", path) from None
         self.add_effect(text, path)
 

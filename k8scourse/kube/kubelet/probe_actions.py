@@ -179,7 +179,7 @@ class Prober:
                 tools.informers, tools.processes.servers, f"node/{runtime.node}", url, network=network
             ).trace()
         # The host is malformed, or the Node has been deleted.
-        except (ValueError, ApiError):
+        except ValueError, ApiError:
             raise _UnreachableError(messages.DIAL_TIMEOUT.format(address=address)) from None
         if found.server is not None:
             return found.server[1]

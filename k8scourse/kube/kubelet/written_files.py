@@ -7,7 +7,7 @@ process exits or before the files are read, so that other pods see them.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.component_helpers.pod_references import claim_name
@@ -22,7 +22,6 @@ from k8scourse.kube.shell.tree import WHITEOUT, Directory, Owner
 from k8scourse.kube.storage.disks import Disks, disk_of
 from k8scourse.kube.storage.well_known import CLAIMS, VOLUMES
 
-_Content = TypeVar("_Content", bound=str | None)
 Changes = Mapping[str, str | None]
 """Maps paths to their new content, or to None if removed.
 
@@ -116,9 +115,11 @@ def writable_layer(pod: Object, container: Object, state: ContainerRuntime) -> M
     return Mount("", f"{pod_disk_prefix(pod['metadata']['uid'])}{name}", "", read_only=False)
 
 
-def container_files(mounts: Iterable[Mount], files: Mapping[str, Mapping[str, _Content]]) -> dict[str, _Content | str]:
+def container_files[Content: str | None](
+    mounts: Iterable[Mount], files: Mapping[str, Mapping[str, Content]]
+) -> dict[str, Content | str]:
     """Return {container path: content} for *mounts*. *files* is keyed by disk."""
-    found: dict[str, _Content | str] = {}
+    found: dict[str, Content | str] = {}
     for mount in mounts:
         disk = files.get(mount.disk, {})
         if mount.is_from_image:

@@ -128,7 +128,7 @@ def _restore_words(value: Any, written: Any) -> Any:
             for (key, item), word in zip(value.items(), written, strict=True)
         }
     if isinstance(value, list) and isinstance(written, list) and len(value) == len(written):
-        return list(map(_restore_words, value, written))
+        return list(map(_restore_words, value, written, strict=False))
     return written if isinstance(value, bool) and _OLD_BOOLEAN.fullmatch(str(written)) else value
 
 

@@ -5,14 +5,10 @@ Objects returned by the store are shared and must be copied before they are modi
 
 from __future__ import annotations
 
-from typing import TypeVar
-
-T = TypeVar("T")
-
 MAX_NESTING = 64
 
 
-def copy_json(value: T) -> T:
+def copy_json[T](value: T) -> T:
     """Return a deep copy of JSON data (dicts, lists, and scalars).
 
     Several times as fast as copy.deepcopy, which must expect cycles and other types. Subclasses of dict and list
@@ -29,7 +25,7 @@ def copy_json(value: T) -> T:
 _SCALARS = frozenset({str, int, bool, float, type(None)})
 
 
-def sorted_json(value: T) -> T:
+def sorted_json[T](value: T) -> T:
     """Return a deep copy of JSON data with sorted keys, as Go serializes maps."""
     if isinstance(value, dict):
         return {key: sorted_json(value[key]) for key in sorted(value)}  # type: ignore[return-value]

@@ -15,12 +15,12 @@ __all__ = ["JSONPath", "JSONPathError", "compile", "relaxed"]
 _INDEX_LIMIT = 2**62
 
 
-def compile(template: str) -> "JSONPath":
+def compile(template: str) -> JSONPath:
     """Compile a JSONPath template. Raises JSONPathError if it is malformed."""
     return JSONPath(template, jsonpath_parser.parse(template))
 
 
-def relaxed(expression: str) -> "JSONPath":
+def relaxed(expression: str) -> JSONPath:
     """Like `compile`, for a field path that may lack braces and leading dot: `spec.x`, `.spec.x`, `{.spec.x}`."""
     return compile(jsonpath_parser.relaxed(expression))
 
@@ -33,7 +33,7 @@ class JSONPath:
     nodes: tuple[jsonpath_parser.Node, ...]
     allow_missing_keys: bool = False
 
-    def allowing_missing_keys(self) -> "JSONPath":
+    def allowing_missing_keys(self) -> JSONPath:
         """Return a copy that ignores missing fields, as `kubectl get` does."""
         return replace(self, allow_missing_keys=True)
 

@@ -56,21 +56,21 @@ class Recursive:
 
 @dataclass(frozen=True, slots=True)
 class Union:
-    branches: tuple[tuple["Node", ...], ...]
+    branches: tuple[tuple[Node, ...], ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Filter:
-    left: tuple["Node", ...]
+    left: tuple[Node, ...]
     operator: str
-    right: tuple["Node", ...]
+    right: tuple[Node, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Action:
     """The contents of one pair of braces, whose nodes are applied in order."""
 
-    nodes: tuple["Node", ...]
+    nodes: tuple[Node, ...]
 
 
 Node = Text | Literal | Field | Identifier | Slice | Wildcard | Recursive | Union | Filter | Action

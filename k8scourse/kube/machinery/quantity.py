@@ -71,12 +71,12 @@ class Quantity:
         self._text = text
 
     @classmethod
-    def of(cls, value: int, format: Format = DECIMAL_SI) -> "Quantity":
+    def of(cls, value: int, format: Format = DECIMAL_SI) -> Quantity:
         """Return the quantity of *value* units."""
         return cls(value * _NANO, format)
 
     @classmethod
-    def of_milli(cls, milli: int, format: Format = DECIMAL_SI) -> "Quantity":
+    def of_milli(cls, milli: int, format: Format = DECIMAL_SI) -> Quantity:
         """Return the quantity of *milli* thousandths."""
         return cls(milli * _MILLI, format)
 
@@ -105,17 +105,17 @@ class Quantity:
         """Whether the amount is zero."""
         return self.nano == 0
 
-    def __add__(self, other: "Quantity") -> "Quantity":
+    def __add__(self, other: Quantity) -> Quantity:
         # Zero adopts the other operand's format: 0 + 1Gi is 1Gi, not 1073741824.
         return Quantity(self.nano + other.nano, self.format if self.nano else other.format)
 
-    def __sub__(self, other: "Quantity") -> "Quantity":
+    def __sub__(self, other: Quantity) -> Quantity:
         return Quantity(self.nano - other.nano, self.format if self.nano else other.format)
 
-    def __mul__(self, factor: int) -> "Quantity":
+    def __mul__(self, factor: int) -> Quantity:
         return Quantity(self.nano * factor, self.format)
 
-    def __neg__(self) -> "Quantity":
+    def __neg__(self) -> Quantity:
         return Quantity(-self.nano, self.format)
 
     def __bool__(self) -> bool:
@@ -128,16 +128,16 @@ class Quantity:
     def __eq__(self, other: object) -> bool:
         return self.nano == other.nano if isinstance(other, Quantity) else NotImplemented
 
-    def __lt__(self, other: "Quantity") -> bool:
+    def __lt__(self, other: Quantity) -> bool:
         return self.nano < other.nano
 
-    def __le__(self, other: "Quantity") -> bool:
+    def __le__(self, other: Quantity) -> bool:
         return self.nano <= other.nano
 
-    def __gt__(self, other: "Quantity") -> bool:
+    def __gt__(self, other: Quantity) -> bool:
         return self.nano > other.nano
 
-    def __ge__(self, other: "Quantity") -> bool:
+    def __ge__(self, other: Quantity) -> bool:
         return self.nano >= other.nano
 
 

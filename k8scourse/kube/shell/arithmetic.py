@@ -42,7 +42,7 @@ def arithmetic(text: str, lookup: Callable[[str], str | None], assign: Callable[
     try:
         value = evaluator.expression(active=True)
         evaluator.expect("")
-    except (ValueError, IndexError):
+    except ValueError, IndexError:
         raise ShellError(f"{text.strip()}: syntax error in expression") from None
     return value
 

@@ -246,7 +246,7 @@ def process_steps(argv: Sequence[str], machine: Machine, kernel: Kernel | None =
         else:
             machine.record(Kind.PROGRAM, str(error))
             code = 0 if machine.ends and not isinstance(error, EndlessScriptError) else None
-    except (ScriptLimitError, RecursionError, OSError):
+    except ScriptLimitError, RecursionError, OSError:
         machine.record(Kind.PROGRAM, "a script that exceeds the simulator's limits")
     if code is None:
         # The part of the script that was not interpreted may start a server.

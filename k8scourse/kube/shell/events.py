@@ -87,6 +87,6 @@ class EditRequest(Request):
 
 
 Event = Write | InfiniteLoop | Request
-Events = Generator[Event, None, None]
+Events = Generator[Event]
 Process = Generator[Event, None, int]
 """A generator of events that returns an exit code."""

@@ -130,7 +130,7 @@ def _seconds(value: str) -> int | None:
     """Convert a number of seconds to nanoseconds, or return None."""
     try:
         return round(float(value) * SECOND)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 

@@ -151,4 +151,4 @@ def _history(options: Options, builder: ImageBuilder) -> ProgramResult:
 
 def _table(rows: list[list[str]]) -> str:
     widths = [max(map(len, column)) + 3 for column in zip(*rows, strict=True)]
-    return "".join("".join(map(str.ljust, row, widths)).rstrip() + "\n" for row in rows)
+    return "".join("".join(map(str.ljust, row, widths, strict=False)).rstrip() + "\n" for row in rows)

@@ -29,7 +29,7 @@ class WorkspaceFileSystem(FileSystem):
     def find(self, path: str, *, follow: bool = True) -> Node | None:
         try:
             info = self.workspace.stat(workspace_path(path), follow_symlinks=follow)
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return EMPTY if path == "/tmp" else None
         return {"file": File(None, info.size), "directory": EMPTY, "symlink": Link(info.link_target)}.get(info.kind)
 

@@ -47,7 +47,7 @@ def forecast_html(before: BaseCluster, after: BaseCluster, scaler: Reference, te
     strategies: dict[str, Strategy] = {f"{count} Pods": FixedReplicas(int(count)) for count in counts}
     try:
         current = _strategy(before, scaler)
-    except (ApiError, UnsupportedScalingError):
+    except ApiError, UnsupportedScalingError:
         current = edited
     if current != edited:
         strategies["In the cluster"] = current

@@ -5,10 +5,9 @@ from __future__ import annotations
 import importlib
 import io
 import zipfile
+from compression import zstd
 from pathlib import Path
 from typing import Any
-
-from compression import zstd
 
 NO_SHELL_MESSAGE = "A web page cannot start programs. Use a %%shell cell to run commands on the simulated cluster."
 

@@ -22,7 +22,7 @@ from k8scourse.kube.http_server.kubeconfig import kubeconfig
 
 pytestmark = [
     pytest.mark.skipif(os.name != "posix", reason="the programs are shell scripts"),
-    # IPython keeps a thread after `%%bash`, and forks for `!`, as in every kernel. Python 3.12 and later warn of that.
+    # IPython keeps a thread after `%%bash`, and forks for `!`, as in every kernel. Python warns of that.
     pytest.mark.filterwarnings("ignore:This process .* is multi-threaded, use of forkpty:DeprecationWarning"),
 ]
 

@@ -270,7 +270,7 @@ def main() -> int:
         learner = RestlessLearner(browser, lab, root, options.seed)
         try:
             learner.visit(options.steps)
-        except (AssertionError, BrowserError):
+        except AssertionError, BrowserError:
             screenshot = Path(tempfile.gettempdir(), f"restless-{options.place}-{options.seed}.png")
             with suppress(BrowserError):
                 learner.page.screenshot(path=screenshot)

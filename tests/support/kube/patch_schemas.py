@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 @dataclass(frozen=True)
 class Meta:
-    schema: "Schema | None" = None
+    schema: Schema | None = None
     merge_key: str | None = None
     strategies: tuple[str, ...] = ()
 

@@ -40,7 +40,7 @@ class Auditor:
         command_for(reason)
         try:
             is_true = PREDICATES[Code(reason.code)](Moment(reason, context.objects, context.time, context.written))
-        except (LookupError, TypeError, StopIteration):  # What the reason speaks of does not exist.
+        except LookupError, TypeError, StopIteration:  # What the reason speaks of does not exist.
             is_true = False
         if not is_true:
             yield f"{reason.code} is false of {'/'.join(reason.subject)}"

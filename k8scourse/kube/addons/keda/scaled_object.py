@@ -233,5 +233,5 @@ def contains(actual: object, desired: object) -> bool:
     if isinstance(desired, dict) and isinstance(actual, dict):
         return all(name in actual and contains(actual[name], value) for name, value in desired.items())
     if isinstance(desired, list) and isinstance(actual, list):
-        return len(desired) == len(actual) and all(map(contains, actual, desired))
+        return len(desired) == len(actual) and all(map(contains, actual, desired, strict=False))
     return actual == desired

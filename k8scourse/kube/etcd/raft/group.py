@@ -269,7 +269,7 @@ class Group:
             return None
         try:
             member.node.step(message)
-        except (StepRejectedError, ProposalDroppedError):
+        except StepRejectedError, ProposalDroppedError:
             return member  # from a removed member, or a proposal that came too late
         if message.type == "MsgSnap":
             self._report_snapshot(message, failed=False)

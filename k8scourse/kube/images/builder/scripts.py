@@ -81,7 +81,7 @@ class Script(Kernel):
                     self.advance(event)
                 elif isinstance(event, Write):
                     self.log = join((self.log, event.text))
-        except (UnsupportedScriptError, ScriptLimitError, RecursionError):
+        except UnsupportedScriptError, ScriptLimitError, RecursionError:
             return self._assume_success(step.argv[-1].strip().partition("\n")[0], machine).code
         return shell.code
 

@@ -95,5 +95,5 @@ def _holds(expression: str, value: Any) -> bool:
         return True
     try:
         return _PREDICATES[expression](value)
-    except (KeyError, TypeError, AttributeError):
+    except KeyError, TypeError, AttributeError:
         return False  # As in CEL, a missing field or a value of another type fails the rule.

@@ -181,7 +181,7 @@ def _validate_persistent_volume_update(new: Volume, old: Volume) -> list[FieldEr
 def _is_same_affinity(new: Any, old: Any) -> bool:
     """Compare node affinities, allowing beta labels to become GA labels (validatePvNodeAffinity)."""
     if isinstance(new, list) and isinstance(old, list):
-        return len(new) == len(old) and all(map(_is_same_affinity, new, old))
+        return len(new) == len(old) and all(map(_is_same_affinity, new, old, strict=False))
     if isinstance(new, Mapping) and isinstance(old, Mapping):
         if _GA_LABELS.get(old.get("key", "")) == new.get("key", ""):
             old = {**old, "key": new["key"]}

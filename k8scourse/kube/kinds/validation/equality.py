@@ -16,7 +16,7 @@ def semantic_equal(first: Any, second: Any) -> bool:
         names = first.keys() | second.keys()
         return all(semantic_equal(first.get(name), second.get(name)) for name in names)
     if isinstance(first, list) and isinstance(second, list):
-        return len(first) == len(second) and all(map(semantic_equal, first, second))
+        return len(first) == len(second) and all(map(semantic_equal, first, second, strict=False))
     # False and 0 are explicit values and never count as absent.
     return is_absent(first) and is_absent(second)
 
