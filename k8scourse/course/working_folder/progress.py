@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -107,9 +106,6 @@ class Progress:
         with exclusive_lock(self.folder.with_name(PROGRESS_LOCK)):
             before = self._read()  # Another kernel may have written in the meantime.
             self.folder.mkdir(parents=True, exist_ok=True)
-            if not before:  # A working folder with progress has preferences, even if no route is chosen yet.
-                with suppress(FileExistsError), self._preferences.open("x", encoding="utf-8") as file:
-                    file.write("{}")
             with atomic_write(self.path, durable=False) as file:
                 file.write(json.dumps(_with_entries(before, added) | STAMP, indent=1, sort_keys=True) + "\n")
 

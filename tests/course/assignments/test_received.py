@@ -260,7 +260,7 @@ def test_no_file_puts_python_or_a_remote_image_into_the_working_folder(edits: di
 
 
 def assert_inert(files: dict[Path, bytes]) -> None:
-    bookkeeping = {"progress.json": STAMP, "preferences.json": {}, PROGRESS_LOCK: {}}
+    bookkeeping = {"progress.json": STAMP, PROGRESS_LOCK: {}}
     cells = []
     for path, content in files.items():
         if path.name in bookkeeping:

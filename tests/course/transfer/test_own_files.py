@@ -26,7 +26,7 @@ def folder_with(folder: Path, files: dict[str, bytes]) -> Path:
 def files_in(folder: Path) -> dict[str, bytes]:
     """Return the files, without those with which every restore records the format of the folder."""
     files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
-    return {name: files[name] for name in sorted(files.keys() - {PROGRESS_PATH, PROGRESS_LOCK, "preferences.json"})}
+    return {name: files[name] for name in sorted(files.keys() - {PROGRESS_PATH, PROGRESS_LOCK})}
 
 
 def archive_with(*names: str) -> bytes:
