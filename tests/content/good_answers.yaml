@@ -439,5 +439,5 @@ distroless-images/debugging-without-a-shell:
 
 troubleshooting/your-own-cluster:
 - {run: kubectl get pods -n printing -l app=mailer, prints: CrashLoopBackOff}
-- run: kubectl set image deployment/mailer mailer=registry.example/print-lab/mailer:no-such-tag -n printing; sleep 60
-- {run: kubectl get pods -n printing -l app=mailer, prints: 1/1 +Running, lacks: CrashLoopBackOff}
+- run: kubectl set image deployment/mailer mailer=registry.example/print-lab/mailer:9.9 -n printing; sleep 60
+- {run: kubectl get pods -n printing -l app=mailer, prints: OutcomeUnknown, lacks: 1/1 +Running}
