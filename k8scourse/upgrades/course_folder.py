@@ -20,8 +20,8 @@ _CODES_BY_REASON = {
 """Grade logs of 0.7.0 and earlier have only these sentences."""
 
 
-def upgrade_course_folder(folder: Path) -> None:
-    """Give a course folder the present stamp, if it can be written. Its other files are translated on reading.
+def check_course_format(folder: Path) -> int:
+    """Return the format version of a course folder that this release can open.
 
     Raises:
         NewerDataError: If the folder is from a newer release.
@@ -30,8 +30,13 @@ def upgrade_course_folder(folder: Path) -> None:
     path = folder / STAMP_FILE
     stamp = parse_stamped(path.read_bytes()) if path.exists() else {}
     refuse_newer(stamp, f"the course in {folder.absolute()}")
-    if format_of(stamp) < FORMAT:
-        with suppress(OSError), atomic_write(path) as file:
+    return format_of(stamp)
+
+
+def upgrade_course_folder(folder: Path) -> None:
+    """Give a course folder the present stamp, if it can be written. Its other files are translated on reading."""
+    if check_course_format(folder) < FORMAT:
+        with suppress(OSError), atomic_write(folder / STAMP_FILE) as file:
             file.write(json.dumps(STAMP) + "\n")
 
 
