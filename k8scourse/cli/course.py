@@ -12,9 +12,6 @@ from collections.abc import Sequence
 from contextlib import closing
 from pathlib import Path
 
-from rich.console import Console
-from rich.progress import track
-
 from k8scourse.checking.starting_state import BrokenTaskError
 from k8scourse.cli import autograder, grade, review
 from k8scourse.cli.grade import GradingJob, UsageError
@@ -27,7 +24,6 @@ from k8scourse.content.loader import (
     find_task,
     is_built_in,
     load_all,
-    load_solution,
     task_ids,
 )
 from k8scourse.grading.classroom.assigned import asks_the_same, read_task_lists
@@ -42,7 +38,6 @@ from k8scourse.grading.classroom.course import (
     load_course,
 )
 from k8scourse.grading.classroom.csv_tables import read_table
-from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.classroom.scaffold import PLANS, add_chapter, copy_exercise, create_course
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.history import current_author
@@ -52,7 +47,6 @@ from k8scourse.host.characters import is_safe_line
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import suggest
 from k8scourse.tasks.earlier_versions import earlier_versions
-from k8scourse.tasks.exams.model import Exam
 from k8scourse.upgrades.course_folder import upgrade_course_folder
 
 PRACTICE_NOTICE = (
@@ -239,14 +233,18 @@ def _check(args: argparse.Namespace) -> int:
 
 def _assign(args: argparse.Namespace) -> int:
     from k8scourse.grading.handouts import MOODLE_UPLOAD, PREVIEW_FOLDER, RECIPIENTS, hand_out, moodle_refusal
+    from k8scourse.grading.verification import Verifier
 
     course, assignment = _load_assignment(args)
-    _validate_own_exercises(course, assignment)
-    if errors := _exam_errors(course, [one for one in assignment.exercises if isinstance(one, Exam)]):
-        print(*errors, "No handouts were written. Run `k8scourse course check`.", sep="\n")
-        return 1
     earlier = read_task_lists(course.folder).get(assignment.name, {})
-    files = hand_out(course, assignment)
+    with closing(Verifier(course, assignment)) as verifier:
+        _refuse_invalid_exercises(assignment, verifier.exercise_errors())
+        if errors := verifier.fault_errors():
+            print(*errors, "No handouts were written. Run `k8scourse course check`.", sep="\n")
+            return 1
+        verifier.run_solutions()
+        files = hand_out(course, assignment, verifier.tolerated)
+        verifier.save()
     for name in sorted(earlier.keys() - {*assignment.graded_ids, *assignment.dropped}):
         print(f"{name} is no longer part of the assignment. Whoever has worked on it is pending until you `drop` it.")
     if earlier and (added := [name for name in assignment.graded_ids if name not in earlier]):
@@ -297,12 +295,8 @@ def _describe_moodle_upload(upload: Path, recipients: Path) -> None:
     print_attention({"not in the worksheet, so send the file yourself": absent}, sys.stdout, recipients.name)
 
 
-def _validate_own_exercises(course: Course, assignment: Assignment) -> None:
-    """Refuse an exercise that fails validation."""
-    from k8scourse.authoring.validation import blocking_errors
-
-    own = [one for one in assignment.exercises if one.source_id in course.own_exercises and not isinstance(one, Exam)]
-    errors = [f"{one.id}: {error}" for one in own for error in blocking_errors(one, load_solution(one))]
+def _refuse_invalid_exercises(assignment: Assignment, validation_errors: Sequence[str]) -> None:
+    errors = list(validation_errors)
     for one in assignment.exercises:
         if not is_safe_line(one.title.strip()):
             errors.append(f"{one.id}: the title must be one line without tabs or control characters, got {one.title!r}")
@@ -310,22 +304,6 @@ def _validate_own_exercises(course: Course, assignment: Assignment) -> None:
         raise UsageError(
             "\n".join([*errors, "No handouts were written. Run `k8scourse course check` as you fix this."])
         )
-
-
-def _exam_errors(course: Course, exams: Sequence[Exam]) -> list[str]:
-    """Verify that each learner's exam or incident is broken, diagnosable and solvable."""
-    from k8scourse.checking.fault_verifier import fault_errors
-
-    ids = [learner.id for learner in course.learners] if course.learners else ["anyone"]
-    pairs = [(exam, learner) for exam in exams for learner in ids]
-    shown = track(
-        pairs, "Verifying faults", console=Console(stderr=True), transient=True, disable=not sys.stderr.isatty()
-    )
-    errors: dict[str, str] = {}
-    for exam, learner in shown:
-        for error in fault_errors(exam, variant_for(exam, learner, course.secret)):
-            errors.setdefault(f"{exam.id} {error}", f"{exam.id}, learner {learner}: {error}")
-    return list(errors.values())
 
 
 def _grade(args: argparse.Namespace) -> int:

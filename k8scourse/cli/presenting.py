@@ -7,11 +7,13 @@ from pathlib import Path
 
 from k8scourse.cli.grade import UsageError
 from k8scourse.content.current_outline import course_outline
+from k8scourse.content.loader import find_experiment
 from k8scourse.host.atomic import atomic_write
+from k8scourse.host.cache_folder import create_cache_folder
 from k8scourse.host.edits import keeping_edits
 from k8scourse.host.output import OutputFolder, check_replaceable
 from k8scourse.kube.machinery.text import pluralize
-from k8scourse.publishing.experiment_page import SITE_LINK, course_experiments, experiments_file, record_all
+from k8scourse.publishing.experiment_page import SITE_LINK, Recording, course_experiments, experiments_file, record_all
 from k8scourse.publishing.slides import write_presentations
 
 
@@ -19,7 +21,7 @@ def write_slides(folder: Path) -> int:
     """Write a presentation for each chapter, which begins with its experiment."""
     chapters = course_outline().chapters
     with OutputFolder(folder, "k8scourse course slides", folder.parent).rebuild() as staging:
-        write_presentations(staging, record_all(course_experiments(chapters)))
+        write_presentations(staging, _recordings(course_experiments(chapters), folder.parent))
     print(f"Wrote one presentation for each chapter to {folder}. Open one in a browser; press S for the speaker notes.")
     return 0
 
@@ -39,9 +41,15 @@ def write_experiments(names: Sequence[str], course: Path, file: Path, site_url: 
             raise UsageError(f"{url} is not a web address; expected one that begins with https://")
         link = f"{url}/{SITE_LINK}" if site_url else f"{url}?k8scourse="
     check_replaceable(file, lambda content: b"k8s-ex-page" in content)
-    recordings = record_all(list(dict.fromkeys(chosen)))
+    recordings = _recordings(list(dict.fromkeys(chosen)), course)
     file.parent.mkdir(parents=True, exist_ok=True)
     with keeping_edits(file, course), atomic_write(file) as output:
         output.write(experiments_file(recordings, link))
     print(f"Wrote {file}, with {pluralize(len(recordings), 'experiment')}. It opens in any browser, also offline.")
     return 0
+
+
+def _recordings(names: Sequence[str], course: Path) -> list[Recording]:
+    for name in names:
+        find_experiment(name)  # A wrong name must leave no folder behind.
+    return record_all(names, create_cache_folder(course) / "experiments")

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import io
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
+from k8scourse.checking.checker import tolerated_keys
 from k8scourse.content.outline import Chapter
-from k8scourse.course.assignments.exercise_notebook import public_part
 from k8scourse.course.assignments.received import assignment_files
 from k8scourse.grading.classroom.accounts import Account, match_accounts
 from k8scourse.grading.classroom.assigned import write_deadlines, write_record, write_task_list
@@ -24,6 +24,7 @@ from k8scourse.grading.sanitize import escape_formula, file_name
 from k8scourse.host.encoding import encode_for_spreadsheets, read_text
 from k8scourse.host.filenames import is_portable
 from k8scourse.host.output import OutputFolder
+from k8scourse.simulation.engine import gc_paused
 from k8scourse.tasks.assignment_file import (
     ANYONE,
     SUFFIX,
@@ -33,8 +34,9 @@ from k8scourse.tasks.assignment_file import (
     read_assignment_file,
     write_assignment_file,
 )
-from k8scourse.tasks.handout import parse_handout
-from k8scourse.tasks.variants import derive_seed
+from k8scourse.tasks.handout import serialize_handout, variant_id
+from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import Variant, derive_seed
 
 PREVIEW_FOLDER = "preview"
 RECIPIENTS = "recipients.csv"
@@ -42,9 +44,17 @@ MOODLE_UPLOAD = "moodle-upload.zip"
 
 _MAX_NAME_BYTES = 200
 
+_Tolerated = Callable[[Task, Variant], Sequence[str] | None]
 
-def hand_out(course: Course, assignment: Assignment) -> list[Path]:
+
+@gc_paused()
+def hand_out(course: Course, assignment: Assignment, tolerated: _Tolerated = tolerated_keys) -> list[Path]:
     """Record what each learner is asked, and write the assignment with a preview of the first learner's notebooks.
+
+    Args:
+        course: The course.
+        assignment: One of its assignments.
+        tolerated: Returns the result of `tolerated_keys`, which takes a simulation unless it is remembered.
 
     Returns:
         The file for the class followed by one for each learner with an extension, or one for each learner.
@@ -59,7 +69,8 @@ def hand_out(course: Course, assignment: Assignment) -> list[Path]:
     reading = tuple(map(_reading, assignment.chapters))
 
     def part_of(learner: Learner, issued: str) -> LearnerAssignment:
-        items = tuple(_item(one, learner, course, assignment) for one in (*assignment.exercises, *assignment.questions))
+        graded = (*assignment.exercises, *assignment.questions)
+        items = tuple(_item(one, learner, course, assignment, tolerated) for one in graded)
         return LearnerAssignment(course.title.strip(), course_id, assignment.name, issued, learner.id, reading, items)
 
     files: dict[str, bytes] = {}
@@ -155,7 +166,7 @@ def _reading(chapter: Chapter | Path) -> Item:
     return Item("page", slug, chapter.stem, content=read_text(chapter))
 
 
-def _item(item: GradedItem, learner: Learner, course: Course, assignment: Assignment) -> Item:
+def _item(item: GradedItem, learner: Learner, course: Course, assignment: Assignment, tolerated: _Tolerated) -> Item:
     deadline = assignment.policy.deadline(learner).due
     due = deadline.isoformat() if deadline else ""
     title = item.title.strip() + (" (extra credit)" if item.id in assignment.policy.extra_credit else "")
@@ -163,10 +174,11 @@ def _item(item: GradedItem, learner: Learner, course: Course, assignment: Assign
         return Item("question", item.id, title, item.points, item.points, due, content=item.question)
     if not item.policy.has_notebook:
         return Item("task", item.id, title, item.points, due=due)
-    content = public_part(item, variant_for(item, learner.variant_owners(item)[0], course.secret))
-    handout = parse_handout(content).raw
-    hidden_points = sum(goal.get("points", 1) for goal in handout["goals"] if goal.get("withheld"))
-    return Item("exercise", item.id, title, item.points, hidden_points, due, handout["variant"], content)
+    variant = variant_for(item, learner.variant_owners(item)[0], course.secret)
+    content = serialize_handout(item, variant, tolerated(item, variant))
+    instance = item.instance(variant)
+    hidden_points = sum(goal.points for goal in instance.goals if goal.id in instance.hidden_goals)
+    return Item("exercise", item.id, title, item.points, hidden_points, due, variant_id(variant.seed), content)
 
 
 def _check_ids(course: Course) -> None:

@@ -68,10 +68,13 @@ def record_all(names: Sequence[str], cache: Path | None = None) -> list[Recordin
     """
     recordings = []
     for number, task in enumerate(list(map(find_experiment, names)), 1):
+        stored = cache / task.grading_digest if cache else None
+        if stored and stored.is_file():
+            recordings.append(Recording(task.id, stored.read_text("ascii")))
+            continue
         if sys.stderr.isatty():
             print(f"Recording experiment {number} of {len(names)}: {task.id}", file=sys.stderr)
-        stored = cache / task.grading_digest if cache else None
-        packed = stored.read_text("ascii") if stored and stored.is_file() else _record(task)
+        packed = _record(task)
         if stored:
             stored.parent.mkdir(parents=True, exist_ok=True)
             with atomic_write(stored) as file:

@@ -48,6 +48,9 @@ def test_the_command_writes_a_file_with_the_recording(tmp_path: Path, monkeypatc
     assert main(["course", "experiments", SMALLEST, "--out", "play.html"]) == 0
     [recording] = record_all([SMALLEST])
     assert recording.packed in Path("play.html").read_text("utf-8")
+    monkeypatch.delattr("k8scourse.publishing.experiment_page._record")  # The second run records nothing.
+    assert main(["course", "experiments", SMALLEST, "--out", "again.html"]) == 0
+    assert Path("again.html").read_bytes() == Path("play.html").read_bytes()
 
 
 @pytest.mark.parametrize(

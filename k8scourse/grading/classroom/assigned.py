@@ -34,7 +34,7 @@ def write_record(task: Task, folder: Path, learners: Sequence[Learner], secret: 
         teams[learner.variant_owners(task)[0]].update(learner.team)
     for owner, team in teams.items():
         variant = variant_for(task, owner, secret)
-        content = task.definition(variant)
+        requirements, start = _digests(task, variant)
         entry = AssignedVariant(
             # A lesson takes its values from the learner's installation.
             values=variant.values if task.policy.has_notebook else {},
@@ -42,8 +42,8 @@ def write_record(task: Task, folder: Path, learners: Sequence[Learner], secret: 
             team=sorted(team),
             text=statement(task, variant),
             version=task.version,
-            requirements=requirements_digest(content),
-            start=start_digest(content),
+            requirements=requirements,
+            start=start,
             build=build_id(),
             faults=task.answer_key(variant) if isinstance(task, Exam) else "",
             options=task.drawn_options(variant),
@@ -56,7 +56,16 @@ def write_record(task: Task, folder: Path, learners: Sequence[Learner], secret: 
         path = _path(task, folder)
         path.parent.mkdir(parents=True, exist_ok=True)
         with atomic_write(path) as file:
-            json.dump(assigned, file, indent=1, default=asdict)
+            file.write(json.dumps(assigned, indent=1, default=asdict))
+
+
+def _digests(task: Task, variant: Variant) -> tuple[str, str]:
+    """Return the digests of a variant's requirements and starting state, from its record if that is current."""
+    known = task.assigned.get(variant.seed)
+    if known and (known.build, known.version, known.values) == (build_id(), task.version, variant.values):
+        return known.requirements, known.start
+    content = task.definition(variant)
+    return requirements_digest(content), start_digest(content)
 
 
 def with_record(task: Task, folder: Path) -> Task:

@@ -39,6 +39,7 @@ from k8scourse.grading.classroom.written import Criterion, WrittenQuestion
 from k8scourse.host.characters import is_safe_line
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, suggest
 from k8scourse.scenario.model import Path as KeyPath
+from k8scourse.simulation.engine import gc_paused
 from k8scourse.tasks.exams.model import Exam
 from k8scourse.tasks.incidents.incident import assigned_ids, assigned_ids_for_topics, listed_topics
 from k8scourse.tasks.incidents.pool import topics
@@ -163,6 +164,7 @@ def _default_gradebook(folder: Path) -> str:
     return f"sqlite:///{folder / 'grades' / 'gradebook.db'}"
 
 
+@gc_paused()
 def load_course(folder: Path, assigning: str = "") -> Course:
     """Read and validate a course.
 

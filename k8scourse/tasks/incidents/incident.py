@@ -78,7 +78,7 @@ class Incident(Exam):
         faults = []
         for number, fault in enumerate(self.shop_faults(variant), 1):
             cause = f"{fault.story} {fault.place}: {fault.why}"
-            reported = substitute_variables(shared("symptoms")[fault.symptom].get("evidence", []), self.shop.names)
+            reported = self.shop.named("symptoms", fault.symptom).get("evidence", [])
             evidence = [*reported, *fault.evidence]
             faults.append(Fault(_symptom_id(number), fault.id, cause, fault.repair.strip(), evidence))
         return faults
@@ -106,9 +106,17 @@ class Incident(Exam):
         return received or draw_options(faults, self.pool, variant.seed)
 
     def definition(self, variant: Variant) -> Mapping[str, Any]:
-        faults = self.shop_faults(variant)
-        writer = _Writer(self.type, self.shop, faults, self.drawn_options(variant), self.distraction, variant.seed)
-        return {**writer.content(), "title": self.title}
+        key = variant.seed, variant.values[_VARIABLE]
+        if key not in self._definitions:
+            faults = self.shop_faults(variant)
+            writer = _Writer(self.type, self.shop, faults, self.drawn_options(variant), self.distraction, variant.seed)
+            self._definitions[key] = {**writer.content(), "title": self.title}
+        return self._definitions[key]
+
+    @cached_property
+    def _definitions(self) -> dict[tuple[str, str], Data]:
+        """The content by seed and faults. Handing out an incident asks for it five times for each learner."""
+        return {}
 
 
 def create_incident(
@@ -265,8 +273,8 @@ class _Writer:
         return [*self.shop.setup, *injections, *self._shared("aftermath")["do"]]
 
     def _symptom(self, fault: ShopFault) -> Data:
-        symptom = shared("symptoms")[fault.symptom] | self._shared("symptoms").get(fault.symptom, {})
-        return substitute_variables(symptom, self.shop.names)
+        kept = (self._kept.get("symptoms") or {}).get(fault.symptom, {})
+        return {**self.shop.named("symptoms", fault.symptom), **substitute_variables(kept, self.shop.names)}
 
     def _report(self, fault: ShopFault) -> Data:
         """Return a report of the symptom. Any fault with that symptom can have any of them."""
@@ -303,7 +311,7 @@ class _Writer:
         return [method, f"Read the output of `{command}` closely.", f"The fault is here: {fault.place}."]
 
     def _lasting(self, after: Sequence[str]) -> Data:
-        goal = substitute_variables({**shared("lasting"), **self._shared("lasting")}, self.shop.names)
+        goal = {**self.shop.named("lasting"), **substitute_variables(self._kept.get("lasting") or {}, self.shop.names)}
         gone = [expectation for fault in self.faults for expectation in self._promises(fault)]
         # A symptom's test may be the same, and the learner need not watch it twice.
         if any(self._symptom(fault).get("test") == goal["test"] for fault in self.faults):

@@ -17,6 +17,7 @@ from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 from k8scourse.tasks.incidents.pool import APPLY, Data, shared
 from k8scourse.tasks.lasting import replace_pods_command
 from k8scourse.tasks.shop_stage import ShopStage
+from k8scourse.tasks.variants import substitute_variables
 
 _FOLDERS = ("shop/", "app/")
 _CHAPTER_OF_VOLUMES = 4
@@ -40,7 +41,7 @@ class Shop:
         """Return the entries of a table that are listed under this chapter or an earlier one."""
         return [entry for chapter, entries in by_chapter.items() if int(chapter) <= self.chapter for entry in entries]
 
-    @property
+    @cached_property
     def setup(self) -> list[Data]:
         """The scenario actions that start the cluster and the shop."""
         files = {**ShopStage(files=self.files).source, **self.files}
@@ -60,6 +61,17 @@ class Shop:
             if role := _role_of(obj):
                 names[role] = obj["metadata"]["name"]
         return names
+
+    def named(self, section: str, entry: str = "") -> Data:
+        """Return a section of incident.yaml, or one entry of it, with this shop's names. Do not change it."""
+        if (section, entry) not in self._named:
+            written = shared(section)[entry] if entry else shared(section)
+            self._named[section, entry] = substitute_variables(written, self.names)
+        return self._named[section, entry]
+
+    @cached_property
+    def _named(self) -> dict[tuple[str, str], Data]:
+        return {}
 
     def _has(self, name: str) -> bool:
         return any(f"{obj['kind']}/{obj['metadata']['name']}" == name for obj in self._objects)
