@@ -1,7 +1,7 @@
 # `pre-commit install` once; then every commit is looked at by the same programs as `make lint`, in the same versions.
 repos:
   - repo: https://github.com/astral-sh/ruff-pre-commit
-    rev: v0.17.6
+    rev: v0.17.9
     hooks:
       - id: ruff-check
         args: [--fix]
