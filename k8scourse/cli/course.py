@@ -47,7 +47,7 @@ from k8scourse.host.characters import is_safe_line
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import suggest
 from k8scourse.tasks.earlier_versions import earlier_versions
-from k8scourse.upgrades.course_folder import upgrade_course_folder
+from k8scourse.upgrades.course_folder import check_course_format, upgrade_course_folder
 
 PRACTICE_NOTICE = (
     "The solutions of built-in tasks and incidents are part of every k8scourse installation. For grades that "
@@ -120,9 +120,12 @@ def main(args: argparse.Namespace) -> int:
     try:
         has_course = "course" in args and (args.course / COURSE_FILE).is_file()
         if has_course:
-            upgrade_course_folder(args.course)
+            check_course_format(args.course)
         with using_course(args.course if has_course else None):
-            return args.action(args)
+            exit_code = args.action(args)
+        if has_course and exit_code == 0:  # A command that is refused changes nothing.
+            upgrade_course_folder(args.course)
+        return exit_code
     except (*grade.FATAL_ERRORS, BrokenTaskError, autograder.BrokenAutograderError) as error:
         print(error, file=sys.stderr)
         return 2

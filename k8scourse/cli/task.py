@@ -40,7 +40,7 @@ from k8scourse.pytest_plugin import NBVAL_PLUGIN
 from k8scourse.tasks.exams.model import Exam
 from k8scourse.tasks.exams.private import PrivateExam
 from k8scourse.tasks.model import Task
-from k8scourse.upgrades.course_folder import upgrade_course_folder
+from k8scourse.upgrades.course_folder import check_course_format
 
 _WIDTH = 24
 
@@ -104,7 +104,7 @@ def _open_course(args: argparse.Namespace) -> Path | None:
         courses = [current]
     for course in courses:
         if course.name != PUBLISHED_FOLDER:
-            upgrade_course_folder(course)
+            check_course_format(course)
     return courses[0] if courses else None
 
 

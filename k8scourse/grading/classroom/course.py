@@ -44,7 +44,7 @@ from k8scourse.tasks.exams.model import Exam
 from k8scourse.tasks.incidents.incident import assigned_ids, assigned_ids_for_topics, listed_topics
 from k8scourse.tasks.incidents.pool import topics
 from k8scourse.tasks.model import Task
-from k8scourse.upgrades.course_folder import upgrade_course_folder
+from k8scourse.upgrades.course_folder import check_course_format
 
 OVERRIDES_FILE = "overrides.yaml"
 EXERCISES_FOLDER = "exercises"
@@ -142,9 +142,9 @@ def course_schema() -> dict[str, Any]:
 
 
 def _open_course(folder: Path) -> ConfigFile:
-    """Upgrade a course's folder, and return its settings."""
+    """Return a course's settings, unless it is from a newer release."""
     if (folder / COURSE_FILE).is_file():
-        upgrade_course_folder(folder)
+        check_course_format(folder)
     return read_config_file(folder / COURSE_FILE, course_schema())
 
 
