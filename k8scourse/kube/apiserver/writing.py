@@ -175,6 +175,10 @@ def create_object(call: RequestContext, obj: Object, managers: Managers | None =
     )
     is_unnamed = not obj["metadata"].get("name")
     rest.fill_system_fields(obj, server.engine.now, call.names, resource)
+    # A real server also tries another name. The copy of a simulated cluster would generate each of its names again.
+    while is_unnamed and server.storage.get(resource.group_resource, call.namespace, obj["metadata"].get("name", "")):
+        del obj["metadata"]["name"]
+        rest.fill_system_fields(obj, server.engine.now, call.names, resource)
     attributes = call.admission_attributes("CREATE", obj, None)
     # A real server generates the name after mutating admission (rest.BeforeCreate), so errors use generateName.
     attributes.is_unnamed = is_unnamed
