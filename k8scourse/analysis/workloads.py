@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
+from k8scourse.analysis.manifests.lineage import TEMPLATES
 from k8scourse.analysis.pod_names import pod_key, workload_name
 from k8scourse.analysis.reasons.links import Finding, distinct, follow, open_findings
 from k8scourse.analysis.reasons.words import Severity, table
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal, is_terminating
+from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.reasons import Code, subject_of
 from k8scourse.simulation.journal import Subject
@@ -74,6 +76,18 @@ def target_of(subject: Subject) -> str:
     """Return how `course explain` takes an object."""
     kind, namespace, name = subject
     return f"{kind.lower()}/{name}" + ("" if namespace in ("", "default") else f" -n {namespace}")
+
+
+def object_of(cluster: BaseCluster, subject: Subject) -> Object | None:
+    """Return the Deployment or similar object of a workload, if it has one."""
+    kind, namespace, name = subject
+    return cluster.view.informers.get(RESOURCES.get(kind, ""), name, namespace)
+
+
+def template_of(cluster: BaseCluster, subject: Subject) -> Object | None:
+    """Return the template of a workload's Pods, if it has one."""
+    obj = object_of(cluster, subject)
+    return get_path(obj, TEMPLATES[subject[0]]) if obj else None
 
 
 def owner_of(cluster: BaseCluster, pod: Object) -> Subject:
@@ -146,8 +160,8 @@ def workload(cluster: BaseCluster, subject: Subject, pods: Sequence[Object], los
 
 
 def _desired(cluster: BaseCluster, subject: Subject, pods: Sequence[Object]) -> int:
-    kind, namespace, name = subject
-    obj = cluster.view.informers.get(RESOURCES.get(kind, ""), name, namespace)
+    kind = subject[0]
+    obj = object_of(cluster, subject)
     if obj is None:
         return sum(pod["status"].get("phase") != "Succeeded" for pod in pods)
     if kind == "DaemonSet":
@@ -162,16 +176,18 @@ def problems_of(cluster: BaseCluster, subject: Subject, pods: Sequence[Object]) 
     """Return why a workload or its Pods are not as they should be, the most severe first."""
     kind, namespace, name = subject
     journal = cluster.view.journal
+    now = cluster.now
     findings = []
     # Why a replacement does not start matters more than why the Pod before it has not stopped.
-    for pod in sorted(pods, key=is_terminating):
+    troubled = [pod for pod in pods if journal.open_reasons(("Pod", namespace, pod["metadata"]["name"]), now)]
+    for pod in sorted(troubled, key=is_terminating):
         # A Pod that has ended is history, because its controller has replaced it or says why not.
         if not is_terminal(pod) or kind not in RESOURCES:
             findings += open_findings(cluster, subject_of(pod))
     subjects = [subject] if kind in RESOURCES else []
     if kind == "Deployment" and (obj := cluster.view.informers.get(RESOURCES[kind], name, namespace)):
         subjects += map(subject_of, cluster.view.informers.controlled_by("replicasets.apps", obj["metadata"]["uid"]))
-    for reason in (reason for one in subjects for reason in journal.open_reasons(one, cluster.now)):
+    for reason in (reason for one in subjects for reason in journal.open_reasons(one, now)):
         # Real clusters have DaemonSets for kinds of nodes that they lack.
         if table()[reason.code].severity is Severity.ERROR and reason.code != Code.DAEMON_SELECTS_NO_NODE:
             findings.append(follow(cluster, reason))

@@ -70,7 +70,8 @@ def _timelines(impact: Impact, groups: list[list[Harm]]) -> Html:
     ]
     bodies = []
     for harms in groups:
-        cause = element("tr", element("td", prose(harms[0].cause), colspan=3, class_="k8s-impact-cause"))
+        text = report.cause_text(harms[0].cause, len(harms))
+        cause = element("tr", element("td", prose(text), colspan=3, class_="k8s-impact-cause"))
         bodies.append(element("tbody", [_row(impact, harm, length) for harm in harms], cause))
     return groups_table(headers, bodies, caption="The affected workloads, each group with its cause")
 
@@ -86,5 +87,5 @@ def _row(impact: Impact, harm: Harm, length: int) -> Html:
         "tr",
         element("th", breakable(report.name_of(harm.workload.subject)), scope="row"),
         element("td", bar, aria_hidden="true"),
-        element("td", report.extent(impact, harm), class_="k8s-bad" if harm.goes_down else "k8s-warn"),
+        element("td", report.extent(impact, harm), class_="k8s-bad" if harm.may_go_down else "k8s-warn"),
     )

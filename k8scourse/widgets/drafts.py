@@ -14,6 +14,13 @@ from k8scourse.views.live.preview import Preview, preview_of
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
+_LARGE_COPY_PODS = 200
+
+
+def is_large(cluster: BaseCluster) -> bool:
+    """Return whether a preview takes so long that the editor's marks should not wait for it."""
+    return cluster.view.config.copy is not None and len(cluster.view.informers.list("pods")) >= _LARGE_COPY_PODS
+
 
 class Draft(NamedTuple):
     """A manifest that has been edited since the last command.

@@ -22,7 +22,7 @@ from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.impact import impact_html
 from k8scourse.views.live.preview import Preview, harm_sentences
 from k8scourse.widgets.base import CourseWidget, Synced, ViewWidget
-from k8scourse.widgets.drafts import Draft, Previewer
+from k8scourse.widgets.drafts import Draft, Previewer, is_large
 from k8scourse.widgets.frames import Marks
 from k8scourse.widgets.live_picture import LivePicture, check_fields, unstored_state
 
@@ -214,6 +214,10 @@ class PanelTabs:
     def diagnose_draft(self, cluster: Cluster) -> list[Diagnostic]:
         """Return the editor's marks for the draft, and preview it if that is wanted."""
         self.show_impact(cluster, None)
+        if self._previewed != self._wanted_preview and self._panels and is_large(cluster):
+            # The picture is now stale, so the page asks for it as soon as the typing pauses.
+            self.previewer.update(cluster, self.draft, has_preview=False)
+            return self.previewer.diagnostics
         self.update_preview(cluster)
         self.previewer.update(cluster, self.draft, has_preview=self.shows_preview)
         preview = self.previewer.preview

@@ -302,6 +302,20 @@ def test_the_workbench_draws_a_tried_change_until_the_next_command(cluster):
     assert act({"action": ["line", "kubectl get pods"]})["panels"]["titles"] == ["Cluster"]
 
 
+def test_on_a_large_copy_the_marks_come_before_the_preview(monkeypatch, tmp_path):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("k8scourse.widgets.drafts._LARGE_COPY_PODS", 5)
+    copy = Cluster(export="print-lab")
+    text = copy.kubectl("get deployment orders -n printing -o yaml").stdout.replace("replicas: 2", "replicas: 0")
+    copy.workspace.write_text("orders.yaml", "")
+    workbench = Workbench(copy, "orders.yaml")
+    handlers = workbench.message_handlers()
+    assert handlers["draft"]({"path": "orders.yaml", "text": text})["stale"]
+    assert workbench.panels.previewer.preview is None
+    handlers["update"]({})
+    assert not workbench.panels.previewer.preview.impact.harms[0].workload.desired
+
+
 def test_the_editor_names_the_harm_if_the_picture_has_no_preview(cluster):
     cluster.shell("kubectl create deployment web --image=nginx; sleep 10", check=True)
     text = cluster.kubectl("create deployment web --image=nginx --replicas=0 --dry-run=client -o yaml").stdout

@@ -87,7 +87,8 @@ def _with_impact(shown: Explanation, impact: Impact) -> Explanation:
     """Add what the manifest does to other workloads. The worst of that comes before the object's own state."""
     outages = [harm for harm in impact.harms if harm.goes_down and not harm.is_new]
     warnings = [f"{report.name_of(harm.workload.subject)} would go down. {harm.cause}" for harm in outages]
-    warnings += map(report.cut_off_text, impact.cut_off)
+    warnings += [f"{report.cut_off_text(change)} {change.cause}".strip() for change in impact.cut_off]
+    warnings += map(report.loss_text, impact.lost_state)
     notes = [Note(NoteKind.WARNING, text, is_in_headline=not index) for index, text in enumerate(warnings)]
     closed = [change for change in impact.connections if not (change.is_open or change.is_needed)]
     if closed:

@@ -35,6 +35,7 @@ def cause_key(cause: Finding) -> Hashable:
     first = cause.chain[0]
     if first.code == Code.UNSCHEDULABLE and len(cause.chain) > 1:
         # Pods of different workloads share this cause if the same things rule out the same nodes.
-        return tuple((reason.code, repr(reason.facts)) for reason in cause.chain[1:])
+        objects = frozenset(reason.subject for reason in cause.chain if reason.subject != first.subject)
+        return objects, *((reason.code, repr(reason.facts)) for reason in cause.chain[1:])
     # A reason about a request has no object of its own.
     return gist([first]) if first.subject[0] else (first.code, repr(first.facts))

@@ -14,7 +14,7 @@ from k8scourse.simulation.journal import Reason
 
 
 class Assessment(Enum):
-    """What is known about an object. The value is its heading, and the order is that of the output."""
+    """What is known about an object. The value is its heading, and the output begins with the last."""
 
     UNTESTED = "Exists; test whether it does what you intend"
     RUNS = "Runs"
@@ -85,14 +85,13 @@ class Status:
         return not self.problems
 
     def __str__(self) -> str:
-        """Return the problems last, where a terminal still shows them."""
+        """Return the problems first. If there are any, the objects that are fine are only named."""
         lines = []
-        for assessment in Assessment:
-            group = [
-                f"  {entry.target}: {entry.remark}".removesuffix(": ")
-                for entry in self.others
-                if entry.assessment is assessment
-            ]
+        for assessment in reversed(Assessment):
+            entries = [entry for entry in self.others if entry.assessment is assessment]
+            group = [f"  {entry.target}: {entry.remark}".removesuffix(": ") for entry in entries]
+            if self.problems and entries and assessment in (Assessment.RUNS, Assessment.WORKS):
+                group = ["  " + ", ".join(entry.target for entry in entries)]
             for problem in self.problems:
                 group += _lines_of(problem) if problem.assessment is assessment else []
             lines += [f"{assessment.value}:", *group] if group else []

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Hashable, Iterator, Sequence
+from base64 import b64decode
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -11,16 +12,17 @@ from k8scourse.analysis.pod_names import pod_key
 from k8scourse.analysis.policies.ports import known_ports, verdict_on
 from k8scourse.analysis.reasons.causes import cause_of
 from k8scourse.analysis.reasons.links import follow
+from k8scourse.analysis.reasons.words import policies_phrase
 from k8scourse.analysis.what_if.impact import DNS, INTERNET, ConnectionChange
 from k8scourse.analysis.workloads import Side, is_in_service
-from k8scourse.kube.component_helpers.pod_references import config_map_names
+from k8scourse.kube.component_helpers.pod_references import config_map_names, secret_names
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.networking.connectivity import OUTSIDE_ADDRESS
 from k8scourse.kube.networking.name_server import name_servers
 from k8scourse.kube.networking.policies.endpoints import Endpoint, external_endpoint
 from k8scourse.kube.networking.policies.network import ClusterNetwork
-from k8scourse.kube.networking.policies.rules import DIRECTIONS, Block, Peer, Policy
+from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS, Block, Peer, Policy
 from k8scourse.kube.networking.url import DEFAULT_PORTS
 from k8scourse.simulation.journal import Reason, Subject
 
@@ -34,20 +36,54 @@ _ADDRESS = re.compile(
 _ADDRESS_NAME = re.compile(r"(?i)addr|host|server|service|endpoint|url|uri|broker|backend|upstream")
 _SAME_EVERYWHERE = "kube-root-ca.crt"
 
+type _Address = tuple[Subject, int]
 
-def broken_dependencies(before: Side, after: Side) -> Iterator[ConnectionChange]:
-    """Yield the Services that a workload's settings name, and that it no longer reaches."""
+
+def broken_dependencies(
+    before: Side, after: Side, closed: Mapping[tuple[Subject, int | None], str] | None = None
+) -> Iterator[ConnectionChange]:
+    """Yield the Services that a workload's settings name, and that it no longer reaches.
+
+    *closed* has the cause for each port of a Service that is taken to be closed, although a trace may get through.
+    """
+    has_same_settings = all(
+        before.cluster.view.informers.list(resource) == after.cluster.view.informers.list(resource)
+        for resource in ("services", "configmaps", "secrets")
+    )
     for subject, pods in after.pods.items():
         client = next(filter(is_in_service, reversed(pods)), None)
         if client is None:
             continue
-        earlier = next(filter(is_in_service, before.pods.get(subject, ())), None)
+        earlier = next(filter(is_in_service, reversed(before.pods.get(subject, ()))), None)
         had = dict(_dependencies(before.cluster, before.cluster, earlier)) if earlier else {}
-        for (service, port), setting in dict(_dependencies(before.cluster, after.cluster, client)).items():
-            why = _failure(after.cluster, client, service, port)
-            if why and not (earlier and (service, port) in had and _failure(before.cluster, earlier, service, port)):
-                cause = cause_of(follow(after.cluster, why)).text
-                yield ConnectionChange(subject, service, port, is_open=False, setting=setting, cause=cause)
+        is_same = has_same_settings and client is earlier
+        has = had if is_same else dict(_dependencies(before.cluster, after.cluster, client))
+        causes = {}
+        for address in has:
+            why = _failure(after.cluster, client, *address)
+            causes[address] = _cause(after.cluster, why) if why else (closed or {}).get(address)
+        causes |= _lost_addresses(had, has)
+        for address, cause in causes.items():
+            if cause and not (earlier and address in had and _failure(before.cluster, earlier, *address)):
+                setting = has.get(address) or had[address]
+                yield ConnectionChange(subject, *address, is_open=False, setting=setting, cause=cause)
+
+
+def _lost_addresses(had: Mapping[_Address, str], has: Mapping[_Address, str]) -> dict[_Address, str]:
+    """Return a cause for each address that a setting loses. An unknown program would not fail in the simulation."""
+    replaced = {setting for address, setting in has.items() if address not in had}
+    return {
+        address: f"After the change, {setting} no longer has the address of that Service or another."
+        for address, setting in had.items()
+        if address not in has and setting not in replaced
+    }
+
+
+def _cause(cluster: BaseCluster, why: Reason) -> str:
+    if why.code == Code.POLICY_DROPS_DNS and why.facts.get("policies"):
+        # The same words for every client let the report give them once.
+        return f"No name resolves, because no egress rule of {policies_phrase(why.facts['policies'])} allows DNS."
+    return cause_of(follow(cluster, why)).text
 
 
 def _failure(cluster: BaseCluster, client: Object, service: Subject, port: int) -> Reason | None:
@@ -56,9 +92,11 @@ def _failure(cluster: BaseCluster, client: Object, service: Subject, port: int) 
     return None if why and why.code == Code.ENDPOINT_STALE else why
 
 
-def _dependencies(before: BaseCluster, after: BaseCluster, pod: Object) -> Iterator[tuple[tuple[Subject, int], str]]:
+def _dependencies(before: BaseCluster, after: BaseCluster, pod: Object) -> Iterator[tuple[_Address, str]]:
     """Yield the Services of either cluster that a Pod's settings name, each with a port, and then with the setting."""
     for setting, text, is_address in _settings(after, pod):
+        if not (is_address or ":" in text or "." in text):
+            continue
         for address in _ADDRESS.finditer(text):
             # A single word, such as the name of a database, may be that of a Service by chance.
             if not (is_address or address["scheme"] or address["namespace"] or address["port"]):
@@ -78,11 +116,13 @@ def _settings(cluster: BaseCluster, pod: Object) -> Iterator[tuple[str, str, boo
         for variable in container.get("env") or ():
             yield f"`{variable['name']}`", variable.get("value") or "", bool(_ADDRESS_NAME.search(variable["name"]))
         yield "its command", " ".join((*(container.get("command") or ()), *(container.get("args") or ()))), False
-    for name in sorted(set(config_map_names(pod)) - {_SAME_EVERYWHERE}):
-        config_map = cluster.view.informers.get("configmaps", name, pod["metadata"]["namespace"]) or {}
-        for key, text in (config_map.get("data") or {}).items():
-            is_address = " " not in text and bool(_ADDRESS_NAME.search(key))
-            yield f"`{key}` of the ConfigMap {name}", text, is_address
+    for kind, names in (("ConfigMap", config_map_names(pod)), ("Secret", secret_names(pod))):
+        for name in sorted(set(names) - {_SAME_EVERYWHERE}):
+            source = cluster.view.informers.get(f"{kind.lower()}s", name, pod["metadata"]["namespace"]) or {}
+            for key, value in (source.get("data") or {}).items():
+                text = b64decode(value).decode(errors="replace") if kind == "Secret" else value
+                is_address = " " not in text and bool(_ADDRESS_NAME.search(key))
+                yield f"`{key}` of the {kind} {name}", text, is_address
 
 
 class _Party(NamedTuple):
@@ -119,6 +159,14 @@ class PolicyComparison:
         earlier, later = ([policy.source["spec"] for policy in policies] for policies in self._policies_of(peer))
         return earlier != later
 
+    def _is_new_client(self, index: int) -> bool:
+        """Return whether a peer's connections to unaffected ones can differ. New ingress rules alone cannot do that."""
+        old, new = self._peers[index].ends
+        has_egress_rules = any(
+            policy.rules.get(EGRESS) is not None for side in self._policies_of(self._peers[index]) for policy in side
+        )
+        return has_egress_rules or (old.labels, old.namespace_labels) != (new.labels, new.namespace_labels)
+
     def _policies_of(self, peer: _Party) -> Iterator[list[Policy]]:
         """Yield the policies that select a peer before the change, and then those after it."""
         for network, end in zip(self._networks, peer.ends, strict=True):
@@ -150,7 +198,7 @@ class PolicyComparison:
         """Yield each connection that closes or opens."""
         affected = {peer.subject for peer in self._affected}
         everyone = range(len(self._peers))
-        chosen = [index for index in everyone if self._peers[index].subject in affected]
+        chosen = [index for index in everyone if self._peers[index].subject in affected and self._is_new_client(index)]
         results: dict[Hashable, tuple[bool, ...]] = {}
         for target in everyone if affected else ():
             server = self._peers[target]

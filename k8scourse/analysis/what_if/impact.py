@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from k8scourse.analysis.display import Displayable
 from k8scourse.analysis.what_if.timeline import Span
@@ -17,16 +17,43 @@ CLIENTS: Subject = ("", "", "clients")
 DNS: Subject = ("", "", "DNS")
 
 
+RiskKind = Literal["", "preemption", "room", "probe", "later"]
+
+
+class Risk(NamedTuple):
+    """Harm that the trial does not show, but that a real cluster may. `Harm.risk` explains the kinds."""
+
+    subject: Subject
+    kind: RiskKind
+    cause: str
+
+
+class DataLoss(NamedTuple):
+    """Data that a change erases.
+
+    Attributes:
+        owner: The kind, namespace and name of a workload or a claim.
+        place: Where the data is, in words.
+        is_state: Whether it evidently matters, as a volume or the directory of a database does.
+    """
+
+    owner: Subject
+    place: str
+    is_state: bool
+
+
 class Harm(NamedTuple):
     """What a change does to one workload.
 
     Attributes:
         workload: Its state at the end.
         needed: The number of Pods that it should have.
-        spans: When it has fewer Pods than without the change. If there are none, only its new Pods have a problem.
+        spans: When it has fewer Pods than without the change. If there are none, it is only at risk.
         is_lasting: Whether it has not recovered at the end.
         cause: Why, in words.
         is_new: Whether the change has created or started it, so that it had no Pods to lose.
+        risk: What else may happen: "preemption", "room" (its new Pods may stay Pending), "probe" (a new one may
+            fail), "later" (its next Pod, run, rollout or eviction has a problem), or "".
     """
 
     workload: Workload
@@ -35,6 +62,12 @@ class Harm(NamedTuple):
     is_lasting: bool
     cause: str
     is_new: bool
+    risk: RiskKind = ""
+
+    @property
+    def may_go_down(self) -> bool:
+        """Whether it goes down, or could on a real cluster as a direct result of the change."""
+        return self.goes_down or self.risk in ("preemption", "probe")
 
     @property
     def goes_down(self) -> bool:
@@ -96,17 +129,20 @@ class PermissionChange(NamedTuple):
 class Impact(Displayable):
     """What a change would break, for how long, and why. `str()` gives the report, and a notebook draws it.
 
-    It is true only if the change succeeds, no workload is harmed, and no connection or permission closes or opens.
-    If it is `unknown`, using it as a truth value or reading `stays_up` raises UnknownResultError.
+    It is true only if the change succeeds, no workload is harmed or at risk, no state is lost, and no connection or
+    permission closes or opens. If it is `unknown`, using it as a truth value or reading `stays_up` raises
+    UnknownResultError.
 
     Attributes:
         change: The command, or the name of the manifest.
         seconds: The virtual time for which the change was followed.
         is_at_rest: Whether nothing was happening any more by then.
         failure: What the command printed last if it failed, and why. The rest shows what it had done until then.
-        harms: The workloads that go down, shrink or get a new problem, the worst first.
+        harms: The workloads that go down, shrink or are at risk, the worst first.
         connections: The connections that close or open, the needed ones first.
         permissions: The permissions that close or open, those of workloads first.
+        lost_data: The data that is erased, including that of scratch directories.
+        stops_control_plane: Whether the control plane stops, after which nothing recovers.
         broken_before: The workloads that had a problem already, and do not get worse.
         unharmed: All other workloads.
         notes: What was assumed.
@@ -131,6 +167,13 @@ class Impact(Displayable):
     unharmed: tuple[Workload, ...] = ()
     notes: tuple[str, ...] = ()
     unknown: Unknown | None = None
+    lost_data: tuple[DataLoss, ...] = ()
+    stops_control_plane: bool = False
+
+    @property
+    def lost_state(self) -> tuple[DataLoss, ...]:
+        """The lost data that evidently matters."""
+        return tuple(loss for loss in self.lost_data if loss.is_state)
 
     @property
     def cut_off(self) -> tuple[ConnectionChange, ...]:
@@ -139,13 +182,13 @@ class Impact(Displayable):
 
     @property
     def stays_up(self) -> bool:
-        """Whether the change succeeds, every workload keeps a Pod at every moment, and no needed connection closes."""
+        """Whether the change succeeds, and every workload surely keeps a Pod, its state and its needed connections."""
         require_known(self.unknown)
-        return not (self.failure or self.cut_off or any(harm.goes_down for harm in self.harms))
+        has_outage = self.stops_control_plane or any(harm.may_go_down for harm in self.harms)
+        return not (self.failure or self.cut_off or self.lost_state or has_outage)
 
     def __bool__(self) -> bool:
-        require_known(self.unknown)
-        return not (self.failure or self.harms or self.connections or self.permissions)
+        return self.stays_up and not (self.harms or self.connections or self.permissions)
 
     def __str__(self) -> str:
         from k8scourse.analysis.what_if.report import report_text  # It words this class.

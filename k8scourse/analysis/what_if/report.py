@@ -7,12 +7,13 @@ from itertools import groupby
 from typing import NamedTuple
 
 from k8scourse.analysis.reasons.words import enumeration
-from k8scourse.analysis.what_if.impact import CLIENTS, ConnectionChange, Harm, Impact, PermissionChange
+from k8scourse.analysis.what_if.impact import CLIENTS, ConnectionChange, DataLoss, Harm, Impact, PermissionChange
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.journal import Subject
 
 _MAX_SECTION_LINES = 12
 _LOWER_BOUND = "Times are simulated. Real containers take longer to start, so a real outage lasts at least as long."
+_RISKS = {"preemption": "may be preempted", "room": "may not get its new Pods", "probe": "may fail its probe"}
 
 
 class Section(NamedTuple):
@@ -36,25 +37,38 @@ def duration(seconds: int) -> str:
 
 
 def headline(impact: Impact) -> str:
-    """Return the worst consequence in one sentence."""
-    down = [harm for harm in impact.harms if harm.goes_down]
+    """Return the worst consequence, and then those of other kinds that are as serious."""
     if impact.unknown:
         return "The copy cannot tell what this change would do."
-    if impact.failure:
-        return "The change would not complete."
+    sentences = ["The change would not complete."] if impact.failure else []
+    if impact.stops_control_plane:
+        sentences.append("The control plane would stop, and nothing would recover until it is back.")
+    sentences += _outages(impact)
+    if impact.lost_state:
+        sentences.append("Data would be lost.")
+    if impact.cut_off:
+        sentences.append(f"{pluralize(len(impact.cut_off), 'needed connection')} would close.")
+    if sentences:
+        return " ".join(sentences)
+    if impact.harms:
+        effect = "affected" if any(harm.spans for harm in impact.harms) else "at risk"
+        return f"No workload would go down now, but {len(impact.harms)} would be {effect}."
+    if impact.connections or impact.permissions:
+        return f"{'Connections' if impact.connections else 'Permissions'} would change."
+    return "Nothing would get worse, if the assumptions below hold." if impact.notes else "Nothing would get worse."
+
+
+def _outages(impact: Impact) -> list[str]:
+    sentences = []
+    down = [harm for harm in impact.harms if harm.goes_down]
     if lasting := [harm for harm in down if harm.is_lasting and harm.workload.serving == 0]:
         others = f", and {len(down) - len(lasting)} more for a while" if len(down) > len(lasting) else ""
-        return f"{pluralize(len(lasting), 'workload')} would go down and stay down{others}."
-    if down:
-        return f"{pluralize(len(down), 'workload')} would go down for a while."
-    if impact.cut_off:
-        return f"{pluralize(len(impact.cut_off), 'needed connection')} would close."
-    if impact.harms:
-        return f"No workload would go down, but {len(impact.harms)} would be affected."
-    if impact.connections or impact.permissions:
-        changed = "connections" if impact.connections else "permissions"
-        return f"No workload would shrink, but {changed} would change."
-    return "Nothing would get worse."
+        sentences.append(f"{pluralize(len(lasting), 'workload')} would go down and stay down{others}.")
+    elif down:
+        sentences.append(f"{pluralize(len(down), 'workload')} would go down for a while.")
+    if threatened := sum(harm.may_go_down for harm in impact.harms) - len(down):
+        sentences.append(f"{pluralize(threatened, 'other workload' if down else 'workload')} may go down.")
+    return sentences
 
 
 def extent(impact: Impact, harm: Harm) -> str:
@@ -64,31 +78,70 @@ def extent(impact: Impact, harm: Harm) -> str:
         return "unknown"
     if harm.is_new and not serving:
         return "does not start"
+    risk = _RISKS.get(harm.risk)
     if not harm.spans:
-        return f"at risk, with {pluralize(serving, 'Pod')} for now" if harm.workload.desired else "no longer runs"
+        if not (harm.risk or harm.workload.desired):
+            return "no longer runs"
+        text = f"at risk, with {pluralize(serving, 'Pod')} for now" if serving else "at risk"
+        return f"{text}; {risk}" if risk else text
+    text = _shortage(impact, harm)
+    return f"{text}; {risk}" if risk else text
+
+
+def _shortage(impact: Impact, harm: Harm) -> str:
+    serving = harm.workload.serving
     lowest = min(span.serving for span in harm.spans)
     worst = [span for span in harm.spans if span.serving == lowest]
     text = _size(lowest, harm.needed) + (f" after {duration(worst[0].start)}" if worst[0].start else "")
-    ending = "and stays so" if impact.is_at_rest else f"still so after {duration(impact.seconds)}"
+    ending = "does not recover" if impact.is_at_rest else f"has not recovered after {duration(impact.seconds)}"
     if harm.is_lasting and serving == lowest:
-        return f"{text}, {ending}"
-    text += f", for {duration(sum(span.end - span.start for span in worst))}"
-    return f"{text}; then {_size(serving, harm.needed)}, {ending}" if harm.is_lasting else text
+        text += f", and {ending}"
+    else:
+        times = f"{len(worst)} times, " if len(worst) > 1 and not impact.is_at_rest else ""
+        text += f", {times}for {duration(sum(span.end - span.start for span in worst))}{' in all' if times else ''}"
+        if harm.is_lasting:
+            text += f"; then {_size(serving, harm.needed)}, and {ending}" if serving < harm.needed else "; then at risk"
+        elif harm.risk == "later":
+            text += "; then at risk"
+    return text
 
 
 def _size(serving: int, needed: int) -> str:
     return f"{serving} of {pluralize(needed, 'Pod')}" if serving else "down"
 
 
+def cause_text(cause: str, count: int) -> str:
+    """Return a cause with a label that says to how many of the lines above it applies."""
+    label = {1: "Cause", 2: "Cause of both"}.get(count, f"Cause of all {count}")
+    return f"{label}: {cause}"
+
+
 def cut_off_text(change: ConnectionChange) -> str:
-    """Return which needed connection closes, how the need is known, and why it closes."""
+    """Return which needed connection closes, and how the need is known."""
     client = name_of(change.client)
     if change.client == CLIENTS:
-        return f"The {change.server[0]} {_address(change)} would no longer answer. {change.cause}"
+        return f"Requests to the {change.server[0]} {_address(change)} would fail."
     if not change.setting:
         return f"{client} would no longer reach DNS, and could not look up any name."
-    need = f"{client} would not reach {_address(change)}, whose address it has in {change.setting}."
-    return f"{need} {change.cause}"
+    return f"{client} would not reach {_address(change)}, whose address it has in {change.setting}."
+
+
+def _cut_off_lines(connections: Iterable[ConnectionChange]) -> Iterator[str]:
+    groups: dict[str, list[ConnectionChange]] = {}
+    for change in connections:
+        groups.setdefault(change.cause, []).append(change)
+    for cause, group in groups.items():
+        if not cause:
+            yield f"{', '.join(name_of(change.client) for change in group)} would no longer reach DNS."
+        elif len(group) == 1:
+            yield f"{cut_off_text(group[0])} {cause}"
+        else:
+            yield from (*map(cut_off_text, group), cause_text(cause, len(group)))
+
+
+def loss_text(loss: DataLoss) -> str:
+    """Return which data is lost."""
+    return f"The {loss.owner[0]} {name_of(loss.owner)} would lose the data in {loss.place}."
 
 
 def _address(change: ConnectionChange) -> str:
@@ -98,7 +151,7 @@ def _address(change: ConnectionChange) -> str:
 def changes(impact: Impact) -> Iterator[Section]:
     """Yield the connections and permissions that close or open, the most important first."""
     if impact.cut_off:
-        yield Section("Needed connections that would close", list(map(cut_off_text, impact.cut_off)), is_urgent=True)
+        yield Section("Needed connections that would close", list(_cut_off_lines(impact.cut_off)), is_urgent=True)
     for verb, is_open in (("close", False), ("open", True)):
         others = [one for one in impact.connections if one.is_open == is_open and (is_open or not one.is_needed)]
         if others:
@@ -110,7 +163,11 @@ def changes(impact: Impact) -> Iterator[Section]:
 
 def sections(impact: Impact) -> Iterator[Section]:
     """Yield everything apart from the harms."""
+    if impact.lost_state:
+        yield Section("Data that would be lost", list(map(loss_text, impact.lost_state)), is_urgent=True)
     yield from changes(impact)
+    if scratch := [f"{name_of(loss.owner)}: {loss.place}" for loss in impact.lost_data if not loss.is_state]:
+        yield Section("Other directories whose content ends with the Pod", scratch)
     if broken := [name_of(workload.subject) for workload in impact.broken_before]:
         yield Section(f"{pluralize(len(broken), 'workload')} had a problem before", [", ".join(broken)])
     has_recovery = any(harm.spans and not harm.is_lasting for harm in impact.harms)
@@ -146,10 +203,10 @@ def by_cause(harms: Iterable[Harm]) -> list[list[Harm]]:
 def closing(impact: Impact) -> str:
     """Return what was not harmed, and for how long the change was followed."""
     followed = f"The change was followed for {duration(impact.seconds)} on a fork, so the cluster is as it was."
-    if impact.unknown or not impact.unharmed:
+    if impact.unknown or impact.connections or impact.stops_control_plane or not impact.unharmed:
         return followed
-    count = pluralize(len(impact.unharmed), "other workload" if impact.harms else "workload")
-    return f"{count} would not shrink. {followed}"
+    count = pluralize(len(impact.unharmed), "other workload" if impact.harms or impact.lost_state else "workload")
+    return f"{count} would keep running as before. {followed}"
 
 
 def report_text(impact: Impact, *, is_complete: bool = True) -> str:
@@ -158,7 +215,7 @@ def report_text(impact: Impact, *, is_complete: bool = True) -> str:
     width = max((len(name_of(harm.workload.subject)) for harm in impact.harms), default=0)
     for harms in by_cause(impact.harms):
         lines += [f"  {name_of(harm.workload.subject):{width}}  {extent(impact, harm)}" for harm in harms]
-        lines.append(f"      {harms[0].cause}")
+        lines.append(f"      {cause_text(harms[0].cause, len(harms))}")
     for title, items, is_urgent in sections(impact):
         shown = items if is_complete or is_urgent else items[:_MAX_SECTION_LINES]
         lines += [f"{title}:", *(f"  {item}" for item in shown)]

@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.clock import SECOND
 from k8scourse.analysis.workloads import is_in_service, owner_of
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.machinery.reasons import Code, reason_for
-from k8scourse.kube.networking.objects import GATEWAYS, HTTP_ROUTES, INGRESSES
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
+from k8scourse.kube.machinery.well_known import CONTROL_PLANE_LABEL
 from k8scourse.simulation.journal import Occasion, Reason, Subject
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
-_ROUTING = ("services", INGRESSES, HTTP_ROUTES, GATEWAYS)
+BUDGETS = "poddisruptionbudgets.policy"
+_LIMITS = ("resourcequotas", "limitranges", BUDGETS)
+"""The resources of which a new object can harm what exists."""
+_RECORDS = ("pods", "events", "endpoints", "endpointslices.discovery.k8s.io", "leases.coordination.k8s.io")
 
 
 class Span(NamedTuple):
@@ -52,7 +56,9 @@ class Timeline:
         self._fork = fork
         self._start = fork.now
         self._lost = set(lost)
+        self._control_nodes = set(_control_plane_nodes(fork))
         self._next_decision = fork.view.journal.end
+        self._unreal: set[str] = set()
         self._seen: set[tuple[str, int]] = set()
         self.steps: dict[Subject, list[tuple[int, int]]] = {}
         """The second and the difference, 1 or -1, of each change to the number of a workload's serving Pods."""
@@ -64,8 +70,14 @@ class Timeline:
         """When a Pod last began or ceased to serve for the first time. Crash loops and Jobs never end."""
         self.written: set[str] = set()
         """The resources that have changed."""
-        self.rerouted: set[str] = set()
-        """The namespaces in which a Service, an Ingress or a route has changed."""
+        self.edited: dict[str, set[str]] = {}
+        """The namespaces in which each resource has changed by more than its status. "" stands for all."""
+        self.placed: set[str] = set()
+        """The UIDs of the Pods that have got a node."""
+        self.preemptors: dict[tuple[str, str], Object] = {}
+        """The Pods for which others were preempted."""
+        self.control_plane_stop: int | None = None
+        """The second in which the control plane has lost its majority."""
         self.deleted: dict[str, list[Object]] = {}
         fork.control.add_listener(self)
 
@@ -78,8 +90,7 @@ class Timeline:
         """Take note of a write."""
         self.written.add(resource)
         self.read_journal(old if resource == "pods" else None)
-        if resource in _ROUTING and old is not None and old["spec"] != (new or {}).get("spec"):
-            self.rerouted.add(old["metadata"]["namespace"])
+        self._note_edit(resource, old, new)
         if old is not None and new is None:
             self.deleted.setdefault(resource, []).append(old)
             if resource == "nodes":
@@ -98,6 +109,13 @@ class Timeline:
             if pod["status"].get("phase") != "Succeeded":
                 self.losses.setdefault(before, Loss(pod, self._fork.view.reason_of(self._fork.revision)))
 
+    def _note_edit(self, resource: str, old: Object | None, new: Object | None) -> None:
+        if resource not in _RECORDS and (_is_edit(old, new) if old else resource in _LIMITS):
+            _, namespace, name = subject_of(new or old or {})
+            self.edited.setdefault(resource, set()).add(name if resource == "namespaces" else namespace)
+        if resource == "pods" and old and new and new["spec"].get("nodeName") != old["spec"].get("nodeName"):
+            self.placed.add(new["metadata"]["uid"])
+
     def read_journal(self, old: Object | None = None) -> None:
         """Catch up with what is not a write. *old* is the last version of a Pod that is being written."""
         journal = self._fork.view.journal
@@ -110,12 +128,20 @@ class Timeline:
                 self._lose_node(reason.subject[2], time, reason, {old["metadata"]["uid"]: old} if old else {})
             elif reason.code == Code.EVICTION_REFUSED:
                 self.refusals[reason.subject] = reason
+            elif reason.code == Code.PREEMPTED:
+                namespace, name = reason.facts["by"]
+                if preemptor := self._fork.view.informers.get("pods", name, namespace):
+                    self.preemptors[namespace, name] = preemptor
 
     def _lose_node(self, node: str, time: int, reason: Reason | None, earlier: dict[str, Object]) -> None:
         """Count the Pods of a node as lost. The informers already have the write that replaces the *earlier* Pod."""
         if node in self._lost:
             return
         self._lost.add(node)
+        has_majority = 2 * len(self._control_nodes - self._lost) > len(self._control_nodes)
+        if reason is not None and node in self._control_nodes and not has_majority:
+            self.control_plane_stop = (time - self._start) // SECOND
+            self._control_nodes = set()
         pods = {pod["metadata"]["uid"]: pod for pod in self._fork.view.informers.pods_on(node)} | earlier
         for pod in pods.values():
             if is_in_service(pod) and pod["spec"].get("nodeName") == node:
@@ -125,6 +151,12 @@ class Timeline:
                 self.losses.setdefault(subject, Loss(pod, why))
 
     def _step(self, subject: Subject, pod: Object, time: int, difference: int) -> None:
+        if self.control_plane_stop is not None:
+            # The simulated control plane keeps running, but a real one would start no Pod.
+            if difference > 0:
+                self._unreal.add(pod["metadata"]["uid"])
+            if pod["metadata"]["uid"] in self._unreal:
+                return
         self.steps.setdefault(subject, []).append(((time - self._start) // SECOND, difference))
         if subject[0] != "Job" and (pod["metadata"]["uid"], difference) not in self._seen:
             self._seen.add((pod["metadata"]["uid"], difference))
@@ -144,6 +176,21 @@ class Timeline:
                 continues = spans and spans[-1][1:] == (start, count)
                 spans.append(Span(spans.pop().start if continues else start, end, count))
         return spans
+
+
+def _control_plane_nodes(cluster: BaseCluster) -> Iterator[str]:
+    informers = cluster.view.informers
+    for node in informers.list("nodes"):
+        name = node["metadata"]["name"]
+        has_label = CONTROL_PLANE_LABEL in node["metadata"].get("labels", ())
+        if has_label or informers.get("pods", f"kube-apiserver-{name}", "kube-system"):
+            yield name
+
+
+def _is_edit(old: Object, new: Object | None) -> bool:
+    if new is None or any(old.get(field) != new.get(field) for field in ("spec", "data", "value")):
+        return True
+    return any(old["metadata"].get(field) != new["metadata"].get(field) for field in ("labels", "deletionTimestamp"))
 
 
 def _counts(steps: list[tuple[int, int]], count: int) -> dict[int, tuple[int, int]]:

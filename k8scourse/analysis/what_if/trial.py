@@ -10,20 +10,28 @@ from pathlib import PurePath
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.reasons.links import follow
+from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.analysis.what_if.connections import PolicyComparison, broken_dependencies
+from k8scourse.analysis.what_if.data_loss import lost_data
 from k8scourse.analysis.what_if.entrances import closed_entrances
 from k8scourse.analysis.what_if.harms import WorkloadComparison
 from k8scourse.analysis.what_if.impact import ConnectionChange, Harm, Impact
-from k8scourse.analysis.what_if.permissions import permission_changes
+from k8scourse.analysis.what_if.permissions import account_of, permission_changes
+from k8scourse.analysis.what_if.races import races
+from k8scourse.analysis.what_if.rehearsal import SETTINGS, later_effects
+from k8scourse.analysis.what_if.settings import risky_settings
 from k8scourse.analysis.what_if.timeline import Timeline
 from k8scourse.analysis.workloads import (
+    RESOURCES,
     Side,
     lost_nodes,
     pods_by_workload,
     problems_of,
+    template_of,
 )
 from k8scourse.cluster.manifests import MANIFEST_SUFFIXES, Manifest, as_text
 from k8scourse.kube.apiserver.authorization.policy import RESOURCES as RBAC_RESOURCES
+from k8scourse.kube.component_helpers.pod_references import config_map_names, secret_names
 from k8scourse.kube.component_helpers.pod_status import is_terminating
 from k8scourse.kube.kubectl.output import CommandError, Output
 from k8scourse.kube.kubelet.kubelet import Kubelet
@@ -31,7 +39,7 @@ from k8scourse.kube.machinery.duration import HOUR, MINUTE
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, subject_of
 from k8scourse.kube.machinery.unknown import Unknown
-from k8scourse.kube.networking.objects import CLUSTER_POLICIES, POLICIES
+from k8scourse.kube.networking.objects import CLUSTER_POLICIES, GATEWAYS, HTTP_ROUTES, INGRESSES, POLICIES
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.simulation.journal import Subject
 
@@ -42,7 +50,8 @@ QUIET_TIME = 10 * MINUTE
 """Longer than the waits for a dead node, for its volumes and for an autoscaler, and as long as a rollout's deadline."""
 TIME_LIMIT = HOUR
 _MANIFEST_START = re.compile(r"""(\s*#.*\n)*\s*(---|\{\s*["']?\w+["']?\s*:|["']?\w+["']?:\s)""")
-_NETWORK_RESOURCES = (POLICIES, CLUSTER_POLICIES, "services", "namespaces", "configmaps")
+_NETWORK_RESOURCES = (POLICIES, CLUSTER_POLICIES, "services", "namespaces", *SETTINGS)
+_ROUTING = ("services", "secrets", INGRESSES, HTTP_ROUTES, GATEWAYS)
 _FAILURE_LINES = 3
 
 
@@ -61,7 +70,7 @@ def what_if(cluster: BaseCluster, change: Manifest) -> Impact:
     try:
         output = _run(trial.fork, script, text)
         is_at_rest = trial.run_until_at_rest()
-        impact = trial.impact(output.notes, is_at_rest=is_at_rest)
+        impact = trial.impact(output.notes, is_at_rest=is_at_rest, looks_ahead=True)
     except StepLimitError as error:
         return Impact(title, is_at_rest=False, failure=f"The trial was stopped, because {error}")
     failure = "" if output.ok or output.unknown else trial.why_refused(output)
@@ -119,7 +128,11 @@ class Trial:
         informers = self.fork.view.informers
         for (_, namespace, name), refusal in self._timeline.refusals.items():
             if (pod := informers.get("pods", name, namespace)) and not is_terminating(pod):
-                return follow(self.fork, refusal).text
+                finding = follow(self.fork, refusal)
+                if finding.has(Code.BUDGET_EXHAUSTED):
+                    # The server's two messages say the same as the budget's own reason.
+                    refusal = refusal._replace(facts={**refusal.facts, "error": "", "budget": ""})
+                return finding._replace(chain=(refusal, *finding.chain[1:])).text
         lines = list(dict.fromkeys(output.stderr.splitlines()))[-_FAILURE_LINES:]
         return "\n".join(lines) or f"It ended with the exit code {output.exit_code}."
 
@@ -134,26 +147,47 @@ class Trial:
         fork.control.run(self.fork.now - fork.now)
         return Side(fork, pods_by_workload(fork)), timeline
 
-    def impact(self, notes: Sequence[str] = (), *, is_at_rest: bool = False) -> Impact:
-        """Compare the fork as it is now. *notes* are what the commands have assumed."""
-        self._timeline.read_journal()
-        before, after = (Side(cluster, pods_by_workload(cluster)) for cluster in (self._cluster, self.fork))
-        harms, broken, unharmed = WorkloadComparison(before, after, self._timeline, self._run_without_change).sort()
+    def impact(self, notes: Sequence[str] = (), *, is_at_rest: bool = False, looks_ahead: bool = False) -> Impact:
+        """Compare the fork as it is now.
+
+        Args:
+            notes: What the commands have assumed.
+            is_at_rest: The result of `run_until_at_rest`.
+            looks_ahead: Also find the workloads that are only at risk, which takes more forks.
+        """
+        timeline = self._timeline
+        timeline.read_journal()
+        before = Side(self._cluster, pods_by_workload(self._cluster))
+        is_unchanged = timeline.written.isdisjoint(("pods", *RESOURCES.values()))
+        after = Side(self.fork, before.pods if is_unchanged else pods_by_workload(self.fork))
+        risks, later_connections = [], []
+        if looks_ahead:
+            later_risks, later_connections = later_effects(before, after, timeline.edited)
+            risks += races(before, after, timeline.placed, timeline.preemptors.values())
+            risks += [*risky_settings(before, after, timeline.edited), *later_risks]
+        harms, broken, unharmed = WorkloadComparison(before, after, timeline, self._run_without_change).sort(risks)
+        connections = (*later_connections, *self._connections(before, after, harms))
+        losses = tuple(lost_data(before, after, timeline.deleted.get("persistentvolumes", ())))
+        affected = {change.client for change in connections if change.is_needed and not change.is_open}
+        affected |= {loss.owner for loss in losses if loss.is_state}
+        has_new_rules = not timeline.written.isdisjoint(RBAC_RESOURCES)
         permissions = []
-        if not self._timeline.written.isdisjoint(RBAC_RESOURCES):
-            permissions += permission_changes(self._cluster.view.policy, self.fork.view.policy, after.pods)
+        if has_new_rules or timeline.edited.keys() & RESOURCES.values():
+            permissions += permission_changes(before, after, has_new_rules=has_new_rules)
         permissions.sort(key=lambda change: (not change.workloads, change.is_granted))
         return Impact(
             "",
             self._timeline.seconds,
             is_at_rest,
             harms=tuple(harms),
-            connections=self._connections(before, after, harms),
+            connections=connections,
             permissions=tuple(permissions),
             broken_before=tuple(broken),
-            unharmed=tuple(unharmed),
-            notes=tuple(dict.fromkeys((*notes, *self._caveats(harms, after)))),
-            unknown=next(filter(None, self._unknowns(after)), None),
+            unharmed=tuple(workload for workload in unharmed if workload.subject not in affected),
+            lost_data=losses,
+            stops_control_plane=timeline.control_plane_stop is not None,
+            notes=tuple(dict.fromkeys((*notes, *self._caveats(harms, after), *self._assumptions(before, after)))),
+            unknown=next(filter(None, self._unknowns(before, after)), None),
         )
 
     def _is_new(self, obj: Object) -> bool:
@@ -167,14 +201,23 @@ class Trial:
             has_new_network = True
         differing = [subject for subject, pods in after.pods.items() if _differs(before.pods.get(subject), pods)]
         relabeled = {subject[1] for subject in differing if before.pods.get(subject)}
+        closed = self._closed_entrances(before, relabeled)
         if has_new_network or differing or any(harm.goes_down and harm.is_lasting for harm in harms):
-            changes += broken_dependencies(before, after)
+            changes += broken_dependencies(before, after, {key: change.cause for key, change in closed.items()})
         named = {(change.server, change.port) for change in changes}
-        closed = closed_entrances(before.cluster, self.fork, self._timeline.rerouted | relabeled)
-        changes += dict.fromkeys(change for change in closed if (change.server, change.port) not in named)
+        changes += [change for key, change in closed.items() if key not in named]
         if (has_new_network or relabeled) and (_has_policies(before.cluster) or _has_policies(after.cluster)):
             changes += PolicyComparison(before, after).changes()
         return tuple(sorted(changes, key=lambda change: (change.is_open, not change.is_needed)))
+
+    def _closed_entrances(
+        self, before: Side, relabeled: set[str]
+    ) -> dict[tuple[Subject, int | None], ConnectionChange]:
+        namespaces = relabeled.union(*(self._timeline.edited.get(resource, ()) for resource in _ROUTING))
+        closed: dict[tuple[Subject, int | None], ConnectionChange] = {}
+        for change in closed_entrances(before.cluster, self.fork, namespaces):
+            closed.setdefault((change.server, change.port), change)
+        return closed
 
     def _caveats(self, harms: Sequence[Harm], after: Side) -> Iterator[str]:
         if caveats := self.fork.view.caveats:
@@ -182,7 +225,28 @@ class Trial:
                 for pod in after.pods.get(harm.workload.subject, ())[-1:]:
                     yield from caveats.of_object(pod, [])
 
-    def _unknowns(self, after: Side) -> Iterator[Unknown | None]:
+    def _assumptions(self, before: Side, after: Side) -> Iterator[str]:
+        """Yield a note on the programs that are not simulated, and that get other settings."""
+        names = []
+        if self._timeline.edited.keys().isdisjoint((*SETTINGS, *RESOURCES.values())):
+            return
+        for subject in after.pods:
+            old, new = template_of(before.cluster, subject), template_of(self.fork, subject)
+            if old is None or new is None:
+                continue
+            references = {"configmaps": config_map_names(new), "secrets": secret_names(new)}
+            has_new_values = any(
+                (source := self.fork.view.informers.get(resource, name, subject[1])) and self._is_new(source)
+                for resource, sources in references.items()
+                for name in sources
+            )
+            containers = [one for one in new["spec"]["containers"] if one not in old["spec"]["containers"]]
+            if has_new_values or any(self.fork.view.servers.ports(one) is None for one in containers):
+                names.append(subject[2])
+        if names:
+            yield f"The new image or settings of {enumeration(names)} are assumed to work. Only a real run can tell."
+
+    def _unknowns(self, before: Side, after: Side) -> Iterator[Unknown | None]:
         """Yield what the export of a copy lacks, if the change depends on it."""
         coverage = self.fork.view.coverage
         if coverage is None:
@@ -191,7 +255,10 @@ class Trial:
         if "nodes" in self._timeline.written:
             # The node may also run Pods of the namespaces that the export lacks.
             yield coverage.unknown_anywhere("pods")
-        for subject, pods in after.pods.items():
+        workloads = {} if after.pods is before.pods else after.pods
+        for subject, pods in workloads.items():
+            if len({account_of(side, subject) for side in (before, after)} - {None}) > 1:
+                yield coverage.unknown_access(subject[1])
             if new_pods := [pod for pod in pods if self._is_new(pod)]:
                 yield self._unknown_repair(subject, new_pods)
             if new_pods and subject in self._timeline.steps:

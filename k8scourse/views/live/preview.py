@@ -127,7 +127,7 @@ def _placements(pods: Sequence[Object]) -> str:
 
 
 def harm_sentences(preview: Preview) -> list[str]:
-    """Return which running workloads would go down or lose a connection that they need."""
+    """Return which running workloads would go down, or lose data or a connection that they need."""
     if preview.impact is None:
         return []
     sentences = []
@@ -135,6 +135,8 @@ def harm_sentences(preview: Preview) -> list[str]:
     for is_lasting, ending in ((True, ""), (False, " for a while")):
         if names := [f"**{harm.workload.name}**" for harm in had_pods if harm.is_lasting == is_lasting]:
             sentences.append(f"{enumeration(names)} would go down{ending}.")
+    if names := [f"**{loss.owner[2]}**" for loss in preview.impact.lost_state]:
+        sentences.append(f"{enumeration(list(dict.fromkeys(names)))} would lose data.")
     cut_off = [change for change in preview.impact.cut_off if change.setting]
     for change in cut_off[:_MAX_NAMED_HARMS]:
         address = f"**{change.server[2]}:{change.port}**"

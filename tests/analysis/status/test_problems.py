@@ -102,7 +102,7 @@ def test_a_problem_says_how_many_pods_are_ready(workload: str) -> None:
 def test_a_crashing_workload_stays_listed_while_its_repair_is_unknown() -> None:
     cluster = load(exported())
     cluster.shell("kubectl set env deployment/mailer deployment/web FOO=bar -n shop; sleep 60", check=True)
-    assert targets(cluster) == ["deployment/mailer -n shop", "deployment/trainer -n shop"]
+    assert targets(cluster) == ["deployment/trainer -n shop", "deployment/mailer -n shop"]
     assert "It is unknown whether the container `mailer`" in sandbox_terminal(cluster).run("course status").stdout
     assert not targets(cluster, "-n kube-system")
     cluster.shell("kubectl rollout undo deployment/mailer -n shop; sleep 60", check=True)
@@ -127,3 +127,17 @@ def test_a_pod_that_its_volume_ties_to_a_cordoned_node_gets_the_lessons_on_those
     cluster.shell("kubectl drain worker-1 --ignore-daemonsets; sleep 30", check=True)
     lessons = cluster.explain("pod/archive-0", namespace="printing").lessons
     assert set(lessons) == {"storage/zones-and-expansion", "taints/node-maintenance", "taints/adding-taints"}
+
+
+def test_pods_that_wait_for_different_claims_have_different_causes() -> None:
+    cluster = Cluster(nodes=1)
+    for name in ("mysql", "wordpress"):
+        spec = {"accessModes": ["ReadWriteOnce"], "storageClassName": "a", "resources": {"requests": {"storage": "1"}}}
+        cluster.apply({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": name}, "spec": spec})
+        overrides = json.dumps({"spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": name}}]}})
+        cluster.kubectl(f"run {name} --image=nginx --overrides='{overrides}'", check=True)
+    cluster.shell("kubectl create configmap settings; sleep 30", check=True)
+    status = cluster.status()
+    for problem in status.problems:
+        assert all(target.partition("/")[2] in problem.text for target in problem.targets)
+    assert str(status).startswith("Broken:")

@@ -74,7 +74,8 @@ def test_a_refused_drain_names_the_budget_and_shows_how_far_it_got():
     )
     impact = cluster.what_if("kubectl drain n1")
     assert "PodDisruptionBudget db" in impact.failure
-    assert list(harmed(impact)) == ["web"]
+    assert impact.failure.lower().count("budget") == 1
+    assert {name: harm.goes_down for name, harm in harmed(impact).items()} == {"web": True, "db": False}
     assert not impact.stays_up
 
 
@@ -91,13 +92,13 @@ def test_a_harmless_change_is_true_beside_an_old_crash_and_a_cron_job(change):
     ("change", "words", "stays_up"),
     [
         ("kubectl scale deployment web --replicas=0", "falls to 0", False),
-        ("kubectl scale deployment web --replicas=1", "1 of 2 Pods, and stays so", True),
-        ("kubectl delete deployment web", "It is deleted", False),
+        ("kubectl scale deployment web --replicas=1", "1 of 2 Pods, and does not recover", True),
+        ("kubectl delete deployment web", "The Deployment is deleted", False),
         ("kubectl set resources deployment web --requests=cpu=99", "at risk, with 2 Pods", True),
         ("kubectl cordon n1 n2 n3; kubectl scale deployment web --replicas=4", "2 of 4 Pods", True),
         ("kubectl create quota q --hard=pods=2; kubectl scale deployment web --replicas=4", "exceeded quota", True),
         ("kubectl delete configmap settings", "lack the deleted ConfigMap settings", True),
-        ("kubectl delete nodes --all", "down, and stays so", False),
+        ("kubectl delete nodes --all", "down, and does not recover", False),
         ("kubectl frobnicate", "unknown command", False),
     ],
 )
@@ -167,4 +168,35 @@ def test_a_workload_that_loses_a_ready_pod_to_the_real_change_was_reported(seed)
 
 def test_recovery_is_not_promised_if_the_control_plane_is_on_the_dead_node():
     cluster = Cluster.from_config(SANDBOX_CLUSTER)
-    assert "no workload would recover" in harmed(cluster.what_if("power-off n1"))["kube-apiserver"].cause
+    cluster.shell(f"{deploy('web', 6)}; sleep 60", check=True)
+    impact = cluster.what_if("power-off n1 n2")
+    assert "nothing would recover" in str(impact)
+    assert all(harm.is_lasting and harm.spans[-1].end == impact.seconds for harm in impact.harms)
+    assert "web" in harmed(impact)
+    assert not impact.stays_up
+
+
+@pytest.mark.parametrize(
+    ("change", "words"),
+    [
+        ("kubectl drain n1 --force", "The Pod is evicted."),
+        ("kubectl taint node n1 a=b:NoExecute", "No toleration matches"),
+        ("kubectl delete pod web", "The Pod is deleted."),
+    ],
+)
+def test_the_end_of_a_bare_pod_keeps_its_cause(change, words):
+    assert words in harmed(cluster_after("kubectl run web --image=nginx", 1).what_if(change))["web"].cause
+
+
+def test_endless_evictions_are_called_so():
+    toleration = {"key": "a", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}
+    patch = json.dumps({"spec": {"template": {"spec": {"tolerations": [toleration]}}}})
+    cluster = cluster_after(f"{deploy('web')}; kubectl patch deployment web -p '{patch}'", 1)
+    impact = cluster.what_if("kubectl taint node n1 a=b:NoExecute")
+    assert "the evictions repeat" in harmed(impact)["web"].cause
+
+
+def test_new_pods_of_a_copy_do_not_wait_for_a_name_that_the_export_has():
+    copy = load(json.loads(cluster_after(deploy("web", 9)).kubectl("get nodes,ns,all -A -o json").stdout)["items"])
+    copy.shell("kubectl scale deployment web --replicas=10", check=True)
+    assert len(copy.list("pods")) == 10

@@ -1,0 +1,182 @@
+"""Tries what a change leaves for later: the next Pod of a workload, the next run of a CronJob, the next eviction."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from k8scourse.analysis.reasons.causes import cause_of
+from k8scourse.analysis.reasons.words import Severity, as_sentence
+from k8scourse.analysis.what_if.connections import broken_dependencies
+from k8scourse.analysis.what_if.impact import ConnectionChange, Risk
+from k8scourse.analysis.what_if.timeline import BUDGETS
+from k8scourse.analysis.workloads import (
+    Side,
+    is_in_service,
+    object_of,
+    pods_by_workload,
+    problems_of,
+    template_of,
+)
+from k8scourse.kube.apiserver.refusals import error_text
+from k8scourse.kube.apiserver.request import Request
+from k8scourse.kube.component_helpers.node_affinity import required_node_affinity
+from k8scourse.kube.component_helpers.tolerations import untolerated_taints
+from k8scourse.kube.machinery.duration import MINUTE
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import subject_of
+from k8scourse.simulation.journal import Subject
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+_ADMISSION = ("resourcequotas", "limitranges", "namespaces", "serviceaccounts", "priorityclasses.scheduling.k8s.io")
+"""The resources that decide whether a Pod is admitted."""
+SETTINGS = ("configmaps", "secrets")
+_START_TIME = 3 * MINUTE
+_NAME = "next-run"
+
+
+def later_effects(
+    before: Side, after: Side, edited: Mapping[str, set[str]]
+) -> tuple[list[Risk], list[ConnectionChange]]:
+    """Return what would fail only with the change. *edited* has the namespaces in which each resource has changed."""
+    plan = _plan(after, edited)
+    if not plan:
+        return [], []
+    usual, changed = _Rehearsal(before), _Rehearsal(after)
+    for rehearsal in (changed, usual):
+        for action, subject in plan:
+            if subject in rehearsal.side.pods:
+                action(rehearsal, subject)
+        if not (changed.failures or changed.clients.pods):
+            return [], []
+    risks = [Risk(key[0], "later", text) for key, text in changed.failures.items() if key not in usual.failures]
+    return risks, list(broken_dependencies(usual.clients, changed.clients))
+
+
+def _plan(after: Side, edited: Mapping[str, set[str]]) -> list[tuple[Callable[[_Rehearsal, Subject], None], Subject]]:
+    """Return each attempt on which the change may have an effect."""
+
+    def is_edited(subject: Subject, *resources: str) -> bool:
+        return any(edited.get(resource, set()) & {"", subject[1]} for resource in resources)
+
+    plan = []
+    for subject, pods in after.pods.items():
+        if subject[0] == "Job" or not (edited or subject[0] == "CronJob"):
+            continue
+        if template_of(after.cluster, subject) is None:
+            continue
+        if is_edited(subject, *_ADMISSION):
+            plan.append((_Rehearsal.admit, subject))
+        if subject[0] == "CronJob":
+            plan.append((_Rehearsal.run_job, subject))
+        elif pods and is_in_service(pod := pods[-1]):
+            if is_edited(subject, BUDGETS):
+                plan.append((_Rehearsal.evict, subject))
+            if is_edited(subject, *_ADMISSION, *SETTINGS) or ("nodes" in edited and _is_unwelcome(after.cluster, pod)):
+                plan.append((_Rehearsal.replace, subject))
+    # The dry runs come first, because they must see the cluster as it is.
+    plan.sort(key=lambda step: step[0] not in (_Rehearsal.admit, _Rehearsal.evict))
+    return plan
+
+
+def _is_unwelcome(cluster: BaseCluster, pod: Object) -> bool:
+    """Return whether the node of a Pod would not take it again."""
+    node = cluster.view.informers.get("nodes", pod["spec"]["nodeName"])
+    if node is None:
+        return False
+    taints = untolerated_taints(node["spec"].get("taints") or (), pod["spec"].get("tolerations") or ())
+    return bool(taints) or not required_node_affinity(pod).matches(node)
+
+
+class _Rehearsal:
+    """A fork of one side, on which the methods start Pods. Reading a result lets the time pass that they need."""
+
+    def __init__(self, side: Side) -> None:
+        self.side = side
+        self._fork = side.cluster.fork()
+        self._fork.control.set_visitors(None)
+        self._refusals: dict[tuple[Subject, str], str] = {}
+        self._started: dict[Subject, Subject] = {}
+        self._clients: dict[Subject, Object] = {}
+
+    def admit(self, subject: Subject) -> None:
+        """Create one more Pod in a dry run."""
+        pod = self._pod(subject, _NAME)
+        claims = (object_of(self._fork, subject) or {})["spec"].get("volumeClaimTemplates") or ()
+        volumes = [{"name": claim["metadata"]["name"], "emptyDir": {}} for claim in claims]
+        pod["spec"] = {**pod["spec"], "volumes": [*volumes, *(pod["spec"].get("volumes") or ())]}
+        if error := self._send("POST", subject, "", pod, dryRun="All"):
+            self._refusals[subject, "admission"] = f"The API server would refuse the next Pod. {error}"
+
+    def evict(self, subject: Subject) -> None:
+        """Evict a Pod in a dry run."""
+        for pod in self.side.pods[subject][-1:]:
+            name = pod["metadata"]["name"]
+            body = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}}
+            if error := self._send("POST", subject, f"/{name}/eviction", body, dryRun="All"):
+                self._refusals[subject, "eviction"] = f"The next drain of a node would be blocked. {error}"
+
+    def replace(self, subject: Subject) -> None:
+        """Delete a Pod, so that its controller replaces it."""
+        for pod in self.side.pods[subject][-1:]:
+            self._send("DELETE", subject, f"/{pod['metadata']['name']}", None, gracePeriodSeconds="0")
+            self._started[subject] = subject
+
+    def run_job(self, subject: Subject) -> None:
+        """Run a CronJob now. Its Pod may end at once, so another one with its labels stands in for it as a client."""
+        _, namespace, cron_job = subject
+        name = f"{cron_job}-next"
+        self._fork.kubectl(f"create job {name} --from=cronjob/{cron_job} -n {namespace}")
+        self._started[subject] = "Job", namespace, name
+        client = self._pod(subject, name)
+        self._clients[subject] = client
+        first = client["spec"]["containers"][0]
+        idle = {**first, "image": "registry.k8s.io/pause:3.10", "command": None, "args": None}
+        spec = {**client["spec"], "containers": [idle], "initContainers": None}
+        self._send("POST", subject, "", {**client, "spec": spec})
+
+    @cached_property
+    def _pods(self) -> dict[Subject, list[Object]]:
+        self._fork.control.run(_START_TIME)
+        return pods_by_workload(self._fork)
+
+    @cached_property
+    def failures(self) -> dict[tuple[Subject, str], str]:
+        """Why each attempt has failed, by its workload and its kind."""
+        failures = {}
+        for subject, owner in self._started.items():
+            pods = self._pods.get(owner, ())
+            findings = problems_of(self._fork, owner, pods)
+            for pod in pods if subject[0] == "CronJob" else ():
+                findings += problems_of(self._fork, subject_of(pod), [pod])
+            errors = [finding for finding in findings if finding.severity is Severity.ERROR]
+            if subject == owner and not all(map(is_in_service, pods)):
+                errors += findings
+            if errors:
+                attempt = "run" if subject[0] == "CronJob" else "Pod"
+                failures[subject, "start"] = f"Its next {attempt} would not work. {cause_of(errors[0]).text}"
+        return self._refusals | failures
+
+    @cached_property
+    def clients(self) -> Side:
+        """A running Pod for each CronJob, with the settings of its template."""
+        clients = {}
+        for subject, client in self._clients.items():
+            for pod in self._pods.get(("Pod", subject[1], client["metadata"]["name"]), ()):
+                clients[subject] = [{**pod, "spec": client["spec"]}]
+        return Side(self._fork, clients)
+
+    def _pod(self, subject: Subject, name: str) -> Object:
+        template = template_of(self._fork, subject) or {}
+        metadata = {**template.get("metadata", {}), "name": name, "namespace": subject[1]}
+        return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": template["spec"]}
+
+    def _send(self, method: str, subject: Subject, path: str, body: Object | None, **query: str) -> str:
+        """Send a request about the Pods in the namespace of *subject*, and return its error or ""."""
+        response = self._fork.control.handle(
+            Request(method, f"/api/v1/namespaces/{subject[1]}/pods{path}", query, body)
+        )
+        return as_sentence(error_text(response.body)) if response.code >= 400 else ""

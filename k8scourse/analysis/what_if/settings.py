@@ -1,0 +1,102 @@
+"""Finds the edits of a workload that do harm although the simulation shows none."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING
+
+from k8scourse.analysis.what_if.impact import Risk
+from k8scourse.analysis.what_if.timeline import BUDGETS
+from k8scourse.analysis.workloads import Side, object_of, template_of
+from k8scourse.kube.component_helpers.pod_references import claim_names, config_map_names, secret_names
+from k8scourse.kube.component_helpers.pod_status import is_terminal, is_terminating
+from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.labels import selector_from
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import subject_of
+from k8scourse.simulation.journal import Subject
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+_REFERENCES = {
+    "configmaps": config_map_names,
+    "secrets": secret_names,
+    "persistentvolumeclaims": claim_names,
+    "serviceaccounts": lambda pod: [pod["spec"].get("serviceAccountName", "")],
+}
+
+
+def risky_settings(before: Side, after: Side, edited: Mapping[str, set[str]]) -> Iterator[Risk]:
+    """Yield the risks. *edited* has the namespaces in which each resource has changed."""
+    if not edited:
+        return
+    for subject, pods in after.pods.items():
+        old, new = object_of(before.cluster, subject), object_of(after.cluster, subject)
+        if old and new and old["spec"] is not new["spec"] and old["spec"] != new["spec"]:
+            yield from _risky_probes(before.cluster, after.cluster, subject)
+            if new["spec"].get("suspend") and not old["spec"].get("suspend"):
+                yield Risk(subject, "later", "It is suspended, so it no longer runs.")
+            if _stops_all_pods(new) and not _stops_all_pods(old):
+                yield Risk(subject, "later", "With its new strategy, each rollout stops all its Pods at once.")
+        if not pods or is_terminal(pod := pods[-1]):
+            continue
+        yield from _lost_objects(before, after, subject, pod, edited)
+
+
+def _lost_objects(
+    before: Side, after: Side, subject: Subject, pod: Object, edited: Mapping[str, set[str]]
+) -> Iterator[Risk]:
+    for resource, references in _REFERENCES.items():
+        for name in references(pod) if subject[1] in edited.get(resource, ()) else ():
+            old, new = (side.cluster.view.informers.get(resource, name, subject[1]) for side in (before, after))
+            # A claim stays for as long as a Pod uses it.
+            if old and not is_terminating(old) and (new is None or is_terminating(new)):
+                yield Risk(subject, "later", f"Its next Pod would lack the deleted {old['kind']} {name}.")
+    if subject[1] in edited.get(BUDGETS, ()) and _has_budget(before, pod) and not _has_budget(after, pod):
+        yield Risk(subject, "later", "No PodDisruptionBudget protects it any more, so a drain may stop all its Pods.")
+
+
+def _has_budget(side: Side, pod: Object) -> bool:
+    budgets = side.cluster.view.informers.list(BUDGETS, subject_of(pod)[1])
+    return any(selector_from(one["spec"].get("selector")).matches(pod["metadata"].get("labels")) for one in budgets)
+
+
+def _stops_all_pods(workload: Object) -> bool:
+    strategy = workload["spec"].get("strategy") or {}
+    limit = (strategy.get("rollingUpdate") or {}).get("maxUnavailable")
+    is_unlimited = limit == "100%" or (isinstance(limit, int) and limit >= max(workload["spec"].get("replicas", 1), 1))
+    return strategy.get("type") == "Recreate" or is_unlimited
+
+
+def _risky_probes(before: BaseCluster, after: BaseCluster, subject: Subject) -> Iterator[Risk]:
+    old, new = ((template_of(cluster, subject) or {})["spec"]["containers"] for cluster in (before, after))
+    known = _probed_ports(old) | declared_ports(new) | configured_ports(new)
+    for container in new:
+        if after.view.servers.ports(container) is None and (ports := _probed_ports([container]) - known):
+            text = f"A probe uses port {min(ports)}, which no other setting of the container {container['name']} has."
+            yield Risk(subject, "probe", f"{text} If nothing listens there, its new Pods never work.")
+
+
+def _probed_ports(containers: Sequence[Object]) -> set[int]:
+    ports = set()
+    for container in containers:
+        for probe in ("readinessProbe", "livenessProbe", "startupProbe"):
+            ports |= {get_path(container, (probe, action, "port")) for action in ("httpGet", "tcpSocket", "grpc")}
+    return {port for port in ports if isinstance(port, int)}
+
+
+def declared_ports(containers: Sequence[Object]) -> set[int]:
+    """Return the numbers under `ports`."""
+    return {port["containerPort"] for container in containers for port in container.get("ports") or ()}
+
+
+def configured_ports(containers: Sequence[Object]) -> set[int]:
+    """Return the ports on which variables and arguments, such as `PORT=8080`, seem to tell a program to listen."""
+    words = []
+    for container in containers:
+        words += [f"{variable['name']}={variable.get('value')}" for variable in container.get("env") or ()]
+        words += [*(container.get("command") or ()), *(container.get("args") or ())]
+    setting = r"(?i)(?:port|listen|bind|addr|address)[= ](?:0\.0\.0\.0)?:?(\d{2,5})\b"
+    return set(map(int, re.findall(setting, " ".join(words))))
