@@ -19,7 +19,7 @@ from k8scourse.kube.scheduler.scheduler import Scheduler
 from k8scourse.kube.scheduler.snapshot import Snapshot
 from k8scourse.simulation.journal import Subject
 
-_ROOM = "There is not enough room for all new Pods, and it is a race which of them stay Pending."
+_ROOM = "The new Pods compete for the last free room, and it is a race which of them stay Pending."
 _PREEMPTION = "Pods with a higher priority need room, and a real scheduler may preempt any Pod with a lower one."
 
 
@@ -38,25 +38,50 @@ def races(before: Side, after: Side, placed: Collection[str], preemptors: Collec
 def _possible_losers(
     after: Side, placed: Collection[str], snapshot: Snapshot
 ) -> Iterator[tuple[Subject, Object, bool]]:
-    """Yield each new Pod whose room a Pending one could have taken, and whether it would then preempt another."""
-    waiting = {}
+    """Yield each new Pod whose room another one could have taken, and whether it would then preempt another."""
+    waiting: dict[Subject, list[Object]] = {}
     winners = []
     for subject, pods in after.pods.items():
         for pod in pods:
             if not pod["spec"].get("nodeName"):
-                waiting[subject] = pod
+                waiting.setdefault(subject, []).append(pod)
             elif pod["metadata"]["uid"] in placed and not (is_terminal(pod) or is_terminating(pod)):
                 winners.append((subject, pod))
-    if not (waiting and winners):
+    if not winners:
         return
     emptier = snapshot.fork()
     for _, pod in winners:
         emptier.remove_pod(subject_of(pod)[1:])
-    for rival, pending in waiting.items():
-        nodes = _nodes_for(pending, emptier, may_preempt=False)
+    rivals = []
+    for rival, (pending, *replicas) in waiting.items():
+        if nodes := _nodes_for(pending, emptier, may_preempt=False):
+            rivals += [pending, *replicas]
         for subject, pod in winners:
             if subject != rival and pod["spec"]["nodeName"] in nodes:
                 yield subject, pod, _preempts(pod) and pod_priority(pod) > pod_priority(pending)
+    for subject, pod in _crowded_out(winners, rivals, emptier):
+        yield subject, pod, False
+        if _preempts(pod) and pod_priority(pod) > (snapshot.lowest_priority() or 0):
+            yield subject, pod, True
+
+
+def _crowded_out(
+    winners: list[tuple[Subject, Object]], rivals: list[Object], emptier: Snapshot
+) -> Iterator[tuple[Subject, Object]]:
+    """Yield the new Pods for which no node might have room if the others came first, and were spread differently."""
+    examples = dict(winners)
+    if len(examples) < 2:
+        return
+    requests = [pod_info(pod).traits.requests for pod in (*rivals, *(pod for _, pod in winners))]
+    for subject, pod in examples.items():
+        nodes = [emptier.nodes[name] for name in _nodes_for(pod, emptier, may_preempt=False)]
+        for resource in ("milli_cpu", "memory"):
+            own = getattr(pod_info(pod).traits.requests, resource)
+            others = sum(getattr(one, resource) for one in requests) - own
+            spare = sum(getattr(node.allocatable.resources, resource) - getattr(node, resource) - own for node in nodes)
+            if own and nodes and spare < others:
+                yield subject, pod
+                break
 
 
 def _possible_victims(before: Side, after: Side, claimants: list[Object], snapshot: Snapshot) -> Iterator[Subject]:

@@ -54,3 +54,15 @@ def test_the_winner_of_the_last_free_room_may_stay_short():
 def test_a_pod_that_fits_nowhere_competes_with_nobody():
     cluster = cluster_with(2, deployment("a", 100, 2), deployment("huge", 5000))
     assert risks(cluster.what_if("kubectl drain n1")) == {"a": ""}
+
+
+def test_pods_that_fit_only_in_a_lucky_order_are_at_risk():
+    cluster = cluster_with(3, deployment("large", 500, 0))
+    cluster.kubectl("cordon n2 n3", check=True)
+    cluster.apply([deployment("large", 500), deployment("small", 200, 2)])
+    cluster.shell("sleep 30; kubectl uncordon n2 n3", check=True)
+    assert set(risks(cluster.what_if("kubectl drain n1")).values()) == {""}
+    cluster.apply([deployment(node, 400, nodeSelector={"kubernetes.io/hostname": node}) for node in ("n2", "n3")])
+    cluster.run("30s")
+    impact = cluster.what_if("kubectl drain n1")
+    assert (risks(impact)["large"], any(harm.is_lasting for harm in impact.harms)) == ("room", False)
