@@ -147,8 +147,10 @@ class PolicyComparison:
 
     def _workloads(self, before: Side, after: Side) -> Iterator[_Party]:
         old, new = self._networks
+        is_same = before.pods is after.pods and old.namespaces == new.namespaces
         for subject, pods in after.pods.items():
-            first, last = _endpoint(old, before.pods.get(subject, ())), _endpoint(new, pods)
+            first = _endpoint(old, before.pods.get(subject, ()))
+            last = first if is_same else _endpoint(new, pods)
             if first and last:
                 yield _Party(subject, (first, last), pods[-1])
 

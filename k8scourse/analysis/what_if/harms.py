@@ -45,6 +45,7 @@ class WorkloadComparison:
         """Return the harms with the worst first, the workloads that had a problem before, and the others."""
         before, after = self._before, self._after
         lost = lost_nodes(after.cluster)
+        troubled_namespaces = {reason.subject[1] for reason in after.cluster.view.journal.all_open(after.cluster.now)}
         harms, broken, unharmed = [], [], []
         worst_risks: dict[Subject, Risk] = {}
         for risk in risks:
@@ -53,7 +54,7 @@ class WorkloadComparison:
             first = workload(before.cluster, subject, before.pods.get(subject, ()), self._lost_before)
             is_same = before.pods is after.pods and lost == self._lost_before
             last = first if is_same else workload(after.cluster, subject, after.pods.get(subject, ()), lost)
-            problems = _harmful(after, last)
+            problems = _harmful(after, last) if subject[1] in troubled_namespaces else []
             last = self._without_false_recovery(first, last)
             # A CronJob removes its old Jobs.
             is_removed = subject not in after.pods and (subject[0] != "Job" or first.state == "up")
