@@ -889,7 +889,7 @@ class BaseCluster:
                 That includes etcdctl in containers. It does not apply to other sessions, or to `programs`.
             programs: Extra programs to install in the shell, by name.
             place: Where the user is, so that a refusal can say what to do there.
-            max_script_steps: Sets the shell's step limit for a script or a command line; see docs/fidelity.md.
+            max_script_steps: Sets the shell's step limit for a script or a command line; see docs/limits.md.
             separate: Start a new shell, which records no source locations for `explain`. By default, the session uses
                 the same shell as `shell`, with its variables, programs and settings.
             workspace: Start a new shell that has these files in place of the cluster's.
@@ -914,9 +914,9 @@ class BaseCluster:
         def connect() -> Workstation:
             station = own or self._workstation()
             access = self._shell_access(guard=guard, files=workspace, place=place)
+            station.shell.machine.budget = budget or station.shell.machine.budget
             station.connect(replace(access, record_origins=lambda _: None) if separate else access)
             station.extra_programs.update(programs or {})
-            station.shell.machine.budget = budget or station.shell.machine.budget
             return station
 
         def guarded() -> AbstractContextManager[None]:
@@ -971,6 +971,7 @@ class BaseCluster:
             partial(self._surroundings, place),
             files.shell_directory,
             self.workspace.take_notes,
+            internals.listing_size,
         )
 
     def _as_seen_by_shell(self, workspace: Workspace) -> Workspace:

@@ -88,6 +88,10 @@ _ANONYMOUS_CLIENT = {
 _REJECTIONS = ("AlreadyExists", "BadRequest", "Conflict", "Forbidden", "Invalid")
 _LOOK_AHEAD = 10 * MINUTE
 """How long a new copy of a real cluster is watched for changes, on a fork."""
+PODS_PER_WORK_FACTOR = 200
+"""The steps of one command suffice to replace this many Pods."""
+CHARACTERS_PER_POD = 20_000
+"""About twice the size of a large Pod in the JSON that kubectl prints."""
 
 
 @synchronized
@@ -164,8 +168,9 @@ class ControlPlane:
             later = self.fork()
             later.run(_LOOK_AHEAD)
         progress("Starting the controllers", 1)
+        pods = len(self.informers.list("pods"))
         changes = tuple(changed_pods(copy, self.informers, later.informers))
-        self.config = replace(self.config, copy=replace(copy, changes=changes))
+        self.config = replace(self.config, copy=replace(copy, changes=changes, pods_at_start=pods))
         self._network = None
 
     def _restore_job_failures(self) -> None:
@@ -321,6 +326,16 @@ class ControlPlane:
     def steps(self) -> int:
         """The number of simulation steps so far."""
         return self.engine.steps
+
+    @property
+    def work_factor(self) -> int:
+        """The multiple of the usual limits on steps that the size of a copy calls for. It is 1 for other clusters."""
+        return 1 + self.config.copy.pods_at_start // PODS_PER_WORK_FACTOR if self.config.copy else 1
+
+    def listing_size(self) -> int:
+        """Return how many characters a listing of the cluster's objects may have."""
+        exported = self.config.copy.listing_size if self.config.copy else 0
+        return max(exported, len(self.informers.list("pods")) * CHARACTERS_PER_POD)
 
     @property
     def next_due(self) -> int | None:

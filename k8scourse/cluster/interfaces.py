@@ -173,6 +173,11 @@ class ClusterView(Protocol):
         ...
 
     @property
+    def work_factor(self) -> int:
+        """The multiple of the usual limits on steps that the size of a copy calls for. It is 1 for other clusters."""
+        ...
+
+    @property
     def components(self) -> Sequence[Component]:
         """Everything that runs in the cluster, addons included."""
         ...

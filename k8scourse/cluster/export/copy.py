@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
@@ -53,6 +55,8 @@ _PAST_TIMES = (
 _TIME = re.compile(r"20\d\d-\d\d-\d\dT\d\d:\d\d:\d\d")
 _DEFAULT_TIME = "2026-01-01T00:00:00"
 _CONTROL_CHARACTERS = re.compile(r"[\x00-\x1f\x7f-\x9f]")
+LISTING_FACTOR = 8
+"""Indentation can triple the size of compact JSON, and a rollout has old Pods beside the new ones."""
 _MAX_LISTED = 3
 
 
@@ -82,6 +86,13 @@ class Copy:
     masked_values: int
     changes: tuple[str, ...] = ()
     """What happens to exported Pods within ten minutes if nobody does anything, and which Pods are new at once."""
+    pods_at_start: int = 0
+    """The number of exported Pods, with those that controllers add at once."""
+
+    @cached_property
+    def listing_size(self) -> int:
+        """How many characters a listing of the objects may have."""
+        return LISTING_FACTOR * sum(len(json.dumps(obj, separators=(",", ":"))) for obj in self.objects.everything())
 
     def __repr__(self) -> str:
         return self.headline

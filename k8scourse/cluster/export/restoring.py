@@ -22,6 +22,7 @@ from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.objects import Object, controller_of, key_of
 from k8scourse.kube.scheduler.scheduler import Scheduler
 from k8scourse.simulation.engine import Engine, StepLimitError, gc_paused
+from k8scourse.simulation.names import NameGenerator
 
 _FIRST = (
     "namespaces",
@@ -67,6 +68,7 @@ def restore(copy: Copy, engine: Engine, storage: Storage, progress: Progress) ->
             _store(storage, resource, obj)
             done += 1
             progress("Restoring the objects", done / total)
+    _skip_exported_uids(copy, engine.names)
     pods = objects.all("pods")
     kubelet: Kubelet = engine.components[Kubelet.name]
     kubelet.adopt_exported(dict(_templates(copy)))
@@ -88,6 +90,15 @@ def _store(storage: Storage, resource: str, obj: Object) -> None:
             rules = obj.get("rules") or []
             obj["rules"] = [*rules, *(rule for rule in own["rules"] if rule not in rules)]
     storage.write(resource, obj)
+
+
+def _skip_exported_uids(copy: Copy, names: NameGenerator) -> None:
+    """Keep a replacement from getting its predecessor's UID, as it would in the export of a simulated cluster."""
+    upcoming = names.fork()
+    for obj in copy.objects.everything():
+        namespace, name = key_of(obj)
+        if upcoming.uid(namespace, obj["kind"], name) == obj["metadata"]["uid"]:
+            names.uid(namespace, obj["kind"], name)
 
 
 def _templates(copy: Copy) -> Iterator[tuple[str, Object]]:

@@ -23,6 +23,7 @@ class _StoppedClock:
     now: int
     revision: int = 0
     steps: int = 0
+    work_factor: int = 1
 
     def run(self, duration: int) -> None:
         raise NotSimulatedError("waiting with kubectl in a container")

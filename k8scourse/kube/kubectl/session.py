@@ -44,6 +44,11 @@ class Clock(Protocol):
         """The number of simulation steps so far."""
         ...
 
+    @property
+    def work_factor(self) -> int:
+        """The multiple of the usual limits on steps that the cluster's size calls for."""
+        ...
+
     def run(self, duration: int) -> None:
         """Advance time by *duration*."""
         ...

@@ -90,7 +90,7 @@ class Waiter:
 
     def _pause(self, awaited: Callable[[], str]) -> Waiting[None]:
         clock = self._session.clock
-        if self._session.console.is_terminal and clock.steps - self._first_step > _MAX_STEPS:
+        if self._session.console.is_terminal and clock.steps - self._first_step > _MAX_STEPS * clock.work_factor:
             raise self._stop(awaited(), "Too much happens in this cluster to simulate a longer wait.")
         self._next_pause = clock.steps + _STEPS_BETWEEN_PAUSES
         # The logs of tasks expect that a wait of the usual length ends within its own line.

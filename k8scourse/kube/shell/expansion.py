@@ -67,7 +67,7 @@ class Expander(ABC):
 
     def expand_text(self, word: Word) -> str:
         """Expand a word without field splitting or globbing."""
-        return join(self._value(part) for part in self._tilde(word))
+        return join(map(self._value, self._tilde(word)), budget=self.machine.budget)
 
     def expand_pattern(self, word: Word) -> str:
         """Expand a word into a pattern in which quoted wildcards are literal."""
@@ -123,7 +123,7 @@ class Expander(ABC):
         return self.machine.variables.get("IFS", " \t\n")[:_MAX_PATTERN]
 
     def _glob(self, field: list[WordPart]) -> list[str]:
-        text = join(part.text for part in field)
+        text = join((part.text for part in field), budget=self.machine.budget)
         has_wildcard = any(part.quoting == PLAIN and _WILDCARD.search(part.text) for part in field)
         if not has_wildcard or "f" in self.options or len(text) > _MAX_PATTERN or text in ("[", "[["):
             return [text]

@@ -7,7 +7,7 @@ from posixpath import dirname
 from stat import S_ISGID
 from typing import Self
 
-from k8scourse.kube.shell.limits import check_size
+from k8scourse.kube.shell.limits import Budget, check_size
 from k8scourse.kube.shell.paths import absolute, parts_of
 from k8scourse.kube.shell.tree import (
     EMPTY,
@@ -79,6 +79,9 @@ class FileSystem(Mapping[str, str]):
 
     creates_parents = True
     """Whether missing parent directories are assumed to exist, because an image is only partly known."""
+
+    budget: Budget | None = None
+    """What decides how large a file may be, if not the usual limit."""
 
     def __init__(self, files: Mapping[str, str] | None = None, root: Directory = EMPTY) -> None:
         self.root = root
@@ -157,7 +160,7 @@ class FileSystem(Mapping[str, str]):
             raise file_error(IS_DIRECTORY, path)
         if append and old is not None:
             text = self.read(path) + text
-        check_size(len(text))
+        check_size(len(text), self.budget)
         mode = old.mode if isinstance(old, File) and old.has_explicit_mode else None
         self.create(path, File(text, len(encode(text)), mode, old.owner if old else self.owner))
 

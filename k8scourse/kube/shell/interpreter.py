@@ -40,7 +40,7 @@ from k8scourse.kube.shell.events import (
 )
 from k8scourse.kube.shell.filesystem import NOT_FOUND
 from k8scourse.kube.shell.kernel import COMMAND_NOT_FOUND, DeadlineExceeded, FailureNote, Kernel
-from k8scourse.kube.shell.limits import BlockedLoopError, ScriptLimitError, check_size, join
+from k8scourse.kube.shell.limits import BlockedLoopError, ScriptLimitError, join
 from k8scourse.kube.shell.machine import FOREVER, MAIN_STREAMS, SECOND, Machine
 from k8scourse.kube.shell.network_programs import netcat
 from k8scourse.kube.shell.process_record import ProcessRecord
@@ -306,7 +306,7 @@ class Shell(ShellState):
         with closing(events):
             for event in events:
                 if isinstance(event, Write) and not event.is_error:
-                    check_size(size := size + len(event.text))
+                    self.machine.budget.check_size(size := size + len(event.text))
                     parts.append(event.text)
                 elif isinstance(event, InfiniteLoop) or (isinstance(event, Wait) and event.until >= FOREVER):
                     raise EndlessScriptError("an infinite pipeline")

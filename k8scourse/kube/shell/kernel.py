@@ -179,7 +179,8 @@ class Kernel:
     def execute(self, argv: list[str], machine: Machine) -> Process:
         """Run a program. Raises UnsupportedScriptError."""
         sent = self.requests
-        result = self.result_of(argv, machine)
+        with machine.budget.applied():
+            result = self.result_of(argv, machine)
         machine.budget.spend((self.requests - sent) * REQUEST_STEPS)
         machine.budget.allocate(len(result.output) + len(result.errors))
         # A program that never exits writes its output immediately.

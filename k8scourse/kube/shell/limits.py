@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 
 from k8scourse.errors import K8sCourseError
 
 MAX_STEPS = 50_000
 MAX_TEXT = 4_000_000
-"""The maximum number of characters in a word, a file, a pipe or the output of a script."""
+"""The maximum number of characters in a word, a file, a pipe or the output of a script, unless the cluster is large."""
 MAX_DEPTH = 24
 """The maximum nesting depth of functions, scripts and substitutions."""
 REQUEST_STEPS = 25
 """The cost of a request that is traced through the cluster's network."""
 _STEPS_BETWEEN_PAUSES = 5000
 _CHARACTERS_PER_STEP = 1000
+_LONG_TEXT = MAX_TEXT // 4
+"""The usual steps suffice for several programs to process a text of this size."""
 
 
 class ScriptLimitError(K8sCourseError):
@@ -26,12 +30,16 @@ class BlockedLoopError(ScriptLimitError):
 
 
 class Budget:
-    """The remaining steps of a script. A command costs one step, and so do 1,000 characters of data."""
+    """The remaining steps of a script. A command costs one step, and so do 1,000 characters of data.
+
+    Attributes:
+        listing_size: Returns how many characters a listing of the cluster may have. Above MAX_TEXT, it is the limit.
+    """
 
     def __init__(self, steps: int = MAX_STEPS) -> None:
         self._steps = steps
-        self.remaining: float = steps
-        self._last_pause: float = steps
+        self.listing_size: Callable[[], int] = lambda: 0
+        self.reset()
 
     def spend(self, steps: float = 1) -> None:
         """Charge *steps*. Raises ScriptLimitError if too few remain."""
@@ -41,8 +49,29 @@ class Budget:
 
     def allocate(self, size: int) -> None:
         """Deduct the cost of a string of *size* characters. Raises ScriptLimitError."""
-        check_size(size)
-        self.spend(size / _CHARACTERS_PER_STEP)
+        if size > _LONG_TEXT:
+            self.check_size(size)
+            # Data gets cheaper only for a line that has a large listing, so that an endless loop still ends soon.
+            self._discount = max(self._discount, min(size / _LONG_TEXT, self._look_up_max_text() / MAX_TEXT))
+        self.spend(size / _CHARACTERS_PER_STEP / self._discount)
+
+    def check_size(self, size: float) -> None:
+        """Raise ScriptLimitError if a string of *size* characters is too large."""
+        if size > self._max_text and size > self._look_up_max_text():
+            raise ScriptLimitError(f"size limit of {self._max_text:,} characters exceeded; process less data at a time")
+
+    def _look_up_max_text(self) -> int:
+        self._max_text = max(self._max_text, self.listing_size())
+        return self._max_text
+
+    @contextmanager
+    def applied(self) -> Iterator[None]:
+        """Make `check_size` and `join` use this budget's limit. The block must not yield to other scripts."""
+        token = _applied.set(self)
+        try:
+            yield
+        finally:
+            _applied.reset(token)
 
     def take_pause(self) -> bool:
         """Return whether a pause is due, and if so, count from here to the next one."""
@@ -53,22 +82,28 @@ class Budget:
 
     def reset(self) -> None:
         """Start the budget of the next command line."""
-        self.remaining = self._steps
-        self._last_pause = self._steps
+        self.remaining: float = self._steps
+        self._last_pause: float = self._steps
+        self._max_text = MAX_TEXT
+        self._discount: float = 1
 
 
-def check_size(size: float) -> None:
-    """Raise ScriptLimitError if a string of *size* characters is too large."""
+_applied: ContextVar[Budget] = ContextVar("budget")
+_USUAL = Budget()
+
+
+def check_size(size: float, budget: Budget | None = None) -> None:
+    """Raise ScriptLimitError if a string of *size* characters is too large for *budget*, by default the applied one."""
     if size > MAX_TEXT:
-        raise ScriptLimitError(f"size limit of {MAX_TEXT:,} characters exceeded; process less data at a time")
+        (budget or _applied.get(_USUAL)).check_size(size)
 
 
-def join(parts: Iterable[str], separator: str = "") -> str:
+def join(parts: Iterable[str], separator: str = "", budget: Budget | None = None) -> str:
     """Join strings, raising ScriptLimitError before the result gets too large."""
     collected: list[str] = []
     size = 0
     for part in parts:
         size += len(part) + len(separator)
-        check_size(size)
+        check_size(size, budget)
         collected.append(part)
     return separator.join(collected)

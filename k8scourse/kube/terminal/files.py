@@ -36,7 +36,7 @@ class WorkspaceFileSystem(FileSystem):
     def load(self, path: str) -> Node | None:
         if not isinstance(node := self.find(path), File):
             return node
-        check_size(node.size)
+        check_size(node.size, self.budget)
         return File(decode(self.workspace.read_bytes(workspace_path(path))), node.size)
 
     def listdir(self, path: str) -> list[str]:

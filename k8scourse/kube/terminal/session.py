@@ -22,7 +22,7 @@ from k8scourse.kube.shell.events import (
     Write,
 )
 from k8scourse.kube.shell.filesystem import printable
-from k8scourse.kube.shell.limits import ScriptLimitError, check_size
+from k8scourse.kube.shell.limits import ScriptLimitError
 from k8scourse.kube.shell.machine import FOREVER, SECOND
 from k8scourse.kube.shell.process_record import ProcessRecord
 from k8scourse.kube.terminal.workstation import Workstation
@@ -255,7 +255,7 @@ class TerminalSession:
                     station.advance(Wait(until, request.watches), must_pause)
                     if until == request.until and not self._is_endless:
                         self._waiting_steps += self.count_steps() - before
-                    if self._waiting_steps > _MAX_WAITING_STEPS:
+                    if self._waiting_steps > _MAX_WAITING_STEPS * station.access.clock.work_factor:
                         raise ScriptLimitError("too much happens in the cluster to wait this long; use a shorter time")
                 elif isinstance(request, Pause) and self._lines:
                     pass  # Whoever enters the next line wants this one to finish.
@@ -268,7 +268,7 @@ class TerminalSession:
                 self._request = event if isinstance(event, Request) else None
                 self._is_endless |= isinstance(event, InfiniteLoop)
                 if isinstance(event, Write):
-                    check_size(size := size + len(event.text))
+                    station.shell.machine.budget.check_size(size := size + len(event.text))
                     parts.append(self._shown(event.text))
                     if event.is_error:
                         self._errors = (self._errors + event.text)[-_MAX_STREAM_LENGTH:]

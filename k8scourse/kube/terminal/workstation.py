@@ -26,7 +26,7 @@ from k8scourse.kube.shell.events import INTERRUPTED, Completion, EditRequest, Ev
 from k8scourse.kube.shell.filesystem import decode, encode, printable
 from k8scourse.kube.shell.interpreter import Shell
 from k8scourse.kube.shell.kernel import DeadlineExceeded, FailureNote, Kernel
-from k8scourse.kube.shell.limits import BlockedLoopError, ScriptLimitError, check_size
+from k8scourse.kube.shell.limits import BlockedLoopError, ScriptLimitError
 from k8scourse.kube.shell.machine import CLOSED, FOREVER, OPEN, REFUSED, UNKNOWN, Machine, NetworkReply, ProgramResult
 from k8scourse.kube.shell.options import Options
 from k8scourse.kube.shell.process_record import ProcessRecord
@@ -90,6 +90,8 @@ class ClusterAccess:
     first_directory: str
     """Where the shell starts, and sees the user's files."""
     take_file_notes: Callable[[], Sequence[str]]
+    listing_size: Callable[[], int]
+    """Returns how many characters a listing of the cluster's objects may have."""
 
 
 class Workstation(Kernel):
@@ -120,11 +122,14 @@ class Workstation(Kernel):
         self.shell.machine.may_assume = self.shell.machine.is_main = False
         self.shell.machine.process = ProcessRecord()
         self.shell.aliases["k"] = "kubectl"
+        self.connect(access)
 
     def connect(self, access: ClusterAccess) -> None:
         """Use *access* for the following commands."""
         self.access, self._files.workspace = access, access.workspace
         self.shell.machine.hostname = access.hostname
+        self.shell.machine.budget.listing_size = access.listing_size
+        self._files.budget = self.shell.machine.budget
 
     def fork(self) -> Workstation:
         """Copy the shell's state, without its jobs. Call `connect` before using the copy."""
@@ -208,7 +213,7 @@ class Workstation(Kernel):
             with closing(self.schedule(command)) as events:
                 for event in events:
                     if isinstance(event, Write):
-                        check_size(size := size + len(event.text))
+                        self.shell.machine.budget.check_size(size := size + len(event.text))
                         (terminal.err if event.is_error else terminal.out)(printable(event.text))
                     elif isinstance(event, Wait):
                         if event.until >= FOREVER:
@@ -291,7 +296,7 @@ class Workstation(Kernel):
         return ProgramResult(output.exit_code, output.stdout, errors=output.stderr)
 
     def _kubectl(self, argv: list[str], machine: Machine, program: ClientProgram | None = None) -> Process:
-        machine.budget.spend(_CLIENT_STEPS)
+        machine.budget.spend(_CLIENT_STEPS / self.access.clock.work_factor)
         client = self.access.kubectl(ProcessWorkspace(machine), _CommandClock(self, machine))
         console = Console(True, machine.has_terminal, machine.can_be_stopped, self._ports, notes=self.notes)
         console.is_background = machine.is_background
@@ -404,6 +409,10 @@ class _CommandClock:
     @property
     def steps(self) -> int:
         return self._workstation.access.clock.steps
+
+    @property
+    def work_factor(self) -> int:
+        return self._workstation.access.clock.work_factor
 
     def run(self, duration: int) -> None:
         self.run_until(lambda: False, duration)

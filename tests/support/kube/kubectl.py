@@ -29,6 +29,10 @@ class Clock:
         return self._engine.now
 
     @property
+    def work_factor(self) -> int:
+        return 1
+
+    @property
     def steps(self) -> int:
         return self._engine.steps
 
