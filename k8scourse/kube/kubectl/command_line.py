@@ -123,7 +123,10 @@ def convert(kind: str, text: str) -> Any:
                 raise FlagValueError(f"time: invalid duration {go_quote(text)}") from error
         case "slice":
             # pflag reads the text as a line of CSV, so that quotes can protect a comma.
-            return next(csv.reader([text]), [])
+            try:
+                return next(csv.reader([text]), [])
+            except csv.Error as error:
+                raise FlagValueError(str(error)) from error
         case "array":
             # Do not split, because a JSONPath or literal value may contain commas.
             return [text]

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -20,7 +20,7 @@ from k8scourse.kube.machinery.manifest_error import ManifestError
 from k8scourse.kube.machinery.yaml_writer import dump_yaml
 
 if TYPE_CHECKING:
-    from k8scourse.kube.machinery.yaml_composer import PositionTree
+    from k8scourse.kube.machinery.yaml_composer import PositionTree, Repeated
 
 __all__ = ["MAX_CHARACTERS", "Document", "ManifestError", "Position", "Positions", "dump_yaml", "read_documents"]
 
@@ -126,13 +126,13 @@ def read_documents(text: str, source: str = "<text>", *, as_written: bool = Fals
     # Like kubectl, try JSON first if the input starts with a brace (GuessJSONStream).
     if text.lstrip().startswith("{") and not as_written:
         return list(_json_documents(text, source))
-    return [document for chunk, line in _chunks(text, source) for document in _compose(chunk, line, source, as_written)]
+    return list(_yaml_documents(_chunks(text, source), source, as_written))
 
 
 def _check_length(text: str, line: int, source: str) -> None:
     if len(text) > MAX_CHARACTERS:
         message = f"document has {len(text)} characters, more than {MAX_CHARACTERS}"
-        raise ManifestError(source, line, 1, message, remedy="the API server does not accept objects this large")
+        raise ManifestError(source, line, 1, message, remedy="split it, or remove some of its content")
 
 
 def _reject_surrogates(text: str, source: str) -> None:
@@ -171,14 +171,22 @@ def _chunks(text: str, source: str) -> Iterator[tuple[str, int]]:
     yield "\n".join(lines) + "\n", first
 
 
-def _compose(text: str, first_line: int, source: str, as_written: bool = False) -> Iterator[Document]:
+def _yaml_documents(chunks: Iterable[tuple[str, int]], source: str, as_written: bool = False) -> Iterator[Document]:
     from k8scourse.kube.machinery import yaml_composer  # Importing PyYAML is slow.
+
+    repeated = yaml_composer.Repeated()
+    for chunk, line in chunks:
+        yield from _compose(chunk, line, source, as_written, repeated)
+
+
+def _compose(text: str, first_line: int, source: str, as_written: bool, repeated: Repeated) -> Iterator[Document]:
+    from k8scourse.kube.machinery import yaml_composer
 
     _check_length(text, first_line, source)
     if text and text[-1] != "\n":
         text += "\n"
     try:
-        composed = yaml_composer.compose(text, as_written=as_written)
+        composed = yaml_composer.compose(text, as_written=as_written, repeated=repeated)
     except yaml_composer.ComposeError as error:
         remedy = indentation_hint(text.split("\n"), error.line, error.column, error.message)
         raise ManifestError(
@@ -222,11 +230,8 @@ def _yaml_after_json(text: str, position: int, count: int, error: Exception, sou
     position += rest.end() if rest else 0
     skipped = text.count("\n", 0, position)
     try:
-        documents = [
-            document
-            for chunk, line in _chunks(text[position:], source)
-            for document in _compose(chunk, line + skipped, source)
-        ]
+        chunks = ((chunk, line + skipped) for chunk, line in _chunks(text[position:], source))
+        documents = list(_yaml_documents(chunks, source))
     except ManifestError as yaml_error:
         # Keep errors about size limits. Otherwise, the JSON error is more informative.
         if yaml_error.kubectl_text.startswith(("error converting YAML to JSON: yaml: exceeded", "document has")):

@@ -22,6 +22,8 @@ from k8scourse.kube.machinery.go_format import go_float, go_quote
 MAX_DEPTH = 200
 MAX_NODES = 300_000
 MAX_ALIAS_NODES = 100_000
+MAX_ALIAS_CHARACTERS = 3 * 1024 * 1024
+"""The text that aliases may repeat in all documents of a file. A collection counts as one character."""
 _MAX_ESCAPED_QUOTES = 50
 
 _MERGE_TAG = "tag:yaml.org,2002:merge"
@@ -52,19 +54,29 @@ class _Frame:
     place: PositionTree
     anchor: str | None
     nodes_before: int
+    characters_before: int
     key: Any = None
     key_place: PositionTree | None = None
     merging: bool = False
 
 
-def compose(text: str, *, as_written: bool = False) -> tuple[Any, PositionTree] | None:
+@dataclass(slots=True)
+class Repeated:
+    """Counts the characters that aliases have repeated in the documents of one file."""
+
+    characters: int = 0
+
+
+def compose(
+    text: str, *, as_written: bool = False, repeated: Repeated | None = None
+) -> tuple[Any, PositionTree] | None:
     """Return the value and positions of the first document in *text*, or None if there is none.
 
     With *as_written*, scalars such as `no` and `1.0` remain strings. Raises ComposeError. Follows go-yaml v2
     (decode.go) and sigs.k8s.io/yaml (convertToJSONableObject).
     """
     with syntax_errors(text):
-        return _compose_with_escaped_quotes(text, as_written)
+        return _compose_with_escaped_quotes(text, as_written, repeated)
 
 
 @contextmanager
@@ -78,11 +90,13 @@ def syntax_errors(text: str) -> Iterator[None]:
         raise _syntax_error(error) from error
 
 
-def _compose_with_escaped_quotes(text: str, as_written: bool) -> tuple[Any, PositionTree] | None:
+def _compose_with_escaped_quotes(
+    text: str, as_written: bool, repeated: Repeated | None
+) -> tuple[Any, PositionTree] | None:
     r"""Accept `\'` in double-quoted strings, as go-yaml does. Only the parser can tell where these strings are."""
     for _ in range(_MAX_ESCAPED_QUOTES):
         try:
-            return Composer(text, as_written).run()
+            return Composer(text, as_written, repeated).run()
         except ScannerError as error:
             if error.problem_mark is None or not (error.problem or "").startswith("found unknown escape"):
                 raise
@@ -91,7 +105,7 @@ def _compose_with_escaped_quotes(text: str, as_written: bool) -> tuple[Any, Posi
             if start < 0:
                 raise
             text = text[:start] + text[start + 1 :]
-    return Composer(text, as_written).run()
+    return Composer(text, as_written, repeated).run()
 
 
 _TOO_DEEP = "exceeded maximum nesting depth"
@@ -152,13 +166,15 @@ def _problem(error: yaml.MarkedYAMLError) -> str:
 class Composer:
     """Builds the values of *text*. Each call of `run` returns the next document."""
 
-    def __init__(self, text: str, as_written: bool = False) -> None:
+    def __init__(self, text: str, as_written: bool = False, repeated: Repeated | None = None) -> None:
         self.parser = _PARSER(text)
         self.as_written = as_written
         self.stack: list[_Frame] = []
         self.anchors: dict[str, Any] = {}
         self.nodes = 0
         self.alias_nodes = 0
+        self.characters = 0
+        self.repeated = repeated or Repeated()
 
     def run(self) -> tuple[Any, PositionTree] | None:
         # Avoid an attribute lookup for each event.
@@ -197,14 +213,16 @@ class Composer:
         place = (mark.line, mark.column, {} if mapping else [])
         if event.anchor is not None:
             self.anchors[event.anchor] = _OPEN
-        self.stack.append(_Frame({} if mapping else [], place, event.anchor, self.nodes))
+        self.stack.append(_Frame({} if mapping else [], place, event.anchor, self.nodes, self.characters))
+        self.characters += 1
         self.count(mark)
 
     def close(self) -> tuple[Any, PositionTree] | None:
         frame = self.stack.pop()
         if frame.anchor is not None:
             # Store the size, because an alias counts as its expanded value.
-            self.anchors[frame.anchor] = (frame.value, frame.place, self.nodes - frame.nodes_before)
+            size = self.nodes - frame.nodes_before, self.characters - frame.characters_before
+            self.anchors[frame.anchor] = (frame.value, frame.place, *size)
         return self.add(frame.value, frame.place)
 
     def alias(self, event: Any) -> tuple[Any, PositionTree] | None:
@@ -213,13 +231,17 @@ class Composer:
             raise ComposeError(f"unknown anchor '{name}' referenced", mark.line, mark.column)
         if self.anchors[name] is _OPEN:
             raise ComposeError(f"anchor '{name}' value contains itself", mark.line, mark.column)
-        value, place, nodes = self.anchors[name]
+        value, place, nodes, characters = self.anchors[name]
         self.alias_nodes += nodes
         self.nodes += nodes
         # go-yaml's protection against alias bombs (decode.go).
         share = self.alias_nodes / self.nodes
         if self.alias_nodes > MAX_ALIAS_NODES or (self.alias_nodes > 100 and self.nodes > 1000 and share > 0.99):
             raise ComposeError("document contains excessive aliasing", mark.line, mark.column)
+        self.characters += characters
+        self.repeated.characters += characters
+        if self.repeated.characters > MAX_ALIAS_CHARACTERS:
+            raise ComposeError(f"aliases repeat more than {MAX_ALIAS_CHARACTERS:,} characters", mark.line, mark.column)
         # The alias has its own position, but its children keep the anchor's positions.
         return self.add(value, (mark.line, mark.column, place[2]))
 
@@ -229,8 +251,10 @@ class Composer:
         place = (mark.line, mark.column, None)
         frame = self.stack[-1] if self.stack else None
         value = self.scalar_value(event, mark)
+        characters = len(event.value) or 1
+        self.characters += characters
         if event.anchor is not None:
-            self.anchors[event.anchor] = (value, place, 1)
+            self.anchors[event.anchor] = (value, place, 1, characters)
         # `<<` is special only as a key.
         if frame is not None and frame.key_place is None and type(frame.value) is dict:
             if event.value == "<<" and (event.implicit[0] or event.tag == _MERGE_TAG):

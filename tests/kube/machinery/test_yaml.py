@@ -280,3 +280,14 @@ def test_a_notebook_shows_one_line_and_no_traceback() -> None:
     with pytest.raises(ManifestError) as caught:
         read_documents("a: [1", "x.yaml")
     assert caught.value._render_traceback_() == [str(caught.value)]
+
+
+@pytest.mark.parametrize("anchored", ["TEXT", "[TEXT]", "{key: TEXT}"])
+@pytest.mark.parametrize("documents", [1, 4])
+def test_aliases_repeat_a_limited_text_in_all_documents(anchored: str, documents: int) -> None:
+    def aliases(count: int) -> str:
+        document = f"a: &a {anchored.replace('TEXT', 'x' * 10_000)}\nb: [{', '.join(['*a'] * (count // documents))}]\n"
+        return "---\n".join([document] * documents)
+
+    assert len(read_documents(aliases(312))) == documents
+    assert error_of(aliases(316)).message == "aliases repeat more than 3,145,728 characters"

@@ -31,6 +31,11 @@ def replace_pattern(pattern: str, text: str, value: str, *, every: bool) -> str:
     return _compile_pattern(pattern, greedy=True).sub(lambda _: text, value, count=0 if every else 1)
 
 
+def count_matches(pattern: str, value: str) -> int:
+    """Return how many matches `replace_pattern` would replace with *every*."""
+    return len(_compile_pattern(pattern, greedy=True).findall(value))
+
+
 def _compile_pattern(pattern: str, *, greedy: bool) -> re.Pattern[str]:
     result, position = "", 0
     while position < len(pattern):

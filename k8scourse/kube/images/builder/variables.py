@@ -10,10 +10,14 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 
 from k8scourse.kube.images.builder.errors import BuildError
-from k8scourse.kube.images.builder.shell_patterns import replace_pattern, without_prefix, without_suffix
+from k8scourse.kube.images.builder.shell_patterns import count_matches, replace_pattern, without_prefix, without_suffix
 from k8scourse.kube.machinery.go_format import go_quote
 
+MAX_SUBSTITUTED = 1_000_000
+"""The characters that variables may insert in one build. Each `ENV A=$A$A` doubles them."""
+
 _SPECIAL = re.compile(r"""[$'"<\\`]""")
+_SPACE = re.compile(r"\s+")
 _END = "\ufffd"
 """The character that Go prints for the end of input."""
 _PARAMETERS = "@*#?-$!0"
@@ -39,6 +43,25 @@ class Expansion:
     unknown: set[str] = field(default_factory=set)
 
 
+@dataclass(slots=True)
+class _Substituted:
+    """Counts the characters that variables have inserted."""
+
+    characters: int = 0
+
+    def add(self, count: int) -> None:
+        self.characters += count
+        if self.characters > MAX_SUBSTITUTED:
+            raise _TooMuchTextError(
+                f"variables insert more than {MAX_SUBSTITUTED:,} characters, which is the simulator's limit for one "
+                "build; check for a variable that repeats itself"
+            )
+
+
+class _TooMuchTextError(BuildError):
+    """Unlike other errors at the end of an operand, this one is not about a missing brace."""
+
+
 @dataclass(frozen=True, slots=True)
 class Lexer:
     """The options for expanding words."""
@@ -51,6 +74,7 @@ class Lexer:
     """Whether quotes are special. False in a heredoc body."""
     keep_unset: bool = False
     """Whether undefined variables are left unexpanded."""
+    substituted: _Substituted = field(default_factory=_Substituted)
 
     def expand(self, word: str, variables: Mapping[str, str]) -> Expansion:
         """Expand *word* using *variables*. Raises BuildError for invalid syntax."""
@@ -70,11 +94,11 @@ class _Words:
         self.open = ""
 
     def add(self, text: str) -> None:
-        for character in text:
-            if not character.isspace():
-                self.open += character
-            elif self.open:
-                self.end()
+        first, *others = _SPACE.split(text)
+        self.open += first
+        for word in others:
+            self.end()
+            self.open = word
 
     def end(self) -> list[str]:
         if self.open:
@@ -190,6 +214,8 @@ class _WordScanner:
     def value(self, name: str) -> str | None:
         found = self.variables.get(name)
         (self.unknown if found is None else self.known).add(name)
+        if found:
+            self.lexer.substituted.add(len(found))
         return found
 
     def dollar(self) -> str:
@@ -248,11 +274,14 @@ class _WordScanner:
         value = self.value(name)
         if value is None and self.lexer.keep_unset:
             return f"${{{name}/{pattern}/{text}}}"
+        self.lexer.substituted.add(len(text) * count_matches(pattern, value or "") if every else 0)
         return replace_pattern(pattern, text, value or "", every=every)
 
     def read_operand(self, stop: str, raw_escapes: bool, missing: str = "syntax error: missing '}'") -> str:
         try:
             return self.expand_until(stop, raw_escapes)[0]
+        except _TooMuchTextError:
+            raise
         except BuildError:
             if not self.peek():
                 raise BuildError(missing) from None

@@ -85,3 +85,12 @@ def test_any_word_has_a_value_or_an_error(word: str):
         Lexer().expand(word, VARIABLES)
     except BuildError as error:
         assert str(error)
+
+
+@pytest.mark.parametrize("word", ["$A$A", '"$A$A"', "${A//?/$A}", "${UNSET:-$A$A}"])
+def test_a_variable_that_keeps_growing_is_refused(word: str):
+    lexer = Lexer()
+    value = "xx"
+    with pytest.raises(BuildError, match="variables insert more than 1,000,000 characters"):
+        for _ in range(20):
+            value = lexer.expand(word, {"A": value}).text
