@@ -46,6 +46,7 @@ nav:
   - Python and real clients: cookbook.md
 - Reference:
   - What is simulated: fidelity.md
+  - Limits: limits.md
   - Commands: commands.md
   - Keywords of goals: keywords.md
   - Python API: api.md

@@ -1,4 +1,4 @@
-"""The references of the commands and of the Python API are complete and up to date."""
+"""The references of the commands, the limits and the Python API are complete and up to date."""
 
 import ast
 import contextlib
@@ -14,7 +14,7 @@ import yaml
 
 from k8scourse.cli.main import main
 from tests.support.documents import ROOT, fences
-from tools.generate import api_reference, command_reference
+from tools.generate import api_reference, command_reference, limits_reference
 
 USERS_OF_THE_API = ("README.md", "docs/cookbook.md", "docs/widgets.md")
 OWNERS = {
@@ -29,7 +29,7 @@ FOREIGN = (str, list, yaml, tempfile, ipywidgets.Dropdown, ipywidgets.IntProgres
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("generator", [api_reference, command_reference])
+@pytest.mark.parametrize("generator", [api_reference, command_reference, limits_reference])
 def test_the_page_is_in_step_with_the_code(generator) -> None:
     assert generator.PAGE.read_text(encoding="utf-8") == generator.page(), f"run python -m {generator.__name__}"
 
