@@ -2,7 +2,8 @@
 
     python -m benchmarks.class_page [LEARNERS]
 
-Each learner has a variant of their own. They check three wrong answers, undo each, and then solve the task.
+Each learner has a variant of their own. They check three wrong answers, and start over between them. In half of
+the exercises, they then solve the task. In the others, they hand in the last wrong answer.
 """
 
 from __future__ import annotations
@@ -35,18 +36,19 @@ EXERCISES = 8
 FAILED_CHECKS = 3
 
 
-def write_log(folder: Path, task: Task, variant: Variant, learner: int) -> None:
+def write_log(folder: Path, task: Task, variant: Variant, learner: int, *, is_solved: bool) -> None:
     """Write the log of one attempt."""
     solution = load_solution(task)
     log = ActionLog(folder / learner_id(learner) / f"my-work/{task.id}@{variant_id(variant.seed)}.jsonl")
     wrong = [solution.wrong[(learner + number) % len(solution.wrong)].answer for number in range(FAILED_CHECKS)]
-    for number, answer in enumerate([*wrong, solution.solution]):
+    for number, answer in enumerate([*wrong, solution.solution] if is_solved else wrong):
         log.append(START_OVER)
         log.append(["wait", 1 + learner])  # No two learners have the same log.
         for action in log_of(task, variant, as_answers(task, answer, variant)):
             log.append(action.to_json())
         log.append(setting(REQUESTED_CHECK, number))
-    log.append(setting("solved", True))
+    if is_solved:
+        log.append(setting("solved", True))
 
 
 def cpu_of_grading(command: list[str], folder: Path) -> float:
@@ -71,8 +73,7 @@ import pathlib, shutil, sys, tempfile
 from benchmarks.class_page import cpu_of_grading, cpu_of_page
 with tempfile.TemporaryDirectory() as name:
     folder = pathlib.Path(shutil.copytree(sys.argv[1], name, dirs_exist_ok=True))
-    cpu_of_grading(sys.argv[2:], folder)
-    print(cpu_of_page(folder))
+    print(cpu_of_grading(sys.argv[2:], folder) + cpu_of_page(folder))
 """
 """Runs in both checkouts, each with the same class in a folder of its own."""
 
@@ -81,17 +82,18 @@ def write_work(folder: Path, tasks: Sequence[Task], learners: Iterable[int]) -> 
     """Write the submissions of some learners into the course in *folder*."""
     secret = (folder / "secret.txt").read_text("utf-8")
     for learner in learners:
-        for task in tasks:
-            write_log(folder / "s", task, variant_for(task, learner_id(learner), secret), learner)
+        for number, task in enumerate(tasks):
+            variant = variant_for(task, learner_id(learner), secret)
+            write_log(folder / "s", task, variant, learner, is_solved=(learner + number) % 2 == 0)
 
 
-def against_baseline(tasks: Sequence[Task]) -> Measurement:
-    """Open the page of a small class with both versions."""
+def against_baseline(tasks: Sequence[Task], size: int) -> Measurement:
+    """Grade a class and open its page with both versions."""
     with baseline_checkout() as baseline, tempfile.TemporaryDirectory() as name:
-        command = grading_command(Path(name), tasks, SMALL_CLASS_SIZE, "s")
-        write_work(Path(name), tasks, range(SMALL_CLASS_SIZE))
+        command = grading_command(Path(name), tasks, size, "s")
+        write_work(Path(name), tasks, range(size))
         now, before = side_by_side([sys.executable, "-c", _PROGRAM, name, *command], (ROOT, baseline))
-    return Measurement(f"the page of {SMALL_CLASS_SIZE} learners", now, 1, BASELINE, before, limit=1.1)
+    return Measurement(f"grading and the page of {size} learners", now, 1, BASELINE, before, limit=1.1)
 
 
 def main() -> int:
@@ -107,11 +109,13 @@ def main() -> int:
             seconds += [cpu_of_grading(command, folder), cpu_of_page(folder)]
     grading, page, _, one_more = seconds
     title = f"{size} learners x {EXERCISES} exercises x {FAILED_CHECKS} failed Checks"
+    # In a small class, starting the server takes more than one learner's share.
+    limit = 0.15 if size >= CLASS_SIZE else None
     return report(
         [
             Measurement(title, page, 2, "their grading", grading),
-            Measurement("the page after one more hand-in", one_more, None, "the first page", page, limit=0.15),
-            against_baseline(tasks),
+            Measurement("the page after one more hand-in", one_more, None, "the first page", page, limit=limit),
+            against_baseline(tasks, min(size, SMALL_CLASS_SIZE)),
         ]
     )
 

@@ -1,5 +1,7 @@
 """The same notebooks graded by nbgrader and by k8scourse: CPU seconds of both commands, one after the other.
 
+All answers differ, and half are wrong. k8scourse grades them twice: as usual, and without explaining any mistake.
+
 nbgrader runs each notebook in a kernel of its own, whose cells ask the same simulator for the same checks. It may live
 in an environment of its own: the kernel is this Python.
 
@@ -34,6 +36,13 @@ KERNEL = "k8scourse-benchmark"
 CONFIG = (
     f"c = get_config()\nc.CourseDirectory.course_id = 'benchmark'\nc.ExecutePreprocessor.kernel_name = '{KERNEL}'\n"
 )
+_SCORES_ALONE = """
+import runpy
+from unittest.mock import patch
+with patch("k8scourse.grading.execution.grader._Grading._explained", lambda self, task, attempt, grade: grade):
+    runpy.run_module("k8scourse", run_name="__main__")
+"""
+"""Takes the arguments of `python -m k8scourse`, which has no option to leave out the explanations."""
 
 
 def find_nbgrader() -> str | None:
@@ -110,19 +119,28 @@ def points_of(folder: Path) -> tuple[dict[str, float], dict[str, float]]:
     return theirs, ours
 
 
-def compare_graders(nbgrader: str, learners: int) -> tuple[float, float]:
-    """Return the CPU seconds of nbgrader and k8scourse on the same notebooks, checking that scores match."""
+def compare_graders(nbgrader: str, learners: int) -> list[Measurement]:
+    """Grade the same notebooks with nbgrader and with k8scourse, and check that the scores match."""
     exercises = [find_task(item) for item in exercise_ids()][:EXERCISES]
     with tempfile.TemporaryDirectory() as place:
         folder = Path(place)
         write_course(folder, exercises, learners)
         cpu_of(folder, nbgrader, "generate_assignment", ASSIGNMENT, "--create")
         theirs = cpu_of(folder, nbgrader, "autograde", ASSIGNMENT, "--create")
-        ours = cpu_of(folder, *grading_command(folder, exercises, learners, "submitted"), "--from", "nbgrader")
-        points = points_of(folder)
-        if points[0] != points[1]:
-            raise SystemExit(f"the two disagree about points: {points}")
-    return theirs, ours
+        python, _, _, *arguments = grading_command(folder, exercises, learners, "submitted")
+        measurements = []
+        for name, program, goal in (
+            ("scores alone", ("-c", _SCORES_ALONE), 1 / 4),
+            ("with every explanation", ("-m", "k8scourse"), 1 / 2),
+        ):
+            ours = cpu_of(folder, python, *program, *arguments, "--from", "nbgrader")
+            points = points_of(folder)
+            if points[0] != points[1]:
+                raise SystemExit(f"the two disagree about points: {points}")
+            shutil.rmtree(folder / "grades")  # It has the cached results.
+            title = f"{learners} notebooks of {EXERCISES} exercises, {name}"
+            measurements.append(Measurement(title, ours, goal, "nbgrader", theirs, limit=1.1 * goal))
+    return measurements
 
 
 def main() -> int:
@@ -132,10 +150,7 @@ def main() -> int:
         print("     comparison skipped: nbgrader is not installed; see benchmarks/nbgrader.py")
         return 0
     learners = int(sys.argv[1]) if sys.argv[1:] else LEARNERS
-    theirs, ours = compare_graders(nbgrader, learners)
-    return report(
-        [Measurement(f"grading {learners} notebooks of {EXERCISES} exercises", ours, None, "nbgrader", theirs)]
-    )
+    return report(compare_graders(nbgrader, learners))
 
 
 if __name__ == "__main__":

@@ -1,6 +1,8 @@
 """What a learner waits for in a task.
 
 python -m benchmarks.tasks [failing] [explain] [passing] [incidents] [exams] [resuming]
+
+`failing` checks every wrong answer of every task. Set `TASKS=40` to take an even sample of 40 tasks.
 """
 
 from __future__ import annotations
@@ -19,7 +21,7 @@ from tempfile import TemporaryDirectory
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout, own_program
 from benchmarks.measure import Measurement, best_of, report_parts, side_by_side
 from k8scourse.content.folders import content_dir
-from k8scourse.content.loader import exercise_ids, find_task, task_ids
+from k8scourse.content.loader import exercise_ids, find_task, load_solution, task_ids
 from k8scourse.course import Attempt
 from k8scourse.session.actions import Action
 from k8scourse.tasks.answer_cells import as_answers
@@ -160,11 +162,13 @@ _QUESTIONS = {
 
 def wrong_answers() -> Iterator[tuple[str, dict[str, str]]]:
     """Yield the typical wrong answers that the tasks list, each with the ID of its task."""
-    for name in (*task_ids(), *exercise_ids(content_dir("exercises"))):
-        task = find_task(name)
-        if task.solution and not task.has_only_questions:
-            for wrong in task.solution.wrong:
-                yield name, dict(as_answers(task, wrong.answer, task.variant(SELF_STUDY)))
+    tasks = map(find_task, (*task_ids(), *exercise_ids(content_dir("exercises"))))
+    tasks = [task for task in tasks if task.solution and task.solution.wrong and not task.has_only_questions]
+    size = min(int(os.environ.get("TASKS", len(tasks))), len(tasks))
+    for number in range(size):
+        task = tasks[number * len(tasks) // size]
+        for wrong in load_solution(task).wrong:
+            yield task.id, dict(as_answers(task, wrong.answer, task.variant(SELF_STUDY)))
 
 
 def start_worker(checkout: Path) -> Popen[str]:
@@ -203,7 +207,10 @@ def measure_failing() -> list[Measurement]:
     # The first Check of a task also replays the reference solution.
     first_checks = {check.name: check for check in reversed(checks)}.values()
     longest = max(checks, key=lambda check: check.value)
+    total = sum(check.value for check in checks)
+    total_before = sum(check.reference_value for check in checks)
     return [
+        Measurement(f"{len(checks)} failing Checks together", total, 1, BASELINE, total_before, limit=1.1),
         replace(percentile(checks, 50, f"a failing Check, median of {len(checks)}"), goal=1, limit=1.1),
         replace(percentile(first_checks, 50, "the first Check of each task, median"), goal=1),
         percentile(checks, 90, "the 90th percentile"),
