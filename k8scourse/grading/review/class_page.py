@@ -164,10 +164,12 @@ def _group(site: Site, results: ClassResults, group: Group, comments: GroupComme
         address["replaces"] = earlier_key
         comment = comments[group.task.id, earlier_key]
     form = _comment_form(site.url("statistics", **address), group.learners, comment)
+    has_authors_fix = group.example and group.example["fix"] and group.example["fix_source"] == "solution"
+    source = " · The lines are from the author's example" if has_authors_fix else None
     return element(
         "li",
         element("h3", _headline(results, group, comments)),
-        element("p", group.task.title, question, class_="context"),
+        element("p", group.task.title, question, source, class_="context"),
         tally,
         _fix_in_brief(group.example["fix"]) if group.example else None,
         element("div", show, form, class_="actions"),

@@ -119,7 +119,8 @@ def test_the_page_counts_learners_and_has_the_rest_of_the_preparation(handed_in)
         page = client.request(client.site.url("statistics")).text
     text = plain(page)
     assert page.count('class="tally"') == 1
-    assert "Visitors find every Pod that runs the shop. A Pod from an empty file 3 of 3 Not corrected: 1" in text
+    context = "A Pod from an empty file · The lines are from the author's example"
+    assert f"Visitors find every Pod that runs the shop. {context} 3 of 3 Not corrected: 1" in text
     assert "3 of 4 have handed in" in text and "3 answered" in text
     assert "A second Pod starts. 1 An error says that the Pod exists. 0 ✓ Nothing. 1" in text
     assert text.count("Scaling copies the database, says ….") == 1 and "(2 learners)" in text
@@ -185,7 +186,7 @@ def test_a_draft_shows_the_smallest_fix_and_keeps_the_teachers_headline_and_exam
     with reviewing(with_draft) as client:
         page = client.request(client.site.url("statistics")).text
         slides = client.request(first_link(client, r'href="([^"]+/show\?[^"]+)"')).text
-    assert "<h3>A tag selects the &lt;version&gt;.</h3>" in page
+    assert "<h3>A tag selects the &lt;version&gt;.</h3>" in page and "author's example" not in plain(page)
     assert '"cause">A tag selects the &lt;version&gt;.' in slides and "name: c3-name1" in slides
 
 
