@@ -42,6 +42,9 @@ goals:
   - A selector looks only at labels. In the template, move `tier` from `annotations` to `labels`.
 - goal: "The server accepts `web.yaml`, and `kubectl describe deployment web` shows the contact `ada@shop.example` and the build $(build), under their keys."
   feedback: A label's value allows only a few characters, while an annotation can hold any string. YAML reads unquoted digits as a number.
+  causes:
+  - when: [{field: {kind: Deployment, name: web, path: 'metadata.annotations["shop.example/on-call"]', absent: true}}]
+    text: The Deployment `web` has no annotation with the contact, so `kubectl describe` cannot show it.
   do: [{kubectl: apply --dry-run=server -f /web.yaml}, {kubectl: describe deployment web}]
   expect:
   - output: {contains: "shop.example/on-call: ada@shop.example"}

@@ -37,6 +37,9 @@ goals:
   points: 3
   goal: Visitors see the gallery, from an image `my-shop:$(tag)` that has `sh` and does not run as root.
   feedback: Without a `USER` instruction, a container runs as the user of its base image, which is usually root.
+  causes:
+  - when: [{count: {kind: Pod, selector: app=web, where: {"spec.containers[0].image": "my-shop:$(tag)"}, equals: 2}}, {gallery: 6}, {image: {user: ""}}]
+    text: The image names no user, so its containers run as root by default.
   do: [{shell: "kubectl delete pods -l app=web; sleep 30; kubectl exec deployment/web -- sh -c 'echo sh works as $(id -u)' 2>&1 || true"}]
   expect:
   - count: {kind: Pod, selector: app=web, where: {"spec.containers[0].image": "my-shop:$(tag)"}, equals: 2}

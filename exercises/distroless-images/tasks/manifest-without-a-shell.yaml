@@ -22,7 +22,12 @@ rules:
 goals:
 - goal: Visitors see the gallery.
   feedback: Neither the container's command nor its probe can use a program that the image lacks. `kubectl describe pods` names the one that is missing.
-  feedback_fields: [command, args, exec]
+  feedback_fields: [command, exec]
+  causes:
+  - when:
+    - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].command", absent: true}
+    - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].args[0]", one_of: [python, python3, sh]}
+    text: The container runs the image's `ENTRYPOINT`, and `args` is only added to it. So the shop gets the name of a program as its argument.
   expect: [{gallery: 6}]
   hints:
   - Without `command`, the container runs what the image says.

@@ -45,6 +45,11 @@ wait: 2m
 goals:
 - goal: KEDA can read the queue, with credentials from a TriggerAuthentication.
   feedback: The trigger names the TriggerAuthentication, and that names the Secret and its key. `kubectl describe secret redis-login` lists the keys.
+  causes:
+  - when:
+    - count: {kind: TriggerAuthentication, equals: 1}
+    - field: {kind: ScaledObject, name: worker, path: "spec.triggers[0].authenticationRef", absent: true}
+    text: The trigger does not refer to your TriggerAuthentication, so KEDA does not use it.
   expect:
   - condition: {kind: ScaledObject, name: worker, type: Ready}
   - count: {kind: TriggerAuthentication, where: {"spec.secretTargetRef[0].name": redis-login}, equals: 1}

@@ -23,6 +23,11 @@ goals:
     A deleted object stays exactly as long as `metadata.finalizers` has an entry, even with `--force`. `kubectl edit` can remove an entry, but the
     default type of patch only adds to this list.
   feedback_fields: [force]
+  causes:
+  - when: [{absent: {kind: Secret, name: preview-tls}}]
+    text: A deleted object disappears with its last finalizer, so the controller that will return can no longer do its work.
+  - when: [{field: {kind: Secret, name: preview-tls, path: metadata.finalizers, equals: [example.com/old-vault]}}]
+    text: That is the finalizer of the uninstalled controller, so the other one was removed.
   expect:
   - field: {kind: Secret, name: preview-tls, path: metadata.finalizers, equals: [example.com/revoke-certificate]}
   - field: {kind: Secret, name: preview-tls, path: metadata.creationTimestamp, equals: "2026-01-01T00:00:00Z"}

@@ -25,6 +25,9 @@ goals:
   feedback: >-
     A toleration does not keep a Pod off other nodes. A node selector does, but only if no other node has its labels. Compare `kubectl get
     nodes --show-labels`.
+  causes:
+  - when: [{field: {kind: Deployment, namespace: shop, name: worker, path: spec.template.spec.nodeSelector, equals: {pool: printing}}}]
+    text: In the test, `worker` starts on another node, which also has the label `pool=printing`.
   test: Close gpu-1
   do:
   - kubectl: cordon gpu-1

@@ -29,6 +29,11 @@ goals:
 - goal: "`$(user)` can read the log of every Pod in the namespace `default`, and keeps the present permissions."
   feedback: A rule for a resource does not cover its subresources. The error of `kubectl logs deployment/web --as=$(user)` names the one that is missing.
   feedback_fields: [resources]
+  causes:
+  - when: [{can_i: {user: $(user), verb: get, api_group: apps, resource: pods, subresource: log, namespace: default, allowed: true}}, &no_log {can_i: {user: $(user), verb: get, resource: pods, subresource: log, namespace: default, allowed: false}}]
+    text: The rule for `pods/log` has the API group `apps`, but a subresource is in the same group as its resource.
+  - when: [{can_i: {user: $(user), verb: logs, resource: pods, namespace: default, allowed: true}}, *no_log]
+    text: No request has the verb `logs`, so that verb allows nothing.
   expect:
   - permissions:
       required:

@@ -11,6 +11,11 @@ rules:
 goals:
 - goal: The release `shop` uses version 1.2.0, and still has its first revision.
   feedback: Helm takes the newest chart unless you name a version. `helm history shop` lists the revisions. Uninstalling a release deletes them.
+  causes:
+  - when:
+    - count: {kind: Deployment, selector: helm.sh/chart=website-1.2.0, equals: 1}
+    - absent: {kind: Secret, name: sh.helm.release.v1.shop.v2}
+    text: The release has only one revision, which already has version 1.2.0. Installing it again has deleted its history.
   do:
   - shell: |
       versions=$(helm history shop 2>/dev/null | grep -E -o website-.....)

@@ -61,6 +61,9 @@ goals:
   field: allowVolumeExpansion
   after: [shop-runs]
   feedback: A volume can be expanded only if its class allows it.
+  causes:
+  - when: [{field: {kind: StorageClass, name: $(database), path: allowVolumeExpansion, absent: true}}]
+    text: The test has asked for 9Gi, but the class `$(database)` does not allow expansion.
   do:
   - kubectl: {command: 'patch pvc orders -p ''{"spec":{"resources":{"requests":{"storage":"9Gi"}}}}''', may_fail: true}
   - run: 2m

@@ -43,6 +43,11 @@ goals:
 - goal: The next update finishes by itself, even if its Pod starts on the other node.
   after: [1]
   feedback: Moving the disk by hand helps only once. The Deployment itself must stop the old Pod first.
+  causes:
+  - when:
+    - replicas: {kind: Deployment, name: redis, equals: 1}
+    - field: {kind: Deployment, name: redis, path: spec.strategy.rollingUpdate.maxUnavailable, one_of: [0, "25%"]}
+    text: In the test, the update does not finish. The new Pod waits for the disk, and the old Pod keeps it until the new one is ready.
   test: Update Redis again
   do:
   - show: Redis runs on one node, which has its disk.

@@ -42,6 +42,8 @@ goals:
   causes:
   - when: [{field: {kind: Node, name: n1, path: spec.unschedulable, equals: true}}, {count: {kind: Pod, selector: app=web, where: {spec.nodeName: n1}, equals: $(size.replicas)}}]
     text: Cordoning a node keeps new Pods away, but does not evict those that already run there.
+  - when: [{count: {kind: Pod, selector: app=web, where: {spec.nodeName: n1}, equals: 0}}, {field: {kind: Node, name: n1, path: spec.unschedulable, absent: true}}, {field: {kind: Node, name: n1, path: spec.taints, absent: true}}]
+    text: The Pods of `web` have left `n1`, but the node is not cordoned, so it accepts new Pods.
   do:
   - create:
       apiVersion: v1

@@ -57,6 +57,12 @@ goals:
   goal: If `n1` never returns, the shop prints orders again after 15 minutes.
   after: [redis-waits]
   feedback: A toleration without `tolerationSeconds` lasts forever, so no replacement is ever created.
+  causes:
+  - when:
+    - field: {kind: Deployment, name: redis, path: "spec.template.spec.tolerations[0].key", equals: node.kubernetes.io/unreachable}
+    - field: {kind: Deployment, name: redis, path: "spec.template.spec.tolerations[0].effect", equals: NoExecute}
+    - field: {kind: Deployment, name: redis, path: "spec.template.spec.tolerations[0].tolerationSeconds", absent: true}
+    text: The Pod of `redis` tolerates an unreachable node without a time limit, so it is never evicted, and gets no replacement.
   test: Lose the node for good
   do:
   - kubectl: uncordon n2

@@ -49,7 +49,7 @@ def why(case: Case, mistake: LocatedMistake | None) -> Diagnosis:
         cause = _in_brief(case, finding, statement.root, shows_causes=not is_secret) or statement.text
         evidence = _evidence(case, finding, cause, statement.root if mistake and mistake.edit else None)
         # Without its secret, a reason is only a symptom.
-        general = _feedback(case, mistake) if is_secret else Diagnosis(rule=_rule(case, statement.root, mistake))
+        general = _feedback(case, mistake) if is_secret else _lesson(case, statement.root, mistake)
         return replace(general, cause=shorten(cause, _MAX_LENGTH), evidence=evidence, command=command)
     return _feedback(case, mistake)
 
@@ -83,12 +83,13 @@ def _causes(case: Case, mistake: LocatedMistake | None) -> Iterator[Statement]:
     return filter(mistake.removes, statements) if mistake else statements
 
 
-def _rule(case: Case, root: Reason | None, mistake: LocatedMistake | None) -> str:
+def _lesson(case: Case, root: Reason | None, mistake: LocatedMistake | None) -> Diagnosis:
     """Return the rule of a reason, or else the goal's feedback if the tested edit is in a field that it is about."""
     own_rule = _rule_of_reason(root, mistake) if root else ""
     if own_rule or (root and has_flag(root, "prevents_start") and mistake and mistake.is_own):
-        return own_rule
-    return _feedback(case, mistake).rule
+        return Diagnosis(rule=own_rule)
+    is_relevant = not _edited_fields(mistake).isdisjoint(case.goal.feedback_fields or ())
+    return Diagnosis(background=case.goal.feedback if is_relevant else "")
 
 
 def _rule_of_reason(root: Reason, mistake: LocatedMistake | None) -> str:
@@ -105,14 +106,21 @@ def _rule_of_reason(root: Reason, mistake: LocatedMistake | None) -> str:
 
 
 def _feedback(case: Case, mistake: LocatedMistake | None) -> Diagnosis:
-    """Return the goal's `feedback` as background. It is a rule if the tested edit is in its `feedback_fields`."""
+    """Return the goal's `feedback` as background, unless the tested edit is outside its `feedback_fields`.
+
+    It is never the rule, because one field can be wrong in several ways, and its author had only one of them in mind.
+    """
     fields = case.goal.feedback_fields
-    edited = {name for change in _changes_of(mistake) for name in _edited_names(change)}
+    edited = _edited_fields(mistake)
     if fields is not None and edited:
-        return Diagnosis(rule="" if edited.isdisjoint(fields) else case.goal.feedback)
+        return Diagnosis(background="" if edited.isdisjoint(fields) else case.goal.feedback)
     if fields is not None and mistake is None and case.objects:
         return Diagnosis()  # The learner has written something, and no trial has shown which part of it is wrong.
     return Diagnosis(background=case.goal.feedback)
+
+
+def _edited_fields(mistake: LocatedMistake | None) -> set[str]:
+    return {name for change in _changes_of(mistake) for name in _edited_names(change)}
 
 
 def _changes_of(mistake: LocatedMistake | None) -> list[Change]:

@@ -19,7 +19,7 @@ from k8scourse.checking.diagnosis.mistake_sentences import slip_in, state_at
 from k8scourse.checking.diagnosis.mistakes import LocatedMistake, as_a_whole
 from k8scourse.checking.diagnosis.object_changes import changed_objects
 from k8scourse.checking.diagnosis.object_commands import is_restart
-from k8scourse.checking.diagnosis.observation import observation
+from k8scourse.checking.diagnosis.observation import observation, observes_value
 from k8scourse.checking.diagnosis.requests import Obstacle
 from k8scourse.checking.diagnosis.search import Search
 from k8scourse.checking.diagnosis.snapshot import Case, Snapshot
@@ -227,7 +227,7 @@ def _describe(case: Case, edit: LocatedMistake | None) -> str:
     seen = cause or observation(case)
     place = advise(case, edit).cause if edit else ""
     if edit and edit.edit and not (cause or place):
-        place = state_at(case, edit.edit, is_shown=explains_itself(case))
+        place = state_at(case, edit.edit, is_shown=explains_itself(case) or observes_value(case))
     return _UID.sub("…", f"{seen} {place}".strip() or f"Not met: {case.goal.text}")
 
 

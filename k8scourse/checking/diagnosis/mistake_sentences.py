@@ -15,6 +15,10 @@ from k8scourse.checking.diagnosis.wording import code, metadata_noun, place, sec
 from k8scourse.checking.objects import documents_of, object_id
 from k8scourse.kube.machinery.fieldpath import MISSING, get_path
 
+_FREE_MAPPINGS = (*LABEL_FIELDS, "annotations", "data", "metadata", "parameters", "hard", "requests", "limits")
+"""The API server stores any key in these. Elsewhere, it keeps only the fields that it knows."""
+_MAX_SLIPPED_LETTERS = 2
+
 
 def slip_in(case: Case, candidate: CandidateEdit) -> str:
     """Describe a misspelled word or a misplaced field. Any other mistake gets ""."""
@@ -30,19 +34,27 @@ def slip_in(case: Case, candidate: CandidateEdit) -> str:
     if needed.target != change.target or metadata_noun(change.path) != metadata_noun(needed.path):
         return ""
     if change.path[:-1] == needed.path[:-1]:
-        return _about_spelling(case, change.path[-1], needed.path[-1])
+        return "" if _is_real_field(change) else _about_spelling(case, change.path[-1], needed.path[-1])
     is_moved = (change.path[-1], change.old) == (needed.path[-1], needed.new)
     if is_moved and place(change.path) != place(needed.path) and not case.hides_faults:
         return sentence(f"{setting(change.path, change.old)} is {place(change.path)}, but belongs {place(needed.path)}")
     return ""
 
 
+def _is_real_field(change: Change) -> bool:
+    """Return whether the API server knows a key. `minReplicas` is then another idea than `maxReplicas`, and no slip."""
+    return change.target.kind == "object" and set(change.path[-2:-1]).isdisjoint(_FREE_MAPPINGS)
+
+
 def _about_spelling(case: Case, old: Any, new: Any) -> str:
     if not (is_misspelling(old, new) and (case.is_guided or new in case.stated_words)):
         return ""
+    difference = f"you wrote {code(old)}, and not {code(new)}"
     if old.lower() == new.lower():
-        return f"Uppercase and lowercase differ: you wrote {code(old)}, and not {code(new)}."
-    return f"Check the spelling: you wrote {code(old)}, and not {code(new)}."
+        return f"Uppercase and lowercase differ: {difference}."
+    if abs(len(old) - len(new)) > _MAX_SLIPPED_LETTERS:
+        return f"The prefix is part of the name: {difference}."
+    return f"Check the spelling: {difference}."
 
 
 def destination(candidate: CandidateEdit) -> Change | None:

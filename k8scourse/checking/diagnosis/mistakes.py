@@ -222,7 +222,9 @@ def _made_last(
         return None
     # What is added to one object often belongs together, but a wrong value is a mistake by itself.
     is_small = len(targets) == 1 and len(fix.edits) <= MAX_EDITS
-    is_separate = (edit.rank <= Rank.WRONG_VALUE or not is_small) and not fix.trial.undone
+    # Half of the work that remains, such as a label without its selector, corrects nothing.
+    is_further_work = not edit.is_own and edit.changes[0].old is MISSING
+    is_separate = (edit.rank <= Rank.WRONG_VALUE or not is_small) and not (fix.trial.undone or is_further_work)
     return LocatedMistake(edit, others.run, fix, first.fix if first and is_separate else fix, fix)
 
 

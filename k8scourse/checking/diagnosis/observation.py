@@ -49,6 +49,11 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     return sentence(where_observed(case) + text)
 
 
+def observes_value(case: Case) -> bool:
+    """Return whether the observation quotes the value of a field."""
+    return case.expectation.word in ("field", "replicas")
+
+
 def _is_symptom(failure: Failure) -> bool:
     """Return whether what has failed is an action, or an expectation that never finds a planted fault itself."""
     return not isinstance(failure.expected, FailedExpectation) or keyword(failure.expected.word).is_symptom

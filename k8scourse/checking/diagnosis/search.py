@@ -29,7 +29,7 @@ from k8scourse.checking.diagnosis.mistakes import (
     one_mistake,
 )
 from k8scourse.checking.diagnosis.object_differences import NAME, NAMESPACE
-from k8scourse.checking.diagnosis.observation import captions_of_test, observation, where_observed
+from k8scourse.checking.diagnosis.observation import captions_of_test, observation, observes_value, where_observed
 from k8scourse.checking.diagnosis.requests import Obstacle, mentions, obstacles
 from k8scourse.checking.diagnosis.snapshot import Case
 from k8scourse.checking.diagnosis.statements import explains_itself, observed
@@ -394,8 +394,7 @@ def _state(case: Case, mistake: LocatedMistake | None, advice: Diagnosis, reason
         return ""
     if mistake.edit.changes[0].target.kind == "lines" and len(mistake.fix.edits) > 1:
         return ""  # A line that is missing may be one that the learner has written differently.
-    is_observed = seen and case.expectation.word in ("field", "replicas")
-    is_shown = advice.line or (reason.cause and not case.hides_faults) or is_observed
+    is_shown = advice.line or (reason.cause and not case.hides_faults) or (seen and observes_value(case))
     return state_at(case, mistake.edit, is_shown=bool(is_shown))
 
 

@@ -121,6 +121,8 @@ def recorded_causes(case: Case, fix: Fix | None) -> Iterator[Statement]:
     for user, info in _denied_requests(case, fix):
         lead = f"The API server does not allow {code(user.name)} to {describe_request(info)}."
         yield from _denials(case, fix, user, info, lead)
+    if request := _reviewed_request(case):
+        yield from _denials(case, fix, *request, "")
     yield from _statements(case, fix, _traced)
     stored = {**case.stored, **stored_objects(case.end)}
     keys = _dependencies(case, fix, stored)
@@ -132,8 +134,6 @@ def recorded_causes(case: Case, fix: Fix | None) -> Iterator[Statement]:
             else:
                 later.append(statement)  # A traced request says more than a look at the settings.
     yield from later
-    if request := _reviewed_request(case):
-        yield from _denials(case, fix, *request, "")
     if fix:
         yield from _decisions(case, fix, keys)
         yield from _logged_errors(case, fix)
@@ -147,7 +147,8 @@ def _statements(
 
     def share_in(finding: Finding, root: Reason | None, run: Case) -> float:
         if root is None:
-            return any(_words(other.lead) == _words(finding.lead) for other in look(run))
+            # Renaming what a finding is about changes one of its words, and leaves the problem.
+            return max((_share(_words(finding.lead), _words(other.lead)) for other in look(run)), default=0)
         links = [link for other in look(run) for link in other.chain]
         if edits_template and run.failure:
             # While a rollout is stuck, the earlier Pods keep their problem, and may hide that of the new ones.

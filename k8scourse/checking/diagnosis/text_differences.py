@@ -152,9 +152,15 @@ def _place_for(word: str, typed: Sequence[str], wanted: Sequence[str]) -> int:
 
 
 def _same_value_of_another_flag(word: str, others: Sequence[str]) -> str | None:
+    """Return the flag that *word* stands in for, such as `--user=mia` for `--serviceaccount=default:mia`."""
     flag, value = flag_and_value(word)
     flags = [other for other in others if other.startswith("-")] if flag.startswith("-") and value else []
-    return next((other for other in flags if flag_and_value(other)[1] == value), None)
+    for other in flags:
+        other_flag, other_value = flag_and_value(other)
+        is_qualified = value.endswith(f":{other_value}") or other_value.endswith(f":{value}")
+        if other_value == value or (is_qualified and other_flag != flag):
+            return other
+    return None
 
 
 def _with_key_of(word: str, other: object) -> str:

@@ -12,6 +12,7 @@ from k8scourse.scenario.response import ActionResponse
 
 _MAX_LINES = 4
 _MIN_WORDS = 3
+_CUT = "…"
 _ERROR_PREFIX = "error: "
 _URL = re.compile(r"https?://[^\s'\"]+")
 _OUTPUT_PHRASES = {
@@ -47,21 +48,31 @@ def describe_run(step: Argument, found: CommandOutput, expected: Argument, known
     difference = contrast(found.stdout, expected, known)
     url = _URL.search(command)
     if f"`{command}`" in known:
-        subject, verb = f"`{command}`", "prints"
+        # The first lines of a long output do not show what is wrong.
+        if difference or found.exit_code or not printed.endswith(_CUT):
+            return _describe_result(f"`{command}`", "prints", found, printed, difference)
     elif url:
-        subject, verb = f"a request for `{url[0]}`", "returns"
-        heading = re.search(r"<title>(.*?)</title>", found.stdout)
-        if not (heading or difference or found.exit_code):
-            printed = " ".join(printed.split())  # The first line of a text may be only the name of the shop.
-        lines = printed.split("\n")
-        # wget reports its progress before its error.
-        printed = (heading[1] if heading else lines[-1 if found.exit_code else 0]).replace("`", "'")
-        if heading and "contains" in expected and not difference and not found.exit_code:
-            return f"{subject} returns the page `{printed}`, which does not show what the goal asks for"
+        return _describe_request(url[0], found, expected, difference)
     elif found.exit_code and found.stderr and printed:
         return f"the error is `{printed.removeprefix(_ERROR_PREFIX)}`"
-    else:
-        return _describe_difference(command, printed, difference)
+    return _describe_difference(command, printed, difference)
+
+
+def _describe_request(url: str, found: CommandOutput, expected: Argument, difference: str) -> str:
+    subject = f"a request for `{url}`"
+    printed = _first_lines(found)
+    heading = re.search(r"<title>(.*?)</title>", found.stdout)
+    if not (heading or difference or found.exit_code):
+        printed = " ".join(printed.split())  # The first line of a text may be only the name of the shop.
+    lines = printed.split("\n")
+    # wget reports its progress before its error.
+    printed = (heading[1] if heading else lines[-1 if found.exit_code else 0]).replace("`", "'")
+    if heading and "contains" in expected and not difference and not found.exit_code:
+        return f"{subject} returns the page `{printed}`, which does not show what the goal asks for"
+    return _describe_result(subject, "returns", found, printed, difference)
+
+
+def _describe_result(subject: str, verb: str, found: CommandOutput, printed: str, difference: str) -> str:
     if found.exit_code:
         return f"{subject} fails" + (f" with `{printed}`" if printed else "")
     return f"{subject} {verb} " + (f"`{printed}`{difference}" if printed else "nothing")
@@ -69,8 +80,10 @@ def describe_run(step: Argument, found: CommandOutput, expected: Argument, known
 
 def _describe_difference(command: str, printed: str, difference: str) -> str:
     """Name a command that the learner has not seen, because its output alone would not tell what was measured."""
-    if not (printed and difference):
+    if not printed:
         return ""
+    if "\n" in printed and not difference:
+        return f"`{command}` does not print what the goal asks for"
     is_quoted = "\n" not in printed and f"`{printed}`" not in difference
     return f"`{command}` prints {f'`{printed}`' if is_quoted else 'a text'}{difference}"
 
@@ -120,7 +133,7 @@ def _first_lines(found: CommandOutput) -> str:
     lines = ((found.exit_code and found.stderr) or found.stdout or found.stderr).splitlines()
     lines = [line for line in lines if not line.startswith("command terminated with exit code")]
     lines = [line for line in lines if not (found.exit_code and line.startswith("Warning: "))] or lines
-    return "\n".join([*lines[:_MAX_LINES], *(["…"] if len(lines) > _MAX_LINES else [])])
+    return "\n".join([*lines[:_MAX_LINES], *([_CUT] if len(lines) > _MAX_LINES else [])])
 
 
 def describe_output(found: CommandOutput) -> str:

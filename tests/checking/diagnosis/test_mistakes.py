@@ -51,11 +51,52 @@ def test_each_line_comes_with_its_own_cause(
 
 
 @pytest.mark.parametrize(("mistake", "applies"), [({"Prefix": "Exact"}, True), ({"name: web": "name: albums"}, False)])
-def test_the_rule_of_a_goal_is_shown_only_for_its_fields(
+def test_the_feedback_of_a_goal_is_background_and_only_for_its_fields(
     tmp_path: Path, mistake: dict[str, str], applies: bool
 ) -> None:
     attempt = with_mistakes("project/routing", tmp_path, mistake)
-    assert (attempt.instance.goals[0].feedback in advice_for(attempt).lesson) == applies
+    feedback = attempt.instance.goals[0].feedback
+    advice = advice_for(attempt)
+    assert (advice.background == feedback) == applies
+    assert advice.rule != feedback
+
+
+def test_another_real_field_is_no_misspelling(tmp_path: Path) -> None:
+    attempt = with_mistakes("etcd/hourly-backups", tmp_path, {"includedNamespaces": "excludedNamespaces"})
+    advice = advice_for(attempt)
+    assert "excludedNamespaces" in advice.quoted
+    assert "spelling" not in advice.summary
+
+
+def test_a_key_without_its_prefix_is_no_misspelling(tmp_path: Path) -> None:
+    mistakes = {"kubernetes.io/metadata.name": "name"}
+    summary = advice_for(with_mistakes("network-policies/admit-the-ingress-controller", tmp_path, mistakes)).summary
+    assert "prefix" in summary
+    assert "spelling" not in summary
+
+
+def test_renaming_what_a_warning_is_about_does_not_remove_it(tmp_path: Path) -> None:
+    mistakes = {"SHOP_TITLE": "TITLE", r"\['shop.example/build'\]": "['build']"}
+    advice = advice_for(with_mistakes("annotations/build-in-the-heading", tmp_path, mistakes))
+    assert "no annotation `build`" in advice.summary
+    assert advice.quoted.startswith("fieldPath")
+
+
+def test_half_of_the_remaining_work_is_not_offered_as_a_fix(tmp_path: Path) -> None:
+    attempt = with_mistakes("taints/node-for-redis", tmp_path, {r" +nodeSelector:\n.*\n": "", "kubectl label .*": ""})
+    advice = advice_for(attempt)
+    follow(attempt, advice)
+    assert not advice.remedy or attempt.check().goals[0].verdict == "passed"
+
+
+def test_a_fix_replaces_a_subject_of_the_wrong_kind(tmp_path: Path) -> None:
+    attempt = Attempt.open("rbac/edit-one-configmap", tmp_path)
+    attempt.run("kubectl create role banner --verb=get,patch --resource=configmaps")
+    attempt.run("kubectl create rolebinding banner --role=banner --serviceaccount=default:mia")
+    advice = advice_for(attempt)
+    assert "comes from the User" in advice.summary
+    follow(attempt, advice)
+    assert [subject["kind"] for subject in attempt.cluster.get("rolebinding", "banner")["subjects"]] == ["User"]
 
 
 def test_a_fix_keeps_a_correct_block_that_the_solution_lacks(tmp_path: Path) -> None:

@@ -27,7 +27,9 @@ def test_missing_output_is_named_only_if_all_its_words_are_known(expected, claus
         ({"kubectl": "logs a"}, (0, "", ""), "`kubectl logs a` prints nothing"),
         ({"shell": "kubectl logs a 2>&1 || true"}, (0, "hi", ""), "`kubectl logs a` prints `hi`"),
         ({"kubectl": "logs a"}, (1, "hi", "Warning: old\nno"), "`kubectl logs a` fails with `no`"),
-        ({"kubectl": "logs b"}, (0, "hi", ""), ""),
+        ({"kubectl": "logs b"}, (0, "hi", ""), "`kubectl logs b` prints `hi`"),
+        ({"kubectl": "logs b"}, (0, "hi\nthere", ""), "`kubectl logs b` does not print what the goal asks for"),
+        ({"kubectl": "logs a"}, (0, "hi\n" * 9, ""), "`kubectl logs a` does not print what the goal asks for"),
         ({"kubectl": "logs b"}, (1, "", "error: no"), "the error is `no`"),
         ({"shell": "curl http://a"}, (0, "<html>\n<title>Hi</title>", ""), "a request for `http://a` returns `Hi`"),
         (
@@ -39,7 +41,7 @@ def test_missing_output_is_named_only_if_all_its_words_are_known(expected, claus
         ({"shell": "count=2; echo $count"}, (0, "2", ""), ""),
     ],
 )
-def test_a_run_is_described_only_in_terms_that_the_learner_knows(step, output, text):
+def test_a_run_is_described_with_what_was_measured(step, output, text):
     assert describe_run(step, CommandOutput(*output), {}, "Try `kubectl logs a`.") == text
 
 
