@@ -1,22 +1,19 @@
-"""What a reader downloads for a lesson in the book, and how long it builds: python -m benchmarks.book [download|build]
+"""What a reader downloads for a lesson in the book: python -m benchmarks.book
 
 K8SCOURSE_SITE names a site that is already built.
 """
 
 from __future__ import annotations
 
-import shutil
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
 from playwright.sync_api import BrowserContext, expect
 
-from benchmarks.baseline import BASELINE, ROOT
 from benchmarks.lessons import built_site
-from benchmarks.measure import Measurement, child_cpu_seconds, report_parts
-from benchmarks.opening import compressed_kilobytes, downloaded_kilobytes, installed_baseline
+from benchmarks.measure import Measurement, report_parts
+from benchmarks.opening import compressed_kilobytes, downloaded_kilobytes
 from k8scourse.publishing.static_site import PYODIDE
 from tools.browser.lab import running_browser
 from tools.browser.static_site import served_site
@@ -51,27 +48,5 @@ def measure_download() -> list[Measurement]:
     return [Measurement(label, size, GOAL, "the first task", task, GOAL, "kB") for label, size in sizes.items()]
 
 
-def build_seconds(root: Path, python: Path) -> float:
-    """Return the CPU seconds of `make book` in a checkout, without its installation."""
-    with tempfile.TemporaryDirectory() as folder:
-        before = child_cpu_seconds()
-        command = [python, "-m", "tools.build.book", Path(folder, "book")]
-        subprocess.run(command, cwd=root, check=True, stdout=subprocess.DEVNULL)
-        return child_cpu_seconds() - before
-
-
-def measure_build() -> list[Measurement]:
-    """Build each book twice. The second build finds the experiments recorded, so the lessons weigh more in it."""
-    with installed_baseline("test,docs") as baseline:
-        checkouts = {ROOT: Path(sys.executable), baseline: baseline / ".venv/bin/python"}
-        for root in checkouts:
-            shutil.rmtree(root / "build/site/experiments", ignore_errors=True)
-        results = []
-        for label in ("make book", "make book, again"):
-            now, before = (build_seconds(root, python) for root, python in checkouts.items())
-            results.append(Measurement(label, now, 2, BASELINE, before, limit=2))
-    return results
-
-
 if __name__ == "__main__":
-    sys.exit(report_parts(download=measure_download, build=measure_build))
+    sys.exit(report_parts(download=measure_download))

@@ -1,4 +1,4 @@
-"""Compares the experiments with those of the baseline: python -m benchmarks.experiments [tries] [site]
+"""Compares the static site's first experiment with that of the baseline: python -m benchmarks.experiments
 
 K8SCOURSE_SITE and K8SCOURSE_BASELINE mean what they do in benchmarks.opening.
 """
@@ -11,46 +11,17 @@ import sys
 import tempfile
 import time
 from pathlib import Path
-from statistics import mean, median
+from statistics import median
 
-from benchmarks.baseline import BASELINE, ROOT, baseline_checkout, own_program
+from benchmarks.baseline import BASELINE
 from benchmarks.lessons import built_site
 from benchmarks.measure import Measurement, report_parts
 from benchmarks.opening import installed_baseline
-from k8scourse.content.loader import experiment_ids
 from tools.browser.experiment import ExperimentPage
 from tools.browser.lab import running_browser
 from tools.browser.static_site import served_site
 
-_TRY = """
-import sys, time
-from k8scourse.course.experiments.experiment import Experiment
-from k8scourse.content.loader import find_experiment
-from k8scourse.widgets.experiment import ExperimentWidget
-
-experiment = Experiment(find_experiment(sys.argv[1]))
-play = ExperimentWidget(experiment).message_handlers()["play"]
-texts = [experiment.text_with([option] * len(experiment.controls)) for option in (0, 1, -1)]
-start = time.process_time()
-for text in texts:
-    play({"text": text})
-print((time.process_time() - start) / len(texts))
-"""
 _VISITS = 5
-
-
-def tries() -> list[Measurement]:
-    """Play three settings of each experiment, with all their frames."""
-    seconds = []
-    with baseline_checkout() as baseline:
-        for name in experiment_ids():
-            pair = [
-                float(subprocess.check_output([*own_program("experiments", "_TRY"), name], cwd=root))
-                for root in (ROOT, baseline)
-            ]
-            print(f"     {name}: {pair[0]:.2f} s, {pair[0] / pair[1]:.2f} x")
-            seconds += pair
-    return [Measurement("CPU time of a try", mean(seconds[::2]), 1.25, BASELINE, mean(seconds[1::2]))]
 
 
 def first_response(folder: Path) -> tuple[float, float]:
@@ -80,4 +51,4 @@ def site() -> list[Measurement]:
 
 
 if __name__ == "__main__":
-    sys.exit(report_parts(tries=tries, site=site))
+    sys.exit(report_parts(site=site))

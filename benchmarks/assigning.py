@@ -1,0 +1,48 @@
+"""A teacher waits only for what is new: python -m benchmarks.assigning [LEARNERS], by default for 200 learners."""
+
+from __future__ import annotations
+
+import sys
+import tempfile
+from pathlib import Path
+
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
+from benchmarks.features import command, enroll
+from benchmarks.measure import Measurement, child_cpu_seconds, report
+
+
+def cpu_of(course: Path, line: str, checkout: Path = ROOT) -> float:
+    """Return the CPU seconds of a command and its workers."""
+    before = child_cpu_seconds()
+    command(course, line, checkout)
+    return child_cpu_seconds() - before
+
+
+def first_midterm(course: Path, learners: int, checkout: Path) -> float:
+    """Create the term's course, and return the CPU seconds of assigning its midterm."""
+    command(course.parent, f"course init {course.name} --plan term", checkout)
+    (course / "secret.txt").write_text("the same secret for both versions", "utf-8")
+    enroll(course, learners)
+    return cpu_of(course, "course assign midterm", checkout)
+
+
+def main(learners: int = 200) -> int:
+    """Run the benchmark and return 1 if a limit is exceeded."""
+    with baseline_checkout() as baseline, tempfile.TemporaryDirectory() as folder:
+        before = first_midterm(Path(folder, "before"), learners, baseline)
+        course = Path(folder, "now")
+        first = first_midterm(course, learners, ROOT)
+        enroll(course, learners + 1)
+        one_more = cpu_of(course, "course assign midterm")
+        slides, again = (cpu_of(course, "course slides") for _ in range(2))
+    return report(
+        [
+            Measurement(f"assigning the midterm to {learners} learners", first, None, BASELINE, before, limit=0.2),
+            Measurement("adding one learner", one_more, None, "the first time", first, limit=0.2),
+            Measurement("slides, the second time", again, None, "the first time", slides, limit=0.1),
+        ]
+    )
+
+
+if __name__ == "__main__":
+    sys.exit(main(*map(int, sys.argv[1:])))
