@@ -27,6 +27,7 @@ from k8scourse.kube.shell.kernel import FailureNote
 from k8scourse.kube.shell.machine import ProgramResult
 from k8scourse.kube.shell.process_record import ProcessRecord
 from k8scourse.session.actions import Action
+from k8scourse.session.files import FilesState
 from k8scourse.session.session import MAX_ACTION_STEPS, Session, Step, note
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.part_groups import PartGroup, part_groups_of
@@ -36,17 +37,6 @@ from k8scourse.tasks.variants import Variant
 if TYPE_CHECKING:
     from k8scourse.kube.terminal.session import TerminalSession
 
-_GROWING = (
-    "actions",
-    "changes",
-    "choices",
-    "commands",
-    "course_commands",
-    "saved_at",
-    "unsimulated",
-    "_finished_groups",
-)
-"""The collections that a session changes in place."""
 _ONLY_SHOWS = re.compile(r"kubectl (get|describe|rollout history) (?!.*-w)[\w ,./=-]*")
 _REPLACE_NOTE = (
     "This field cannot be changed in an existing object. "
@@ -169,6 +159,8 @@ class TaskSession(Session):
         BrokenTaskError: If the task's own steps fail.
     """
 
+    _GROWING = (*Session._GROWING, "commands", "course_commands", "saved_at", "unsimulated", "_finished_groups")
+
     def __init__(
         self,
         task: Task,
@@ -220,19 +212,27 @@ class TaskSession(Session):
 
     def fork(self) -> TaskSession:
         """Return an independent session in the same state, which nobody watches. A running command is left behind."""
-        clone = copy(self)
-        clone._backend = self._backend.fork()
-        clone.cluster = clone._backend.cluster
-        clone._guard = self._guard.fork(clone._backend)
+        clone = self._clone()
+        clone._fork_cluster()
         clone.terminal = clone._new_terminal()
         clone.terminal.copy_settings(self.terminal)
         clone.files = self.files.fork(clone.cluster.workspace)
-        for name in _GROWING:
-            setattr(clone, name, copy(getattr(self, name)))
         clone._command = None
         clone._is_watched = False
         clone.keeps_last_change = False
         return clone
+
+    def _fork_cluster(self) -> None:
+        self._backend = self._backend.fork()
+        self.cluster = self._backend.cluster
+        self._guard = self._guard.fork(self._backend)
+
+    def _take_place_of(self, other: Session, files: FilesState) -> None:
+        """Stay on the snapshot's cluster, because the backend and the guard keep records of their own about it."""
+        self.terminal = self._new_terminal()
+        self.files = self.files.for_state(files, self.cluster.workspace)
+        # Its identity is a part of `signature`, whose counters can reach the same values again with other work.
+        self._last_change = copy(self._last_change)
 
     def stop_counting_visitors(self) -> None:
         """Spare the visitors' requests from now on, unless a goal counts them. They take a third of a trial's time."""

@@ -1,4 +1,4 @@
-"""Keeps a session and its action log equal: every action is saved, and Undo replays a shorter log."""
+"""Keeps a session and its action log equal: every action is saved, and Undo restores the state of a shorter log."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from k8scourse.session.actions import Action, ActionError, check_limits
 from k8scourse.session.edits import EditReceiver
 from k8scourse.session.entering import enter
 from k8scourse.session.session import Session, Step, note
+from k8scourse.session.snapshots import Snapshots
 from k8scourse.simulation.engine import StepLimitError
 
 if TYPE_CHECKING:
@@ -55,6 +56,7 @@ class EventSourcedSession:
         self.action_log = action_log
         self.notices: list[str] = []
         self.edits = EditReceiver(self)
+        self._snapshots = Snapshots()
         self._replay()
         if action_log.damaged and action_log.damaged != action_log.settings.get("damaged"):
             self.notices.append("An action in your saved work was damaged and is lost. Everything else was restored.")
@@ -118,7 +120,7 @@ class EventSourcedSession:
             except ActionError as error:
                 return note(f"This attempt is full: {error}. Select Start over; the attempt is kept.")
             try:
-                output = self.session.apply(action)
+                output = self._snapshots.apply(self.session, action)
             except StepLimitError, ActionError:
                 self._replay()
                 return note("That is more work than the simulator can do, so it was undone.")
@@ -152,11 +154,13 @@ class EventSourcedSession:
     def start_over(self) -> None:
         """Return to the starting state, including the files. `undo` leads back to the work so far."""
         self.sync()
+        self._snapshots.set_aside(self.session)
         self._change(START_OVER)
 
     def replace(self, actions: Iterable[Action]) -> None:
         """Start over with another log."""
         self.sync()
+        self._snapshots.set_aside(self.session)
         for record in (START_OVER, *(action.to_json() for action in actions)):
             self.action_log.append(record)
         self.sync()
@@ -190,7 +194,7 @@ class EventSourcedSession:
         self._edition = self.action_log.edition
         try:
             for action in actions:
-                self.session.apply(action)
+                self._snapshots.apply(self.session, action)
         except StepLimitError, ActionError:
             self._replay()
 
@@ -208,14 +212,14 @@ class EventSourcedSession:
         self._edition = self.action_log.edition
 
     def _first_failure(self) -> int | None:
-        """Replay the log in a new session, and return the index of an action that fails."""
-        self.session = self._start(self.action_log.actions)
-        for index, action in enumerate(self.action_log.actions):
-            try:
-                self.session.apply(action)
-            except Exception:  # noqa: BLE001 - whatever the cause, the learner must be able to open their work
-                return index
-        return None
+        """Replay the log from the nearest snapshot or from the start, and return the index of an action that fails."""
+        log = self.action_log.actions
+        if snapshot := self._snapshots.pop_nearest(log):
+            self.session = self.session.resumed(snapshot)
+        else:
+            self.session = self._start(log)
+            self.session.keep_scrollback()
+        return self._snapshots.replay(self.session, log)
 
 
 class Sandbox(EventSourcedSession):
@@ -247,6 +251,7 @@ class Sandbox(EventSourcedSession):
             self._files = list(self.session.files.texts())
             self._scrollback = self.session.scrollback
             self.action_log = ActionLog()
+            self._snapshots = Snapshots()
             self._edition = self.action_log.edition
             self.session.forget_history(self._files)
             self._seen = self._state()

@@ -5,7 +5,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from k8scourse.host.workspace import Workspace
 
@@ -13,6 +13,14 @@ MAX_TEXT_SIZE = 200_000
 """The size in bytes of the largest file that is opened in the editor."""
 
 _Entry = bytes | Literal["directory"] | None
+
+
+class FilesState(NamedTuple):
+    """The changed files at one moment, by absolute path."""
+
+    originals: dict[str, _Entry]
+    entries: dict[str, _Entry]
+    version: int
 
 
 class TrackedFiles:
@@ -61,20 +69,40 @@ class TrackedFiles:
         entry = self._originals[absolute] if absolute in self._originals else self._read(absolute)
         return entry.decode(errors="replace") if isinstance(entry, bytes) else None
 
+    def state(self) -> FilesState:
+        """Return what `returned_to` needs."""
+        return FilesState(dict(self._originals), {path: self._read(path) for path in self._originals}, self.version)
+
+    def returned_to(self, state: FilesState) -> TrackedFiles:
+        """Give the files the content that they had, and return the record of that moment. Raises OSError."""
+        entries = self._originals | state.entries
+        self._put({path: entry for path, entry in entries.items() if entry != self._read(path)})
+        return self.for_state(state, self._workspace)
+
+    def for_state(self, state: FilesState, workspace: Workspace) -> TrackedFiles:
+        """Return the record of an earlier moment, for a workspace that has the files of that moment."""
+        record = TrackedFiles(workspace, self._given)
+        record._originals = dict(state.originals)
+        record.version = state.version
+        return record
+
     def restore(self) -> None:
         """Undo all recorded changes. Raises OSError."""
+        self._put(self._originals)
+        self._originals = {}
+
+    def _put(self, entries: dict[str, _Entry]) -> None:
         workspace = self._workspace
-        for path in sorted(self._originals, reverse=True):
-            original = self._originals[path]
-            is_new_file = workspace.kind(path) == "file" and not isinstance(original, bytes)
-            if is_new_file or (original != "directory" and self._is_empty(path)):
+        for path in sorted(entries, reverse=True):
+            entry = entries[path]
+            is_new_file = workspace.kind(path) == "file" and not isinstance(entry, bytes)
+            if is_new_file or (entry != "directory" and self._is_empty(path)):
                 workspace.remove(path)
-        for path, entry in sorted(self._originals.items()):
+        for path, entry in sorted(entries.items()):
             if isinstance(entry, bytes):
                 workspace.write_bytes(path, entry)
             elif entry is not None:
                 workspace.makedirs(path)
-        self._originals = {}
 
     def _remember(self, path: str) -> None:
         self.version += 1

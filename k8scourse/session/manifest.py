@@ -41,6 +41,8 @@ class ManifestSandbox(Sandbox):
         ValueError: If the file or the text cannot be edited.
     """
 
+    session: _ManifestSession
+
     def __init__(self, cluster: Cluster, path: str | None, text: str | None) -> None:
         self.results: list[Output] = []
         self._printed = ""
@@ -66,7 +68,7 @@ class ManifestSandbox(Sandbox):
 
     def do(self, action: Action) -> str:
         self.sync()
-        session = self._latest
+        session = self.session
         submissions = session.submissions
         if session.terminal.idle:
             self._printed = ""
@@ -77,8 +79,7 @@ class ManifestSandbox(Sandbox):
         return output
 
     def _create_session(self) -> Session:
-        self._latest = _ManifestSession(self._cluster, self._files, self._workspace, is_manifest=self._is_manifest)
-        return self._latest
+        return _ManifestSession(self._cluster, self._files, self._workspace, is_manifest=self._is_manifest)
 
 
 class _ManifestSession(Session):

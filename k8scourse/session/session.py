@@ -5,21 +5,22 @@ from __future__ import annotations
 import posixpath
 import shlex
 from collections.abc import Iterable, Sequence
+from copy import copy
 from dataclasses import dataclass
 from datetime import timedelta
 from enum import Enum
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, ClassVar, NamedTuple, Self
 
 from k8scourse.kube.kubectl.output import format_note
 from k8scourse.kube.machinery.lookalikes import lookalike_in_command
 from k8scourse.kube.shell.process_record import ProcessRecord, ShownField
 from k8scourse.session.actions import Action, ActionError, extend
-from k8scourse.session.files import TrackedFiles
+from k8scourse.session.files import FilesState, TrackedFiles
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
     from k8scourse.host.workspace import Workspace
-    from k8scourse.kube.terminal.session import TerminalSession
+    from k8scourse.kube.terminal.session import TerminalSession, TerminalState
 
 _VALUES_FILES = ("values.yaml", "values.yml")
 MAX_SCROLLBACK = 20_000
@@ -60,6 +61,23 @@ class Step:
     title: str
 
 
+class Snapshot(NamedTuple):
+    """A session between two commands. Its `session` is on a fork of the cluster, and works only after `resumed`."""
+
+    session: Session
+    terminal: TerminalState
+    files: FilesState
+
+    @property
+    def length(self) -> int:
+        """The number of actions that have led to it."""
+        return len(self.session.actions)
+
+    def leads_to(self, log: Sequence[Action]) -> bool:
+        """Return whether *log* begins with those actions."""
+        return self.session.actions == log[: self.length]
+
+
 class Session:
     """A cluster with a terminal and files. The same actions on the same starting state give the same result.
 
@@ -81,6 +99,9 @@ class Session:
         image_tag: What Build calls an image. If it is empty, the image is named after its folder.
     """
 
+    _GROWING: ClassVar[tuple[str, ...]] = ("actions", "changes", "choices", "successful_lines")
+    """The collections that a session changes in place."""
+
     def __init__(
         self,
         cluster: Cluster,
@@ -98,6 +119,7 @@ class Session:
         self.choices: dict[str, str] = {}
         self.shown: frozenset[ShownField] = frozenset()
         self.scrollback = ""
+        self._logged_scrollback = ""
         self.max_action_steps = MAX_ACTION_STEPS
         self.image_tag = ""
         self.started_at = cluster.now
@@ -135,12 +157,63 @@ class Session:
                 if self.terminal.exit_code == 0:
                     self.successful_lines += [one.text for one in self.actions[command.start :] if one.kind == "line"]
                 output = _line(output) + self._finish_command(command, self._take_processes())
-        self.print(output)
+        self._print_logged(output)
         return output
 
     def print(self, text: str) -> None:
-        """Add text to the scrollback."""
+        """Add text to the scrollback. It is not a part of the log, so it does not outlast an Undo."""
         self.scrollback = (self.scrollback + _line(text))[-MAX_SCROLLBACK:]
+
+    def keep_scrollback(self) -> None:
+        """Make the text that has been printed so far a part of the starting state."""
+        self._logged_scrollback = self.scrollback
+
+    def _print_logged(self, text: str) -> None:
+        self.print(text)
+        self._logged_scrollback = (self._logged_scrollback + _line(text))[-MAX_SCROLLBACK:]
+
+    def begins_step(self, action: Action) -> bool:
+        """Return whether Undo may return to the state before *action*, if that is applied next."""
+        recent = self.actions[-2:]
+        is_merged = extend(recent.copy(), action) < len(recent)
+        return self._command is None and action.kind in ("line", "write") and not is_merged
+
+    @property
+    def is_between_commands(self) -> bool:
+        """Whether no command is running, not even in the background, so that a snapshot can be taken."""
+        return self._command is None and self.terminal.is_between_commands
+
+    def snapshot(self) -> Snapshot:
+        """Return the present state, for `resumed`. The session must be between commands."""
+        saved = self._clone()
+        saved._fork_cluster()
+        saved.scrollback = self._logged_scrollback
+        return Snapshot(saved, self.terminal.state(), self.files.state())
+
+    def resumed(self, snapshot: Snapshot) -> Session:
+        """Return a session in the state of a snapshot that has the same starting state. This uses up both."""
+        self.terminal.end_commands()
+        session = snapshot.session
+        session._take_place_of(self, snapshot.files)
+        session.terminal.resume(snapshot.terminal)
+        return session
+
+    def _clone(self) -> Self:
+        """Return a session with its own records, which shares the cluster, the terminal and the files."""
+        clone = copy(self)
+        for name in self._GROWING:
+            setattr(clone, name, copy(getattr(self, name)))
+        return clone
+
+    def _fork_cluster(self) -> None:
+        self.cluster = self.cluster.fork()
+
+    def _take_place_of(self, other: Session, files: FilesState) -> None:
+        """Move from a snapshot's cluster to that of *other*, which keeps its identity and its workspace."""
+        self.files = other.files.returned_to(files)
+        other.cluster.restore(self.cluster)
+        self.cluster = other.cluster
+        self.terminal = other.terminal
 
     def forget_history(self, files: Iterable[str]) -> None:
         """Make the present state the starting state, with an empty log."""
@@ -150,6 +223,7 @@ class Session:
         self.successful_lines = []
         self.first_step = self.cluster.view.steps
         self._command = None
+        self.keep_scrollback()
 
     def file_command(self, path: str) -> tuple[FileUse, str]:
         """Return what a file is for, and the command line that uses it, if there is one."""
@@ -210,7 +284,7 @@ class Session:
         self._renew_limit()
         match action.kind:
             case "line":
-                self.scrollback += f"{terminal.prompt}{action.text}\n"
+                self._print_logged(f"{terminal.prompt}{action.text}\n")
                 lookalike = terminal.idle and lookalike_in_command(action.text)
                 output = terminal.feed(action.text)
                 return _line(output) + note(f"In this command, {lookalike}.") if lookalike else output

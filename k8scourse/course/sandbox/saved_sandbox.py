@@ -146,14 +146,25 @@ class SandboxSession(Session):
             self._join_added_files()
         return super().apply(action)
 
+    def begins_step(self, action: Action) -> bool:
+        if action.kind == "write" and self._note_before_writes() is not None:
+            return False
+        return action.kind == "note" or super().begins_step(action)
+
     def _join_added_files(self) -> None:
         """Join the writes since the last note. In the sandbox, only `add_files` puts notes around writes."""
-        start = end = len(self.actions)
-        while start and self.actions[start - 1].kind == "write":
-            start -= 1
-        if 0 < start < end and self.actions[start - 1].kind == "note":
-            self.changes = [step for step in self.changes if step.start < start]
-            self.changes.append(Step(start - 1, end + 1, "Add files"))
+        start = self._note_before_writes()
+        end = len(self.actions)
+        if start is not None and start + 1 < end:
+            self.changes = [step for step in self.changes if step.start <= start]
+            self.changes.append(Step(start, end + 1, "Add files"))
+
+    def _note_before_writes(self) -> int | None:
+        """Return the index of a note that only writes have followed, or None."""
+        index = len(self.actions) - 1
+        while index >= 0 and self.actions[index].kind == "write":
+            index -= 1
+        return index if index >= 0 and self.actions[index].kind == "note" else None
 
     def _finish_command(self, command: Step, processes: Sequence[ProcessRecord]) -> str:
         lacks_path = _MISSING_PATH.search(self.terminal.take_result().stderr)

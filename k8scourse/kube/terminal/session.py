@@ -7,6 +7,7 @@ from collections.abc import Callable
 from contextlib import AbstractContextManager
 from copy import deepcopy
 from dataclasses import replace
+from typing import NamedTuple
 
 from k8scourse.host.characters import escape_controls
 from k8scourse.kube.kubectl.output import Output
@@ -36,6 +37,15 @@ _MAX_WAITS = 200
 _STEPS_BETWEEN_POLLS = 500
 _MAX_WAITING_STEPS = 20_000
 """The simulation steps that the waits of one command line may take, as `sleep 1d` does beside a CronJob."""
+
+
+class TerminalState(NamedTuple):
+    """All that a terminal remembers between commands."""
+
+    workstation: Workstation
+    errors: str
+    stdout: str
+    closed: bool
 
 
 @synchronized
@@ -100,6 +110,32 @@ class TerminalSession:
         shell.machine.variables.update(deepcopy(source.machine.variables))
         shell.aliases.update(source.aliases)
         shell.functions.update(source.functions)
+
+    @property
+    def is_between_commands(self) -> bool:
+        """Whether the shell is idle, and has neither a background job nor a nested shell."""
+        return self.idle and not self._workstation.is_busy
+
+    def state(self) -> TerminalState:
+        """Return what `resume` needs. The terminal must be between commands."""
+        station = self._current()
+        saved = Workstation(station.access)
+        saved.take_over(station)
+        return TerminalState(saved, self._errors, self._stdout, self.closed)
+
+    def end_commands(self) -> None:
+        """End the foreground command and all background jobs."""
+        self._stop()
+        for job in self._workstation.running_jobs():
+            job.process.close()
+
+    def resume(self, state: TerminalState) -> None:
+        """Continue as the terminal from which *state* was taken would have. No command may be running."""
+        self._workstation = self._current()
+        self._workstation.take_over(state.workstation)
+        self._errors = state.errors
+        self._stdout = state.stdout
+        self.closed = state.closed
 
     @property
     def running(self) -> bool:

@@ -6,7 +6,8 @@ import re
 from collections import Counter
 from collections.abc import Callable, Collection, Sequence
 from contextlib import closing
-from dataclasses import dataclass, replace
+from copy import copy
+from dataclasses import dataclass, fields, replace
 from posixpath import basename, join
 from urllib.parse import urlsplit
 
@@ -66,6 +67,7 @@ _CLIENT_STEPS = 25
 """The cost of a kubectl or etcdctl command, relative to a builtin."""
 _PROGRAM_STEPS = 100
 """The cost of an extra program, which may simulate much more than a builtin does."""
+_MACHINE_STATE = {field.name for field in fields(Machine)} - {"files", "network", "process"}
 
 Program = Callable[[list[str]], ProgramResult]
 """An extra program. It receives its arguments."""
@@ -120,7 +122,7 @@ class Workstation(Kernel):
         self.shell.machine.is_unlisted = lambda path: path == join(home, _KUBECONFIG)
         self.shell.machine.directory = access.first_directory
         self.shell.machine.may_assume = self.shell.machine.is_main = False
-        self.shell.machine.process = ProcessRecord()
+        self._no_command = self.shell.machine.process = ProcessRecord()
         self.shell.aliases["k"] = "kubectl"
         self.connect(access)
 
@@ -141,6 +143,21 @@ class Workstation(Kernel):
         clone.extra_programs = dict(self.extra_programs)
         clone._shown_notes = self._shown_notes.copy()
         return clone
+
+    @property
+    def is_busy(self) -> bool:
+        """Whether a command has not ended, in the foreground or the background. A nested shell is such a command."""
+        return self.shell.machine.process is not self._no_command or bool(self.running_jobs())
+
+    def take_over(self, other: Workstation) -> None:
+        """Take over everything that another shell remembers, unlike `fork`. Neither may be busy."""
+        for target, source, names in (
+            (self, other, vars(other).keys() - {"access", "extra_programs", "shell", "_files", "_no_command"}),
+            (self.shell, other.shell, vars(other.shell).keys() - {"machine", "kernel"}),
+            (self.shell.machine, other.shell.machine, _MACHINE_STATE),
+        ):
+            for name in names:
+                setattr(target, name, copy(getattr(source, name)))
 
     def begin_line(self) -> None:
         """Let the next command line show the notes that an earlier one has shown."""
