@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Unpack
 
 from k8scourse.analysis.access.cells import explain_cell
+from k8scourse.analysis.access.grid import rows_of
 from k8scourse.analysis.access.hints import hints
 from k8scourse.analysis.access.request_attributes import build_request_info, format_resource
 from k8scourse.kube.apiserver.users import AUTHENTICATED_GROUP
@@ -52,6 +53,7 @@ class AccessMatrix(CellExplorer):
             **options: `layout`, `tooltip` and `tabbable`, as for any ipywidget.
         """
         self._who = who
+        self._drawn: object = None
         chosen: list[str] = []
         if cell is not None:
             subject, verb, resource = cell
@@ -70,6 +72,18 @@ class AccessMatrix(CellExplorer):
         return bool(self._matrix.subjects or self._matrix.unknown)
 
     def refresh(self) -> None:
+        with self.hold_sync():
+            if self._table_inputs() != self._drawn:
+                self._draw_table()
+                self._drawn = self._table_inputs()
+            self.answer = self._reason()
+
+    def _table_inputs(self) -> object:
+        view = self.cluster.view
+        namespaces = view.informers.list("namespaces")
+        return view.policy, rows_of(view.registry), view.coverage, namespaces, dict(self._form_values)
+
+    def _draw_table(self) -> None:
         form = self._form_values
         self._matrix = access.matrix(self.cluster, *self._who, namespace=form["namespace"])
         names = [str(one) for one in self._matrix.subjects]
@@ -77,16 +91,14 @@ class AccessMatrix(CellExplorer):
             form["who"] = ""
         baseline = access.matrix(self.cluster, f"group {AUTHENTICATED_GROUP}", namespace=form["namespace"])
         found = matrix_table.select_rows(self._matrix, baseline, who=form["who"], resources=form["resources"])
-        with self.hold_sync():
-            self.title = "Access matrix"
-            self.fields = [
-                field("namespace", "Namespace", "select", form["namespace"], self._namespaces()),
-                field("who", "Who", "select", form["who"], [["", "All subjects"], *suggestions(names)]),
-                field("resources", "Resources", "search", form["resources"]),
-            ]
-            self.summary = f"{matrix_table.summary(found)} Select a cell to see the reason."
-            self.html = matrix_table.to_html(self._matrix, found)
-            self.answer = self._reason()
+        self.title = "Access matrix"
+        self.fields = [
+            field("namespace", "Namespace", "select", form["namespace"], self._namespaces()),
+            field("who", "Who", "select", form["who"], [["", "All subjects"], *suggestions(names)]),
+            field("resources", "Resources", "search", form["resources"]),
+        ]
+        self.summary = f"{matrix_table.summary(found)} Select a cell to see the reason."
+        self.html = matrix_table.to_html(self._matrix, found)
 
     def _reason(self) -> str:
         if not self.chosen:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.widgets import AccessMatrix, WhoCan
+from k8scourse.widgets import AccessMatrix, EscalationGraph, WhoCan
 from k8scourse.widgets.base import update_all
 from tests.support.analysis.policies import POLICY, binding
 
@@ -93,3 +93,24 @@ def test_for_a_misspelt_resource_the_correction_comes_first(cluster: Cluster) ->
     assert widget.answer == "<p>the resource &quot;podz&quot; does not exist; did you mean pods?</p>"
     assert widget.static_html().startswith(widget.answer)
     assert widget.describe().startswith('the resource "podz" does not exist; did you mean pods?\n')
+
+
+@pytest.mark.parametrize(
+    ("widget_type", "search"),
+    [
+        (EscalationGraph, "k8scourse.widgets.escalation_graph.who_could_become_admin"),
+        (AccessMatrix, "k8scourse.views.access.matrix"),
+    ],
+)
+def test_a_widget_searches_again_only_after_a_change_that_matters(widget_type, search, monkeypatch):
+    cluster = Cluster(nodes=1)
+    widget = widget_type(cluster)
+    with monkeypatch.context() as patch:
+        patch.delattr(search)
+        cluster.kubectl("create configmap unrelated")
+        cluster.run("1m")
+        widget.refresh()
+    cluster.kubectl("create clusterrolebinding ann --clusterrole=cluster-admin --user=ann")
+    widget.refresh()
+    assert "ann" in widget.describe()
+    widget.close()

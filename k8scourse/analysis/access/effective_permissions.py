@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from itertools import chain
+from operator import attrgetter
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8scourse.analysis.access.matches import MatchingRule, RuleFinder
@@ -39,7 +40,24 @@ class EscalationTarget(NamedTuple):
     account: Subject | None = None
 
 
-@dataclass(frozen=True, slots=True)
+class ByNamespace[Item]:
+    """Items that can be listed for a few namespaces, without looking at the others."""
+
+    def __init__(self, items: Iterable[Item], namespace_of: Callable[[Item], str] = attrgetter("namespace")) -> None:
+        self._items = tuple(items)
+        self._positions: dict[str, list[int]] = {}
+        for position, item in enumerate(self._items):
+            self._positions.setdefault(namespace_of(item), []).append(position)
+
+    def within(self, namespaces: Iterable[str] | None) -> Sequence[Item]:
+        """Return the items of *namespaces*, or all for None, in their original order."""
+        if namespaces is None:
+            return self._items
+        positions = [position for namespace in namespaces for position in self._positions.get(namespace, ())]
+        return [self._items[position] for position in sorted(positions)]
+
+
+@dataclass(frozen=True)
 class AttackSurface:
     """The RBAC policy and the cluster objects that are relevant to privilege escalation."""
 
@@ -54,6 +72,40 @@ class AttackSurface:
     workloads: tuple[EscalationTarget, ...]
     subjects: tuple[Subject, ...]
     """All subjects of bindings, except system components."""
+
+    @cached_property
+    def index(self) -> SurfaceIndex:
+        """The same objects by namespace."""
+        return SurfaceIndex(self)
+
+
+class SurfaceIndex:
+    """An attack surface by namespace. Most identities have permissions in only a few."""
+
+    def __init__(self, surface: AttackSurface) -> None:
+        self.namespaces = ByNamespace(surface.namespaces, str)
+        self.accounts = ByNamespace(surface.accounts)
+        self.pods = ByNamespace(surface.pods)
+        self.secrets = ByNamespace(surface.secrets)
+        self.workloads = ByNamespace(surface.workloads)
+        self.roles = ByNamespace(surface.policy.roles.values(), _namespace_of)
+        self.bindings = ByNamespace(surface.policy.bindings, _namespace_of)
+        named = dict.fromkeys(subject for subject in (*surface.subjects, *surface.accounts) if subject.namespace)
+        self.named_accounts = ByNamespace(named)
+        """Also those that a binding names although they do not exist."""
+        self._covering: dict[tuple[int, str, str], tuple[Object | None, bool]] = {}
+
+    def covers(self, grant: Grant, verb: str, resource: str) -> bool:
+        """Return whether a grant allows *verb* for some object. Many identities share a role, so this is cached."""
+        key = id(grant.role), verb, resource
+        if key not in self._covering:  # The entry refers to the role, so that its id is not reused.
+            info = _request_info(verb, resource)
+            self._covering[key] = grant.role, any(covers_kind(rule, info) for rule in grant.rules)
+        return self._covering[key][1]
+
+
+def _namespace_of(obj: Object) -> str:
+    return obj["metadata"].get("namespace", "")
 
 
 def attack_surface(cluster: BaseCluster) -> AttackSurface:
@@ -73,8 +125,9 @@ def attack_surface(cluster: BaseCluster) -> AttackSurface:
 
 
 def _objects(cluster: BaseCluster, kind: str) -> list[Object]:
-    """Return the objects of all namespaces. A result says for itself whether an export may lack some."""
-    return cluster.list(kind, namespace=None, allow_unknown=True)
+    """Return the objects of all namespaces, in the order in which the API server lists them."""
+    objects = cluster.view.informers.list(kind)
+    return sorted(objects, key=lambda obj: f"{_namespace_of(obj)}/{obj['metadata']['name']}")
 
 
 def service_accounts(cluster: BaseCluster) -> tuple[Subject, ...]:
@@ -141,10 +194,15 @@ class EffectivePermissions:
     @property
     def are_unlimited(self) -> bool:
         """Whether the actor's permissions are equivalent to cluster-admin."""
-        everywhere = self._grants.get("", ())
-        return MASTERS in self.actor.user.groups or any(
-            is_wildcard_rule(rule) for one in everywhere for rule in one.rules
-        )
+        return MASTERS in self.actor.user.groups or self.has_wildcard_in("")
+
+    def has_wildcard_in(self, namespace: str) -> bool:
+        """Return whether a grant in *namespace*, or in the cluster for "", allows everything there."""
+        return any(is_wildcard_rule(rule) for grant in self._grants.get(namespace, ()) for rule in grant.rules)
+
+    def has_role_in(self, namespace: str, role: Object) -> bool:
+        """Return whether a grant in *namespace*, or in the cluster for "", is of *role*."""
+        return any(grant.role is role for grant in self._grants.get(namespace, ()))
 
     def may(self, verb: str, resource: str, namespace: str = "", name: str = "") -> MatchingRule | None:
         """Return the rule that allows a request, or None. *resource* has the form pods/exec or
@@ -161,6 +219,14 @@ class EffectivePermissions:
         """Return whether any of *verbs* is allowed for some object. This is cheaper than checking each name."""
         return any(self._relevant_grants(verb, resource, scope) for verb in verbs for scope in {"", namespace})
 
+    def namespaces_for(self, verbs: Sequence[str], *resources: str) -> set[str] | None:
+        """Return the namespaces in which one of *verbs* is allowed for some of *resources*, or None for all."""
+        scopes = set()
+        for scope in self._grants:
+            if any(self._relevant_grants(verb, resource, scope) for verb in verbs for resource in resources):
+                scopes.add(scope)
+        return None if "" in scopes else scopes
+
     def _relevant_grants(self, verb: str, resource: str, scope: str) -> list[Grant]:
         """Return the grants in *scope* that allow *verb* for at least one object."""
         granted = self._grants.get(scope)
@@ -168,8 +234,7 @@ class EffectivePermissions:
             return []
         key = (verb, resource, scope)
         if key not in self._about:
-            info = _request_info(verb, resource)
-            self._about[key] = [one for one in granted if any(covers_kind(rule, info) for rule in one.rules)]
+            self._about[key] = [one for one in granted if self.surface.index.covers(one, verb, resource)]
         return self._about[key]
 
     def may_one_of(

@@ -142,14 +142,23 @@ class _Search:
 
     def __init__(self, surface: AttackSurface) -> None:
         self._surface = surface
-        self._known: dict[Any, tuple[EscalationAction, ...] | None] = {}
+        self._is_admin: dict[Any, bool] = {}
+        self._known: dict[Any, dict[Any, EscalationAction]] = {}
 
-    def _actions(self, actor: Actor) -> tuple[EscalationAction, ...] | None:
-        """Return the escalation actions available to *actor*, or None if it already has all permissions."""
-        if actor.key not in self._known:
-            permissions = EffectivePermissions(self._surface, actor)
-            self._known[actor.key] = None if permissions.are_unlimited else tuple(escalation_actions(permissions))
-        return self._known[actor.key]
+    def _has_all_permissions(self, actor: Actor) -> bool:
+        key = actor.key
+        if key not in self._is_admin:
+            self._is_admin[key] = EffectivePermissions(self._surface, actor).are_unlimited
+        return self._is_admin[key]
+
+    def _actions(self, actor: Actor) -> dict[Any, EscalationAction]:
+        """Return the first action that leads to each identity that *actor* can become, by the identity's key."""
+        key = actor.key
+        if key not in self._known:
+            actions = self._known[key] = {}
+            for action in escalation_actions(EffectivePermissions(self._surface, actor)):
+                actions.setdefault(action.becomes.key, action)
+        return self._known[key]
 
     def shortest_path(self, subject: Subject) -> Escalation:
         """Find the shortest path from *subject* to cluster-admin by breadth-first search."""
@@ -159,13 +168,15 @@ class _Search:
         reached: dict[str, None] = {}
         while waiting:
             actor = waiting.popleft()
-            reached[actor.text] = None
-            following = self._actions(actor)
-            if following is None:
+            name = actor.text
+            reached[name] = None
+            if self._has_all_permissions(actor):
                 return Escalation(subject, _reconstruct_path(predecessors, actor), actor is start, tuple(reached)[1:])
-            for move in following:
-                if move.becomes.key not in predecessors and len(predecessors) < MAX_ACTORS:
-                    predecessors[move.becomes.key] = (actor, EscalationStep(actor.text, move.text, move.matches))
+            if len(predecessors) == MAX_ACTORS:
+                continue
+            for key, move in self._actions(actor).items():
+                if key not in predecessors and len(predecessors) < MAX_ACTORS:
+                    predecessors[key] = (actor, EscalationStep(name, move.text, move.matches))
                     waiting.append(move.becomes)
         return Escalation(subject, (), False, tuple(reached)[1:])
 

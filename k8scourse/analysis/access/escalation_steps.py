@@ -42,16 +42,14 @@ def _actor_for(account: Subject | None) -> Actor:
 
 def _via_new_pods(permissions: EffectivePermissions) -> Iterator[EscalationAction]:
     """Yield escalations through pod creation: a pod can run as any ServiceAccount in its namespace."""
-    for namespace in permissions.surface.namespaces:
+    index = permissions.surface.index
+    for namespace in index.namespaces.within(permissions.namespaces_for(("create", *CHANGE), "pods", *WORKLOADS)):
         found = _pod_creation_method(permissions, namespace)
         if found is None:
             continue
         text, match = found
-        for account in permissions.surface.accounts:
-            if account.namespace == namespace:
-                yield EscalationAction(
-                    f"{text} that runs as {account}, and use its token", _actor_for(account), (match,)
-                )
+        for account in index.accounts.within([namespace]):
+            yield EscalationAction(f"{text} that runs as {account}, and use its token", _actor_for(account), (match,))
 
 
 def _pod_creation_method(permissions: EffectivePermissions, namespace: str) -> tuple[str, MatchingRule] | None:
@@ -60,12 +58,8 @@ def _pod_creation_method(permissions: EffectivePermissions, namespace: str) -> t
         if match is not None:
             what = "a pod" if resource == "pods" else f"a workload ({resource})"
             return f"create {what} in namespace {namespace}", match
-    for workload in permissions.surface.workloads:
-        match = (
-            permissions.may_one_of(CHANGE, workload.resource, namespace, workload.name)
-            if workload.namespace == namespace
-            else None
-        )
+    for workload in permissions.surface.index.workloads.within([namespace]):
+        match = permissions.may_one_of(CHANGE, workload.resource, namespace, workload.name)
         if match is not None:
             return f"change the pod template of {workload.resource} {namespace}/{workload.name} to one", match
     return None
@@ -81,15 +75,21 @@ _POD_ACCESS_METHODS: tuple[tuple[str, tuple[str, ...], str], ...] = (
 def _via_running_pods(permissions: EffectivePermissions) -> Iterator[EscalationAction]:
     """Yield escalations that read the token mounted in a running pod."""
     kubelet = permissions.may_one_of(("get", "create"), "nodes/proxy")
-    for pod in permissions.surface.pods:
+    namespaces = permissions.namespaces_for(("create", *CHANGE), *(method[0] for method in _POD_ACCESS_METHODS))
+    exposed: set[Subject | None] = set()
+    for pod in permissions.surface.index.pods.within(namespaces if kubelet is None else None):
+        if pod.account in exposed:  # Another pod leads to the same identity.
+            continue
         name = f"pod {pod.namespace}/{pod.name}, which has the token of {pod.account}"
         for resource, verbs, text in _POD_ACCESS_METHODS:
             match = permissions.may_one_of(verbs, resource, pod.namespace, pod.name)
             if match is not None:
+                exposed.add(pod.account)
                 yield EscalationAction(f"{text} {name}", _actor_for(pod.account), (match,))
                 break
         else:
             if kubelet is not None:
+                exposed.add(pod.account)
                 yield EscalationAction(
                     f"ask the kubelet to run a command in {name}", _actor_for(pod.account), (kubelet,)
                 )
@@ -97,37 +97,41 @@ def _via_running_pods(permissions: EffectivePermissions) -> Iterator[EscalationA
 
 def _via_tokens(permissions: EffectivePermissions) -> Iterator[EscalationAction]:
     """Yield escalations that request a token or read one from a Secret."""
-    for account in permissions.surface.accounts:
+    index = permissions.surface.index
+    for account in index.accounts.within(permissions.namespaces_for(["create"], "serviceaccounts/token")):
         match = permissions.may("create", "serviceaccounts/token", account.namespace, account.name)
         if match is not None:
             yield EscalationAction(f"request a token for {account}", _actor_for(account), (match,))
-    for secret in permissions.surface.secrets:
+    readable = permissions.namespaces_for(READ, "secrets")
+    for secret in index.secrets.within(readable):
         match = permissions.may("get", "secrets", secret.namespace, secret.name) or permissions.may_one_of(
             READ[1:], "secrets", secret.namespace
         )
         if match is not None:
             text = f"read the token of {secret.account} in Secret {secret.namespace}/{secret.name}"
             yield EscalationAction(text, _actor_for(secret.account), (match,))
-    for namespace in permissions.surface.namespaces:
+    for namespace in index.namespaces.within(readable):
         create, read = (
             permissions.may("create", "secrets", namespace),
             permissions.may_one_of(READ, "secrets", namespace),
         )
         if create is None or read is None:
             continue
-        for account in permissions.surface.accounts:
-            if account.namespace == namespace:
-                text = f"create a token Secret for {account}, and read the token that the controller stores in it"
-                yield EscalationAction(text, _actor_for(account), (create, read))
+        for account in index.accounts.within([namespace]):
+            text = f"create a token Secret for {account}, and read the token that the controller stores in it"
+            yield EscalationAction(text, _actor_for(account), (create, read))
 
 
 def _via_impersonation(permissions: EffectivePermissions) -> Iterator[EscalationAction]:
     """Yield escalations that impersonate a user, group or ServiceAccount."""
-    subjects = (*permissions.surface.subjects, *permissions.surface.accounts)
-    for account in dict.fromkeys(one for one in subjects if one.namespace):
+    namespaces = permissions.namespaces_for(["impersonate"], "serviceaccounts")
+    for account in permissions.surface.index.named_accounts.within(namespaces):
         match = permissions.may("impersonate", "serviceaccounts", account.namespace, account.name)
         if match is not None:
             yield EscalationAction(f"send requests as {account} (--as)", _actor_for(account), (match,))
+    if not permissions.may_for_any_object(["impersonate"], "users"):
+        return
+    subjects = permissions.surface.subjects
     users = {one.name: permissions.may("impersonate", "users", name=one.name) for one in subjects if one.kind == USER}
     users["anybody"] = permissions.may("impersonate", "users", name="anybody")
     names = dict.fromkeys([MASTERS, *(one.name for one in subjects if one.kind == GROUP)])
@@ -146,17 +150,19 @@ def _via_impersonation(permissions: EffectivePermissions) -> Iterator[Escalation
 
 def _via_bind(permissions: EffectivePermissions) -> Iterator[EscalationAction]:
     """Yield escalations that use the `bind` verb to bind a role without holding its permissions."""
-    for namespace in ("", *permissions.surface.namespaces):
+    namespaces = permissions.namespaces_for(["bind"], f"roles.{RBAC}", f"clusterroles.{RBAC}")
+    for namespace in ("", *permissions.surface.index.namespaces.within(namespaces)):
         resource = f"{'rolebindings' if namespace else 'clusterrolebindings'}.{RBAC}"
         write = permissions.may("create", resource, namespace) or _binding_update_proof(
             permissions, resource, namespace
         )
-        if write is None:
+        # The search would go on binding roles that add nothing, until it reaches its limit.
+        if write is None or permissions.has_wildcard_in(namespace):
             continue
         for kind, role in _roles_within(permissions, namespace):
             name = role["metadata"]["name"]
             bind = permissions.may("bind", f"{kind.lower()}s.{RBAC}", namespace, name)
-            if bind is None:
+            if bind is None or permissions.has_role_in(namespace, role):
                 continue
             where = f"in namespace {namespace}" if namespace else "for the whole cluster"
             gained = _actor_with_role(permissions, kind, role, namespace)
@@ -169,16 +175,14 @@ def _binding_update_proof(permissions: EffectivePermissions, resource: str, name
     """Return the rule that lets the actor add a subject to an existing binding, or None."""
     if not permissions.may_for_any_object(CHANGE, resource, namespace):
         return None
-    names = [one["metadata"]["name"] for one in permissions.surface.policy.bindings
-             if one["metadata"].get("namespace", "") == namespace]  # fmt: skip
+    names = [binding["metadata"]["name"] for binding in permissions.surface.index.bindings.within([namespace])]
     return next(filter(None, (permissions.may_one_of(CHANGE, resource, namespace, name) for name in names)), None)
 
 
 def _roles_within(permissions: EffectivePermissions, namespace: str) -> list[tuple[str, Object]]:
     """Return the roles that a binding in *namespace* can reference, unrestricted roles first."""
-    policy = permissions.surface.policy
-    found = [("ClusterRole", role) for role in policy.cluster_roles.values()]
-    found += [("Role", role) for (home, _), role in policy.roles.items() if namespace and home == namespace]
+    found = [("ClusterRole", role) for role in permissions.surface.policy.cluster_roles.values()]
+    found += [("Role", role) for role in permissions.surface.index.roles.within([namespace])]
     return sorted(found, key=lambda one: not any(map(is_wildcard_rule, one[1].get("rules") or ())))
 
 
@@ -196,7 +200,7 @@ def _actor_with_role(permissions: EffectivePermissions, kind: str, role: Object,
 def _via_escalate(permissions: EffectivePermissions) -> Iterator[EscalationAction]:
     """Yield escalations that use the `escalate` verb to add rules to one of the actor's own roles."""
     for grant in permissions.grants:
-        if grant.role is None or any(map(is_wildcard_rule, grant.rules)):
+        if grant.role is None or permissions.has_wildcard_in(grant.namespace):
             continue
         kind, name = grant.binding["roleRef"]["kind"], grant.binding["roleRef"]["name"]
         resource, home = f"{kind.lower()}s.{RBAC}", grant.namespace if kind == "Role" else ""

@@ -2,21 +2,23 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from difflib import get_close_matches
-from functools import cached_property
-from itertools import product
-from operator import is_not
-from typing import TYPE_CHECKING, Any
+from functools import cache, cached_property
+from itertools import chain
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8scourse.analysis.display import Displayable
 from k8scourse.analysis.manifests.lineage import pod_templates, reference
 from k8scourse.analysis.policies.descriptions import subject_text
+from k8scourse.analysis.policies.lookup import AddressLookup, PodLookup, for_many_connections, selection_key
 from k8scourse.analysis.reasons.words import endpoint_phrase, policies_phrase
 from k8scourse.cluster.origins import SourceLocation
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path
-from k8scourse.kube.machinery.labels import EVERYTHING
+from k8scourse.kube.machinery.labels import EVERYTHING, Selector, selector_from_set
+from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.addresses import key_of
 from k8scourse.kube.networking.name_server import name_servers
 from k8scourse.kube.networking.policies.endpoints import POD, Endpoint
@@ -33,10 +35,13 @@ from k8scourse.kube.networking.policies.rules import (
     Rule,
     network,
 )
-from k8scourse.kube.networking.policies.verdict import NO_RULE, RULE, Connection
+from k8scourse.kube.networking.policies.verdict import NO_RULE, RULE, Connection, ConnectionVerdict
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
+    from k8scourse.kube.networking.policies.network import ClusterNetwork
+
+_NamedPorts = frozenset[tuple[str, str, int]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,12 +87,24 @@ class PolicyWarnings(Displayable):
     __repr__ = __str__
 
 
+class _ForwardedPort(NamedTuple):
+    """A port of a Service that leads to another port of its Pods."""
+
+    position: int
+    service: Object
+    target: int | str
+
+
 class PolicyLinter:
     """A linter for the network policies of one cluster."""
 
     def __init__(self, cluster: BaseCluster) -> None:
         self._cluster = cluster
         self._network = cluster.view.network
+        self._samples: dict[object, list[Endpoint]] = {}
+        self._resembles_known_value = cache(self._search_similar_value)
+        self._cannot_resolve = cache(self._is_dns_denied)
+        self._ports_to_try = cache(self._listed_ports_of)
         self._checks: tuple[Callable[[Policy], Iterator[PolicyWarning]], ...] = (
             self._check_policy_types,
             self._check_pod_selector,
@@ -119,15 +136,83 @@ class PolicyLinter:
         return PolicyWarning(rule, str(policy), text, remedy, place)
 
     def _selected_pods(self, policy: Policy) -> list[Endpoint]:
-        behavior = self._network.behaviour
-        return [end for end in self._network.endpoints if end.is_selectable(behavior) and policy.subject.match(end)]
+        return self._pods.matching(policy.subject)
 
     def _matching_pods(self, peer: Pods) -> list[Endpoint]:
         """Return the pods that *peer* matches, including implicit DNS servers that have no Pod object."""
-        behavior = self._network.behaviour
-        servers = [server for server, _ in name_servers(self._cluster.view.informers, self._network)]
-        unseen = [server for server in servers if self._network.find(str(server)) is None]
-        return [end for end in (*self._network.endpoints, *unseen) if end.is_selectable(behavior) and peer.match(end)]
+        return self._peers.matching(peer)
+
+    def _sample_of(self, lookup: PodLookup, peer: Pods) -> list[Endpoint]:
+        key = lookup, selection_key(peer)
+        if key not in self._samples:
+            self._samples[key] = _sample(lookup.matching(peer))
+        return self._samples[key]
+
+    def _evaluate(self, connection: Connection) -> ConnectionVerdict:
+        return self._indexed_network.evaluate(connection)
+
+    @cached_property
+    def _indexed_network(self) -> ClusterNetwork:
+        return for_many_connections(self._network)
+
+    @cached_property
+    def _pods(self) -> PodLookup:
+        return PodLookup(end for end in self._network.endpoints if end.is_selectable(self._network.behaviour))
+
+    @cached_property
+    def _peers(self) -> PodLookup:
+        unseen = [server for server, _ in self._name_servers if self._network.find(str(server)) is None]
+        if not unseen:
+            return self._pods
+        ends = (*self._network.endpoints, *unseen)
+        return PodLookup(end for end in ends if end.is_selectable(self._network.behaviour))
+
+    @cached_property
+    def _all_pods(self) -> PodLookup:
+        """Also those in their node's network, which a Service can select."""
+        return PodLookup(self._network.endpoints)
+
+    @cached_property
+    def _name_servers(self) -> list[tuple[Endpoint, int]]:
+        return name_servers(self._cluster.view.informers, self._network)
+
+    @cached_property
+    def _pod_addresses(self) -> AddressLookup[Endpoint]:
+        return AddressLookup(
+            (end.address, end) for end in self._network.endpoints if end.address and not end.host_network
+        )
+
+    @cached_property
+    def _service_addresses(self) -> AddressLookup[Object]:
+        services = self._cluster.view.informers.list("services")
+        addresses = [(service["spec"].get("clusterIP") or "None", service) for service in services]
+        return AddressLookup((address, service) for address, service in addresses if address != "None")
+
+    @cached_property
+    def _forwarded_ports(self) -> dict[tuple[int, str], dict[str, list[_ForwardedPort]]]:
+        """The ports by their number and protocol, and then by the first Pod behind them."""
+        ports: dict[tuple[int, str], dict[str, list[_ForwardedPort]]] = {}
+        for position, service in enumerate(self._cluster.view.informers.list("services")):
+            behind = self._service_pods(service)
+            if not behind or service["spec"].get("clusterIP") == "None":
+                continue
+            for port in service["spec"].get("ports") or ():
+                target = port.get("targetPort", port["port"])
+                if target != port["port"]:
+                    by_pod = ports.setdefault((port["port"], port.get("protocol", "TCP")), {})
+                    by_pod.setdefault(min(behind), []).append(_ForwardedPort(position, service, target))
+        return ports
+
+    @cached_property
+    def _policies_by_subject(self) -> dict[tuple[str, Selector], list[tuple[int, Policy]]]:
+        policies = defaultdict(list)
+        for position, policy in enumerate(chain.from_iterable(self._network.book.by_namespace.values())):
+            policies[policy.namespace, policy.subject.pods].append((position, policy))
+        return policies
+
+    @cached_property
+    def _known_values(self) -> set[str]:
+        return {value for end in self._network.endpoints for value in (*end.labels.values(), end.namespace)}
 
     @cached_property
     def _namespaces(self) -> dict[str, dict[str, str]]:
@@ -135,21 +220,25 @@ class PolicyLinter:
         return {one["name"]: one.get("labels") or {} for one in found}
 
     @cached_property
-    def _templates(self) -> list[Endpoint]:
+    def _templates(self) -> PodLookup:
         """A pod for each workload, because a CronJob or a Deployment that scales to zero often has none."""
         found = ((one["metadata"]["namespace"], labels) for one, labels in pod_templates(self._cluster))
-        return [
+        return PodLookup(
             Endpoint(POD, "", namespace=name, labels=labels, namespace_labels=self._namespaces.get(name, {}))
             for name, labels in found
-        ]
+        )
 
     def _is_defined_elsewhere(self, peer: Pods) -> bool:
         """Return whether a peer that matches no pod may be in another namespace, as nothing resembles its labels."""
+        if peer.namespace:
+            return False
         has_namespace = any(map(peer.namespaces.matches, self._namespaces.values()))
         selector = peer.pods if has_namespace else peer.namespaces
-        known = {value for end in self._network.endpoints for value in (*end.labels.values(), end.namespace)}
         selected = (value for one in selector.requirements for value in one.values)
-        return not peer.namespace and not any(get_close_matches(value, known, cutoff=0.66) for value in selected)
+        return not any(map(self._resembles_known_value, selected))
+
+    def _search_similar_value(self, value: str) -> bool:
+        return any(get_close_matches(value, [known], cutoff=0.66) for known in self._known_values)
 
     # Checks on the policy spec
 
@@ -175,7 +264,7 @@ class PolicyLinter:
                     yield self._warning("types", policy, ("spec",), text, "Write policyTypes: [Ingress].")
 
     def _check_pod_selector(self, policy: Policy) -> Iterator[PolicyWarning]:
-        if not self._selected_pods(policy) and not any(map(policy.subject.match, self._templates)):
+        if not self._selected_pods(policy) and not self._templates.matching(policy.subject):
             where = f"namespace {policy.namespace}" if policy.namespace else "this cluster"
             yield self._warning("selector", policy, policy.subject.path, f"it selects no pods in {where}")
 
@@ -187,21 +276,17 @@ class PolicyLinter:
             for peer in rule.peers:
                 if isinstance(peer, Block):
                     yield from self._check_ip_block(policy, peer)
-                elif not self._matching_pods(peer) and not any(map(peer.match, self._templates)):
+                elif not self._matching_pods(peer) and not self._templates.matching(peer):
                     check = "elsewhere" if self._is_defined_elsewhere(peer) else "selector"
                     yield self._warning(check, policy, peer.path, f"{_place(peer.path)} matches no existing pods")
 
     def _check_ip_block(self, policy: Policy, block: Block) -> Iterator[PolicyWarning]:
         """Warn about a narrow ipBlock that covers pod or Service IPs. Wide ranges are assumed to be intentional."""
-        inside = [
-            end for end in self._network.endpoints if not end.host_network and end.address and block.match(end.address)
-        ]
-        if inside and network(block.cidr).prefixlen > 8:
+        if network(block.cidr).prefixlen > 8 and self._pod_addresses.within(block):
             text = f"{_place(block.path)} covers pod IPs, which are not stable and which some plugins do not match"
             yield self._warning("block", policy, block.path, text, "Select pods by their labels.")
-        for service in self._cluster.view.informers.list("services"):
-            address = service["spec"].get("clusterIP") or "None"
-            if address != "None" and network(block.cidr).prefixlen > 16 and block.match(address):
+        if network(block.cidr).prefixlen > 16:
+            for service in self._service_addresses.within(block):
                 text = (
                     f"{_place(block.path)} covers the IP of Service {key_of(service)}, but policies apply to its pods"
                 )
@@ -232,7 +317,7 @@ class PolicyLinter:
 
     def _targets(self, rule: Rule) -> list[Endpoint]:
         if not rule.peers:
-            return list(self._network.endpoints)
+            return self._network.endpoints
         return [end for peer in rule.peers if isinstance(peer, Pods) for end in self._matching_pods(peer)]
 
     def _check_port(self, policy: Policy, entry: Ports, targets: Sequence[Endpoint]) -> Iterator[PolicyWarning]:
@@ -243,35 +328,31 @@ class PolicyLinter:
                 text = f'none of the destination pods has a port named "{entry.name}"'
                 yield self._warning("port", policy, entry.path, text)
             return
+        by_pod = self._forwarded_ports.get((entry.first, entry.protocol))
+        if not by_pod or entry.first != entry.last:
+            return
         names = {str(end) for end in targets}
-        for service in self._cluster.view.informers.list("services"):
-            for port in service["spec"].get("ports") or () if entry.first == entry.last else ():
-                target = port.get("targetPort", port["port"])
-                requested = port["port"] == entry.first and port.get("protocol", "TCP") == entry.protocol
-                if not requested or target == entry.first or service["spec"].get("clusterIP") == "None":
-                    continue
-                behind = self._service_pods(service)
-                if behind and behind <= names:
-                    name = service["metadata"]["name"]
-                    text = f"{entry.first} is the port of the Service `{name}`, which forwards to {target}"
-                    yield self._warning("port", policy, entry.path, text, f"Write port: {target}.")
+        candidates = [port for name in names for port in by_pod.get(name, ())]
+        for _, service, target in sorted(candidates, key=lambda port: port.position):
+            if self._service_pods(service) <= names:
+                name = service["metadata"]["name"]
+                text = f"{entry.first} is the port of the Service `{name}`, which forwards to {target}"
+                yield self._warning("port", policy, entry.path, text, f"Write port: {target}.")
 
     def _service_pods(self, service: dict[str, Any]) -> set[str]:
         labels, home = service["spec"].get("selector") or {}, service["metadata"]["namespace"]
-        return {
-            str(end)
-            for end in self._network.endpoints
-            if labels and end.namespace == home and labels.items() <= end.labels.items()
-        }
+        if not labels:
+            return set()
+        return {str(end) for end in self._all_pods.matching(Pods((), home, pods=selector_from_set(labels)))}
 
     def _check_shadowed_rules(self, policy: Policy) -> Iterator[PolicyWarning]:
         """Warn about rules that a broader rule for the same pods makes redundant."""
         if policy.tier != NAMESPACED:
             return
+        subjects = {(policy.namespace, policy.subject.pods), (policy.namespace, EVERYTHING)}
+        others = sorted(entry for subject in subjects for entry in self._policies_by_subject.get(subject, ()))
         for direction, rule in self._rules(policy):
-            for other in self._network.book.by_namespace.get(policy.namespace, ()):
-                if other.subject.pods not in (policy.subject.pods, EVERYTHING):
-                    continue
+            for _, other in others:
                 wider = next(
                     (
                         again
@@ -294,15 +375,15 @@ class PolicyLinter:
         """Warn if the selected pods cannot reach the cluster DNS."""
         if policy.rules[EGRESS] is None:
             return
-        servers = name_servers(self._cluster.view.informers, self._network)
-        for end in self._selected_pods(policy):
-            verdicts = [self._network.evaluate(Connection(end, server, port, "UDP")) for server, port in servers]
-            if verdicts and not any(verdict.allowed for verdict in verdicts):
-                who = subject_text(policy)
-                text = f"{who[0].lower()}{who[1:]} cannot resolve names: DNS is unreachable on UDP port 53"
-                remedy = "Allow UDP and TCP port 53 to pods labeled k8s-app=kube-dns in namespace kube-system."
-                yield self._warning("dns", policy, ("spec", "egress"), text, remedy)
-                return
+        if self._name_servers and any(map(self._cannot_resolve, self._selected_pods(policy))):
+            who = subject_text(policy)
+            text = f"{who[0].lower()}{who[1:]} cannot resolve names: DNS is unreachable on UDP port 53"
+            remedy = "Allow UDP and TCP port 53 to pods labeled k8s-app=kube-dns in namespace kube-system."
+            yield self._warning("dns", policy, ("spec", "egress"), text, remedy)
+
+    def _is_dns_denied(self, pod: Endpoint) -> bool:
+        queries = [Connection(pod, server, port, "UDP") for server, port in self._name_servers]
+        return not any(self._evaluate(query).allowed for query in queries)
 
     def _check_peer_policies(self, policy: Policy) -> Iterator[PolicyWarning]:
         """Warn about connections that this policy allows but the peer's policies deny."""
@@ -323,36 +404,39 @@ class PolicyLinter:
         self, policy: Policy, direction: str, rule: Rule, peer: Peer
     ) -> tuple[Endpoint, Endpoint, str, str] | None:
         """Return a denied connection if the peers' policies deny everything that one port entry of *rule* allows."""
-        others = self._matching_pods(peer) if isinstance(peer, Pods) else []
-        ends = [pair for pair in product(_sample(self._selected_pods(policy)), _sample(others)) if is_not(*pair)]
-        if direction != EGRESS:
-            ends = [pair[::-1] for pair in ends]
-        for connections in self._connections_by_port_entry(rule, ends):
-            verdicts = [self._network.evaluate(connection) for connection in connections]
-            if any(verdict.allowed for verdict in verdicts):
-                continue
-            for verdict in verdicts:
+        if not isinstance(peer, Pods):
+            return None
+        for entry in rule.ports or [None]:
+            denied_by_peer = None
+            for connection in self._connections(policy, direction, peer, entry):
+                verdict = self._evaluate(connection)
+                if verdict.allowed:
+                    denied_by_peer = None
+                    break
                 here, beyond = verdict.sides if direction == EGRESS else verdict.sides[::-1]
-                if here.reason == RULE and beyond.reason == NO_RULE:
-                    one = verdict.connection
+                if denied_by_peer is None and here.reason == RULE and beyond.reason == NO_RULE:
                     refusing = policies_phrase([denying.name for denying in beyond.policies])
-                    return one.source, one.destination, f"{one.port}/{one.protocol}", refusing
+                    port = f"{connection.port}/{connection.protocol}"
+                    denied_by_peer = connection.source, connection.destination, port, refusing
+            if denied_by_peer is not None:
+                return denied_by_peer
         return None
 
-    def _connections_by_port_entry(
-        self, rule: Rule, ends: Sequence[tuple[Endpoint, ...]]
-    ) -> Iterator[list[Connection]]:
-        """Yield for each port entry of a rule some connections to its ports, between pairs of source and target."""
-        # A rule without ports is useful if any port that some policy lists is open.
-        rules = [other for policy in self._network.book.policies for _, other in self._rules(policy)]
-        listed = [entry for other in rules for entry in other.ports]
-        usual = [] if rule.ports else [(80, "TCP")]
-        for entries in [[entry] for entry in rule.ports] or [listed]:
-            connections = []
-            for source, target in ends:
-                ports = dict.fromkeys((*usual, *_sample_ports(entries, target)))
-                connections += [Connection(source, target, *port) for port in ports]
-            yield connections
+    def _connections(self, policy: Policy, direction: str, peer: Pods, entry: Ports | None) -> Iterator[Connection]:
+        """Yield some connections between a policy's pods and a peer, for a port entry or for a rule without ports."""
+        for own in self._sample_of(self._pods, policy.subject):
+            for other in self._sample_of(self._peers, peer):
+                if own is other:
+                    continue
+                source, target = (own, other) if direction == EGRESS else (other, own)
+                ports = self._ports_to_try(target.ports) if entry is None else _sample_ports([entry], target.ports)
+                yield from (Connection(source, target, *port) for port in ports)
+
+    def _listed_ports_of(self, named_ports: _NamedPorts) -> list[tuple[int, str]]:
+        """Return the ports to try for a rule without ports, which is useful if any port that a policy lists is open."""
+        rules = [rule for policy in self._network.book.policies for _, rule in self._rules(policy)]
+        listed = [entry for rule in rules for entry in rule.ports]
+        return list(dict.fromkeys([(80, "TCP"), *_sample_ports(listed, named_ports)]))
 
 
 def _place(path: Path) -> str:
@@ -370,11 +454,11 @@ def _sample(pods: Sequence[Endpoint]) -> list[Endpoint]:
     return [pod for group in groups.values() for pod in group[:2]]
 
 
-def _sample_ports(entries: Sequence[Ports], target: Endpoint) -> Iterator[tuple[int, str]]:
+def _sample_ports(entries: Sequence[Ports], named_ports: _NamedPorts) -> Iterator[tuple[int, str]]:
     """Yield a representative (port, protocol) for each port entry."""
     for entry in entries:
         if entry.name:
-            yield from ((number, protocol) for name, protocol, number in sorted(target.ports) if name == entry.name)
+            yield from ((number, protocol) for name, protocol, number in sorted(named_ports) if name == entry.name)
         else:
             yield entry.first, entry.protocol
 

@@ -5,16 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from itertools import permutations
-from typing import Any
+from typing import Any, NamedTuple
 
 from k8scourse.analysis.display import Displayable
+from k8scourse.analysis.policies.lookup import for_many_connections
 from k8scourse.analysis.policies.ports import verdict_on
 from k8scourse.kube.kubectl.printers import tabwriter
 from k8scourse.kube.machinery.unknown import UNKNOWN, Unknown, require_known
 from k8scourse.kube.networking.policies.behavior import alternatives
-from k8scourse.kube.networking.policies.endpoints import Endpoint
+from k8scourse.kube.networking.policies.classes import EquivalenceClasses
+from k8scourse.kube.networking.policies.endpoints import POD, Endpoint
 from k8scourse.kube.networking.policies.network import ClusterNetwork
+from k8scourse.kube.networking.policies.rules import merge_matched_attributes
+from k8scourse.kube.networking.policies.verdict import ITSELF, OWN_NODE
 
 YES, NO, SELF = "yes", "no", "-"
 PLUGIN_LEGEND = "?: depends on the network plugin"
@@ -53,13 +56,17 @@ class ReachMatrix(Displayable):
     def _denied_set(self) -> frozenset[Pair]:
         return frozenset(self.denied)
 
+    @cached_property
+    def _name_set(self) -> frozenset[str]:
+        return frozenset(self.names)
+
     def allows(self, source: str, target: str) -> bool:
         """Return whether *source* may connect to *target*.
 
         Raises KeyError for an endpoint that is not in the matrix, and UnknownResultError if the cell is unknown.
         """
         for name in (source, target):
-            if name not in self.names:
+            if name not in self._name_set:
                 raise KeyError(name)
         require_known(self.unknown_pairs.get((source, target)))
         return (source, target) not in self._denied_set
@@ -122,25 +129,72 @@ def reach_matrix(
 ) -> ReachMatrix:
     """Compute the matrix for (display name, endpoint) pairs. *ports* has the port of each, or None for any port."""
     named = list(endpoints)
-
-    def denied(variant: ClusterNetwork) -> set[Pair]:
-        pairs: set[Pair] = set()
-        for (source, client), (target, server) in permutations(named, 2):
-            verdict = verdict_on(variant, client, server, ports[target], protocol)
-            if variant is network and (missing := network.unknown_about(verdict.connection)):
-                unknown[source, target] = missing
-            if not verdict.allowed:
-                pairs.add((source, target))
-        return pairs
-
+    cells = _Cells(network, protocol)
+    pods = [endpoint for _, endpoint in named if _is_ordinary_pod(endpoint)]
+    interest = merge_matched_attributes(policy.interest for policy in network.book.policies)
+    classes = EquivalenceClasses(pods, interest, network.behaviour).number_of
+    # Pods that no policy can tell apart share their results. Any other endpoint is a group of its own.
+    columns = [(name, endpoint, classes.get(endpoint, endpoint), ports[name]) for name, endpoint in named]
+    rows: dict[object, dict[object, _Cell]] = {}
+    denied: list[Pair] = []
+    differing: list[Pair] = []
     unknown: dict[Pair, Unknown] = {}
-    refused = denied(network)
-    differing: set[Pair] = set()
-    if network.behaviour.enforces and network.policies:
-        for _, other in alternatives(network.behaviour):
-            differing |= denied(replace(network, behaviour=other, earlier=network.read)) ^ refused
-    ordered = tuple((a, b) for a, _ in named for b, _ in named if (a, b) in refused and (a, b) not in unknown)
+    for source, client, source_group, _ in columns:
+        row = rows.setdefault(source_group, {})
+        for target, server, target_group, port in columns:
+            key = target_group, port, _exemption(client, server) if client.node == server.node else ""
+            if (cell := row.get(key)) is None:
+                cell = row[key] = cells.evaluate(client, server, port)
+            if cell.unknown:
+                unknown[source, target] = cell.unknown
+                continue
+            if not cell.is_allowed:
+                denied.append((source, target))
+            if cell.depends_on_plugin:
+                differing.append((source, target))
     distinct = set(ports.values())
     port = distinct.pop() if len(distinct) == 1 else None
     names = tuple(name for name, _ in named)
-    return ReachMatrix(port, protocol, names, ordered, frozenset(differing - unknown.keys()), ports, unknown)
+    return ReachMatrix(port, protocol, names, tuple(denied), frozenset(differing), ports, unknown)
+
+
+class _Cell(NamedTuple):
+    is_allowed: bool
+    depends_on_plugin: bool
+    unknown: Unknown | None
+
+
+class _Cells:
+    """Evaluates connections, also with each other behavior of the plugin that could decide them differently."""
+
+    def __init__(self, network: ClusterNetwork, protocol: str) -> None:
+        self._network = network = for_many_connections(network)
+        self._protocol = protocol
+        self._has_blocks = any(policy.interest.ranges for policy in network.book.policies)
+        self._variants: dict[str, ClusterNetwork] = {}
+        if network.behaviour.enforces and network.policies:
+            for setting, behavior in alternatives(network.behaviour):
+                self._variants[setting] = replace(network, behaviour=behavior, earlier=network.read)
+
+    def evaluate(self, client: Endpoint, server: Endpoint, port: int | None) -> _Cell:
+        verdict = verdict_on(self._network, client, server, port, self._protocol)
+        # The other settings are about Services and open connections, which a matrix does not show.
+        settings = ["ip_blocks_match_pods"] if self._has_blocks else []
+        if client.host_network or server.host_network:
+            settings.append("host_network_pods")
+        variants = [self._variants[setting] for setting in settings if self._variants]
+        results = {verdict_on(variant, client, server, port, self._protocol).allowed for variant in variants}
+        return _Cell(
+            verdict.allowed, bool(results - {verdict.allowed}), self._network.unknown_about(verdict.connection)
+        )
+
+
+def _is_ordinary_pod(endpoint: Endpoint) -> bool:
+    return endpoint.kind == POD and not endpoint.host_network
+
+
+def _exemption(client: Endpoint, server: Endpoint) -> str:
+    """Return what may exempt two endpoints on one node from the policies that apply to their groups, or ""."""
+    if client.is_same(server):
+        return ITSELF
+    return "" if _is_ordinary_pod(client) and _is_ordinary_pod(server) else OWN_NODE
