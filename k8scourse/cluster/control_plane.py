@@ -615,6 +615,19 @@ class ControlPlane:
             self.watches.adopt(watches)
             self.settle()
 
+    def discard(self) -> None:
+        """Free the memory of a fork that nothing will use again, and that has no forks of its own.
+
+        Its parts refer to each other, and the garbage collector rarely looks at old objects in a large process.
+        """
+        parts: list[object] = [*self.components, self._event_ttl, self.server, self.etcd, self.etcd_backend, self]
+        if (kubelet := self.find_component(Kubelet)) is not None:
+            parts += [kubelet.tools, kubelet.tools.processes, kubelet.tools.processes.applications]
+        self.engine.components.clear()
+        self.server.storage.listeners.clear()
+        for part in parts:
+            vars(part).clear()
+
     # Requests
 
     def handle(self, request: Request) -> Response:

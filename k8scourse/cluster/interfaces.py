@@ -319,6 +319,10 @@ class ClusterControl(Protocol):
         """Return the kubeconfig of *user*, which `kubectl config` modifies."""
         ...
 
+    def discard(self) -> None:
+        """Free the memory of a fork that nothing will use again, and that has no forks of its own."""
+        ...
+
     def add_listener(self, listener: Listener) -> None:
         """Call `listener.changed(resource, old, new)` on every write. Forks do not inherit listeners."""
         ...

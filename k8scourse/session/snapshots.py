@@ -99,10 +99,16 @@ class Snapshots:
             return
         # Undo never returns to the start of a command that has changed nothing.
         last_change = session.changes[-1].start if session.changes else -1
-        self._current = [snapshot for snapshot in self._current if snapshot.length <= last_change]
+        while self._current and self._current[-1].length > last_change:
+            self._discard(-1)
         self._current.append(session.snapshot())
         if len(self._current) > MAX_SNAPSHOTS:
-            del self._current[min(range(MAX_SNAPSHOTS), key=self._worth)]
+            self._discard(min(range(MAX_SNAPSHOTS), key=self._worth))
+
+    def _discard(self, index: int) -> None:
+        snapshot = self._current.pop(index)
+        if not any(snapshot is other for other in self._replaced):
+            snapshot.session.cluster.control.discard()
 
     def _worth(self, index: int) -> float:
         """Return the work that a snapshot saves, divided by the number of Undos that it takes to reach it."""

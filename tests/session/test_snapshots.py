@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import random
 from functools import cache
 
@@ -14,12 +15,14 @@ from k8scourse.course.sandbox.added_files import Upload
 from k8scourse.course.sandbox.saved_sandbox import add_files, open_sandbox, sandbox_session
 from k8scourse.host.workspace import MemoryWorkspace
 from k8scourse.host.workspace.disk import DiskWorkspace
+from k8scourse.kube.client.informers import Informers
 from k8scourse.session.action_log import ActionLog
 from k8scourse.session.actions import Action
 from k8scourse.session.event_sourcing import EventSourcedSession, Sandbox
 from k8scourse.session.manifest import ManifestSandbox
 from k8scourse.session.session import Session, Snapshot
 from k8scourse.session.snapshots import MAX_SNAPSHOTS
+from k8scourse.simulation.engine import Engine, gc_paused
 
 TASK = "taints/drain-while-open"
 """Its goals count the requests that have failed so far."""
@@ -228,3 +231,15 @@ def test_undo_discards_a_change_that_is_not_in_the_log():
     listed = model.run("kubectl get configmaps -o name; ls").stdout
     assert "logged" in listed
     assert "direct" not in listed
+
+
+def test_a_discarded_snapshot_is_freed_without_the_garbage_collector():
+    model = EventSourcedSession(plain_session, ActionLog())
+    model.run(SET_UP)
+    gc.collect()
+    with gc_paused():
+        before = sum(isinstance(item, Informers | Engine) for item in gc.get_objects())
+        for number in range(4 * MAX_SNAPSHOTS):
+            model.run(f"A={number}")
+        after = sum(isinstance(item, Informers | Engine) for item in gc.get_objects())
+    assert after - before <= 2 * MAX_SNAPSHOTS
