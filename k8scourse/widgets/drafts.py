@@ -22,6 +22,12 @@ def is_large(cluster: BaseCluster) -> bool:
     return cluster.view.config.copy is not None and len(cluster.view.informers.list("pods")) >= _LARGE_COPY_PODS
 
 
+_TOO_LARGE = (
+    "This file has no preview and is only partly checked, because it changes too many Pods or other objects to try "
+    "while you type. You can still apply it."
+)
+
+
 class Draft(NamedTuple):
     """A manifest that has been edited since the last command.
 
@@ -83,6 +89,8 @@ class Previewer:
         self.diagnostics += run.errors
         if not self._hides_causes:
             self.diagnostics += run.refusals
+        if run.is_too_large:
+            self.diagnostics.append(diagnostic(draft.text, 1, 1, _TOO_LARGE, "warning"))
         if run.fork is None:
             self.is_outdated = True
             return

@@ -46,3 +46,14 @@ def test_the_same_draft_is_tried_again_after_a_command_and_when_a_preview_is_req
     assert (previewer.diagnostics, previewer.preview) == ([], None)
     previewer.update(cluster, draft)
     assert previewer.preview
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("replicas", "has_preview"), [(30, True), (1000, False)])
+def test_a_draft_that_is_too_large_says_why_it_has_no_preview(replicas, has_preview):
+    cluster = Cluster(nodes=10)
+    text = cluster.kubectl(f"create deployment web --image=nginx --replicas={replicas} --dry-run=client -o yaml").stdout
+    previewer = Previewer(hides_causes=True)
+    previewer.update(cluster, Draft("a.yaml", text))
+    assert (previewer.preview is not None) == has_preview
+    assert ["has no preview" in mark["message"] for mark in previewer.diagnostics] == ([] if has_preview else [True])

@@ -48,7 +48,7 @@ _ROWS = (
     (
         "The editor's preview",
         "{analysis.manifests.dry_run.MAX_STEPS} simulation steps",
-        "There is no preview, but you can still apply the file",
+        "The editor says why there is no preview. You can still apply the file",
     ),
     ("A file in the editor", "{session.files.MAX_TEXT_SIZE:bytes}", "The file is available only in the terminal"),
     (

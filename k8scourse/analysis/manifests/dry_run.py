@@ -38,6 +38,7 @@ class DryRun(NamedTuple):
         fork: The cluster afterward, or None if applying fails or takes too many steps.
         written: The objects that were accepted.
         notes: What kubectl has said is assumed or not simulated.
+        is_too_large: Whether applying takes too many steps.
     """
 
     errors: Sequence[Diagnostic] = ()
@@ -45,6 +46,7 @@ class DryRun(NamedTuple):
     fork: BaseCluster | None = None
     written: Sequence[Reference] = ()
     notes: Sequence[str] = ()
+    is_too_large: bool = False
 
 
 def dry_run(
@@ -81,7 +83,7 @@ def dry_run(
                 refusal = refusal._replace(text=f"Apply would fail: {refusal.text}")
                 refusals.append(_mark_field(text, document, refusal, "warning"))
     except StepLimitError:
-        return DryRun(errors, refusals)
+        return DryRun(errors, refusals, is_too_large=True)
     is_applied = not (errors or refusals)
     # Whatever the server says about such an object follows from this mistake.
     if mistake := hidden_mistake(text):

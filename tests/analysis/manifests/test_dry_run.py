@@ -166,7 +166,7 @@ def test_a_change_to_an_immutable_field_is_marked_at_that_field(text, right, wro
 @pytest.mark.slow
 def test_a_huge_workload_ends_without_a_result() -> None:
     deployment = CLUSTER.kubectl("create deployment web --image=nginx --replicas=5000 --dry-run=client -o yaml")
-    assert dry_run(CLUSTER, deployment.stdout) == ([], [], None, (), ())
+    assert dry_run(CLUSTER, deployment.stdout) == ([], [], None, (), (), True)
 
 
 @pytest.mark.parametrize(
