@@ -31,7 +31,8 @@ def time_group(group: str, scale: int, seed: int) -> dict[str, float]:
             gc.collect()
             start = cpu_seconds()
             work()
-            seconds[f"{group}: {name}"] = cpu_seconds() - start
+            seconds[f"{group}: {name}"] = spent = cpu_seconds() - start
+            print(f"  {name}, x{scale}: {spent:.2f} s", flush=True)
     return seconds
 
 
