@@ -3,18 +3,31 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import closing
+from functools import partial
 from pathlib import Path
 
 from k8scourse.cli.grade import UsageError
 from k8scourse.content.current_outline import course_outline
-from k8scourse.content.loader import find_experiment
+from k8scourse.content.folders import own_course, using_course
+from k8scourse.grading.execution.parallel import FAILURE, perform_all
+from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.host.atomic import atomic_write
-from k8scourse.host.cache_folder import create_cache_folder
+from k8scourse.host.cache_folder import CACHE_FOLDER, create_cache_folder
 from k8scourse.host.edits import keeping_edits
 from k8scourse.host.output import OutputFolder, check_replaceable
 from k8scourse.kube.machinery.text import pluralize
-from k8scourse.publishing.experiment_page import SITE_LINK, Recording, course_experiments, experiments_file, record_all
+from k8scourse.publishing.experiment_page import (
+    SITE_LINK,
+    Recording,
+    course_experiments,
+    experiments_file,
+    is_recorded,
+    record_all,
+)
 from k8scourse.publishing.slides import write_presentations
+
+_EXPERIMENTS_PER_WORKER = 2
 
 
 def write_slides(folder: Path) -> int:
@@ -50,6 +63,23 @@ def write_experiments(names: Sequence[str], course: Path, file: Path, site_url: 
 
 
 def _recordings(names: Sequence[str], course: Path) -> list[Recording]:
-    for name in names:
-        find_experiment(name)  # A wrong name must leave no folder behind.
-    return record_all(names, create_cache_folder(course) / "experiments")
+    """Record the experiments that the course's cache lacks, on all cores, and return all of them."""
+    cache = course / CACHE_FOLDER / "experiments"
+    requests = [{"task": name} for name in names if not is_recorded(name, cache)]
+    create_cache_folder(course)
+    own = own_course()
+    perform = partial(_record, own.folder if own else None, cache)
+    with closing(perform_all(perform, requests, _EXPERIMENTS_PER_WORKER, "Recording experiments")) as replies:
+        for reply in replies:
+            if FAILURE in reply:
+                raise UsageError(reply[FAILURE])
+    return record_all(names, cache)
+
+
+def _record(course: Path | None, cache: Path, request: WorkerRequest) -> Reply:
+    with using_course(course):
+        try:
+            record_all([request["task"]], cache)
+        except OSError as error:
+            return {FAILURE: str(error)}
+    return {}

@@ -7,28 +7,21 @@ from __future__ import annotations
 
 import hashlib
 import json
-import os
-import sys
-from collections.abc import Generator, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Mapping
 from contextlib import closing
 from functools import partial
 from typing import NamedTuple
-
-from rich.console import Console
-from rich.progress import track
 
 from k8scourse.authoring.validation import blocking_errors
 from k8scourse.checking.checker import tolerated_keys
 from k8scourse.checking.fault_verifier import fault_errors
 from k8scourse.checking.starting_state import BrokenTaskError
 from k8scourse.content.loader import load_solution
-from k8scourse.errors import K8sCourseError
 from k8scourse.grading.classroom.course import Assignment, Course
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.execution.cache import SqliteResultCache
+from k8scourse.grading.execution.parallel import FAILURE, perform_all
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
-from k8scourse.grading.execution.workers import WorkerDiedError, WorkerPool, WorkerTimeoutError
 from k8scourse.host.cache_folder import CACHE_FOLDER, create_cache_folder
 from k8scourse.tasks.assignment_file import ANYONE
 from k8scourse.tasks.exams.model import Exam
@@ -37,7 +30,6 @@ from k8scourse.tasks.variants import Variant
 
 _JOBS_PER_WORKER = 4
 """Starting a worker takes about as long as this many jobs."""
-_TIMEOUT_SECONDS = 600
 
 
 class _Job(NamedTuple):
@@ -126,12 +118,11 @@ class Verifier:
         new = [key for key in jobs if key not in replies]
         if not new:
             return replies
-        with closing(_replies(self._tasks, [jobs[key] for key in new])) as performed:
-            console = Console(stderr=True)
-            shown = track(performed, title, len(new), console=console, transient=True, disable=not sys.stderr.isatty())
-            for key, reply in zip(new, shown, strict=True):
-                if "broken" in reply:
-                    raise BrokenTaskError(reply["broken"])
+        requests = [jobs[key]._asdict() for key in new]
+        with closing(perform_all(partial(_perform, self._tasks), requests, _JOBS_PER_WORKER, title)) as performed:
+            for key, reply in zip(new, performed, strict=True):
+                if FAILURE in reply:
+                    raise BrokenTaskError(reply[FAILURE])
                 replies[key] = reply
                 if not reply.get("errors"):
                     self._passed[key] = json.dumps(reply)
@@ -146,36 +137,11 @@ def _solution_key(task: Task, variant: Variant) -> str:
     return _key(task, "solution", task.variant_digest(variant))
 
 
-def _replies(tasks: Mapping[str, Task], jobs: Sequence[_Job]) -> Generator[Reply]:
-    """Yield the reply to each job, in their order."""
-    perform = partial(_perform, tasks)
-    count = min(os.process_cpu_count() or 1, len(jobs) // _JOBS_PER_WORKER)
-    if count < 2:
-        yield from (perform(job._asdict()) for job in jobs)
-        return
-    with closing(WorkerPool(count, _TIMEOUT_SECONDS, perform=perform)) as pool, ThreadPoolExecutor(count) as threads:
-        try:
-            yield from threads.map(partial(_call, pool), jobs)
-        finally:
-            pool.interrupt()  # After Ctrl-C, the threads must not wait for their jobs.
-
-
-def _call(pool: WorkerPool, job: _Job) -> Reply:
-    with pool.borrow() as worker:
-        try:
-            return worker.call(job._asdict())
-        except WorkerDiedError, WorkerTimeoutError:
-            return {"broken": f"{job.task}: its verification did not finish; run `k8scourse course check`"}
-
-
 def _perform(tasks: Mapping[str, Task], request: WorkerRequest) -> Reply:
     job = _Job(**request)
     task = tasks[job.task]
-    try:
-        if job.do == "validate":
-            return {"errors": blocking_errors(task, load_solution(task))}
-        if job.do == "faults" and isinstance(task, Exam):
-            return {"errors": list(fault_errors(task, task.variant(job.seed)))}
-        return {"tolerated": tolerated_keys(task, task.variant(job.seed))}
-    except K8sCourseError as error:
-        return {"broken": str(error)}
+    if job.do == "validate":
+        return {"errors": blocking_errors(task, load_solution(task))}
+    if job.do == "faults" and isinstance(task, Exam):
+        return {"errors": list(fault_errors(task, task.variant(job.seed)))}
+    return {"tolerated": tolerated_keys(task, task.variant(job.seed))}

@@ -72,7 +72,7 @@ def record_all(names: Sequence[str], cache: Path | None = None) -> list[Recordin
         if stored and stored.is_file():
             recordings.append(Recording(task.id, stored.read_text("ascii")))
             continue
-        if sys.stderr.isatty():
+        if sys.stderr.isatty() and len(names) > 1:
             print(f"Recording experiment {number} of {len(names)}: {task.id}", file=sys.stderr)
         packed = _record(task)
         if stored:
@@ -81,6 +81,11 @@ def record_all(names: Sequence[str], cache: Path | None = None) -> list[Recordin
                 file.write(packed)
         recordings.append(Recording(task.id, packed))
     return recordings
+
+
+def is_recorded(name: str, cache: Path) -> bool:
+    """Return whether `record_all` would find an experiment in *cache*. Raises the errors of finding it."""
+    return (cache / find_experiment(name).grading_digest).is_file()
 
 
 def _record(task: Task) -> str:

@@ -53,6 +53,18 @@ def test_the_command_writes_a_file_with_the_recording(tmp_path: Path, monkeypatc
     assert Path("again.html").read_bytes() == Path("play.html").read_bytes()
 
 
+@pytest.mark.slow
+def test_workers_record_what_one_process_records(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    names = [SMALLEST, "distroless-images/what-an-intruder-finds"]
+    alone = experiments_file(record_all(names))
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("os.process_cpu_count", lambda: 2)
+    monkeypatch.setattr("k8scourse.cli.presenting._EXPERIMENTS_PER_WORKER", 1)
+    monkeypatch.delattr("k8scourse.publishing.experiment_page._record")  # Only a worker still has it.
+    assert main(["course", "experiments", *names]) == 0
+    assert Path("experiments.html").read_text("utf-8") == alone
+
+
 @pytest.mark.parametrize(
     "arguments", [["nothing"], [SMALLEST, "--lab-url", "javascript:x"], [SMALLEST, "--out", "mine.html"]]
 )
