@@ -37,9 +37,9 @@ def main(learners: int = 200) -> int:
         slides, again = (cpu_of(course, "course slides") for _ in range(2))
     return report(
         [
-            Measurement(f"assigning the midterm to {learners} learners", first, None, BASELINE, before, limit=0.2),
-            Measurement("adding one learner", one_more, None, "the first time", first, limit=0.2),
-            Measurement("slides, the second time", again, None, "the first time", slides, limit=0.1),
+            Measurement(f"assigning the midterm to {learners} learners", first, BASELINE, before, limit=0.2),
+            Measurement("adding one learner", one_more, "the first time", first, limit=0.2),
+            Measurement("slides, the second time", again, "the first time", slides, limit=0.1),
         ]
     )
 

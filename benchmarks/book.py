@@ -18,7 +18,7 @@ from k8scourse.publishing.static_site import PYODIDE
 from tools.browser.lab import running_browser
 from tools.browser.static_site import served_site
 
-GOAL = 1 / 20
+LIMIT = 1 / 20
 PAGES = {
     "a lesson in the book, with its fonts and pictures": "01-core-concepts/01-first-application.html",
     "a lesson with seven moving pictures, read to its end": "09-etcd/04-raft-replication.html",
@@ -45,7 +45,7 @@ def measure_download() -> list[Measurement]:
         folder = built_site(Path(name))
         task = downloaded_kilobytes(browser, folder)
         sizes = {label: page_kilobytes(browser, folder, path) for label, path in PAGES.items()}
-    return [Measurement(label, size, GOAL, "the first task", task, GOAL, "kB") for label, size in sizes.items()]
+    return [Measurement(label, size, "the first task", task, LIMIT, "kB") for label, size in sizes.items()]
 
 
 if __name__ == "__main__":

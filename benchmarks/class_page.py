@@ -93,7 +93,7 @@ def against_baseline(tasks: Sequence[Task], size: int) -> Measurement:
         command = grading_command(Path(name), tasks, size, "s")
         write_work(Path(name), tasks, range(size))
         now, before = side_by_side([sys.executable, "-c", _PROGRAM, name, *command], (ROOT, baseline))
-    return Measurement(f"grading and the page of {size} learners", now, 1, BASELINE, before, limit=1.1)
+    return Measurement(f"grading and the page of {size} learners", now, BASELINE, before, limit=1.1)
 
 
 def main() -> int:
@@ -113,8 +113,8 @@ def main() -> int:
     limit = 0.15 if size >= CLASS_SIZE else None
     return report(
         [
-            Measurement(title, page, 2, "their grading", grading),
-            Measurement("the page after one more hand-in", one_more, None, "the first page", page, limit=limit),
+            Measurement(title, page, "their grading", grading),
+            Measurement("the page after one more hand-in", one_more, "the first page", page, limit=limit),
             against_baseline(tasks, min(size, SMALL_CLASS_SIZE)),
         ]
     )

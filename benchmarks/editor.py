@@ -142,7 +142,7 @@ def cpu() -> list[Measurement]:
     with baseline_checkout() as baseline:
         for part, limit in (("preview", 1.1), ("whole work", None)):
             seconds, before = side_by_side([sys.executable, "-c", KEYSTROKES, part], [ROOT, baseline])
-            results.append(Measurement(f"editor: a keystroke's {part}", seconds, limit, BASELINE, before, limit=limit))
+            results.append(Measurement(f"editor: a keystroke's {part}", seconds, BASELINE, before, limit=limit))
     return results
 
 
@@ -171,7 +171,7 @@ def latency() -> list[Measurement]:
 
 
 def _measurement(title: str, times: list[float], round_trips: list[float], limit: float | None = None) -> Measurement:
-    return Measurement(title, median(times) / 1000, 2, "bare round trip", median(round_trips) / 1000, limit=limit)
+    return Measurement(title, median(times) / 1000, "bare round trip", median(round_trips) / 1000, limit=limit)
 
 
 if __name__ == "__main__":

@@ -45,8 +45,8 @@ def site() -> list[Measurement]:
     seconds, size = map(median, zip(*visits[::2], strict=True))
     old_seconds, old_size = map(median, zip(*visits[1::2], strict=True))
     return [
-        Measurement("until an experiment responds", seconds, 1, BASELINE, old_seconds),
-        Measurement("download until then", size, 1, BASELINE, old_size, unit="kB"),
+        Measurement("until an experiment responds", seconds, BASELINE, old_seconds),
+        Measurement("download until then", size, BASELINE, old_size, unit="kB"),
     ]
 
 

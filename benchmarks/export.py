@@ -90,10 +90,10 @@ def main() -> int:
     name = "loading 5,000 Pods on 200 nodes"
     return report(
         [
-            Measurement(name, now, 1.2, BASELINE, before, limit=1.2),
-            Measurement(name, seconds, 3, "PyYAML's C loader", parsing, limit=3),
-            Measurement(name, seconds, 13, "500 Pods on 20 nodes", tenth, limit=13),
-            Measurement("its memory", memory, 1, "the limit", MEMORY_LIMIT, limit=1, unit="MB"),
+            Measurement(name, now, BASELINE, before, limit=1.2),
+            Measurement(name, seconds, "PyYAML's C loader", parsing, limit=3),
+            Measurement(name, seconds, "500 Pods on 20 nodes", tenth, limit=13),
+            Measurement("its memory", memory, "the limit", MEMORY_LIMIT, limit=1, unit="MB"),
         ]
     )
 

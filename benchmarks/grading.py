@@ -96,8 +96,8 @@ def main() -> int:
     title = f"{CLASS_SIZE} learners x {EXERCISES} exercises"
     missed = report(
         [
-            Measurement(title, first, 1.1, BASELINE, before, limit=1.1),
-            Measurement("the same submissions again", second, 0.2, "the first run", first, limit=0.2),
+            Measurement(title, first, BASELINE, before, limit=1.1),
+            Measurement("the same submissions again", second, "the first run", first, limit=0.2),
         ]
     )
     print(f"{'ok  ' if memory < MAX_MEMORY else 'FAIL'} peak memory of a process: {memory} MiB, limit {MAX_MEMORY}")

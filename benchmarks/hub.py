@@ -61,7 +61,7 @@ def memory() -> list[Measurement]:
             "a learner on a dedicated hub": learner_megabytes(venv, DEDICATED),
             "a learner on a shared hub": learner_megabytes(venv, SHARED, "lab?k8scourse=continue"),
         }
-    return [Measurement(name, size, 1, BASELINE, before, limit=1.1, unit="MB") for name, size in sizes.items()]
+    return [Measurement(name, size, BASELINE, before, limit=1.1, unit="MB") for name, size in sizes.items()]
 
 
 def links() -> list[Measurement]:
@@ -85,8 +85,8 @@ def links() -> list[Measurement]:
                 sizes.append(megabytes_after_reading(page, psutil.Process(lab.pid)))
             page.wait_for_timeout(4000)  # JupyterLab records its open notebooks after three seconds.
     return [
-        Measurement("a link after ten others", median(seconds[-3:]), 1, "at first", median(seconds[1:4]), limit=1.5),
-        Measurement("memory after the tenth link", sizes[1], 1, "the second", sizes[0], limit=1.2, unit="MB"),
+        Measurement("a link after ten others", median(seconds[-3:]), "at first", median(seconds[1:4]), limit=1.5),
+        Measurement("memory after the tenth link", sizes[1], "the second", sizes[0], limit=1.2, unit="MB"),
     ]
 
 

@@ -105,7 +105,7 @@ def measure_cells() -> list[Measurement]:
         for name in SLOWEST_LESSONS:
             command = [*own_program("lessons", "_LESSON_PROGRAM"), f"notebooks/{name}.ipynb"]
             seconds, before = side_by_side(command, [ROOT, baseline])
-            measurements.append(Measurement(name, seconds, 1, BASELINE, before, limit=1.2))
+            measurements.append(Measurement(name, seconds, BASELINE, before, limit=1.2))
     return measurements
 
 
@@ -135,13 +135,10 @@ def compare_waiting(page: Page, place: str) -> list[Measurement]:
     page.wait_for_selector(".jp-Notebook .jp-Cell:visible")
     save_reference(page)
     results: list[Measurement] = []
-    for reads_first, name, goal, limit in (
-        (True, "after reading", 1.5, 1.5),
-        (False, "at once from a link", None, None),
-    ):
+    for reads_first, name, limit in ((True, "after reading", 1.5), (False, "at once from a link", None)):
         times = [waiting_time(page, one, reads_first=reads_first) for one in (LESSON, REFERENCE) * (REPEATS + 1)]
         lesson, reference = median(times[2::2]), median(times[3::2])
-        results.append(Measurement(f"first output {place}, {name}", lesson, goal, "1 + 1", reference, limit=limit))
+        results.append(Measurement(f"first output {place}, {name}", lesson, "1 + 1", reference, limit=limit))
     return results
 
 
@@ -174,7 +171,7 @@ def measure_lab(page: Page, folder: Path) -> list[Measurement]:
         waiting = compare_waiting(page, "in JupyterLab")
         first, last = memory_growth(page)
     name = f"memory after {VISITED_LESSONS} lessons"
-    return [*waiting, Measurement(name, last, 1.1, "after one", first, limit=1.2, unit="MB")]
+    return [*waiting, Measurement(name, last, "after one", first, limit=1.2, unit="MB")]
 
 
 def measure_site(page: Page, folder: Path) -> list[Measurement]:

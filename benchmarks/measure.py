@@ -1,4 +1,4 @@
-"""Benchmark timing and reporting against goals, limits and references from the same run."""
+"""Benchmark timing and reporting against limits and references from the same run."""
 
 from __future__ import annotations
 
@@ -19,8 +19,6 @@ class Measurement:
 
     name: str
     value: float
-    goal: float | None
-    """The ratio to the reference that we aim for. Missing it is only reported."""
     reference: str
     reference_value: float
     limit: float | None = None
@@ -34,18 +32,17 @@ class Measurement:
 
     @property
     def status(self) -> str:
-        """FAIL above the limit, MISS above the goal, ok within both, or "" if there is neither."""
-        for word, bound in (("FAIL", self.limit), ("MISS", self.goal)):
-            if bound is not None and self.ratio > bound:
-                return word
-        return "" if self.limit is None and self.goal is None else "ok"
+        """FAIL above the limit, ok within it, or "" if there is none."""
+        if self.limit is None:
+            return ""
+        return "FAIL" if self.ratio > self.limit else "ok"
 
     def line(self) -> str:
         """Format the measurement as a report line."""
-        bounds = "".join(f", {name} {bound:g}" for name, bound in (("goal", self.goal), ("limit", self.limit)) if bound)
+        limit = f", limit {self.limit:g}" if self.limit else ""
         return (
             f"{self.status:<4} {self.name:<52} {self._format(self.value):>9} "
-            f"{self.ratio:8.3g} x {self.reference} ({self._format(self.reference_value)}){bounds}"
+            f"{self.ratio:8.3g} x {self.reference} ({self._format(self.reference_value)}){limit}"
         )
 
     def _format(self, value: float) -> str:

@@ -139,7 +139,7 @@ def compare_graders(nbgrader: str, learners: int) -> list[Measurement]:
                 raise SystemExit(f"the two disagree about points: {points}")
             shutil.rmtree(folder / "grades")  # It has the cached results.
             title = f"{learners} notebooks of {EXERCISES} exercises, {name}"
-            measurements.append(Measurement(title, ours, goal, "nbgrader", theirs, limit=1.1 * goal))
+            measurements.append(Measurement(title, ours, "nbgrader", theirs, limit=1.1 * goal))
     return measurements
 
 

@@ -171,14 +171,14 @@ def measure_lab(browser: BrowserContext, folder: Path) -> list[Measurement]:
         menu, earlier_menu = alternately(5, lambda: menu_seconds(pages[present]), lambda: menu_seconds(pages[baseline]))
         for page in pages.values():
             page.close()
-    results = [Measurement("the CPU time for the Course menu", menu, None, BASELINE, earlier_menu, limit=MAX_RATIO)]
+    results = [Measurement("the CPU time for the Course menu", menu, BASELINE, earlier_menu, limit=MAX_RATIO)]
     for index, step in enumerate(STEPS):
         times = [one[index].seconds for one in walks]
         name = f"from {step} to the terminal in JupyterLab"
-        results.append(Measurement(name, median(times[::2]), 1.1, BASELINE, median(times[1::2])))
+        results.append(Measurement(name, median(times[::2]), BASELINE, median(times[1::2])))
         work = [one[index].cpu_seconds for one in walks]
         name = f"the CPU time for {step}"
-        results.append(Measurement(name, mean(work[::2]), None, BASELINE, mean(work[1::2]), limit=MAX_RATIO))
+        results.append(Measurement(name, mean(work[::2]), BASELINE, mean(work[1::2]), limit=MAX_RATIO))
     return results
 
 
@@ -196,7 +196,7 @@ def measure_site(browser: BrowserContext, folder: Path) -> list[Measurement]:
             bare_times.append(waiting_time(page, REFERENCE, reads_first=False))
             page.evaluate(CLOSE_NOTEBOOKS)
     name = "from Next to the terminal on the static site"
-    return [Measurement(name, median(next_times), 0.5, "1 + 1", median(bare_times), limit=1)]
+    return [Measurement(name, median(next_times), "1 + 1", median(bare_times), limit=1)]
 
 
 def downloaded_kilobytes(browser: BrowserContext, folder: Path) -> float:
@@ -219,7 +219,7 @@ def measure_download(browser: BrowserContext, folder: Path) -> list[Measurement]
             subprocess.run(["make", "lite"], cwd=root, check=True)
         before = downloaded_kilobytes(browser, root / "dist/lite")
     now = downloaded_kilobytes(browser, built_site(folder))
-    return [Measurement("download for the first task", now, 0.88, BASELINE, before, limit=1, unit="kB")]
+    return [Measurement("download for the first task", now, BASELINE, before, limit=1, unit="kB")]
 
 
 def main() -> int:

@@ -43,7 +43,7 @@ def frame_times() -> tuple[float, float]:
 
 def main() -> int:
     playing, empty = frame_times()
-    frame = Measurement("a frame with 30 Pods", playing, 1.25, "an empty page", empty, limit=1.25)
+    frame = Measurement("a frame with 30 Pods", playing, "an empty page", empty, limit=1.25)
     return report([frame])
 
 

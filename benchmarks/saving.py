@@ -76,7 +76,7 @@ def main() -> int:
         pages[0].wait_for_selector(".k8s-bar-saved[title*='has a backup']")
         with_backup, without = (mean(page.evaluate("times")) / 1000 for page in pages)
     return report(
-        [Measurement("Enter to output, with the browser's backup", with_backup, 1.1, "without", without, limit=1.3)]
+        [Measurement("Enter to output, with the browser's backup", with_backup, "without", without, limit=1.3)]
     )
 
 

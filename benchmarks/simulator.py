@@ -18,8 +18,8 @@ def first_command() -> list[Measurement]:
     with baseline_checkout() as baseline:
         now, before = zip(*(side_by_side(command, [ROOT, baseline]) for _ in range(20)), strict=True)
     return [
-        Measurement("the first command", median(now), 1.05, BASELINE, median(before)),
-        Measurement("the first command", startup, None, "a bare Python", bare, limit=40),
+        Measurement("the first command", median(now), BASELINE, median(before)),
+        Measurement("the first command", startup, "a bare Python", bare, limit=40),
     ]
 
 

@@ -192,7 +192,7 @@ def failing_checks() -> list[Measurement]:
         for name, answers in wrong_answers():
             before = check_seconds(old, name, answers)
             if before and (now := check_seconds(new, name, answers)):
-                checks.append(Measurement(name, now, None, BASELINE, before))
+                checks.append(Measurement(name, now, BASELINE, before))
     return checks
 
 
@@ -210,9 +210,9 @@ def measure_failing() -> list[Measurement]:
     total = sum(check.value for check in checks)
     total_before = sum(check.reference_value for check in checks)
     return [
-        Measurement(f"{len(checks)} failing Checks together", total, 1, BASELINE, total_before, limit=1.1),
-        replace(percentile(checks, 50, f"a failing Check, median of {len(checks)}"), goal=1, limit=1.1),
-        replace(percentile(first_checks, 50, "the first Check of each task, median"), goal=1),
+        Measurement(f"{len(checks)} failing Checks together", total, BASELINE, total_before, limit=1.1),
+        replace(percentile(checks, 50, f"a failing Check, median of {len(checks)}"), limit=1.1),
+        percentile(first_checks, 50, "the first Check of each task, median"),
         percentile(checks, 90, "the 90th percentile"),
         replace(longest, name=f"the longest: {longest.name}"),
     ]
@@ -224,7 +224,7 @@ def measure_explain() -> list[Measurement]:
         for name, script in _QUESTIONS.items():
             command = [*own_program("tasks", "_EXPLAIN_PROGRAM"), _APPLICATIONS, script]
             seconds, before = side_by_side(command, [ROOT, baseline])
-            measurements.append(Measurement(name, seconds, 1, BASELINE, before, limit=1.1))
+            measurements.append(Measurement(name, seconds, BASELINE, before, limit=1.1))
     return measurements
 
 
@@ -233,10 +233,10 @@ def measure_passing() -> list[Measurement]:
     with baseline_checkout() as baseline:
         for name in SLOWEST_CHECKS:
             seconds, before = side_by_side([sys.executable, "-c", _PASSING_PROGRAM, name], [ROOT, baseline])
-            measurements.append(Measurement(f"checking {name}", seconds, 1, BASELINE, before, limit=1.2))
+            measurements.append(Measurement(f"checking {name}", seconds, BASELINE, before, limit=1.2))
         command = [sys.executable, "-c", _PASSING_PROGRAM, "project/autoscaling", "kubectl delete pods -l app=web"]
         seconds, before = side_by_side(command, [ROOT, baseline])
-        measurements.append(Measurement("checking a milestone again after a command", seconds, 1, BASELINE, before))
+        measurements.append(Measurement("checking a milestone again after a command", seconds, BASELINE, before))
     return measurements
 
 
@@ -248,7 +248,7 @@ def measure_incidents() -> list[Measurement]:
                 command = [*own_program("tasks", "_INCIDENT_PROGRAM"), step, str(chapter), fault]
                 seconds, reference = side_by_side(command, [ROOT, baseline])
                 name = f"{step} an incident after chapter {chapter}"
-                measurements.append(Measurement(name, seconds, 1.25, BASELINE, reference))
+                measurements.append(Measurement(name, seconds, BASELINE, reference))
     return measurements
 
 
@@ -258,7 +258,7 @@ def measure_exams() -> list[Measurement]:
         for goals in ("3", "1"):
             command = [*own_program("tasks", "_EXAM_PROGRAM"), goals]
             seconds, reference = side_by_side(command, [ROOT, baseline])
-            measurements.append(Measurement(f"8 exams, {goals} of 3 goals repaired", seconds, 1.5, BASELINE, reference))
+            measurements.append(Measurement(f"8 exams, {goals} of 3 goals repaired", seconds, BASELINE, reference))
     return measurements
 
 
@@ -276,7 +276,7 @@ def measure_resuming() -> list[Measurement]:
         run_actions(warm_up)
         running = run_actions(folder)
         resuming = best_of(3, lambda: Attempt.open(RESUMED_TASK, folder))
-    return [Measurement(f"resume an attempt of {ACTIONS} actions", resuming, 1.5, "running them", running, limit=1.5)]
+    return [Measurement(f"resume an attempt of {ACTIONS} actions", resuming, "running them", running, limit=1.5)]
 
 
 if __name__ == "__main__":

@@ -61,8 +61,8 @@ def main(pods: int = 2000) -> int:
         bare = cpu_seconds(partial(simulate, large, script, large.what_if(script).seconds))
         tenth, seconds = (cpu_seconds(partial(cluster.what_if, script)) for cluster in (small, large))
         title = f"what if: {name}, {pods} Pods"
-        results.append(Measurement(title, seconds, 2, "the bare simulation", bare, limit=2))
-        results.append(Measurement(title, seconds, 15, "a tenth of the workloads", tenth, limit=15))
+        results.append(Measurement(title, seconds, "the bare simulation", bare, limit=2))
+        results.append(Measurement(title, seconds, "a tenth of the workloads", tenth, limit=15))
     return report(results)
 
 
