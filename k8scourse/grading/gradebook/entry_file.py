@@ -7,6 +7,7 @@ from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
+from typing import cast
 
 import yaml
 
@@ -71,15 +72,16 @@ def _comments(text: str) -> Iterator[tuple[int | None, str]]:
     """Yield each comment with the number of the line that it is beside or above, which is None at the end."""
     end = 0
     for token in yaml.scan(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader)):
-        start = token.start_mark.index
-        if start == token.end_mark.index and not isinstance(token, yaml.StreamEndToken):
+        first, last = cast(yaml.Mark, token.start_mark), cast(yaml.Mark, token.end_mark)
+        start = first.index
+        if start == last.index and not isinstance(token, yaml.StreamEndToken):
             continue  # It marks the structure, and has no text.
         for comment in _COMMENT.finditer(text, end, start):
             if end and "\n" not in text[end : comment.start()]:
                 yield text.count("\n", 0, end) + 1, comment[0]
             else:
-                yield None if isinstance(token, yaml.StreamEndToken) else token.start_mark.line + 1, comment[0]
-        end = token.end_mark.index
+                yield None if isinstance(token, yaml.StreamEndToken) else first.line + 1, comment[0]
+        end = last.index
         # The token of a block scalar includes a comment on its first line.
         if text.startswith(("|", ">"), start) and (comment := _COMMENT.search(text[start:end].partition("\n")[0])):
-            yield token.start_mark.line + 1, comment[0]
+            yield first.line + 1, comment[0]

@@ -86,7 +86,7 @@ def address_warnings(value: str, path: str) -> list[str]:
     address, loose = _address(value), _loose_address(value)
     if loose is None:
         return []
-    if address is None or (address.version == 6 and address.ipv4_mapped):
+    if address is None or (isinstance(address, ipaddress.IPv6Address) and address.ipv4_mapped):
         return [f"{path}: non-standard IP address {go_quote(value)} is invalid: use {go_quote(str(loose))}"]
     if address.version == 6 and str(address) != value:
         shown = go_quote(value)
