@@ -422,6 +422,8 @@ def return_to_a_task_from_another_lesson(learner: Learner) -> None:
 
 def reset_the_lesson(learner: Learner) -> None:
     first_cell = learner.notebook.locator(".jp-CodeCell", has_text="kubectl get nodes")
+    learner.scroll_to(first_cell)  # The next task may have opened. Only the reader's own scrolling leaves it.
+    learner.expect_cluster("Lesson")
     first_cell.locator(".cm-content").press("ControlOrMeta+End")
     learner.page.keyboard.insert_text(" --damaged")
     expect(first_cell).to_contain_text("--damaged")

@@ -32,8 +32,8 @@ def test_a_teacher_takes_their_course_and_sees_edits_after_a_reload(page: Page, 
         learner.look("own-experiment")
         learner.notebook.get_by_role("button", name="Next: An address").click()
         expect(page.locator(".k8s-experiment")).to_have_count(0)
-        expect(learner.notebook).to_contain_text("Open assignment")
-        learner.notebook.locator("button[data-k8s-task]").dispatch_event("click")
+        expect(learner.notebook).to_contain_text("Scale out a Deployment")  # The preview has assigned it.
+        learner.notebook.locator("button[data-k8s-task]").first.dispatch_event("click")
         learner.expect_cluster("Give the API an address")
         learner.type(SOLUTION)
         expect(learner.notebook.get_by_role("heading", name="complete")).to_be_attached()
