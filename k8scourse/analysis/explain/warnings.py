@@ -131,11 +131,21 @@ def _address_problem(cluster: BaseCluster, obj: Object, spec: Object, variable: 
         return ""
     service = services.get(address["service"])
     if service is None:
-        similar = "".join(get_close_matches(address["service"], services, 1))
+        similar = _similar_service(address["service"], list(services))
         return statement("address_unknown", service=address["service"], home=namespace, similar=similar)
     ports = [str(port["port"]) for port in service["spec"].get("ports") or ()]
     if address["port"] and address["port"] not in ports and service["spec"].get("clusterIP") not in (None, "None"):
         return statement(
             "address_port_unknown", port=address["port"], service=address["service"], ports=", ".join(ports)
         )
+    return ""
+
+
+def _similar_service(name: str, services: list[str]) -> str:
+    """Return the Service that *name* may misspell, or "". A shared word such as `service` alone is no similarity."""
+    for service in get_close_matches(name, services):
+        shared = set(name.split("-")) & set(service.split("-"))
+        ours, theirs = ("".join(word for word in one.split("-") if word not in shared) for one in (name, service))
+        if not (ours and theirs) or get_close_matches(ours, [theirs]):
+            return service
     return ""

@@ -4,20 +4,24 @@ from __future__ import annotations
 
 import re
 from base64 import b64decode
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+from collections.abc import Container, Hashable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.pod_names import pod_key
+from k8scourse.analysis.policies.linter import PolicyLinter
 from k8scourse.analysis.policies.ports import known_ports, verdict_on
 from k8scourse.analysis.reasons.causes import cause_of
 from k8scourse.analysis.reasons.links import follow
 from k8scourse.analysis.reasons.words import policies_phrase
-from k8scourse.analysis.what_if.impact import DNS, INTERNET, ConnectionChange
+from k8scourse.analysis.what_if.entrances import EXPOSED_TYPES
+from k8scourse.analysis.what_if.impact import CLIENTS, DNS, INTERNET, OTHERS, ConnectionChange
+from k8scourse.analysis.what_if.report import name_of
 from k8scourse.analysis.workloads import Side, is_in_service
+from k8scourse.kube.component_helpers.endpoints import find_port, selects
 from k8scourse.kube.component_helpers.pod_references import config_map_names, secret_names
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.machinery.reasons import Code
+from k8scourse.kube.machinery.reasons import Code, subject_of
 from k8scourse.kube.networking.connectivity import OUTSIDE_ADDRESS
 from k8scourse.kube.networking.name_server import name_servers
 from k8scourse.kube.networking.policies.endpoints import Endpoint, external_endpoint
@@ -34,6 +38,7 @@ _ADDRESS = re.compile(
     r"(?:\.(?P<namespace>[a-z0-9-]+)(?:\.svc(?:\.cluster\.local\.?)?)?)?(?::(?P<port>\d{2,5}))?(?![\w.-])"
 )
 _ADDRESS_NAME = re.compile(r"(?i)addr|host|server|service|endpoint|url|uri|broker|backend|upstream")
+_MONITORING = re.compile(r"metrics|prom|exporter")
 _SAME_EVERYWHERE = "kube-root-ca.crt"
 
 type _Address = tuple[Subject, int]
@@ -73,7 +78,7 @@ def _lost_addresses(had: Mapping[_Address, str], has: Mapping[_Address, str]) ->
     """Return a cause for each address that a setting loses. An unknown program would not fail in the simulation."""
     replaced = {setting for address, setting in has.items() if address not in had}
     return {
-        address: f"After the change, {setting} no longer has the address of that Service or another."
+        address: "The change removes that address, and puts no address of an existing Service in its place."
         for address, setting in had.items()
         if address not in has and setting not in replaced
     }
@@ -125,6 +130,14 @@ def _settings(cluster: BaseCluster, pod: Object) -> Iterator[tuple[str, str, boo
                 yield f"`{key}` of the {kind} {name}", text, is_address
 
 
+def unmatched_selectors(cluster: BaseCluster, revision: int) -> Iterator[str]:
+    """Yield a sentence for each selector that matches no Pod, in the policies that are newer than *revision*."""
+    policies = cluster.view.network.book.policies
+    written = [policy for policy in policies if int(policy.source["metadata"]["resourceVersion"]) > revision]
+    for warning in PolicyLinter(cluster).review_selectors(written):
+        yield f"In the {warning.policy}, {warning.text}."
+
+
 class _Party(NamedTuple):
     """A workload, DNS or the internet, with one endpoint on each side of the change."""
 
@@ -144,6 +157,9 @@ class PolicyComparison:
         self._affected = [peer for peer in self._peers if self._is_affected(peer)]
         self._ports = cache(self._find_ports)
         self._classes = cache(self._find_class)
+        self._services = cache(self._find_services)
+        self._reached: set[tuple[int, int | None]] = set()
+        self._losers: dict[tuple[int, int | None], list[Subject]] = {}
 
     def _workloads(self, before: Side, after: Side) -> Iterator[_Party]:
         old, new = self._networks
@@ -196,6 +212,49 @@ class PolicyComparison:
             return [(443, "TCP")]
         return list(dict.fromkeys(known_ports(self._cluster, pod))) or [(None, "TCP")]
 
+    def _find_services(self, index: int) -> list[Object]:
+        if (pod := self._peers[index].pod) is None:
+            return []
+        services = self._cluster.view.informers.list("services", pod["metadata"]["namespace"])
+        return [service for service in services if selects(service, pod["metadata"].get("labels"))]
+
+    def _outsider(self, index: int, port: int | None) -> Subject:
+        """Return for whom an outside address stands: the internet only if it has a way to that port of a peer."""
+        peer = self._peers[index]
+        pod = peer.pod or {}
+        entries = [entry for container in pod["spec"]["containers"] for entry in container.get("ports") or ()]
+        exposed: list[int | None] = [entry["containerPort"] for entry in entries if entry.get("hostPort")]
+        for service in self._services(index):
+            if _is_exposed(service):
+                exposed += [find_port(pod, entry) for entry in service["spec"].get("ports") or ()]
+        return INTERNET if port in exposed else OTHERS
+
+    def closed_services(self, after: Side, reported: Container[object]) -> tuple[list[ConnectionChange], list[str]]:
+        """Return the Services that surely lose their clients, and a doubt about those that may. Call `changes` first.
+
+        A Service is judged by its first port that is not for monitoring, because a good policy often closes the rest.
+        *reported* has the Services, each with a port, that are already known to fail.
+        """
+        affected = {peer.subject for peer in self._affected}
+        closed, doubtful = [], set()
+        for index in dict.fromkeys(index for index, _ in self._losers):
+            peer = self._peers[index]
+            for service in self._services(index):
+                ports = service["spec"].get("ports") or ()
+                for port in sorted(ports, key=lambda port: bool(_MONITORING.search(port.get("name", ""))))[:1]:
+                    key = index, find_port(peer.pod or {}, port)
+                    losers = self._losers.get(key, ())
+                    if losers and peer.subject in affected and key not in self._reached:
+                        cause = "The policies would admit no running workload to its Pods."
+                    elif INTERNET in losers and _is_exposed(service):
+                        cause = "The policies would not admit its clients outside the cluster."
+                    else:
+                        doubtful.update([subject_of(service)] if losers else ())
+                        continue
+                    closed.append(ConnectionChange(CLIENTS, subject_of(service), port["port"], False, cause=cause))
+        closed = [change for change in dict.fromkeys(closed) if (change.server, change.port) not in reported]
+        return closed, _doubts_about(doubtful, after)
+
     def changes(self) -> Iterator[ConnectionChange]:
         """Yield each connection that closes or opens."""
         affected = {peer.subject for peer in self._affected}
@@ -211,8 +270,13 @@ class PolicyComparison:
                     if key not in results:
                         results[key] = self._results(client.ends, server.ends, port, protocol)
                     was_open, is_open = results[key]
+                    if is_open:
+                        self._reached.add((target, port))
                     if was_open != is_open:
-                        yield ConnectionChange(client.subject, server.subject, port, is_open)
+                        subject = client.subject if client.pod else self._outsider(target, port)
+                        if was_open:
+                            self._losers.setdefault((target, port), []).append(subject)
+                        yield ConnectionChange(subject, server.subject, port, is_open)
         yield from self._dns_changes()
 
     def _dns_changes(self) -> Iterator[ConnectionChange]:
@@ -227,6 +291,21 @@ class PolicyComparison:
     ) -> tuple[bool, ...]:
         sides = zip(self._networks, clients, servers, strict=True)
         return tuple(verdict_on(network, client, server, port, protocol).allowed for network, client, server in sides)
+
+
+def _doubts_about(services: set[Subject], side: Side) -> list[str]:
+    """Return a sentence about those *services* that no setting names, so that their clients are unknown."""
+    for pods in side.pods.values():
+        if pods and services:
+            services = services - {address[0] for address, _ in _dependencies(side.cluster, side.cluster, pods[-1])}
+    if not services:
+        return []
+    names = ", ".join(sorted(map(name_of, services)))
+    return [f"No setting shows who uses these Services, so a client that loses one may need it: {names}."]
+
+
+def _is_exposed(service: Object) -> bool:
+    return service["spec"].get("type") in EXPOSED_TYPES or bool(service["spec"].get("externalIPs"))
 
 
 def _endpoint(network: ClusterNetwork, pods: Sequence[Object]) -> Endpoint | None:

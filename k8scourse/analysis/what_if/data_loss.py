@@ -6,10 +6,11 @@ import re
 from collections.abc import Iterator, Sequence
 
 from k8scourse.analysis.what_if.impact import DataLoss
+from k8scourse.analysis.what_if.roles import stores_data
 from k8scourse.analysis.workloads import STATIC_POD, Side
 from k8scourse.kube.component_helpers.pod_status import is_terminating
 from k8scourse.kube.images.behavior import image_of
-from k8scourse.kube.images.listening import volume_at
+from k8scourse.kube.images.listening import API_BACKED_VOLUMES, volume_at
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.shell.paths import is_within
 
@@ -46,10 +47,8 @@ def _local_data(side: Side, pod: Object, *, has_moved: bool) -> Iterator[tuple[s
         directory = image.server.data_directory(variables) if image.server else ""
         mounts = container.get("volumeMounts") or ()
         volumes = [volume_at(pod, container, mount["mountPath"]) for mount in mounts]
-        # With a claim, the program may have been told to write there in a way that we cannot see.
-        has_claim = any("persistentVolumeClaim" in volume for volume in volumes)
-        if directory and not has_claim and not volume_at(pod, container, directory):
-            yield f"`{directory}`, which is on no volume", True
+        if place := _unmounted_data(pod, container, directory, volumes):
+            yield place, True
         for mount, volume in zip(mounts, volumes, strict=True):
             path = mount["mountPath"]
             is_state = _looks_like_state(mount) or bool(directory and is_within(directory, path.rstrip("/")))
@@ -57,6 +56,24 @@ def _local_data(side: Side, pod: Object, *, has_moved: bool) -> Iterator[tuple[s
                 yield f"the `emptyDir` at `{path}`", is_state
             elif "hostPath" in volume and has_moved and is_state:
                 yield f"the `hostPath` at `{path}`, which stays on {pod['spec']['nodeName']}", True
+
+
+def _unmounted_data(pod: Object, container: Object, directory: str, volumes: Sequence[Object]) -> str:
+    """Return where a container keeps state outside its volumes, or "". *directory* is "" for an unknown program."""
+    if directory:
+        # With a claim, the program may have been told to write there in a way that we cannot see.
+        has_claim = any("persistentVolumeClaim" in volume for volume in volumes)
+        return "" if has_claim or volume_at(pod, container, directory) else f"`{directory}`, which is on no volume"
+    mounts = container.get("volumeMounts") or ()
+    if stores_data(container) and not any(map(_may_hold_data, mounts, volumes, strict=True)):
+        return f"its container {container['name']}, which seems to be a database or a queue without a volume"
+    return ""
+
+
+def _may_hold_data(mount: Object, volume: Object) -> bool:
+    if "emptyDir" in volume or "hostPath" in volume:
+        return _looks_like_state(mount)
+    return not mount.get("readOnly") and volume.keys().isdisjoint(API_BACKED_VOLUMES)
 
 
 def _looks_like_state(mount: Object) -> bool:

@@ -21,7 +21,7 @@ from k8scourse.kube.networking.request_trace import RequestTrace
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
-_EXPOSED_TYPES = ("LoadBalancer", "NodePort")
+EXPOSED_TYPES = ("LoadBalancer", "NodePort")
 
 
 def closed_entrances(
@@ -50,7 +50,7 @@ def _withdrawal(after: BaseCluster, service: Object) -> str:
     _, namespace, name = subject_of(service)
     changed = after.view.informers.get("services", name, namespace) or service
     old, new = service["spec"].get("type"), changed["spec"].get("type")
-    if old in _EXPOSED_TYPES and new not in (old, "LoadBalancer"):
+    if old in EXPOSED_TYPES and new not in (old, "LoadBalancer"):
         return f"With the type {new} in place of {old}, clients outside the cluster lose its address."
     return ""
 

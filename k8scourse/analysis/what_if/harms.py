@@ -7,8 +7,9 @@ from functools import cache
 
 from k8scourse.analysis.reasons.causes import cause_of
 from k8scourse.analysis.reasons.links import Finding
-from k8scourse.analysis.reasons.words import Severity, in_full, plain, word
+from k8scourse.analysis.reasons.words import Severity, enumeration, in_full, plain, word
 from k8scourse.analysis.what_if.impact import Harm, Risk
+from k8scourse.analysis.what_if.roles import quorum_evidence
 from k8scourse.analysis.what_if.timeline import Span, Timeline
 from k8scourse.analysis.workloads import STATIC_POD, Side, Workload, lost_nodes, problems_of, workload
 from k8scourse.kube.component_helpers.pod_status import is_terminating, pod_condition
@@ -63,7 +64,7 @@ class WorkloadComparison:
             if (risk := worst_risks.get(subject)) and subject in after.pods:
                 harm = _with_risk(harm, last, risk)
             if harm:
-                harms.append(harm)
+                harms.append(self._with_quorum(first, harm))
             elif problems or first.state not in _FINE or last.state not in _FINE:
                 broken.append(last)
             elif subject in after.pods:
@@ -101,7 +102,18 @@ class WorkloadComparison:
             return None
         cause = self._cause(last, problems if is_lasting else new_problems, is_lasting=is_lasting)
         is_new = not (first.desired or is_removed)
-        return Harm(last, needed, tuple(spans), is_lasting or bool(new_problems) or is_removed, cause, is_new)
+        if len(nodes := self._timeline.dead_nodes.get(subject, ())) > 1:
+            cause += f" In all, it loses Pods with the nodes {enumeration(sorted(nodes))}."
+        is_lasting = is_lasting or bool(new_problems) or is_removed
+        return Harm(last, needed, tuple(spans), is_lasting, cause, is_new, had=first.serving)
+
+    def _with_quorum(self, first: Workload, harm: Harm) -> Harm:
+        majority = first.desired // 2 + 1
+        is_minority = first.serving >= majority and any(0 < span.serving < majority for span in harm.spans)
+        if is_minority and not harm.goes_down and (evidence := quorum_evidence(self._before, first.subject, majority)):
+            cause = f"{harm.cause} {evidence} suggests that it works only with {majority} of its {first.desired} Pods."
+            return harm._replace(cause=cause, risk="quorum")
+        return harm
 
     def _cause(self, last: Workload, problems: Sequence[Finding], *, is_lasting: bool) -> str:
         pod, reason = self._timeline.losses.get(last.subject, (None, None))

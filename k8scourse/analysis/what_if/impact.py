@@ -14,10 +14,12 @@ from k8scourse.simulation.journal import Subject
 INTERNET: Subject = ("", "", "Internet")
 CLIENTS: Subject = ("", "", "clients")
 """Whoever uses a Service, an Ingress or a route."""
+OTHERS: Subject = ("", "", "other clients")
+"""Whoever no selector matches, such as a Pod that does not run now or that an export lacks."""
 DNS: Subject = ("", "", "DNS")
 
 
-RiskKind = Literal["", "preemption", "room", "probe", "later"]
+RiskKind = Literal["", "preemption", "room", "probe", "quorum", "later"]
 
 
 class Risk(NamedTuple):
@@ -53,7 +55,9 @@ class Harm(NamedTuple):
         cause: Why, in words.
         is_new: Whether the change has created or started it, so that it had no Pods to lose.
         risk: What else may happen: "preemption", "room" (its new Pods may stay Pending), "probe" (a new one may
-            fail), "later" (its next Pod, run, rollout or eviction has a problem), or "".
+            fail), "quorum" (too few Pods remain to vote), "later" (its next Pod, run, rollout or eviction has a
+            problem), or "".
+        had: The number of Pods that served before the change, if there are spans.
     """
 
     workload: Workload
@@ -63,11 +67,12 @@ class Harm(NamedTuple):
     cause: str
     is_new: bool
     risk: RiskKind = ""
+    had: int = 0
 
     @property
     def may_go_down(self) -> bool:
         """Whether it goes down, or could on a real cluster as a direct result of the change."""
-        return self.goes_down or self.risk in ("preemption", "probe")
+        return self.goes_down or self.risk in ("preemption", "probe", "quorum")
 
     @property
     def goes_down(self) -> bool:
@@ -84,7 +89,7 @@ class ConnectionChange(NamedTuple):
     """A connection that closes or opens.
 
     Attributes:
-        client: The kind, namespace and name of a workload. The internet and "clients" have only a name.
+        client: The kind, namespace and name of a workload. The internet and unnamed clients have only a name.
         server: The same for a workload, a Service, an Ingress, a route, the internet or DNS.
         port: The port, or None for a workload of which no port is known.
         is_open: Whether it is open after the change.
@@ -143,8 +148,10 @@ class Impact(Displayable):
         permissions: The permissions that close or open, those of workloads first.
         lost_data: The data that is erased, including that of scratch directories.
         stops_control_plane: Whether the control plane stops, after which nothing recovers.
+        shared_failures: What all workloads lose with the cluster's DNS, its network plugin or kube-proxy, in words.
+        doubts: Why a policy may cut a connection that is needed although no setting shows it, in words.
         broken_before: The workloads that had a problem already, and do not get worse.
-        unharmed: All other workloads.
+        unharmed: All other workloads, or none if there are shared failures.
         notes: What was assumed.
         unknown: On the copy of a real cluster, why the result may be different there. Otherwise None.
 
@@ -169,6 +176,8 @@ class Impact(Displayable):
     unknown: Unknown | None = None
     lost_data: tuple[DataLoss, ...] = ()
     stops_control_plane: bool = False
+    shared_failures: tuple[str, ...] = ()
+    doubts: tuple[str, ...] = ()
 
     @property
     def lost_state(self) -> tuple[DataLoss, ...]:
@@ -184,8 +193,8 @@ class Impact(Displayable):
     def stays_up(self) -> bool:
         """Whether the change succeeds, and every workload surely keeps a Pod, its state and its needed connections."""
         require_known(self.unknown)
-        has_outage = self.stops_control_plane or any(harm.may_go_down for harm in self.harms)
-        return not (self.failure or self.cut_off or self.lost_state or has_outage)
+        has_outage = self.stops_control_plane or self.shared_failures or any(harm.may_go_down for harm in self.harms)
+        return not (self.failure or self.cut_off or self.lost_state or has_outage or self.doubts)
 
     def __bool__(self) -> bool:
         return self.stays_up and not (self.harms or self.connections or self.permissions)

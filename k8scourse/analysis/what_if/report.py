@@ -13,7 +13,12 @@ from k8scourse.simulation.journal import Subject
 
 _MAX_SECTION_LINES = 12
 _LOWER_BOUND = "Times are simulated. Real containers take longer to start, so a real outage lasts at least as long."
-_RISKS = {"preemption": "may be preempted", "room": "may not get its new Pods", "probe": "may fail its probe"}
+_RISKS = {
+    "preemption": "may be preempted",
+    "room": "may not get its new Pods",
+    "probe": "may fail its probe",
+    "quorum": "may stop working without a quorum",
+}
 
 
 class Section(NamedTuple):
@@ -43,11 +48,13 @@ def headline(impact: Impact) -> str:
     sentences = ["The change would not complete."] if impact.failure else []
     if impact.stops_control_plane:
         sentences.append("The control plane would stop, and nothing would recover until it is back.")
-    sentences += _outages(impact)
+    sentences += [*_outages(impact), *impact.shared_failures]
     if impact.lost_state:
         sentences.append("Data would be lost.")
     if impact.cut_off:
         sentences.append(f"{pluralize(len(impact.cut_off), 'needed connection')} would close.")
+    if impact.doubts:
+        sentences.append("A policy may not work as intended.")
     if sentences:
         return " ".join(sentences)
     if impact.harms:
@@ -91,6 +98,8 @@ def extent(impact: Impact, harm: Harm) -> str:
 def _shortage(impact: Impact, harm: Harm) -> str:
     serving = harm.workload.serving
     lowest = min(span.serving for span in harm.spans)
+    if harm.is_lasting and 0 < harm.had <= lowest and serving < harm.needed:
+        return f"{_size(serving, harm.needed)}; loses none, but does not get all its new Pods"
     worst = [span for span in harm.spans if span.serving == lowest]
     text = _size(lowest, harm.needed) + (f" after {duration(worst[0].start)}" if worst[0].start else "")
     ending = "does not recover" if impact.is_at_rest else f"has not recovered after {duration(impact.seconds)}"
@@ -152,6 +161,8 @@ def changes(impact: Impact) -> Iterator[Section]:
     """Yield the connections and permissions that close or open, the most important first."""
     if impact.cut_off:
         yield Section("Needed connections that would close", list(_cut_off_lines(impact.cut_off)), is_urgent=True)
+    if impact.doubts:
+        yield Section("What to check in the policies", list(impact.doubts), is_urgent=True)
     for verb, is_open in (("close", False), ("open", True)):
         others = [one for one in impact.connections if one.is_open == is_open and (is_open or not one.is_needed)]
         if others:
@@ -203,9 +214,10 @@ def by_cause(harms: Iterable[Harm]) -> list[list[Harm]]:
 def closing(impact: Impact) -> str:
     """Return what was not harmed, and for how long the change was followed."""
     followed = f"The change was followed for {duration(impact.seconds)} on a fork, so the cluster is as it was."
-    if impact.unknown or impact.connections or impact.stops_control_plane or not impact.unharmed:
+    running = sum(workload.state != "idle" for workload in impact.unharmed)
+    if impact.unknown or impact.connections or impact.stops_control_plane or not running:
         return followed
-    count = pluralize(len(impact.unharmed), "other workload" if impact.harms or impact.lost_state else "workload")
+    count = pluralize(running, "other workload" if impact.harms or impact.lost_state else "workload")
     return f"{count} would keep running as before. {followed}"
 
 

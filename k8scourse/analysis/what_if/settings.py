@@ -54,13 +54,14 @@ def _lost_objects(
             # A claim stays for as long as a Pod uses it.
             if old and not is_terminating(old) and (new is None or is_terminating(new)):
                 yield Risk(subject, "later", f"Its next Pod would lack the deleted {old['kind']} {name}.")
-    if subject[1] in edited.get(BUDGETS, ()) and _has_budget(before, pod) and not _has_budget(after, pod):
+    if subject[1] in edited.get(BUDGETS, ()) and budgets_of(before, pod) and not budgets_of(after, pod):
         yield Risk(subject, "later", "No PodDisruptionBudget protects it any more, so a drain may stop all its Pods.")
 
 
-def _has_budget(side: Side, pod: Object) -> bool:
+def budgets_of(side: Side, pod: Object) -> list[Object]:
+    """Return the PodDisruptionBudgets that select a Pod."""
     budgets = side.cluster.view.informers.list(BUDGETS, subject_of(pod)[1])
-    return any(selector_from(one["spec"].get("selector")).matches(pod["metadata"].get("labels")) for one in budgets)
+    return [one for one in budgets if selector_from(one["spec"].get("selector")).matches(pod["metadata"].get("labels"))]
 
 
 def _stops_all_pods(workload: Object) -> bool:

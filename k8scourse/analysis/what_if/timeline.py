@@ -64,6 +64,8 @@ class Timeline:
         """The second and the difference, 1 or -1, of each change to the number of a workload's serving Pods."""
         self.losses: dict[Subject, Loss] = {}
         """The first Pod that each workload has lost."""
+        self.dead_nodes: dict[Subject, set[str]] = {}
+        """The nodes with which each workload has lost a Pod."""
         self.refusals: dict[Subject, Reason] = {}
         """The last refused eviction of each Pod."""
         self.last_news = fork.now
@@ -147,6 +149,7 @@ class Timeline:
             if is_in_service(pod) and pod["spec"].get("nodeName") == node:
                 subject = owner_of(self._fork, pod)
                 self._step(subject, pod, time, -1)
+                self.dead_nodes.setdefault(subject, set()).add(node)
                 why = reason or reason_for(pod, Code.NODE_MISSING, node=node)
                 self.losses.setdefault(subject, Loss(pod, why))
 

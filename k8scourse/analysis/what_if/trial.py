@@ -10,8 +10,8 @@ from pathlib import PurePath
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.reasons.links import follow
-from k8scourse.analysis.reasons.words import enumeration
-from k8scourse.analysis.what_if.connections import PolicyComparison, broken_dependencies
+from k8scourse.analysis.reasons.words import capitalized, enumeration
+from k8scourse.analysis.what_if.connections import PolicyComparison, broken_dependencies, unmatched_selectors
 from k8scourse.analysis.what_if.data_loss import lost_data
 from k8scourse.analysis.what_if.entrances import closed_entrances
 from k8scourse.analysis.what_if.harms import WorkloadComparison
@@ -19,6 +19,7 @@ from k8scourse.analysis.what_if.impact import ConnectionChange, Harm, Impact
 from k8scourse.analysis.what_if.permissions import account_of, permission_changes
 from k8scourse.analysis.what_if.races import races
 from k8scourse.analysis.what_if.rehearsal import SETTINGS, later_effects
+from k8scourse.analysis.what_if.roles import shared_failures
 from k8scourse.analysis.what_if.settings import risky_settings
 from k8scourse.analysis.what_if.timeline import Timeline
 from k8scourse.analysis.workloads import (
@@ -70,7 +71,7 @@ def what_if(cluster: BaseCluster, change: Manifest) -> Impact:
     try:
         output = _run(trial.fork, script, text)
         is_at_rest = trial.run_until_at_rest()
-        impact = trial.impact(output.notes, is_at_rest=is_at_rest, looks_ahead=True)
+        impact = trial.impact(_new_notes(cluster, output), is_at_rest=is_at_rest, looks_ahead=True)
     except StepLimitError as error:
         return Impact(title, is_at_rest=False, failure=f"The trial was stopped, because {error}")
     failure = "" if output.ok or output.unknown else trial.why_refused(output)
@@ -82,6 +83,13 @@ def _run(fork: BaseCluster, script: str, stdin: str | None) -> Output:
         return fork.shell(script, stdin, check=True)
     except CommandError as error:
         return error.output
+
+
+def _new_notes(cluster: BaseCluster, output: Output) -> list[str]:
+    """Leave out what was assumed about containers before the change, which a shell reports with its next command."""
+    kubelet = cluster.view.find_component(Kubelet)
+    known = set(kubelet.notes.history if kubelet else ())
+    return [note for note in output.notes if note not in known]
 
 
 def _take_time_to_start(fork: BaseCluster) -> None:
@@ -153,7 +161,7 @@ class Trial:
         Args:
             notes: What the commands have assumed.
             is_at_rest: The result of `run_until_at_rest`.
-            looks_ahead: Also find the workloads that are only at risk, which takes more forks.
+            looks_ahead: Also find the workloads and Services that are only at risk, which takes more forks.
         """
         timeline = self._timeline
         timeline.read_journal()
@@ -166,7 +174,9 @@ class Trial:
             risks += races(before, after, timeline.placed, timeline.preemptors.values())
             risks += [*risky_settings(before, after, timeline.edited), *later_risks]
         harms, broken, unharmed = WorkloadComparison(before, after, timeline, self._run_without_change).sort(risks)
-        connections = (*later_connections, *self._connections(before, after, harms))
+        changes, doubts = self._connections(before, after, harms, looks_ahead=looks_ahead)
+        connections = (*later_connections, *changes)
+        shared = tuple(shared_failures(before, after, harms))
         losses = tuple(lost_data(before, after, timeline.deleted.get("persistentvolumes", ())))
         affected = {change.client for change in connections if change.is_needed and not change.is_open}
         affected |= {loss.owner for loss in losses if loss.is_state}
@@ -175,6 +185,7 @@ class Trial:
         if has_new_rules or timeline.edited.keys() & RESOURCES.values():
             permissions += permission_changes(before, after, has_new_rules=has_new_rules)
         permissions.sort(key=lambda change: (not change.workloads, change.is_granted))
+        notes = (*notes, *self._caveats(harms, after), *self._assumptions(before, after))
         return Impact(
             "",
             self._timeline.seconds,
@@ -183,18 +194,23 @@ class Trial:
             connections=connections,
             permissions=tuple(permissions),
             broken_before=tuple(broken),
-            unharmed=tuple(workload for workload in unharmed if workload.subject not in affected),
+            unharmed=tuple(workload for workload in unharmed if not shared and workload.subject not in affected),
             lost_data=losses,
             stops_control_plane=timeline.control_plane_stop is not None,
-            notes=tuple(dict.fromkeys((*notes, *self._caveats(harms, after), *self._assumptions(before, after)))),
+            shared_failures=shared,
+            doubts=tuple(doubts),
+            notes=tuple(dict.fromkeys(map(capitalized, notes))),
             unknown=next(filter(None, self._unknowns(before, after)), None),
         )
 
     def _is_new(self, obj: Object) -> bool:
         return int(obj["metadata"]["resourceVersion"]) > self._cluster.revision
 
-    def _connections(self, before: Side, after: Side, harms: Sequence[Harm]) -> tuple[ConnectionChange, ...]:
-        changes = []
+    def _connections(
+        self, before: Side, after: Side, harms: Sequence[Harm], *, looks_ahead: bool
+    ) -> tuple[list[ConnectionChange], list[str]]:
+        """Return the connections that change, the needed ones first, and the doubts about the policies."""
+        changes, doubts = [], []
         has_new_network = not self._timeline.written.isdisjoint(_NETWORK_RESOURCES)
         if self._earlier is not self._cluster:
             before = Side(self._earlier, pods_by_workload(self._earlier))
@@ -207,8 +223,13 @@ class Trial:
         named = {(change.server, change.port) for change in changes}
         changes += [change for key, change in closed.items() if key not in named]
         if (has_new_network or relabeled) and (_has_policies(before.cluster) or _has_policies(after.cluster)):
-            changes += PolicyComparison(before, after).changes()
-        return tuple(sorted(changes, key=lambda change: (change.is_open, not change.is_needed)))
+            comparison = PolicyComparison(before, after)
+            changes += comparison.changes()
+            if looks_ahead:
+                services, doubts = comparison.closed_services(after, reported=named | closed.keys())
+                changes += services
+                doubts = [*unmatched_selectors(self.fork, self._cluster.revision), *doubts]
+        return sorted(changes, key=lambda change: (change.is_open, not change.is_needed)), doubts
 
     def _closed_entrances(
         self, before: Side, relabeled: set[str]

@@ -52,9 +52,10 @@ ONLY_STOREFRONT = policy("stock", ingress=[{"from": peers("storefront")}])
 def test_a_connection_is_needed_if_a_setting_has_the_address(setting, is_needed):
     impact = shop(setting).what_if(ONLY_STOREFRONT)
     assert [change.client[2] for change in impact.cut_off] == ["invoicer"] * is_needed
-    assert impact.stays_up != is_needed
+    assert bool(impact.doubts) != is_needed
+    assert not impact.stays_up
     assert not impact
-    assert "shop/invoicer, Internet → shop/stock:7000" in str(impact)
+    assert "shop/invoicer, other clients → shop/stock:7000" in str(impact)
 
 
 @pytest.mark.parametrize(
@@ -73,6 +74,37 @@ def test_any_change_that_cuts_a_dependency_names_the_client_and_its_setting(chan
     first = shop(f"{SET} STOCK_ADDR=stock:7000").what_if(change).connections[0]
     assert (first.client[2], first.server[2], first.setting) == ("invoicer", "stock", "`STOCK_ADDR`")
     assert first.cause
+
+
+def test_a_policy_that_admits_the_only_known_client_of_a_service_keeps_everything_up():
+    cluster = shop("kubectl set env deployment/storefront -n shop STOCK_ADDR=stock:7000")
+    assert cluster.what_if(ONLY_STOREFRONT).stays_up
+
+
+def test_a_service_that_nobody_reaches_and_a_selector_that_matches_nothing_come_first():
+    impact = shop().what_if(policy("stock", ingress=[{"from": peers("storefrnt")}]))
+    assert [change.server for change in impact.cut_off] == [("Service", "shop", "stock")]
+    assert str(impact).index("matches no existing pods") < str(impact).index("→")
+    assert not impact.stays_up
+
+
+def test_a_policy_that_selects_no_pod_is_not_called_harmless():
+    impact = shop().what_if(policy("stok"))
+    assert "selects no pods" in str(impact)
+    assert not impact
+
+
+def test_a_client_whose_egress_closes_may_need_a_service_that_no_setting_names():
+    egress = [{"ports": [{"port": 53, "protocol": "UDP"}]}]
+    impact = shop().what_if(policy("invoicer", policyTypes=["Egress"], egress=egress))
+    assert "may need it: shop/stock." in str(impact)
+    assert not impact.stays_up
+
+
+def test_the_internet_is_a_client_only_of_an_exposed_port():
+    impact = shop("kubectl expose deployment stock -n shop --name=outer --type=NodePort").what_if(ONLY_STOREFRONT)
+    assert "Internet → shop/stock:7000" in str(impact)
+    assert [change.server[2] for change in impact.cut_off] == ["outer"]
 
 
 def test_a_dependency_that_was_cut_before_is_not_blamed_on_the_change():

@@ -71,7 +71,7 @@ CHANGES = [
     (patch("service api", type="ClusterIP"), "outside the cluster lose its address", False),
     (patch("service db", ports=[{"port": 5432, "targetPort": 5433}]), "`targetPort`", False),
     ("kubectl set env deployment api PORT=9090", "told to use 9090", False),
-    ("kubectl set env deployment web API_ADDR=apy:80", "`API_ADDR` no longer has the address", False),
+    ("kubectl set env deployment web API_ADDR=apy:80", "`API_ADDR`. The change removes that address", False),
     ("kubectl delete ingress shop", "Requests to the Ingress shop would fail", False),
     (patch("deployment api", template=PROBE), "may fail its probe", False),
     ("kubectl set image deployment db db=postgres:16.4", "db would lose the data in the `emptyDir`", False),

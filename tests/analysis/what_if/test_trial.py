@@ -95,7 +95,7 @@ def test_a_harmless_change_is_true_beside_an_old_crash_and_a_cron_job(change):
         ("kubectl scale deployment web --replicas=1", "1 of 2 Pods, and does not recover", True),
         ("kubectl delete deployment web", "The Deployment is deleted", False),
         ("kubectl set resources deployment web --requests=cpu=99", "at risk, with 2 Pods", True),
-        ("kubectl cordon n1 n2 n3; kubectl scale deployment web --replicas=4", "2 of 4 Pods", True),
+        ("kubectl cordon n1 n2 n3; kubectl scale deployment web --replicas=4", "2 of 4 Pods; loses none", True),
         ("kubectl create quota q --hard=pods=2; kubectl scale deployment web --replicas=4", "exceeded quota", True),
         ("kubectl delete configmap settings", "lack the deleted ConfigMap settings", True),
         ("kubectl delete nodes --all", "down, and does not recover", False),
